@@ -25,7 +25,7 @@ module io.github.multipaxos.core {
   exports io.github.multipaxos.session.client;
   exports io.github.multipaxos.spi;
 
-  // The explorer recognizes states by everything that a replica holds.
+  // The explorer of the test kit compares replicas by reflection over all their fields.
   opens io.github.multipaxos.protocol to
       io.github.multipaxos.testkit;
 }

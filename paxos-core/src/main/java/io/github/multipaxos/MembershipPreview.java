@@ -11,17 +11,18 @@ import java.util.TreeSet;
 import java.util.function.Consumer;
 
 /**
- * What a change of the members would lead to; see {@link PaxosNode#previewMembers}.
+ * The expected result of a change of the members; see {@link PaxosNode#previewMembers}.
  *
  * @param members the members when the change is complete
- * @param unreachable the present members among the voters that this node cannot reach now
- * @param spareFailures how many more voters may fail, whichever they are, before the cluster stops;
- *     -1 if it could not serve at all, so that the change would be refused
+ * @param unreachable the voters after the change that are members already, and that this node
+ *     cannot reach now
+ * @param spareFailures how many voters may fail after the change, whichever they are, before the
+ *     cluster stops; -1 if the cluster could not serve at all, so that the change would be refused
  */
 public record MembershipPreview(
     ClusterConfiguration members, SortedSet<NodeId> unreachable, int spareFailures) {
 
-  /** Returns what a change would lead to, given the status of a member. */
+  /** Calculates the result of a change from the status of a member. */
   public static MembershipPreview of(NodeStatus status, Consumer<MembershipEdit> change) {
     SortedMap<NodeId, ConfiguredMember> present = status.members().members();
     WantedMembers wanted = MembershipEdit.wanted(status.members(), change);

@@ -13,7 +13,7 @@ package io.github.multipaxos;
  *     StateMachine#newestCommandVersion}
  */
 public record Moment(long slot, long timeMillis, int commandVersion) {
-  /** Creates a moment in which only the first version of commands is used. */
+  /** Creates a moment with command version 1. */
   public Moment(long slot, long timeMillis) {
     this(slot, timeMillis, 1);
   }

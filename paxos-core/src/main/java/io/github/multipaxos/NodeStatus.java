@@ -36,13 +36,12 @@ import java.util.TreeSet;
  * @param members the members of the cluster, as far as this node knows: who votes, and who joins or
  *     leaves. If this node is not among them, it was removed, or has not been added yet
  * @param peers what this node knows about each other member
- * @param supported what each member, also this node, is known to support, if this node leads; empty
- *     otherwise. A member that does not answer counts as one that supports only what the cluster
- *     uses
+ * @param supported the versions that each member supports, including this node; empty if this node
+ *     does not lead. For a member that does not answer, the versions that the cluster uses
  * @param awaited the members that have not yet confirmed this node's data directory. The node does
  *     not vote or lead before the set is empty
- * @param sinceTurn how long ago the node last processed events. It does so at least once per tick,
- *     so a long time means that the disk or a callback blocks it
+ * @param sinceTurn the time since the node last processed events. A healthy node does this at least
+ *     once per tick; a long time means that the disk or a callback blocks the protocol thread
  * @param shortage why the node rejects new commands, for instance because its disk is full; empty
  *     if it does not
  * @param damagedRecords how many damaged or missing records this node has found in its log since it

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 public interface NodeTimings {
 
   /**
-   * A proposal has ended.
+   * Called when a proposal has succeeded or failed.
    *
    * @param nanos the time from the call to the result
    * @param failure why it failed; null if it succeeded
@@ -20,7 +20,7 @@ public interface NodeTimings {
   void proposed(long nanos, @Nullable Throwable failure);
 
   /**
-   * A read has ended.
+   * Called when a read has succeeded or failed.
    *
    * @param nanos the time from the call to the result
    * @param failure why it failed; null if it succeeded
@@ -28,25 +28,26 @@ public interface NodeTimings {
   void read(long nanos, @Nullable Throwable failure);
 
   /**
-   * Appended records were written to the log, after they had waited for earlier ones.
+   * Called when the log begins to write appended records, which may have waited for the sync of
+   * earlier records.
    *
    * @param nanos the time from the append to the start of the write
    */
   void waited(long nanos);
 
   /**
-   * The log has written records and made them durable. Records that were appended in the meantime
-   * share the next write.
+   * Called when the log has written records and made them durable. Records that were appended in
+   * the meantime share the next write.
    *
    * @param nanos the time from the start of the write to the end of the sync
-   * @param bytes how much was written
+   * @param bytes the number of bytes written
    */
   void synced(long nanos, long bytes);
 
   /**
-   * The state machine has applied a slot, or several while the node catches up.
+   * Called when the state machine has applied a slot, or several slots while the node catches up.
    *
-   * @param nanos the time that this took, without the time for which the slots waited
+   * @param nanos the time that the state machine took, without the time for which the slots waited
    */
   void applied(long nanos);
 }

@@ -26,8 +26,8 @@ import java.time.Duration;
  *     stops reading from the network (back-pressure)
  * @param applyQueueBytes how many bytes of chosen decrees wait in memory for the state machine; the
  *     others are read back from the log when their turn comes
- * @param applyApart whether commands and queries always run on the apply thread. If false, they do
- *     so only when they have been slow recently
+ * @param applyApart whether commands and queries always run on the apply thread. If false, they run
+ *     on the protocol thread as long as recent calls were fast
  * @param snapshotBytes how many bytes the log may grow on disk after a snapshot before the node
  *     takes the next one and compacts the log; 0 to take snapshots only on request
  * @param transferBytesPerSecond the maximum rate at which the node downloads a snapshot from a peer
@@ -37,8 +37,8 @@ import java.time.Duration;
  * @param clockDrift the maximum error of any node's clock rate while leases are used: 0.01 allows a
  *     clock to gain or lose one second in 100. Must be the same on every node
  * @param upgradeDelay for how long all members must have supported a newer version before the
- *     cluster uses it; no member can go back to an older release afterwards. Zero leaves that to
- *     {@link MembershipEdit#upgrade}
+ *     cluster uses it; no member can go back to an older release afterwards. Zero disables
+ *     automatic upgrades; an operator then calls {@link MembershipEdit#upgrade}
  */
 public record PaxosConfig(
     Duration tick,
@@ -341,8 +341,8 @@ public record PaxosConfig(
     }
 
     /**
-     * Sets the delay of upgrades; default 5 minutes, and zero for none without an operator. Higher:
-     * more time to go back to the previous release. Lower: new features are available sooner.
+     * Sets the delay of upgrades; default 5 minutes; zero disables automatic upgrades. Higher: more
+     * time to go back to the previous release. Lower: new features are available sooner.
      */
     public Builder upgradeDelay(Duration upgradeDelay) {
       this.upgradeDelay = upgradeDelay;

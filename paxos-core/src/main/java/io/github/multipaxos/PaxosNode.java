@@ -91,9 +91,9 @@ public final class PaxosNode<C, R> implements AutoCloseable {
    *
    * <p>The future fails with a {@link RejectedException} if the command was certainly not applied,
    * and with an {@link OutcomeUnknownException} if it may have been applied or may still be
-   * applied. It fails with no other exception (but the method itself throws what the codec throws),
-   * and no later than about 0.1 seconds after the timeout. The library retries with one leader
-   * after the other until the timeout, and still a command is applied at most once.
+   * applied. It fails with no other exception, and at the latest about 0.1 seconds after the
+   * timeout. An exception of the codec is thrown by this method itself. The library retries until
+   * the timeout, also with a new leader, and applies the command at most once.
    *
    * @param command the command; encoded before this method returns
    * @param timeout how long to wait for the result
@@ -158,9 +158,9 @@ public final class PaxosNode<C, R> implements AutoCloseable {
    * <p>The future fails with a {@link RejectedException} if nothing was changed: because too few of
    * the new voters answer and have caught up, because another change came first, or because this
    * node is not a member. It fails with an {@link OutcomeUnknownException} if this node closes, or
-   * cannot tell what has become of the request, for instance because it has found no leader for 60
-   * election timeouts; look at the members then. A change that waits for a new member can be
-   * replaced by another one.
+   * cannot tell whether the members will change, for instance because it has found no leader for 60
+   * election timeouts; in this case, check {@link #status} before you repeat the request. A change
+   * that waits for a new member can be replaced by another one.
    *
    * @param change edits the current members
    * @throws IllegalArgumentException if the wanted members are invalid, for instance because no
@@ -171,8 +171,9 @@ public final class PaxosNode<C, R> implements AutoCloseable {
   }
 
   /**
-   * Shows what {@link #changeMembers} would lead to, and changes nothing: the next members, and how
-   * many more failures they would survive. New members are taken to be running. Never blocks.
+   * Returns the expected result of {@link #changeMembers} without changing anything: the next
+   * members, and how many failures they would survive. Assumes that new members are running. Never
+   * blocks.
    *
    * @param change edits the current members
    * @throws IllegalArgumentException if the wanted members are not possible
@@ -206,16 +207,16 @@ public final class PaxosNode<C, R> implements AutoCloseable {
   }
 
   /**
-   * Adds a listener, which receives the events of the node from now on; see {@link
-   * Builder#listener}, which misses none.
+   * Adds a listener, which receives the events of the node from now on. Use {@link
+   * Builder#listener} to receive all events since the start.
    */
   public void addListener(NodeListener listener) {
     node.addListener(given(listener, "a listener"));
   }
 
   /**
-   * Has the node measure durations from now on, and pass them to that receiver. It then reads the
-   * clock twice more for each operation.
+   * Adds a receiver for durations that the node measures from now on. The measurements cost two
+   * clock readings per operation.
    */
   public void addTimings(NodeTimings timings) {
     node.addTimings(given(timings, "a receiver of timings"));
@@ -317,8 +318,8 @@ public final class PaxosNode<C, R> implements AutoCloseable {
     /**
      * Starts the node as a new member of a cluster that exists. It learns everything, but does not
      * vote before {@link PaxosNode#changeMembers} has added it. {@code members} must contain this
-     * node and some of the present members. Call this until the node has become a member; after
-     * that it makes no difference.
+     * node and some of the present members. Keep this call until the node has become a member;
+     * afterwards it has no effect.
      */
     public Builder<C, R> joins() {
       this.isJoining = true;

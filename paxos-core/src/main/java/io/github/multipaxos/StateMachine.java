@@ -11,9 +11,9 @@ import java.io.InputStream;
  * <p><b>Threading.</b> The node calls {@code apply} and runs the queries of {@link PaxosNode#read}
  * one at a time, and each call sees the effects of the calls before it. The state therefore needs
  * no locks, as long as no other code uses it. Quick calls run on the protocol thread, which saves a
- * thread switch; others run on the apply thread. The node decides by how long recent calls took. A
- * state machine that blocks for the first time may therefore delay the protocol that one time, and
- * cost the node its leadership.
+ * thread switch; others run on the apply thread. The node chooses the thread by the duration of
+ * recent calls. The first call that blocks may therefore delay the protocol, and may cost the node
+ * its leadership.
  *
  * <p><b>Divergence.</b> Replicas whose states differ are detected at run time. Every {@value
  * StateHash#EVERY_SLOTS} slots they compare a hash over the commands applied, the results of {@code
@@ -81,11 +81,12 @@ public interface StateMachine<C, R> {
    *
    * <p>Increase it in a release that adds a command, a field of a command, or another effect of an
    * existing one. {@link PaxosNode#commandVersion} and {@link Moment#commandVersion} return the
-   * version that all members support. Until it has reached the new version, propose no new
-   * commands, apply the existing ones as before, and write snapshots that the previous release can
-   * restore: a node that still runs it may fetch them, or find them when it goes back. For that,
-   * remember the version that {@code apply} was last given. The cluster can then be upgraded node
-   * by node while it serves, and each node can go back to the previous release.
+   * version that all members support. As long as they return the old version, propose no new
+   * commands, apply the existing commands as before, and write snapshots that the previous release
+   * can restore: a node that still runs the previous release, or returns to it, may have to restore
+   * them. To choose the format of a snapshot, remember the {@code commandVersion} of the last call
+   * of {@code apply}. The cluster can then be upgraded node by node while it serves, and each node
+   * can go back to the previous release.
    */
   default int newestCommandVersion() {
     return 1;

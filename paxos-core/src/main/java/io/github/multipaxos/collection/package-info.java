@@ -1,9 +1,9 @@
 /**
- * Sorted maps and sets that behave alike on every class library that compiles the protocol.
+ * Sorted maps and sets that behave alike on the JVM and in browsers.
  *
- * <p>The protocol also runs in browsers, compiled by TeaVM. Its class library lacks the
- * unmodifiable sorted collections of {@link java.util.Collections}, and clearing a view of a {@link
- * java.util.TreeMap} there also removes entries outside of the view.
+ * <p>The protocol also runs in browsers, compiled by TeaVM. The class library of TeaVM lacks the
+ * unmodifiable sorted collections of {@link java.util.Collections}, and its {@link
+ * java.util.TreeMap} removes too many entries when a submap is cleared.
  */
 @NullMarked
 package io.github.multipaxos.collection;

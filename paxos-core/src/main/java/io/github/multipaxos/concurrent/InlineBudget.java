@@ -3,16 +3,18 @@ package io.github.multipaxos.concurrent;
 import java.util.function.LongSupplier;
 
 /**
- * Limits how long a thread may do work of another thread itself, which saves a context switch.
+ * Limits the time that a thread spends on the work of another thread. Doing such work inline saves
+ * a context switch.
  *
- * <p>Work that takes longer than the limit is followed by a pause, during which the other thread
- * does such work. The duties of the first thread are therefore delayed for a small part of the time
- * only. The pause grows with the square of the excess, so that rare but very slow work delays those
- * duties about once in hours. Used by one thread at a time.
+ * <p>After a piece of work that took longer than the limit, the budget is empty for a while (a
+ * pause), and the other thread does the work. Inline work therefore delays the first thread for a
+ * small fraction of the time only. The pause grows with the square of the excess, so work that is
+ * rarely but extremely slow delays the first thread about once in several hours. Used by one thread
+ * at a time.
  */
 public final class InlineBudget {
 
-  /** The minimum length of a pause, as a multiple of the work before it. */
+  /** The minimum length of a pause, as a multiple of the duration of the work before it. */
   static final long PAUSE_FACTOR = 20;
 
   /** Work that takes longer than this multiple of the limit is followed by a longer pause. */

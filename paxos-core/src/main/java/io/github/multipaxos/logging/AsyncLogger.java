@@ -10,7 +10,8 @@ import org.slf4j.helpers.MessageFormatter;
 
 /**
  * A logger that never blocks its caller. An appender may block for ever, for instance on a pipe
- * that no process reads, and most threads of a node are needed to process proposals.
+ * that no process reads, and most threads of a node are needed to process proposals, so they must
+ * not wait for it.
  *
  * <p>The caller formats a message, and one thread that all loggers of the process share writes it.
  * At most 1,024 lines wait; beyond that the oldest are dropped, and a warning tells how many. All

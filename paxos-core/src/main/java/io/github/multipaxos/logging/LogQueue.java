@@ -35,8 +35,8 @@ final class LogQueue {
   }
 
   /**
-   * Creates a thread that inherits nothing from the thread that starts it, because it may outlive
-   * that thread.
+   * Creates a daemon thread without the context class loader and the inheritable thread-locals of
+   * the calling thread, because the new thread may live longer.
    */
   private static Thread thread(String name, Runnable task) {
     Thread thread = new Thread(null, task, name, 0, false);

@@ -12,8 +12,8 @@ import java.util.List;
  * @param chosenThrough the sender's chosen prefix
  * @param firstRetained the first slot whose decree the sender still has. Lower slots are available
  *     only in a snapshot (rule L9)
- * @param prefix the hash of the sender's decrees up to the slot before the first one, or up to the
- *     last slot below it for which the sender knows the hash (rule L13)
+ * @param prefix the sender's hash of all decrees before {@code firstSlot}. If the sender does not
+ *     know that hash, the hash up to an earlier slot (rule L13)
  */
 public record Decrees(
     long firstSlot, List<Decree> decrees, long chosenThrough, long firstRetained, PrefixHash prefix)
@@ -23,12 +23,12 @@ public record Decrees(
     decrees = List.copyOf(decrees);
   }
 
-  /** Creates a response of a node that knows no hash of its prefix. */
+  /** Creates a response without a hash of the prefix. */
   public Decrees(long firstSlot, List<Decree> decrees, long chosenThrough, long firstRetained) {
     this(firstSlot, decrees, chosenThrough, firstRetained, PrefixHash.NONE);
   }
 
-  /** Creates a response of a node that still has every decree. */
+  /** Creates a response of a node whose log still has every slot, without a hash of the prefix. */
   public Decrees(long firstSlot, List<Decree> decrees, long chosenThrough) {
     this(firstSlot, decrees, chosenThrough, 1);
   }

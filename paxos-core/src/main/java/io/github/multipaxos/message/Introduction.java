@@ -3,8 +3,8 @@ package io.github.multipaxos.message;
 import io.github.multipaxos.model.Identity;
 
 /**
- * Identifies the sender to a member with which it has no direct link, in place of the handshake
- * (rule K3). Always sent inside a {@link Relayed} message.
+ * Replaces the handshake between two members without a direct link: tells the receiver the identity
+ * of the sender (rule K3). Always sent inside a {@link Relayed} message.
  *
  * @param identity the identity of the sender
  */

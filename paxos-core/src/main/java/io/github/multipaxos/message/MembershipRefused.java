@@ -3,7 +3,8 @@ package io.github.multipaxos.message;
 import io.github.multipaxos.model.CommandId;
 
 /**
- * Response to a {@link MembershipRequest} that the leader refuses. It has changed nothing.
+ * Response to a {@link MembershipRequest} that the leader refuses. This leader has not proposed the
+ * change.
  *
  * @param request the id of the request
  * @param reason why, for the operator; at most {@value #MAX_REASON} characters

@@ -6,8 +6,8 @@ import io.github.multipaxos.model.ClusterConfiguration;
  * Asks the leader to change the members. Valid only in one epoch, so a repeated request has no
  * effect (rule M8).
  *
- * @param next the wanted configuration. Its epoch is the one after that in which the request is
- *     valid, and its request identifies this one
+ * @param next the wanted configuration of the next epoch. The request is valid only in the epoch
+ *     before {@code next.epoch()}, and has the id {@code next.request()}
  */
 public record MembershipRequest(ClusterConfiguration next) implements Message.Membership {
   @Override

@@ -30,11 +30,13 @@ public sealed interface Message {
   /** A message about links, handled below the protocol (rule K1). */
   sealed interface Routing extends Message permits Reachability, Relayed, Introduction {}
 
-  /** A message that carries what a client of the sender asks for (rules C2 and R1). */
+  /**
+   * A message about operations of clients: forwarded commands and read indexes (rules C2 and R1).
+   */
   sealed interface Client extends Message
       permits Forward, Refused, ReadIndexRequest, ReadIndexResponse {}
 
-  /** A message with which a node that lags behind gets what it lacks (rules L5 and L9). */
+  /** A message by which a lagging node fetches missing decrees or a snapshot (rules L5 and L9). */
   sealed interface CatchUp extends Message permits Fetch, Decrees, SnapshotRequest, SnapshotPart {}
 
   /** A message about the members of the cluster (rule M8). */
@@ -98,9 +100,10 @@ public sealed interface Message {
    * @param chosenThrough the sender's chosen prefix. The candidate proposes nothing in these slots,
    *     but fetches their decrees (rule P5)
    * @param firstRetained the first slot whose decree the sender still has
-   * @param faultyThrough the sender has lost records up to this slot. For a slot above {@code
-   *     chosenThrough} and not above this one, without a vote in this message, it does not know
-   *     whether it has voted, and this promise does not count (rule A8); 0 if nothing is lost
+   * @param faultyThrough the last slot for which the sender may have lost its vote; 0 if it has
+   *     lost no records. A slot from {@code chosenThrough + 1} to this one without a vote in {@code
+   *     votes} is faulty: the sender may have voted in it, so this promise does not count for it
+   *     (rule A8)
    * @param votes the sender's latest votes in these slots above {@code chosenThrough}, in slot
    *     order. A slot without a vote is absent
    * @param clockMillis the sender's wall clock, in milliseconds since the epoch (rule T1)
@@ -140,7 +143,8 @@ public sealed interface Message {
   /**
    * Phase 2a, like AppendEntries: proposes a decree for a slot, and asks for the receiver's vote.
    *
-   * <p>Not a vow: the proposer's own vote counts as any other, so disk and peers work in parallel.
+   * <p>Not a vow, because it asserts nothing durable: the leader sends it while its own disk is
+   * still writing. The leader's own vote counts only when it is durable, like any other vote.
    *
    * @param ballot the leader's ballot
    * @param slot the slot, from 1
@@ -207,8 +211,8 @@ public sealed interface Message {
    * @param ballot the ballot of the heartbeat
    * @param round the latest round received in that ballot
    * @param chosenThrough the sender's chosen prefix
-   * @param guardMillis for how long, from now and by its own clock, the sender promises no higher
-   *     ballot to any other node (rule R5); 0 if it does not
+   * @param guardMillis the lease guard, in milliseconds of the sender's clock: for this time the
+   *     sender promises no higher ballot to any other node (rule R5); 0 without leases
    * @param state the sender's latest state hash (rule L10)
    * @param clockMillis the sender's wall clock, in milliseconds since the epoch (rule T1)
    */
@@ -220,7 +224,7 @@ public sealed interface Message {
       StateHash state,
       long clockMillis)
       implements Message {
-    /** Creates an acknowledgement without a lease guard, a state hash and a clock. */
+    /** Creates an acknowledgement without a lease guard, a state hash or a clock reading. */
     public HeartbeatAck(Ballot ballot, long round, long chosenThrough) {
       this(ballot, round, chosenThrough, 0, StateHash.NONE, 0);
     }

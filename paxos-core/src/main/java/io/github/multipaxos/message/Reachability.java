@@ -9,12 +9,12 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * Tells a peer which members the sender reaches, and over how many links: a route advertisement as
- * in distance-vector routing (rule K1).
+ * A route advertisement, as in distance-vector routing: tells a peer which members the sender can
+ * reach, and over how many links (rule K1).
  *
  * @param heard the members from which the sender has recently received a message. A receiver that
  *     is not among them knows that its own messages do not arrive
- * @param hops for each member that the sender reaches, how many links lead there, from 1
+ * @param hops the number of links on the path to each member that the sender can reach, from 1
  */
 public record Reachability(SortedSet<NodeId> heard, SortedMap<NodeId, Integer> hops)
     implements Message.Routing {
@@ -28,7 +28,7 @@ public record Reachability(SortedSet<NodeId> heard, SortedMap<NodeId, Integer> h
     hops = SortedMaps.copyOf(hops);
   }
 
-  /** Returns the members that the sender has a link with. */
+  /** Returns the members with which the sender has a direct link. */
   public SortedSet<NodeId> direct() {
     SortedSet<NodeId> direct = new TreeSet<>(hops.keySet());
     direct.removeIf(member -> hops.get(member) > 1);

@@ -22,13 +22,22 @@ public record Refused(Ballot ballot, List<CommandId> ids, Reason reason) impleme
     return 64 + 32L * ids.size();
   }
 
-  /** Why commands were rejected, and whether an earlier copy may be proposed (rule C3). */
+  /**
+   * Why commands were rejected, and whether an earlier copy of them may still be proposed (rule
+   * C3).
+   */
   public enum Reason {
     /** The leader's queue is full. These commands were not proposed and never will be. */
     OVERLOADED,
-    /** The receiver no longer leads in that ballot, and never proposed these commands in it. */
+    /**
+     * The sender of this message no longer leads in that ballot, and never proposed these commands
+     * in it.
+     */
     NOT_LEADING,
-    /** The receiver does not know whether it led in that ballot. It may have proposed them. */
+    /**
+     * The sender of this message does not know whether it led in that ballot, so it may have
+     * proposed the commands.
+     */
     UNKNOWN_BALLOT
   }
 }

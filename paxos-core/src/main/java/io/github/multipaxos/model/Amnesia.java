@@ -1,26 +1,29 @@
 package io.github.multipaxos.model;
 
 /**
- * The reason why a data directory lacks promises or votes that its node has made. Such a node must
- * not take part under its old id again (rule N3).
+ * The reason why a data directory lacks promises or votes that its node has made. A node with such
+ * a directory must not take part under its old id again (rule N3).
  */
 public enum Amnesia {
   /**
    * The directory is a different one, for instance because the old one was lost and created again.
    */
   OTHER_DIRECTORY,
-  /** The directory is older than the version that the other node knows: a backup was restored. */
+  /**
+   * The directory is older than the state that a peer has recorded: an old copy of the directory
+   * was restored.
+   */
   OLDER_DIRECTORY,
   /** The directory is a copy of one that another process has opened. */
   COPIED_DIRECTORY,
   /**
-   * The directory diverged from the version that the other node knows: it is a backup or a copy
-   * that has been opened since.
+   * The directory diverged from the state that a peer has recorded: it is an old copy that was
+   * opened again after it had been made.
    */
   DIVERGED_DIRECTORY,
   /**
-   * The log ends before the position that its node has reported to the other node: the directory is
-   * a copy that was made while the node was running (rule N8).
+   * The log ends before the position that the node had reported to a peer: the directory is a copy
+   * that was made while the node was running (rule N8).
    */
   SHORTER_LOG;
 

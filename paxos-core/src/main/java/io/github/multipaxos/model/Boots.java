@@ -51,12 +51,12 @@ public record Boots(long boot, List<Long> processes) {
     return new Boots(Math.addExact(boot, 1), more);
   }
 
-  /** Returns the process of the latest boot. The history must not be empty. */
+  /** Returns the process number of the latest boot. The history must not be empty. */
   public long process() {
     return processes.get(0);
   }
 
-  /** Returns the process of a boot; empty if it is not remembered. */
+  /** Returns the process number of a boot; empty if the history no longer contains that boot. */
   public OptionalLong processOf(long ofBoot) {
     boolean isKnown = ofBoot <= boot && ofBoot > boot - processes.size();
     return isKnown ? OptionalLong.of(processes.get((int) (boot - ofBoot))) : OptionalLong.empty();

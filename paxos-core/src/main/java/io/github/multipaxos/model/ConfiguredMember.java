@@ -1,14 +1,15 @@
 package io.github.multipaxos.model;
 
 /**
- * What a {@link ClusterConfiguration} says about one member.
+ * The entry of one member in a {@link ClusterConfiguration}.
  *
- * @param kind whether the member votes, now and after the change that is under way
- * @param address {@code host:port}, where the other members find it; empty if only their own
- *     settings say so. An address in the settings of a node comes first
+ * @param kind whether the member votes now, and whether it votes after the change in progress
+ * @param address {@code host:port}, to which the other members connect; empty if they know the
+ *     address only from their own settings. An address in the settings of a node takes precedence
+ *     over this one
  * @param incarnation the incarnation of the data directory with which the member votes; 0 if the
  *     other members have confirmed its directory instead (rule N4)
- * @param settings how the member votes and leads; {@link VoterSettings#DEFAULT} for a learner
+ * @param settings the settings of a voter; {@link VoterSettings#DEFAULT} for a learner
  */
 public record ConfiguredMember(
     Kind kind, String address, long incarnation, VoterSettings settings) {
@@ -38,7 +39,10 @@ public record ConfiguredMember(
       return votes;
     }
 
-    /** Returns whether the member votes only before or only after the change that is under way. */
+    /**
+     * Returns whether the member is joining or leaving: it votes only after or only before the
+     * change in progress.
+     */
     boolean isPassing() {
       return this == JOINING || this == LEAVING;
     }
@@ -76,7 +80,7 @@ public record ConfiguredMember(
     return new ConfiguredMember(Kind.VOTER, address, directory, settings);
   }
 
-  /** Returns a copy that votes and leads in this way. */
+  /** Returns a copy with these settings. */
   public ConfiguredMember with(VoterSettings other) {
     return new ConfiguredMember(kind, address, incarnation, other);
   }

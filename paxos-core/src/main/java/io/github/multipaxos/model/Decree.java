@@ -90,9 +90,9 @@ public sealed interface Decree permits Decree.CommandBatch, Decree.Noop, Decree.
   }
 
   /**
-   * A decree without commands. A new leader fills gaps in the log with no-ops. It also proposes one
-   * before anything else: when that is chosen, the leader knows everything that was chosen in lower
-   * ballots.
+   * A decree without commands. A new leader fills gaps in the log with no-ops. It also proposes a
+   * no-op before any command: when this no-op is chosen, the leader knows every decree that was
+   * chosen in lower ballots.
    */
   record Noop() implements Decree {
     /** The shared instance. */
@@ -105,7 +105,7 @@ public sealed interface Decree permits Decree.CommandBatch, Decree.Noop, Decree.
   }
 
   /**
-   * Ends an epoch: its last decree, and the members of the next epoch, which vote from the next
+   * The last decree of an epoch. Contains the members of the next epoch, which vote from the next
    * slot on (rule M2). Stop signs are those of "Stoppable Paxos" (Lamport, Malkhi and Zhou, 2008).
    *
    * @param next the configuration of the next epoch

@@ -50,7 +50,8 @@ public final class Members {
    * Parses a list such as {@code 1=host:port,2=host:port,…}. Write an IPv6 address in brackets:
    * {@code 1=[::1]:7001}.
    *
-   * @throws IllegalArgumentException if the text is malformed; the message names the part
+   * @throws IllegalArgumentException if the text is malformed; the message quotes the malformed
+   *     entry
    */
   public static Members parse(String text) {
     List<Member> members = new ArrayList<>();

@@ -11,7 +11,7 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 
 /**
- * The members of one epoch and their quorums. Everything that counts voters asks this class.
+ * The members of one epoch and their quorums. All code that counts votes uses this class.
  *
  * @param voters the voters, in the order of their ids
  * @param quorums the quorum sizes
@@ -62,12 +62,12 @@ public record Membership(
     return all;
   }
 
-  /** Returns how a voter votes and leads. */
+  /** Returns the settings of a voter. */
   public VoterSettings settings(NodeId voter) {
     return settings.getOrDefault(voter, VoterSettings.DEFAULT);
   }
 
-  /** Returns whether that node may lead: a voter that is no witness (rule M9). */
+  /** Returns whether that node may lead: it is a voter, and not a witness (rule M9). */
   public boolean mayLead(NodeId node) {
     return voters.contains(node) && !settings(node).isWitness();
   }
@@ -93,10 +93,7 @@ public record Membership(
     return votes(nodes) >= quorums.accept();
   }
 
-  /**
-   * Returns whether these nodes can go on by themselves: elect one of them, and have decrees
-   * chosen.
-   */
+  /** Returns whether these nodes alone can elect a leader among them and choose decrees. */
   public boolean canServe(Set<NodeId> nodes) {
     return isPrepareQuorum(nodes)
         && isAcceptQuorum(nodes)
@@ -104,9 +101,9 @@ public record Membership(
   }
 
   /**
-   * Returns whether these nodes are more than half of the replicas with a state, by their votes. No
-   * two sets without a common node are, whatever the quorum sizes, so at most one state has such a
-   * majority (rule L10).
+   * Returns whether these nodes have more than half of the votes of all voters with a state
+   * machine. Two such majorities always have a node in common, whatever the quorum sizes are, so at
+   * most one state has a majority (rule L10).
    */
   public boolean isMajorityOfStates(Set<NodeId> nodes) {
     SortedSet<NodeId> leaders = leaders();
@@ -127,8 +124,8 @@ public record Membership(
   }
 
   /**
-   * Returns how many of the running voters may fail, whichever they are, before the others cannot
-   * go on; -1 if they cannot now.
+   * Returns how many of the running voters may fail, whichever they are, while the others
+   * {@linkplain #canServe can serve}; -1 if the running voters cannot serve now.
    */
   public int spareFailures(Set<NodeId> running) {
     List<NodeId> left = new ArrayList<>(running);

@@ -8,7 +8,7 @@ package io.github.multipaxos.model;
  */
 public record PartialSnapshot(SnapshotId snapshot, long bytes) {
 
-  /** Nothing is being fetched. */
+  /** No snapshot is being fetched. */
   public static final PartialSnapshot NONE = new PartialSnapshot(SnapshotId.NONE, 0);
 
   /** Checks that there are no more bytes than in the snapshot. */

@@ -9,7 +9,7 @@ package io.github.multipaxos.model;
  */
 public record PrefixHash(long slot, long hash) {
 
-  /** The sender knows no hash, so there is nothing to compare. */
+  /** No hash: the sender does not know one, and the receiver compares nothing. */
   public static final PrefixHash NONE = new PrefixHash(0, 0);
 
   @Override

@@ -3,9 +3,10 @@ package io.github.multipaxos.model;
 import java.util.Optional;
 
 /**
- * What a node supports, or what the cluster uses. A cluster uses only what all its members support,
- * and never goes back: its {@link ClusterConfiguration} has its versions, so they are the same on
- * every node at the same slot.
+ * The newest versions that a node supports, or the versions that the cluster uses. A cluster uses
+ * only versions that all its members support, and never goes back to earlier ones. The {@link
+ * ClusterConfiguration} contains the versions in use, so they are the same on every node at the
+ * same slot.
  *
  * @param level the level of the library, from 1. New kinds of decrees, records and snapshots are
  *     written only from their level on
@@ -15,7 +16,7 @@ import java.util.Optional;
 public record Versions(int level, int commands) {
 
   /**
-   * The newest level, which this release supports. Level 2 has versions of commands, and
+   * The newest level that this release supports. Level 2 introduced command versions, and
    * configurations that contain them.
    */
   public static final int NEWEST_LEVEL = 2;
@@ -42,19 +43,20 @@ public record Versions(int level, int commands) {
     }
   }
 
-  /** Returns the versions of a release that supports this level and these commands. */
+  /** Returns the versions that a node supports. A node at level 1 has only command version 1. */
   public static Versions supported(int level, int commands) {
     return new Versions(level, level < COMMANDS_LEVEL ? 1 : commands);
   }
 
   /**
-   * Returns whether a node that supports these versions can be a member of a cluster with those.
+   * Returns whether a node that supports these versions can be a member of a cluster that uses the
+   * given versions.
    */
   public boolean supports(Versions used) {
     return level >= used.level && commands >= used.commands;
   }
 
-  /** Returns what both support. */
+  /** Returns the newest versions that are supported by both. */
   public Versions common(Versions other) {
     return new Versions(Math.min(level, other.level), Math.min(commands, other.commands));
   }

@@ -1,13 +1,14 @@
 package io.github.multipaxos.model;
 
 /**
- * How a member votes and leads.
+ * The settings of a voter: whether it is a witness, its number of votes, and its priority as a
+ * leader.
  *
  * @param isWitness whether the member only votes and keeps the log. A witness has no state machine,
  *     answers no reads, and never leads
  * @param weight how many votes the member has, 1 to {@link #MAX_WEIGHT}
- * @param priority the member with the highest priority leads when it can, 0 to {@link
- *     #MAX_PRIORITY}; members with the same priority are equal
+ * @param priority leadership is transferred to the member with the highest priority when that
+ *     member is ready; 0 to {@link #MAX_PRIORITY}
  */
 public record VoterSettings(boolean isWitness, int weight, int priority) {
 

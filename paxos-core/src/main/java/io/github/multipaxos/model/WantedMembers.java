@@ -8,7 +8,8 @@ import java.util.SortedMap;
  *
  * @param members the members, each a voter or a learner
  * @param quorums the quorum sizes, in votes
- * @param isUpgrade whether the cluster is to use everything that the requesting node supports
+ * @param isUpgrade whether the cluster is to be upgraded to the newest versions that the requesting
+ *     node supports
  */
 public record WantedMembers(
     SortedMap<NodeId, ConfiguredMember> members, Quorums quorums, boolean isUpgrade) {
@@ -18,12 +19,12 @@ public record WantedMembers(
     members = SortedMaps.copyOf(members);
   }
 
-  /** Creates members of a cluster that is not upgraded. */
+  /** Creates wanted members, without an upgrade of the cluster. */
   public WantedMembers(SortedMap<NodeId, ConfiguredMember> members, Quorums quorums) {
     this(members, quorums, false);
   }
 
-  /** Creates members among which a majority of the votes is a quorum. */
+  /** Creates wanted members with majority quorums, without an upgrade of the cluster. */
   public WantedMembers(SortedMap<NodeId, ConfiguredMember> members) {
     this(members, ClusterConfiguration.majority(members));
   }

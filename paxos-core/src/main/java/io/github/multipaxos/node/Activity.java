@@ -5,8 +5,9 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Shows a watchdog whether one thread at a time is busy with a repeated piece of work, and for how
- * long. Costs the working thread two ordered stores at the beginning and two at the end.
+ * Lets a watchdog thread see whether another thread is busy with a repeated task, and for how long.
+ * At most one thread runs the task at a time. Each run costs two ordered stores at the beginning
+ * and two at the end.
  */
 final class Activity {
 

@@ -14,8 +14,9 @@ import java.util.TreeMap;
  * once (rule C6). Part of the replicated state: it changes only with the log, and is in every
  * snapshot.
  *
- * <p>Its size is bounded. For each node it covers only the latest boot that the log has shown, and
- * a limited number of ranges of sequences. Older commands are not applied any more.
+ * <p>Its size is bounded. For each node it covers only the latest boot from which a command was
+ * applied, and a limited number of ranges of sequences. Commands that are older than that are never
+ * applied.
  */
 final class AppliedCommands {
 

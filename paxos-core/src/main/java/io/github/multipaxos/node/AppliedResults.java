@@ -44,8 +44,9 @@ final class AppliedResults {
   }
 
   /**
-   * Must be called before the commands of a slot are applied. Resets the hash here, and not after
-   * the last slot of a span, because the results of that slot have yet to be compared.
+   * Must be called before the commands of a slot are applied. Resets the hash at the first slot of
+   * a span, and not after the last slot of the previous span, because the hash after that slot is
+   * still to be compared.
    */
   void begin(long slot) {
     if (slot % SPAN_SLOTS == 1) {

@@ -25,8 +25,8 @@ import org.slf4j.Logger;
  * Applies chosen decrees in slot order, each slot once, and runs the reads that are due. While the
  * node runs, the state machine is used only through this class.
  *
- * <p>The queue is only an optimization, because the log contains every chosen decree. If a decree
- * is not in the queue, because the node has just started or the queue was full, it is read from the
+ * <p>The queue is only an optimization, because the log contains every chosen decree. A decree that
+ * is not in the queue, because the node has just started or the queue was full, is read from the
  * log. A slow state machine therefore does not use up memory and does not delay other threads.
  *
  * <p>Has no thread of its own: {@link InlineApply} decides which thread calls {@link #turn}.
@@ -123,8 +123,8 @@ final class Applier<C, R> implements ReplicatedState.Outcomes<R> {
   }
 
   /**
-   * Has the next turn restore a fetched snapshot. The snapshot replaces every decree up to its
-   * slot, including those in the queue. Called by the protocol thread.
+   * Schedules a fetched snapshot to be restored in the next turn. The snapshot replaces every
+   * decree up to its slot, including those in the queue. Called by the protocol thread.
    */
   void install(SnapshotId snapshot) {
     toInstall = snapshot;
@@ -138,8 +138,8 @@ final class Applier<C, R> implements ReplicatedState.Outcomes<R> {
   }
 
   /**
-   * Has every decree up to that slot applied, from the log if it is not in the queue (rule L11).
-   * Called by the protocol thread.
+   * Schedules every decree up to that slot to be applied. Decrees that are not in the queue are
+   * read from the log (rule L11). Called by the protocol thread.
    */
   void resume(long throughSlot) {
     chosenThrough = Math.max(chosenThrough, throughSlot);
@@ -158,7 +158,10 @@ final class Applier<C, R> implements ReplicatedState.Outcomes<R> {
     schedule.close(new RejectedException(RejectedException.Reason.STOPPED, why));
   }
 
-  /** Queues a read that need not wait for any slot. Called by any thread. */
+  /**
+   * Queues a {@link io.github.multipaxos.Consistency#LOCAL} read, which does not wait for any slot.
+   * Called by any thread.
+   */
   void submitLocal(long read) {
     queue.add(read, 0);
     sleeper.wake();
@@ -179,7 +182,7 @@ final class Applier<C, R> implements ReplicatedState.Outcomes<R> {
     sleeper.sleep(nanos, () -> isUpToDate() && !isClosed);
   }
 
-  /** Returns whether this applier knows of nothing left to do. */
+  /** Returns whether nothing is left to apply, to read or to restore. */
   boolean isUpToDate() {
     return queue.isEmpty() && state.slot() >= chosenThrough && !schedule.isDue();
   }
@@ -189,8 +192,9 @@ final class Applier<C, R> implements ReplicatedState.Outcomes<R> {
   }
 
   /**
-   * Does the next piece of work. Returns false if none is possible now. This may change a moment
-   * later: a slot can be chosen while this node's own record of it is still being synced.
+   * Applies decrees, runs a read or restores a snapshot, whichever is next. Returns false if
+   * nothing can be done now. A slot may be chosen while this node's own record of it is still being
+   * synced; then a call a moment later succeeds.
    *
    * @throws IOException if the log cannot be read
    * @throws StateMachineFailure if the state machine threw
@@ -292,8 +296,9 @@ final class Applier<C, R> implements ReplicatedState.Outcomes<R> {
   }
 
   /**
-   * Reports this node's own commands to the protocol. It may not have seen these decrees, and would
-   * still wait for the commands (rule A9).
+   * Reports to the protocol which of this node's own commands are in decrees that were applied from
+   * the log. The replica may not have seen these decrees, and would otherwise still wait for the
+   * commands (rule A9).
    */
   private void tellOwn(List<Decree> decrees) {
     List<Long> sequences = new ArrayList<>();

@@ -8,8 +8,8 @@ import java.io.InputStream;
 import java.io.OutputStream;
 
 /**
- * The content of a {@link io.github.multipaxos.Backup}, from which a new cluster begins. It is that
- * of a snapshot.
+ * The replicated state in a {@link io.github.multipaxos.Backup}, with which a new cluster begins.
+ * Its format is that of a snapshot.
  */
 public final class BackupContent {
 
@@ -37,7 +37,7 @@ public final class BackupContent {
   }
 
   /**
-   * Writes the same state as a snapshot of a later slot. Call only once.
+   * Writes this state as the content of a snapshot with a later slot. Call only once.
    *
    * @param slot above the slot of the backup
    */

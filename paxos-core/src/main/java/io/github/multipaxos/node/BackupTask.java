@@ -14,8 +14,9 @@ import java.time.Instant;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Turns a snapshot into a backup, and passes it on. Runs on a thread of its own: it reads the whole
- * snapshot, and the receiver may take as long as a network does.
+ * Creates a backup from a snapshot, and passes it to a receiver. Runs on a thread of its own,
+ * because it reads the whole snapshot, and a receiver that sends the backup over a network may be
+ * slow.
  *
  * @param <T> what the receiver returns
  * @param slot the slot of the snapshot
@@ -65,7 +66,10 @@ record BackupTask<T>(
     return new SequenceInputStream(new ByteArrayInputStream(header.header()), content);
   }
 
-  /** The snapshot was replaced by two later ones, or the disk has damaged it. */
+  /**
+   * Returns the exception for a snapshot that no longer exists, because two later ones have
+   * replaced it, or that is damaged on disk.
+   */
   private RejectedException unavailable() {
     return new RejectedException(
         Reason.STORAGE,

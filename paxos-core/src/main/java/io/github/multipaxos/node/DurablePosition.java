@@ -5,7 +5,10 @@ import io.github.multipaxos.record.LogRecord;
 import io.github.multipaxos.record.LogRecord.Reached;
 import java.util.List;
 
-/** Tracks how far this node's log is durable, so that its peers can be told (rule N8). */
+/**
+ * Tracks the position up to which this node's log is durable. The transport reports it to the peers
+ * (rule N8).
+ */
 final class DurablePosition {
 
   private volatile Reached durable = Reached.NOTHING;

@@ -9,15 +9,17 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
 /**
- * The components that differ between kinds of nodes.
+ * The components that differ between a {@link ThreadedNode} and a {@link SteppedNode}.
  *
  * @param failStop stops the node
  * @param reader runs tasks that wait for the disk and answer peers
- * @param writer writes snapshots and deletes what they replace, which takes long
+ * @param writer runs slow tasks: writes snapshots, and deletes the log and the snapshots that they
+ *     replace
  * @param events receives the events of the node, on several threads
  * @param observer receives the replica and the effects after each step, on the protocol thread
- * @param appliesInline whether the current turn also applies what it has chosen, while that is
- *     fast, and wakes the apply thread for the rest; otherwise the caller runs the applier
+ * @param appliesInline returns whether the current turn also applies the decrees that were chosen
+ *     in it, as long as this is fast, and wakes the apply thread for the others. If false, the
+ *     caller runs the applier
  */
 record Environment(
     FailStop failStop,

@@ -5,8 +5,8 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Begins the {@link FlightEvents} of a node. All of its methods return null while the event is not
- * recorded, and on a Java runtime without the Flight Recorder.
+ * Begins the {@link FlightEvents} of a node. The methods return null if the event is not recorded,
+ * or if the Java runtime has no Flight Recorder.
  *
  * <p>An event costs a few nanoseconds while it is not recorded.
  */
@@ -17,7 +17,7 @@ final class FlightRecording {
 
   private final Source source;
 
-  /** Which node an event is about. */
+  /** The node to which an event belongs. */
   record Source(String cluster, int node) {}
 
   FlightRecording(NodeSettings<?, ?> settings) {

@@ -5,11 +5,11 @@ import io.github.multipaxos.record.LogRecord;
 import java.util.function.Consumer;
 
 /**
- * Takes the records with which the log is opened.
+ * Collects the records that the log contains when it is opened.
  *
- * @param state what they say about the state of the replica
+ * @param state the state of the replica, restored from the records
  * @param position how far the log is durable
- * @param damage how many records are damaged or missing
+ * @param damage counts the damaged and missing records
  */
 record FoundRecords(RecoveredState state, DurablePosition position, LogDamage damage)
     implements Consumer<LogRecord> {

@@ -17,7 +17,7 @@ final class HistoryCheck {
   private final Supplier<PrefixHashes> own;
   private final FailStop failStop;
 
-  /** The first claim about a slot that this node had not applied when the claim arrived. */
+  /** The hash of a peer, to be compared as soon as this node has applied the slot of the hash. */
   private final AtomicReference<Claim> awaited = new AtomicReference<>();
 
   private record Claim(NodeId peer, PrefixHash prefix) {}
@@ -43,16 +43,18 @@ final class HistoryCheck {
   }
 
   /**
-   * Returns whether the response refers the node to a snapshot. A snapshot would replace the state
-   * that is still to be compared, together with its hashes. The node therefore ignores such a
-   * response, and asks again until it has applied its own prefix.
+   * Returns whether the peer no longer has the requested decrees, so that this node would have to
+   * fetch a snapshot. The snapshot would replace the state that is still to be compared, with its
+   * hashes. Until this node has applied its own prefix, it therefore ignores such a response, and
+   * repeats the request.
    */
   private static boolean refersToSnapshot(Decrees decrees) {
     return decrees.decrees().isEmpty() && decrees.firstRetained() > decrees.firstSlot();
   }
 
   /**
-   * Compares a claim that waited for this slot. Called for each applied slot, so it must be cheap.
+   * Compares the hash of a peer that waited for this slot, if there is one. Called for each applied
+   * slot, so it must be cheap.
    */
   void onApplied(long slot) {
     Claim claim = awaited.get();
@@ -63,8 +65,8 @@ final class HistoryCheck {
   }
 
   /**
-   * Returns whether a snapshot continues no other history than this node's own. A witness asks this
-   * before it replaces a part of its log by the snapshot. Stops the node if the histories differ.
+   * Returns whether a snapshot belongs to this node's own history. Called by a witness before the
+   * snapshot replaces part of its log. Stops the node if the histories differ.
    */
   boolean isThatOf(SnapshotId snapshot, Checkpoint content) {
     PrefixHashes mine = own.get();

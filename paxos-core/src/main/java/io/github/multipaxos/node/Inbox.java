@@ -132,7 +132,7 @@ final class Inbox {
     }
   }
 
-  /** Returns whether there is nothing to take. Called only by the taking thread. */
+  /** Returns whether the inbox is empty. Called only by the taking thread. */
   boolean isEmpty() {
     return oldest == null && newest.get() == null;
   }

@@ -11,8 +11,8 @@ import java.util.concurrent.locks.ReentrantLock;
 final class InlineApply {
 
   /**
-   * If a piece of work takes longer than this, the apply thread does the work for a while. Far less
-   * than the time between two heartbeats, and enough for several thousand commands.
+   * If a turn takes longer than this, the apply thread applies commands for a while. The limit is
+   * far below the heartbeat interval, and enough for several thousand commands.
    */
   private static final long LIMIT_NANOS = 2_000_000;
 

@@ -24,8 +24,9 @@ final class LogAlarm implements DurableLog.FailureListener {
   }
 
   /**
-   * Sets the callback that receives the reason of each shortage and, at its end, an empty value. If
-   * a shortage was reported while the log was being opened, the callback receives it at once.
+   * Sets the callback for shortages. It receives the reason when a shortage begins, and an empty
+   * value when the shortage ends. If a shortage was reported while the log was being opened, the
+   * callback receives it at once.
    */
   synchronized void tell(Consumer<Optional<String>> onShortage) {
     this.onShortage = onShortage;

@@ -8,7 +8,7 @@ final class LogDamage {
 
   private final AtomicLong found = new AtomicLong();
 
-  /** Looks at a record with which the log was opened. */
+  /** Counts a record that was found when the log was opened, if it reports a loss. */
   void look(LogRecord record) {
     if (record instanceof LogRecord.Lost) {
       found.incrementAndGet();

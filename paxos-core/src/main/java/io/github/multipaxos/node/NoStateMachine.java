@@ -36,7 +36,10 @@ public final class NoStateMachine<C, R> implements StateMachine<C, R>, Codec<C> 
     return Versions.ANY_COMMANDS;
   }
 
-  /** Does nothing: a witness keeps the snapshots of its peers, and reads only the log's part. */
+  /**
+   * Does nothing: a witness stores the snapshots of its peers, but does not use the application's
+   * state in them.
+   */
   @Override
   public void restore(InputStream in) {}
 

@@ -21,7 +21,7 @@ final class NodeFuture<T> extends CompletableFuture<T> {
     this.userCode = userCode;
   }
 
-  /** Returns a future that completes as another one does. */
+  /** Returns a future that completes with the result or the failure of another future. */
   static <T> CompletableFuture<T> of(CompletableFuture<T> other, UserCode userCode) {
     NodeFuture<T> future = new NodeFuture<>(userCode);
     other.whenComplete(

@@ -11,8 +11,8 @@ import org.slf4j.event.Level;
 
 /**
  * Logs the notices and events of a node. Only conditions that need an operator's attention are
- * warnings. Elections and changes of connections are part of every restart, so they are logged as
- * information.
+ * logged at WARN. Elections and lost connections are part of every restart, so they are logged at
+ * INFO.
  */
 final class NodeLog {
 

@@ -8,9 +8,9 @@ import io.github.multipaxos.spi.DurableLog;
 import java.util.List;
 
 /**
- * Runs the replica: passes events to it, and has the effects of each step carried out. Has no
- * thread of its own: the node calls {@link #turn} on its protocol thread, and a simulator on any
- * thread.
+ * Runs the replica: passes events to it, and passes the effects of each step to the {@link
+ * io.github.multipaxos.protocol.EffectDispatcher}. Has no thread of its own: the node calls {@link
+ * #turn} on its protocol thread, and a simulator on any thread.
  */
 final class NodeLoop {
 

@@ -32,7 +32,8 @@ import org.jspecify.annotations.Nullable;
  * @param <R> the result type
  * @param cluster the id of the cluster
  * @param self the id of this node
- * @param members all members, including this node. After the first epoch only their addresses count
+ * @param members all members, including this node. After the first epoch, only the addresses in
+ *     this list are used
  * @param isJoining whether this node joins a cluster that exists, rather than being one of its
  *     first members
  * @param machine the application's state machine
@@ -64,7 +65,7 @@ public record NodeSettings<C, R>(
    */
   private static final long MOST_BYTES_PER_TICK = 1L << 30;
 
-  /** Creates the settings of a node that supports everything that this release does. */
+  /** Creates the settings of a node that supports the newest level of this release. */
   public NodeSettings(
       ClusterId cluster,
       NodeId self,
@@ -92,7 +93,7 @@ public record NodeSettings<C, R>(
         Versions.NEWEST_LEVEL);
   }
 
-  /** Returns what this node supports. */
+  /** Returns the newest versions that this node supports. */
   Versions supported() {
     return Versions.supported(level, machine.newestCommandVersion());
   }
@@ -139,7 +140,8 @@ public record NodeSettings<C, R>(
   }
 
   /**
-   * Checks that this node supports what the cluster uses, as far as its log and snapshots say.
+   * Checks that this node supports the versions that the cluster uses, according to the node's log
+   * and snapshots.
    *
    * @throws IOException if it does not, because it runs an older release than before
    */
@@ -150,14 +152,17 @@ public record NodeSettings<C, R>(
     }
   }
 
-  /** Returns the configuration of the first epoch, as far as this node knows it. */
+  /**
+   * Returns the configuration of the first epoch; {@link ClusterConfiguration#UNKNOWN} if this node
+   * joins later.
+   */
   ClusterConfiguration firstConfiguration() {
     return isJoining ? ClusterConfiguration.UNKNOWN : ClusterConfiguration.first(members.ids());
   }
 
   /**
-   * Returns the members from which this node learns until it knows the current ones. A node that
-   * joins is not among them.
+   * Returns the members from which this node learns chosen decrees until it knows the current
+   * members. Does not contain this node if it is joining.
    */
   private Membership initialMembership() {
     SortedSet<NodeId> ids = new TreeSet<>(members.ids());

@@ -1,6 +1,9 @@
 package io.github.multipaxos.node;
 
-/** A thread that a node needs to make progress. Code on this thread must not wait for the node. */
+/**
+ * A thread that a node needs to make progress. Code on such a thread must not wait for a future of
+ * the node.
+ */
 final class NodeThread extends Thread {
 
   private final NodeSettings<?, ?> node;

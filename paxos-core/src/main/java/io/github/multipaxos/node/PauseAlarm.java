@@ -5,8 +5,8 @@ import java.util.Locale;
 import java.util.function.Consumer;
 
 /**
- * Reports that the whole process did not run for a while. If only the protocol thread was held up,
- * {@link UserCodeWatch} names the cause.
+ * Reports that the whole process did not run for a while. If only the protocol thread was blocked,
+ * {@link UserCodeWatch} reports the cause.
  */
 final class PauseAlarm {
 
@@ -25,7 +25,10 @@ final class PauseAlarm {
     this.log = log;
   }
 
-  /** Compares the time with that of the last call. Called about ten times a second. */
+  /**
+   * Measures the time since the last call, and reports a pause if it was long. Called about ten
+   * times a second.
+   */
   void look(long nowNanos) {
     long passed = nowNanos - lookedNanos;
     boolean isPause = hasLooked && passed >= LEAST.toNanos();

@@ -29,9 +29,9 @@ final class PendingTransfer {
   }
 
   /**
-   * Completes or fails the future when a new leader is known. The event that reports this node as
-   * the leader may arrive only after a caller has requested the transfer. It is ignored, because
-   * its ballot is not above {@code since}.
+   * Completes or fails the future when a new leader is known. Ignores the event that reports this
+   * node as the leader: it may arrive after the transfer was requested, and has a ballot that is
+   * not above {@code since}.
    */
   synchronized void look(NodeEvent event) {
     if (event instanceof NodeEvent.LeaderChanged changed

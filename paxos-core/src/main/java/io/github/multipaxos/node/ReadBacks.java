@@ -24,9 +24,9 @@ import java.util.function.Supplier;
 import org.slf4j.Logger;
 
 /**
- * Reads records from the log, on another thread than the protocol: decrees for peers that missed
- * them, and votes for promises. Handles one request of each kind and peer at a time, and ignores
- * others, which the peer repeats if necessary.
+ * Reads records from the log on the reader thread: decrees for peers that missed them, and votes
+ * for promises. Handles one request of each kind and peer at a time, and ignores others, which the
+ * peer repeats if necessary.
  */
 final class ReadBacks {
 
@@ -77,8 +77,9 @@ final class ReadBacks {
   }
 
   /**
-   * Reads on the reader thread, and then replies. The peer is marked as served before the reply is
-   * sent, because the reply may cause its next request at once.
+   * Runs {@code reading} on the reader thread, and then the reply that it returns. The peer is
+   * marked as served before the reply is sent, because the reply may cause its next request at
+   * once.
    */
   private void execute(Set<NodeId> busy, NodeId peer, Supplier<Runnable> reading) {
     if (busy.add(peer)) {

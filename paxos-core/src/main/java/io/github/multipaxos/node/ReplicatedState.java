@@ -18,8 +18,8 @@ import java.util.Optional;
 
 /**
  * The replicated state of a node: the application's state machine, the replicated clock, the
- * applied commands and the hashes. Changes only with the log. Used by one thread at a time. That of
- * a witness lacks the state machine.
+ * applied commands and the hashes. Changes only with the log. Used by one thread at a time. On a
+ * witness, there is no state machine.
  *
  * @param <C> the command type
  * @param <R> the result type
@@ -110,8 +110,8 @@ final class ReplicatedState<C, R> {
   }
 
   /**
-   * Checks that this node supports what the cluster uses from here on. It may run an older release
-   * than before, or may have been away when the cluster was upgraded.
+   * Checks that this node supports the versions that the cluster uses in the next epoch. The node
+   * may run an older release than before, or may have been down when the cluster was upgraded.
    */
   private void requireSupport(ClusterConfiguration next) throws StateMachineFailure {
     Optional<String> problem = supported.whyTooOld(self, next.versions());
@@ -187,7 +187,10 @@ final class ReplicatedState<C, R> {
     return new StateHash(slot, basis, RollingHash.mix(state ^ digest));
   }
 
-  /** Returns whether this node can only fetch snapshots, because it has no state machine. */
+  /**
+   * Returns whether this node is a witness. It has no state machine, so it can fetch snapshots but
+   * not take them.
+   */
   boolean isWitness() {
     return isWitness;
   }
@@ -230,7 +233,10 @@ final class ReplicatedState<C, R> {
     }
   }
 
-  /** Reads the part before the application's state. A later release may have written it. */
+  /**
+   * Reads the library's own state, which precedes the application's state. Fails if a later release
+   * has written it.
+   */
   private static Checkpoint readCheckpoint(DataInputStream data) throws StateMachineFailure {
     try {
       return Checkpoint.readFrom(data);

@@ -18,9 +18,9 @@ import org.jspecify.annotations.Nullable;
  * (rule L10).
  *
  * <p>Covers null, strings, boxed primitives, enums by name, and arrays, records, lists, sets, maps
- * and optionals of these. Everything else, such as an object with an identity hash code, counts as
- * zero: a digest can still find a difference that is missed here, but a false alarm would stop a
- * healthy node. How to hash a class is decided once.
+ * and optionals of these. All other objects have the hash 0, because their hash codes may differ
+ * between processes, and a false alarm would stop a healthy node. A digest of the state machine can
+ * still find such a difference. The way to hash a class is chosen once and cached.
  */
 final class ResultHash {
 

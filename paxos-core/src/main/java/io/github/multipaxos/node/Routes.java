@@ -41,7 +41,7 @@ final class Routes {
     }
   }
 
-  /** The latest report of another member, and when a message last came from it. */
+  /** The latest reachability report of another member, and the time of the last message from it. */
   private static final class Neighbour {
     private volatile long heardTick = NEVER;
     private volatile Reachability told = Reachability.NONE;

@@ -17,7 +17,8 @@ final class SnapshotSchedule {
   private static final Logger LOG = AsyncLogger.of("io.github.multipaxos.node");
 
   /**
-   * The minimum number of slots between two queries of the log, which searches an index for each.
+   * The minimum number of slots between two calls of {@code storedBytes}, which searches an index
+   * of the log.
    */
   private static final int SLOTS_BETWEEN_QUESTIONS = 16;
 
@@ -85,7 +86,10 @@ final class SnapshotSchedule {
     }
   }
 
-  /** Continues the count from the snapshot before, because the log keeps everything since then. */
+  /**
+   * Handles a failed snapshot: counts from the previous snapshot again, because the log still keeps
+   * everything since then.
+   */
   private void onFailed() {
     writing = CompletableFuture.completedFuture(0L);
     lastSlot = slotBefore;
@@ -112,8 +116,8 @@ final class SnapshotSchedule {
   }
 
   /**
-   * Captures the state and starts to write the snapshot. A witness fetches one from its peers
-   * instead.
+   * Captures the state and starts to write the snapshot. A witness fetches a snapshot from its
+   * peers instead.
    */
   void begin(ReplicatedState<?, ?> state, Snapshots snapshots) {
     slotBefore = lastSlot;

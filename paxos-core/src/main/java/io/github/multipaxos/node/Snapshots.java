@@ -49,9 +49,9 @@ final class Snapshots {
   private static final int BUFFER_BYTES = 64 << 10;
 
   /**
-   * How long a snapshot is kept at least for a peer that does not request the next part. A peer
-   * that has been fetching for longer may be away for as long as it has been fetching: it may be
-   * restarting, and needs the rest of the same snapshot.
+   * The minimum time for which a snapshot is kept for a peer that has stopped requesting parts. If
+   * the peer had been fetching for longer than this, the snapshot is kept for as long as the peer
+   * had been fetching: it may be restarting, and will need the rest of the same snapshot.
    */
   private static final long LEAST_PIN_NANOS = 10_000_000_000L;
 
@@ -84,14 +84,17 @@ final class Snapshots {
    */
   private record Pin(SnapshotId snapshot, long firstNanos, long lastNanos) {
 
-    /** Returns whether the peer has given up. */
+    /**
+     * Returns whether the peer has requested no part for so long that the snapshot need not be kept
+     * for it.
+     */
     boolean isOver(long nanos) {
       return nanos - lastNanos >= Math.max(LEAST_PIN_NANOS, lastNanos - firstNanos);
     }
   }
 
   /**
-   * Creates an object that has not restored any snapshot yet.
+   * Creates the manager of a node that has not restored any snapshot yet.
    *
    * @param partBytes the size of the parts that are sent to peers
    */
@@ -125,9 +128,10 @@ final class Snapshots {
   }
 
   /**
-   * Restores the newest intact snapshot that is ahead of the state. Deletes damaged snapshots,
-   * because they would count as kept in place of intact ones. Does not delete snapshots that cannot
-   * be read: otherwise a failing disk would cause the loss of all snapshots.
+   * Restores the newest intact snapshot that is ahead of the state. Deletes damaged snapshots: only
+   * two snapshots are kept, and a damaged one would take the place of an intact one. Does not
+   * delete snapshots that cannot be read: otherwise a failing disk would cause the loss of all
+   * snapshots.
    */
   void restoreNewest(ReplicatedState<?, ?> state) throws IOException, StateMachineFailure {
     for (SnapshotId snapshot : readable()) {
@@ -197,7 +201,10 @@ final class Snapshots {
     }
   }
 
-  /** Returns the message of the disk, which names the file, or the exception of the application. */
+  /**
+   * Returns the message of an {@code IOException}, which names the file, or the text of an
+   * exception that the application threw.
+   */
   private static String causeOf(Throwable e) {
     return e instanceof IOException && e.getMessage() != null ? e.getMessage() : e.toString();
   }
@@ -212,9 +219,9 @@ final class Snapshots {
   }
 
   /**
-   * Keeps a fetched snapshot of slots that this witness has learnt, in place of older snapshots and
-   * of the log before it. Does nothing if its history differs from that of this node, which then
-   * stops.
+   * Lets a fetched snapshot replace older snapshots and the log before it, on a witness that has
+   * learnt these slots already. Does nothing if its history differs from that of this node, which
+   * then stops.
    */
   void adopt(SnapshotId snapshot, HistoryCheck history, LongSupplier appliedThrough) {
     run(
@@ -327,9 +334,9 @@ final class Snapshots {
   }
 
   /**
-   * Continues what an earlier process may have left unfinished: keeps the oldest snapshot for a
-   * while, because a peer may need the rest of it, and returns how much of a snapshot this node has
-   * fetched itself.
+   * Resumes the transfers that were in progress when the node last stopped. Keeps the oldest
+   * snapshot for a while, because a peer may need the rest of it, and returns how much of a
+   * snapshot this node itself has fetched.
    */
   PartialSnapshot resumeTransfers() throws IOException {
     List<SnapshotId> all = readable();

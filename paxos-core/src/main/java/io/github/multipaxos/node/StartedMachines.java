@@ -68,7 +68,10 @@ final class StartedMachines {
     STARTED.replace(new Identity(machine), true);
   }
 
-  /** Removes a state machine whose start has failed, unless its state may have been changed. */
+  /**
+   * Allows a state machine whose start has failed to be started again, unless its state may have
+   * been changed.
+   */
   static void removeUntouched(StateMachine<?, ?> machine) {
     STARTED.remove(new Identity(machine), false);
   }

@@ -98,12 +98,14 @@ public final class SteppedNode<C, R> {
     return parts.applier().takeSnapshot();
   }
 
-  /** Returns whether {@link #turn} has more to process than the time. */
+  /**
+   * Returns whether the inbox has events, so that {@link #turn} would process more than the tick.
+   */
   public boolean hasEvents() {
     return parts.protocol().hasEvents();
   }
 
-  /** Runs one turn of the protocol, with the time and the events in the inbox. */
+  /** Runs one turn of the protocol with the current tick and the events in the inbox. */
   public void turn() {
     parts.protocol().turn();
   }
@@ -164,7 +166,7 @@ public final class SteppedNode<C, R> {
     transferLeadership(NodeId.NOBODY);
   }
 
-  /** Makes the next turn answer all operations in flight. It is the last one before the end. */
+  /** Makes the next turn, which must be the last one, answer all operations in flight. */
   public void endClose() {
     parts.inbox().put(new Event.Closing());
   }

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class Stopwatch implements DurableLog.SyncListener {
 
-  /** The start of a duration that no receiver wants. */
+  /** The start time that stands for a duration that is not measured. */
   private static final long OFF = Long.MIN_VALUE;
 
   private final TimeSource time;
@@ -43,7 +43,7 @@ final class Stopwatch implements DurableLog.SyncListener {
     return recording;
   }
 
-  /** Returns the start of a duration. */
+  /** Returns the current time, or {@link #OFF} if there is no receiver. */
   private long began() {
     return receivers.isEmpty() ? OFF : time.nanos();
   }

@@ -5,9 +5,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Tracks when application code runs on a thread of this node: the state machine, a query, or a
- * callback of a future. Such code must not wait for the node. An interrupt that it leaves on the
- * thread is cleared, because it would close the files of the log; the context class loader is
- * restored.
+ * callback of a future. Such code must not wait for the node. Afterwards the interrupt flag of the
+ * thread is cleared, because an interrupt would close the files of the log, and the context class
+ * loader is restored.
  */
 final class UserCode {
 
@@ -37,7 +37,10 @@ final class UserCode {
     return queries;
   }
 
-  /** Returns the activity of the callbacks of results, which run where commands are applied. */
+  /**
+   * Returns the activity of callbacks on the results of commands, which run on the thread that
+   * applies the commands.
+   */
   Activity callbacks() {
     return callbacks;
   }
@@ -71,8 +74,8 @@ final class UserCode {
   }
 
   /**
-   * Returns the stack trace of the first proposal from inside, but only once; null if there is
-   * none.
+   * Returns, only once, the stack trace of the first proposal that was made inside the state
+   * machine or a query; null if there is none.
    */
   @Nullable Throwable takeProposedInside() {
     Throwable first = hasToldProposedInside ? null : proposedInside.get();
@@ -85,14 +88,17 @@ final class UserCode {
     return Thread.currentThread().getContextClassLoader();
   }
 
-  /** Undoes what application code did to the calling thread, if that is a thread of the node. */
+  /**
+   * Clears the interrupt flag and restores the context class loader, if the calling thread belongs
+   * to the node.
+   */
   void clean(@Nullable ClassLoader before) {
     if (isOnNodeThread()) {
       cleanThread(before);
     }
   }
 
-  /** Undoes what application code did to the calling thread. */
+  /** Clears the interrupt flag of the calling thread and restores its context class loader. */
   static void cleanThread(@Nullable ClassLoader before) {
     Thread.interrupted();
     if (contextClassLoader() != before) {

@@ -18,12 +18,14 @@ final class UserCodeWatch {
    */
   private static final int FIRST_REPORT = 8;
 
-  /** The same for a snapshot, for which no caller waits: 30 seconds. */
+  /**
+   * The number of checks before a slow snapshot is reported, for which no caller waits: 30 seconds.
+   */
   private static final int SNAPSHOT_REPORT = 300;
 
   /**
-   * The advice for code that waits for a future. {@link NodeFuture} refuses that, but the future of
-   * {@code CompletableFuture.allOf} does not.
+   * The advice for code that waits for a future. {@link NodeFuture} throws an exception in this
+   * case, but the future of {@code CompletableFuture.allOf} does not.
    */
   private static final String WAITS_FOR_FUTURE =
       ". It waits for a future that this thread may have to complete: chain the next step with"

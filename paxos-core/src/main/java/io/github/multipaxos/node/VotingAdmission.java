@@ -14,9 +14,9 @@ import java.util.TreeSet;
 import org.slf4j.Logger;
 
 /**
- * Tracks which peers must still confirm this node's new data directory, that is, that they have
- * never met another one under its id (rule N4). When all have confirmed it, that is recorded
- * durably and never requested again.
+ * Tracks which peers must still confirm this node's new data directory (rule N4). A peer confirms
+ * that it has never met another directory under this node's id. When all peers have done so, the
+ * node records this durably, and never asks for confirmations again.
  */
 final class VotingAdmission {
 
@@ -48,8 +48,8 @@ final class VotingAdmission {
   }
 
   /**
-   * Checks that no peer has permanently rejected the data directory. The peers might accept its
-   * boot count after enough restarts.
+   * Checks that no peer has permanently rejected the data directory. Without this check, the peers
+   * might accept the directory after enough restarts, when its boot count has caught up.
    *
    * @throws IOException if one has
    */
@@ -71,8 +71,8 @@ final class VotingAdmission {
   }
 
   /**
-   * Takes the members of an epoch. Returns whether they include this node with its present
-   * directory, so that it may vote.
+   * Handles the configuration of a new epoch. Returns whether it contains this node with its
+   * present directory, so that the node may vote.
    */
   boolean onConfiguration(ClusterConfiguration configuration) {
     ConfiguredMember member = configuration.members().get(self.node());

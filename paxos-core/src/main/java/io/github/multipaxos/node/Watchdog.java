@@ -4,8 +4,8 @@ import java.util.List;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * Runs checks about ten times a second that must not depend on the node's other threads, and shuts
- * the node down when it has failed or is closed.
+ * Runs periodic checks, about ten per second, on a thread that does not depend on the node's other
+ * threads. Shuts the node down when it has failed or is closed.
  */
 final class Watchdog implements Runnable {
 

@@ -17,9 +17,9 @@
  *       was stuck, reports application code that blocks another thread, and shuts the node down.
  * </ul>
  *
- * <p>The parts do not depend on these threads. {@link io.github.multipaxos.node.ThreadedNode} runs
- * each part on its thread. {@link io.github.multipaxos.node.SteppedNode} has no threads: a
- * simulator calls each part when it wants its next piece of work done.
+ * <p>The components do not depend on these threads. {@link io.github.multipaxos.node.ThreadedNode}
+ * runs each component on its thread. {@link io.github.multipaxos.node.SteppedNode} has no threads:
+ * a simulator calls each component when it is to do its next piece of work.
  *
  * <p>The log and the transport have threads of their own. The transport's threads put messages into
  * the inbox. The log's thread sends vows, as soon as their records are durable.

@@ -15,7 +15,7 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Promises ballots and votes for decrees, and remembers both: the safety of the protocol rests on
+ * Promises ballots and votes for decrees, and remembers both: the safety of the protocol depends on
  * this memory. Promises and votes are vows, so they wait for the disk. Changes of role or leader do
  * not affect them.
  *
@@ -24,7 +24,10 @@ import org.jspecify.annotations.Nullable;
  */
 final class Acceptor {
 
-  /** The most by which a round may exceed the promised one. Correct nodes increase it by 1. */
+  /**
+   * The largest difference between a ballot's round and the promised round that is accepted.
+   * Correct nodes increase the round by 1.
+   */
   static final long ROUND_LEAP_LIMIT = 1L << 32;
 
   private final Outbox outbox;
@@ -37,8 +40,8 @@ final class Acceptor {
   /**
    * Creates an acceptor with the promise and the votes that were recovered from the log.
    *
-   * @param pageBytes the most bytes of votes in one page of a promise, unless a single vote is
-   *     larger
+   * @param pageBytes the maximum size of the votes in one page of a promise, in bytes, unless a
+   *     single vote is larger
    */
   Acceptor(Outbox outbox, Clock clock, RecoveredState recovered, long pageBytes) {
     this.outbox = outbox;
@@ -51,8 +54,9 @@ final class Acceptor {
   }
 
   /**
-   * Begins an epoch: promises its beginning, and with it no ballot of an earlier one (rule M2). The
-   * votes above the stop sign were cast in earlier epochs, and are void.
+   * Begins an epoch: promises the lowest ballot of the epoch, so that this node never votes in an
+   * earlier epoch again (rule M2). Its votes above the stop sign were cast in earlier epochs, and
+   * are void.
    */
   void enter(long epoch) {
     Ballot beginning = Ballot.beginning(epoch);
@@ -72,7 +76,10 @@ final class Acceptor {
     return votes;
   }
 
-  /** Returns whether a correct node can have reached the ballot by counting (rule A6). */
+  /**
+   * Returns whether a correct node can be using this ballot, or whether its round is too far above
+   * the promised round (rule A6).
+   */
   boolean isPlausible(Ballot ballot) {
     boolean isLater = ballot.epoch() > promised.epoch();
     Ballot base = isLater ? Ballot.beginning(ballot.epoch()) : promised;
@@ -94,10 +101,10 @@ final class Acceptor {
 
   /**
    * Sends one page of the promise (rules A4 and A9). The page contains the votes from the requested
-   * slot on, up to its size limit or to the first vote whose decree must be read from the log. If
-   * the first vote is such a vote, the page is sent after the read. The candidate requests the next
-   * page when it has received this one, so a promise of any size takes no more space on the network
-   * than one page.
+   * slot on. It ends at its size limit, or before the first vote whose decree is not in memory. If
+   * the decree of the very first vote is not in memory, the page is sent after the decree has been
+   * read from the log. The candidate requests the next page when it has received this one, so a
+   * promise of any size takes no more space on the network than one page.
    */
   private void promise(NodeId to, Prepare prepare, long chosenThrough, long firstRetained) {
     long firstSlot = Math.max(prepare.firstSlot(), chosenThrough + 1);
@@ -122,10 +129,10 @@ final class Acceptor {
   }
 
   /**
-   * Continues a promise when votes have been read from the log for it (rule A9). The page reflects
-   * the current state: a vote that was read counts only if its ballot is still that of this node's
-   * latest vote in the slot. Sends nothing if a higher ballot has been promised meanwhile; the
-   * candidate is refused when it asks again.
+   * Sends the next page of a promise with votes that were read from the log (rule A9). The state
+   * may have changed during the read: a vote counts only if its ballot is still the ballot of this
+   * node's latest vote in the slot. Sends nothing if a higher ballot has been promised meanwhile;
+   * the candidate will repeat its request, and be refused.
    */
   void onVotesRead(Event.VotesRead read, long chosenThrough, long firstRetained) {
     Ballot asked = read.prepare().ballot();
@@ -164,7 +171,10 @@ final class Acceptor {
         page);
   }
 
-  /** Marks a slot as faulty because the log has another vote there than the latest (rule A8). */
+  /**
+   * Marks a slot as faulty, because the vote in the log is not this node's latest vote in that slot
+   * (rule A8).
+   */
   private void lose(long slot) {
     votes.remove(slot);
     faultyThrough = Math.max(faultyThrough, slot);
@@ -172,9 +182,9 @@ final class Acceptor {
 
   /**
    * Sends a page, and states up to which slot votes may be lost (rule A8). A slot above the prefix
-   * may be known to be chosen although its decree is lost. This node has forgotten its vote there,
-   * so the slot is faulty too. A vote that the log could not read is faulty in this page only: the
-   * next prepare triggers another read.
+   * may be known to be chosen although its decree is lost. This node no longer knows its vote
+   * there, so the slot is faulty too. A vote that the log could not read is faulty in this page
+   * only: the next prepare triggers another read.
    */
   private void sendPage(
       NodeId to,

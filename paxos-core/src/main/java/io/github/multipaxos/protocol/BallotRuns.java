@@ -34,7 +34,7 @@ final class BallotRuns {
     return byFirstSlot.isEmpty();
   }
 
-  /** Returns the ballot of that slot, or null if it has none. */
+  /** Returns the ballot of that slot, or null if the slot has none. */
   @Nullable Ballot get(long slot) {
     Map.Entry<Long, Run> run = byFirstSlot.floorEntry(slot);
     return run == null || run.getValue().throughSlot() < slot ? null : run.getValue().ballot();
@@ -88,7 +88,10 @@ final class BallotRuns {
     byFirstSlot.clear();
   }
 
-  /** Returns the first slot from this one on that has a ballot; MAX_VALUE if none has. */
+  /**
+   * Returns the lowest slot at or above this slot that has a ballot; {@link Long#MAX_VALUE} if
+   * there is none.
+   */
   long firstFrom(long slot) {
     if (get(slot) != null) {
       return slot;
@@ -102,12 +105,14 @@ final class BallotRuns {
     return byFirstSlot.floorEntry(slot).getValue().throughSlot();
   }
 
-  /** Returns the last slot that has a ballot; 0 if none has. */
+  /** Returns the highest slot that has a ballot; 0 if there is none. */
   long last() {
     return byFirstSlot.isEmpty() ? 0 : byFirstSlot.lastEntry().getValue().throughSlot();
   }
 
-  /** Visits the runs within these slots, in slot order. Slots without a ballot cost nothing. */
+  /**
+   * Visits the runs within this range of slots, in slot order. Slots without a ballot cost no time.
+   */
   void forEach(long firstSlot, long throughSlot, Visitor visitor) {
     long slot = firstFrom(firstSlot);
     while (slot <= throughSlot) {

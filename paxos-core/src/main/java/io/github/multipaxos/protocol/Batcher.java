@@ -48,9 +48,10 @@ final class Batcher {
   }
 
   /**
-   * Returns the commands for the next {@code Forward} to the leader of {@code ballot}. Empty if
-   * none wait, or if commands worth a window of bytes are already in flight to leaders: the network
-   * drops what exceeds its capacity, and a retransmission costs far more time than waiting here.
+   * Returns the commands for the next {@code Forward} to the leader of {@code ballot}. Empty if no
+   * commands wait, or if the commands in flight to leaders already fill the window, in bytes. The
+   * network drops messages that exceed its capacity, and a retransmission costs far more time than
+   * waiting here.
    */
   List<Command> forLeader(Ballot ballot, long tick) {
     Batch batch = new Batch();

@@ -9,13 +9,13 @@ import java.util.TreeSet;
 
 /**
  * Fetches chosen decrees that this node missed, with one request at a time (rule L5). Every peer
- * keeps a log, so any of them can be the source.
+ * has a log, so any peer can send them.
  */
 final class CatchUp {
 
   /**
-   * The age from which a gap is fetched. A younger gap is probably due to reordered messages, and
-   * closes by itself.
+   * How long a gap must exist before its decrees are fetched. A gap that is younger is probably
+   * caused by reordered messages, and then closes without a fetch.
    */
   private static final int GRACE_TICKS = 2;
 
@@ -24,7 +24,7 @@ final class CatchUp {
   private final NodeId self;
   private final List<NodeId> peers = new ArrayList<>();
 
-  /** The peers whose logs no longer have the slot above the prefix. */
+  /** The peers whose logs no longer contain the next slot that this node needs. */
   private final TreeSet<NodeId> lacking = new TreeSet<>();
 
   private final int retransmitTicks;
@@ -32,7 +32,10 @@ final class CatchUp {
   private long wantedThrough;
   private NodeId source = NodeId.NOBODY;
 
-  /** The peer whose snapshot is being fetched, and this node's prefix when the transfer began. */
+  /**
+   * The peer that sends its snapshot, and the last slot of this node's chosen prefix when the
+   * transfer began.
+   */
   private NodeId giver = NodeId.NOBODY;
 
   private long givenFrom;
@@ -58,7 +61,7 @@ final class CatchUp {
     begin(config.membership());
   }
 
-  /** Asks the members of a new epoch from now on. */
+  /** Replaces the peers from which decrees are fetched by the members of a new epoch. */
   void begin(Membership membership) {
     peers.clear();
     peers.addAll(membership.all());
@@ -98,8 +101,8 @@ final class CatchUp {
   }
 
   /**
-   * Asks one peer after the other whether this node lacks decrees, while no leader is known that
-   * would announce its prefix.
+   * Asks one peer after another for the next decree. Needed only while no leader is known, because
+   * a leader announces its chosen prefix.
    */
   void probe(boolean isLeaderKnown, long chosenThrough, long tick) {
     if (isLeaderKnown) {
@@ -112,9 +115,11 @@ final class CatchUp {
   }
 
   /**
-   * Handles a peer's answer to a fetch. If the prefix has grown, the next request is sent in the
-   * same step. Otherwise the next peer is asked; when all have been asked, only after the
-   * retransmission timeout.
+   * Handles a peer's response to a fetch. If the response has extended the prefix, the same peer
+   * gets the next request in this step. Otherwise the next peer gets the request; when all peers
+   * have been asked, this waits for the retransmission timeout.
+   *
+   * @param hasHelped whether the response has extended the prefix
    */
   void onDecrees(boolean hasHelped) {
     isAsking = false;
@@ -128,7 +133,10 @@ final class CatchUp {
     }
   }
 
-  /** Turns to the next peer, because the log of this one no longer has the requested slot. */
+  /**
+   * Sends the request to the next peer, because the log of this peer no longer contains the
+   * requested slot.
+   */
   void onLacking(NodeId peer) {
     isAsking = false;
     isFlowing = true; // ask the next peer without a grace period

@@ -8,8 +8,8 @@ import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Holds the slots that are known to be chosen above a gap: either with their decrees, or only the
- * fact that the log has the decrees (rule A9).
+ * Holds the slots above a gap that are known to be chosen. For some of them it holds the decree;
+ * for the others it only records that the decree is in the log (rule A9).
  */
 final class ChosenAhead {
 
@@ -41,7 +41,10 @@ final class ChosenAhead {
     }
   }
 
-  /** Adds slots whose chosen decrees are the latest records that the log has of them. */
+  /**
+   * Adds slots whose chosen decrees are only in the log: for each of them, the latest record of the
+   * slot has the chosen decree.
+   */
   void addInLog(long firstSlot, long throughSlot) {
     inLog.add(firstSlot, throughSlot);
   }
@@ -51,7 +54,10 @@ final class ChosenAhead {
     return decrees.remove(slot);
   }
 
-  /** Returns the last slot of the run in the log that contains this slot; 0 if none does. */
+  /**
+   * Returns the last of the consecutive slots, beginning with this one, whose decrees are only in
+   * the log; 0 if the decree of this slot is not.
+   */
   long inLogThrough(long slot) {
     return inLog.contains(slot) ? inLog.throughOf(slot) : 0;
   }
@@ -66,7 +72,10 @@ final class ChosenAhead {
     decrees.forEach(visitor);
   }
 
-  /** Returns the bytes of these decrees and of the votes in memory, each slot counted once. */
+  /**
+   * Returns the size of these decrees and of the votes in memory, in bytes. A slot that has both is
+   * counted once.
+   */
   long bytesWith(Votes votes) {
     SortedMap<Long, Decree> held = new TreeMap<>(decrees);
     votes.held().forEach((slot, vote) -> held.put(slot, vote.decree()));

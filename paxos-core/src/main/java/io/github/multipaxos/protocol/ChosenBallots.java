@@ -3,9 +3,10 @@ package io.github.multipaxos.protocol;
 import io.github.multipaxos.model.Ballot;
 
 /**
- * Remembers up to which slot decrees were chosen in which ballot (rule L12). Contains only decrees
- * for which this node has proof of the ballot: its own vote in that ballot, and the watermark or
- * the count of that ballot's leader. Distinguishes only the latest ballot from all lower ones.
+ * Records the last slot that was chosen in the latest ballot, and the last slot that was chosen in
+ * any lower ballot (rule L12). Includes a slot only if this node can prove the ballot in which its
+ * decree was chosen: the node voted in that ballot, and the leader of that ballot has counted a
+ * quorum or announced the slot as chosen.
  */
 final class ChosenBallots {
 
@@ -35,7 +36,7 @@ final class ChosenBallots {
     }
   }
 
-  /** Forgets the slots up to this one. */
+  /** Removes the slots up to this one. */
   void forgetThrough(long slot) {
     throughInLatest = throughInLatest > slot ? throughInLatest : 0;
     throughBefore = throughBefore > slot ? throughBefore : 0;

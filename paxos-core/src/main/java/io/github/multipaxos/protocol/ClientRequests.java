@@ -10,9 +10,9 @@ import io.github.multipaxos.model.NodeId;
 import java.util.List;
 
 /**
- * Handles the requests of clients, both of this node and of others that forward them. Routes each
- * request to the leader, and ensures that it gets exactly one answer, before its deadline (rules C1
- * and C5).
+ * Handles the requests of clients, both those of this node and those that other nodes forward.
+ * Routes each request to the leader, and ensures that it gets exactly one answer, before its
+ * deadline (rules C1 and C5).
  */
 final class ClientRequests {
 
@@ -39,7 +39,10 @@ final class ClientRequests {
     proposals.onProposed(proposed.command(), proposed.deadlineTick());
   }
 
-  /** Accepts a read. If leases are off, a read that may use a lease is handled like any other. */
+  /**
+   * Accepts a read. If leases are disabled, a read that allows a lease is handled as a linearizable
+   * read.
+   */
   void onRead(Event.Read asked, long tick) {
     if (asked instanceof Event.StaleReadAsked stale) {
       reads.onReadAsked(stale, tick);
@@ -81,7 +84,9 @@ final class ClientRequests {
     leasedReads.close();
   }
 
-  /** Passes on the decrees that have joined the prefix. */
+  /**
+   * Delivers newly chosen decrees to the state machine, and stops waiting for the commands in them.
+   */
   void onChosen(List<Effects.Chosen> chosen) {
     for (Effects.Chosen one : chosen) {
       outbox.chosen(one);
@@ -89,7 +94,7 @@ final class ClientRequests {
     }
   }
 
-  /** Completes commands that were applied from a snapshot or from the log. */
+  /** Removes commands of this node that were applied from a snapshot or from the log. */
   void onApplied(List<Long> sequences) {
     sequences.forEach(proposals::onApplied);
   }
@@ -135,7 +140,7 @@ final class ClientRequests {
         .forEach(overdue -> outbox.send(leader.node(), new Forward(leader, overdue)));
   }
 
-  /** Requests a read index from the leader of that ballot, which may be this node. */
+  /** Requests a read index from the leader of that ballot, which may be this node itself. */
   void askIndex(Ballot leader, long tick) {
     reads.ask(leader, tick);
     leasedReads.ask(leader, tick);

@@ -13,8 +13,8 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The epoch that this node's chosen prefix has reached. The node promises, votes and campaigns only
- * in this epoch (rule M2).
+ * The epoch of the next slot after this node's chosen prefix. The node promises, votes and
+ * campaigns only in this epoch (rule M2).
  */
 final class CurrentEpoch {
 
@@ -51,8 +51,8 @@ final class CurrentEpoch {
   /**
    * Enters the next epoch.
    *
-   * @param end the stop sign of the previous one
-   * @param first the first slot of the next one
+   * @param end the stop sign of the previous epoch
+   * @param first the first slot of the next epoch
    */
   void enter(StopSign end, long first) {
     firstSlot = first;
@@ -61,14 +61,17 @@ final class CurrentEpoch {
     isSuccessor = end.successor().equals(self);
   }
 
-  /** Returns whether a ballot belongs to an epoch that this node has not reached. */
+  /**
+   * Returns whether this node's epoch is before that of the ballot, so that the node must catch up
+   * first.
+   */
   boolean isBefore(Ballot ballot) {
     return configuration.epoch() < ballot.epoch();
   }
 
   /**
-   * Takes a message from an epoch that this node has not reached. A prepare is kept until the node
-   * reaches that epoch, because the candidate would otherwise have to send it again.
+   * Handles a message from an epoch that this node has not reached yet. Keeps a prepare until the
+   * node reaches that epoch, so that the candidate need not send it again.
    *
    * @param ballot the highest ballot that the message names
    */
@@ -98,10 +101,10 @@ final class CurrentEpoch {
   }
 
   /**
-   * Returns whether this node is not a member and has learnt a decree of the epoch. It then asks no
-   * more on its own: as a removed member it has seen that the others continue without it, and as a
-   * joining one it will hear from the leader. While members join, it continues to ask, because a
-   * client of this node may wait for the end of that change.
+   * Returns whether this node can stop asking peers for decrees: it is not a member, and has learnt
+   * a decree of the epoch. If it was removed, it has seen that the others continue without it; if
+   * it is to be added, the leader will contact it. While other members join, this node continues to
+   * ask, because one of its clients may wait for the end of that change.
    */
   boolean isLeft(long chosenThrough) {
     return !membership.all().contains(self)
@@ -124,12 +127,15 @@ final class CurrentEpoch {
     return membership.mayLead(node);
   }
 
-  /** Records the incarnation of a member's data directory, with which the member may vote later. */
+  /**
+   * Records the incarnation of a member's data directory. The next configuration allows the member
+   * to vote with this directory.
+   */
   void onIdentified(NodeId member, long incarnation) {
     incarnations.put(member, incarnation);
   }
 
-  /** Returns the configuration in which the joining members vote. */
+  /** Returns the configuration of the next epoch, in which the joining members vote. */
   ClusterConfiguration completed() {
     return configuration.completed(member -> incarnations.getOrDefault(member, 0L));
   }

@@ -13,9 +13,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Delays watermark messages for which no node is waiting. If the next proposal follows soon, its
- * {@code Accept} contains the watermark as well. Otherwise the message is sent at the next tick.
- * When commands come one at a time, this saves one message to each peer per command.
+ * Delays {@code Chosen} messages for which no node is waiting. If the next proposal follows soon,
+ * its {@code Accept} contains the watermark as well. Otherwise the message is sent at the next
+ * tick. When commands come one at a time, this saves one message to each peer per command.
  *
  * <p>Delaying or dropping these messages is safe, because any message may be lost.
  */
@@ -54,8 +54,8 @@ final class DeferredWatermarks {
   }
 
   /**
-   * Returns whether other nodes wait for the watermark. They need it to answer their own clients,
-   * and after a no-op, with which a new leader begins.
+   * Returns whether another node waits for the watermark: to answer a client of its own, or to
+   * learn that the first no-op of a new leader is chosen.
    */
   private boolean isAwaited(List<Effects.Chosen> chosen) {
     for (Effects.Chosen one : chosen) {

@@ -11,12 +11,12 @@ import java.util.TreeSet;
 import java.util.function.Predicate;
 
 /**
- * Compares the hashes of the replicas' states, slot by slot (rule L10). Witnesses have no state,
- * and are not counted. The leader collects them from all followers and tells all nodes the hash
- * that a majority has. A node with another hash on the same basis stops; this includes the leader.
- * While too few nodes are connected for a majority to agree, the leader reports that replicas
- * differ, and stops if no voter is reachable that could decide. Only the latest slots are kept: a
- * node that lags is compared later.
+ * Compares the hashes of the replicas' states, slot by slot (rule L10). The leader collects the
+ * hashes of all followers, and sends all nodes the hash that a majority has. A node with another
+ * hash on the same basis stops, even if it is the leader. Witnesses have no state and are not
+ * counted. If the hashes differ and too few nodes are connected for a majority, the leader reports
+ * the difference; it stops if no other reachable voter could decide which state is correct. Only
+ * the hashes of the latest slots are kept; a lagging node is compared when it has caught up.
  */
 final class DivergenceDetector {
 
@@ -31,15 +31,18 @@ final class DivergenceDetector {
   private StateHash newest = StateHash.NONE;
   private StateHash agreed = StateHash.NONE;
 
-  /** The hashes that were last found to differ without a majority that agrees. */
+  /** The latest hashes that differ while no majority of the replicas has the same hash. */
   private SortedMap<NodeId, StateHash> undecided = SortedMaps.empty();
 
-  /** The last tick without such a difference, and whether the difference was reported. */
+  /**
+   * The last tick in which no such difference existed, and whether the present difference was
+   * reported.
+   */
   private long undecidedTick;
 
   private boolean isReported;
 
-  /** The last tick in which a voter was reachable that could decide. */
+  /** The last tick in which a voter was reachable whose hash could still produce a majority. */
   private long undecidableTick;
 
   DivergenceDetector(ReplicaConfig config, Outbox outbox) {
@@ -49,7 +52,7 @@ final class DivergenceDetector {
     this.mostUndecidableTicks = 2L * config.timing().electionTicks();
   }
 
-  /** Records the hash of this node's own state, and compares it. */
+  /** Records the hash of this node's own state, and compares it with the hash of the majority. */
   void onHashed(StateHash hash) {
     newest = hash;
     own.put(hash.slot(), hash);
@@ -88,7 +91,10 @@ final class DivergenceDetector {
     compareAll(hashes);
   }
 
-  /** Remembers the hashes if they differ. Called when no majority agrees. */
+  /**
+   * Stores the hashes in {@link #undecided} if they differ. Called when no majority has the same
+   * hash.
+   */
   private void compareAll(SortedMap<NodeId, StateHash> hashes) {
     boolean isSame =
         hashes.values().stream().noneMatch(a -> hashes.values().stream().anyMatch(a::contradicts));
@@ -98,10 +104,10 @@ final class DivergenceDetector {
   }
 
   /**
-   * Checks in each tick of a leader whether a difference can still be decided. The leader continues
-   * while a voter is reachable that has not reported its hash. Without such a voter nothing shows
-   * which state is correct, so the leader stops rather than answer reads from a state that may lack
-   * acknowledged commands. Reports the difference once, unless a majority decides soon.
+   * Checks, in each tick of a leader, whether the reachable voters can still show which of the
+   * differing states is correct. While a voter is reachable that has not reported its hash, the
+   * leader continues. Otherwise it stops, because its own state may lack acknowledged commands, and
+   * reads would return wrong results. Reports a difference once, unless a majority decides soon.
    *
    * @param isHeard returns whether a voter is reachable
    */
@@ -140,7 +146,9 @@ final class DivergenceDetector {
     return membership.isMajorityOfStates(same);
   }
 
-  /** Records the hash that a majority has. Stops this node if its own hash contradicts it. */
+  /**
+   * Records the hash of a majority. Stops this node if its own hash for the same slot is different.
+   */
   void onAgreed(StateHash hash) {
     if (hash.slot() > agreed.slot()) {
       agreed = hash;
@@ -183,7 +191,7 @@ final class DivergenceDetector {
     return newest;
   }
 
-  /** Returns the latest hash that a majority is known to have. */
+  /** Returns the latest hash on which a majority of the replicas agrees. */
   StateHash agreed() {
     return agreed;
   }

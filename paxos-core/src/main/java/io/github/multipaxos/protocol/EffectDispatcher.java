@@ -8,7 +8,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Has the effects of each step carried out, in this order:
+ * Passes the effects of each step to an {@link EffectHandler}, in this order:
  *
  * <ol>
  *   <li>Messages are sent at once: they assert nothing durable. Only a watermark for which no node
@@ -21,8 +21,8 @@ import org.jspecify.annotations.Nullable;
  *   <li>If no peer was waiting, the records are appended now: this may wait for the disk.
  * </ol>
  *
- * <p>When the records of the step and all earlier ones are durable, the {@link LogWrite} sends the
- * vows, reads votes from the log, and has the log compacted.
+ * <p>When the records of the step and all earlier records are durable, the {@link LogWrite} sends
+ * the vows, reads votes from the log, and starts a compaction of the log.
  *
  * <p>This is the only place that decides on the order. Running nodes, scenarios, the explorer and
  * tests differ only in their {@link EffectHandler}. Used by one thread. A replica that restarts
@@ -60,8 +60,9 @@ public final class EffectDispatcher {
   }
 
   /**
-   * Creates a dispatcher that sends every watermark at once. For models in which a message may
-   * arrive at any time: a delay before it is sent would add states, but no behaviour.
+   * Creates a dispatcher that sends every watermark at once. For model checking, in which messages
+   * may arrive at any time: an additional delay before a message is sent would add states, but no
+   * new behaviour.
    */
   public static EffectDispatcher withoutDelay(
       NodeId self, Replica replica, RecoveredState recovered, EffectHandler handler) {
@@ -69,7 +70,7 @@ public final class EffectDispatcher {
   }
 
   /**
-   * Has the effects of the latest step of the replica carried out.
+   * Carries out the effects of the latest step of the replica.
    *
    * @param tick the tick in which the step was made
    */

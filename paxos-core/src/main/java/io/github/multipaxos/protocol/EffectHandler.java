@@ -19,7 +19,7 @@ public interface EffectHandler {
   /** Sends the messages that are still waiting. Called after the last of several messages. */
   default void flush() {}
 
-  /** Passes a vow of this node to itself to the replica, in a later step. */
+  /** Passes a vow that this node sends to itself back to the replica, in a later step. */
   void receive(Event.Received vow);
 
   /**
@@ -30,17 +30,17 @@ public interface EffectHandler {
   void append(LogWrite write);
 
   /**
-   * Notes that the records of a write are durable, before anything is done that depends on them.
+   * Called when the records of a write are durable, before anything is done that depends on them.
    * From now on, decrees may be read from the log up to {@link LogWrite#chosenThrough} (rule D4).
    */
   void onDurable(LogWrite write);
 
-  /** Begins a task for snapshots or for the log. Each task begins before the next one. */
+  /** Starts a task for snapshots or for the log. Tasks must begin in the order of the calls. */
   void perform(StorageTask task);
 
   /**
-   * Applies the chosen decrees, and runs the reads that are due. Decrees that {@link
-   * StorageTask.Resume} has named are applied from the log, each in its place.
+   * Applies the chosen decrees, and runs the reads that are due. Decrees that a {@link
+   * StorageTask.Resume} covers are read from the log, and applied in slot order with the others.
    */
   void apply(Effects effects);
 

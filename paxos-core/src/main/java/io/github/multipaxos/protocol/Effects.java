@@ -11,22 +11,22 @@ import io.github.multipaxos.record.LogRecord;
 import java.util.List;
 
 /**
- * Contains everything that a step of the replica requests, as data. An {@link EffectDispatcher} has
- * it carried out, and decides on the order. The elements of each list keep theirs.
+ * The actions that a step of the replica requests, as data. An {@link EffectDispatcher} decides in
+ * which order they are carried out; the elements of each list keep their order.
  *
  * @param messages messages that assert nothing durable and may be sent at once; none is for the
  *     node itself
  * @param records records that must be durable before the vows are sent
  * @param vows messages to send when the records are durable; one for the node itself is returned to
  *     it as an {@link Event.Received}
- * @param chosen newly chosen decrees, in slot order; without gaps, except where a snapshot was
- *     installed or the state machine resumes from the log
+ * @param chosen newly chosen decrees, in slot order. There are gaps only where a snapshot was
+ *     installed, or where the state machine reads decrees from the log ({@link StorageTask.Resume})
  * @param reads reads that may run when everything in {@code chosen}, of this step and of earlier
  *     ones, is applied
  * @param leasedReads reads that may run under the same condition, but are valid only while the
  *     lease lasts
  * @param failedReads reads whose deadline has passed
- * @param outcomes the outcomes of proposals that this node gives up: rejected or unknown
+ * @param outcomes the outcomes of proposals that have failed: rejected or unknown
  * @param readBacks decrees to read from the log and send to a peer
  * @param voteReads votes to read from the log when all records so far are durable
  * @param storageTasks work on snapshots and on the log, to be started in this order
@@ -69,8 +69,9 @@ public record Effects(
    *
    * @param to the peer
    * @param firstSlot the first slot to read
-   * @param throughSlot the last slot to read, not above the chosen prefix (rule L6); below the
-   *     first if the log has none of the decrees, and the answer only says so
+   * @param throughSlot the last slot to read, not above the chosen prefix (rule L6); less than
+   *     {@code firstSlot} if the log has none of the decrees, so that the response only reports
+   *     this
    * @param chosenThrough this node's chosen prefix, for the answer
    * @param firstRetained the first slot that this node's log has, for the answer
    */
@@ -78,15 +79,16 @@ public record Effects(
       NodeId to, long firstSlot, long throughSlot, long chosenThrough, long firstRetained) {}
 
   /**
-   * Votes that belong into a promise, but whose decrees are not in memory (rule A9). The node reads
-   * them from its log and returns them as an {@link Event.VotesRead}. If the log cannot be read at
-   * the moment, the node does nothing: the candidate asks again.
+   * Votes that are needed for a promise, but whose decrees are not in memory (rule A9). The node
+   * reads them from its log and returns them as an {@link Event.VotesRead}. If the log cannot be
+   * read at the moment, the node does nothing: the candidate asks again.
    *
    * @param to the candidate
    * @param prepare its request
    * @param firstSlot the first slot to read
    * @param throughSlot the last slot to read; this node has voted in each slot of the range
-   * @param maxBytes the most bytes of votes to read, unless the first vote alone is larger
+   * @param maxBytes the maximum size of the votes to read, in bytes, unless the first vote alone is
+   *     larger
    */
   public record VoteRead(
       NodeId to, Prepare prepare, long firstSlot, long throughSlot, long maxBytes) {}

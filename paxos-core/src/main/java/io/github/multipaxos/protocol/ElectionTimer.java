@@ -4,12 +4,12 @@ import io.github.multipaxos.model.Ballot;
 import io.github.multipaxos.model.NodeId;
 
 /**
- * Tracks which leader this node follows and when it was last heard, and determines when this node
- * campaigns. Safety does not depend on it.
+ * Tracks which leader this node follows and when the last message from this leader arrived, and
+ * determines when this node campaigns. Safety does not depend on these times.
  */
 final class ElectionTimer {
 
-  /** How many times failed attempts can double the random part of the wait. */
+  /** How often failed attempts can double the random part of the time until the next campaign. */
   private static final int BACKOFF_DOUBLINGS = 3;
 
   private final int electionTicks;
@@ -38,7 +38,7 @@ final class ElectionTimer {
     return leader;
   }
 
-  /** Returns the slot of that leader's barrier; 0 while it is not known. */
+  /** Returns the slot of the leader's barrier; 0 while it is not known. */
   long barrierSlot() {
     return barrierSlot;
   }
@@ -60,14 +60,14 @@ final class ElectionTimer {
   }
 
   /**
-   * Returns whether that ballot is over: a later leader is followed, or its leader has said that it
-   * no longer leads.
+   * Returns whether the leadership of that ballot has ended: this node follows a later leader, or
+   * the leader of that ballot has reported that it no longer leads.
    */
   boolean isPast(Ballot ballot) {
     return ballot.isBelow(leader) || !ballot.isAbove(gone);
   }
 
-  /** Records that the leader of that ballot has said itself that it no longer leads. */
+  /** Records that the leader of that ballot has reported that it no longer leads. */
   void onLeaderGone(Ballot ballot) {
     if (gone.isBelow(ballot)) {
       gone = ballot;
@@ -81,8 +81,8 @@ final class ElectionTimer {
    * Records that this node has promised the ballot of another node, and gives that candidate time
    * to lead.
    *
-   * @param firstSlot the first slot for which the candidate requested votes; a higher one than
-   *     before shows that the candidate is making progress
+   * @param firstSlot the first slot for which the candidate requested votes. If it is higher than
+   *     in the previous request, the candidate is making progress
    */
   void onPromised(Ballot ballot, long firstSlot, long tick) {
     boolean isNextPage = promised.equals(ballot) && firstSlot > promisedFrom;
@@ -115,8 +115,9 @@ final class ElectionTimer {
   }
 
   /**
-   * Returns whether this node must refuse a pre-vote (rule E2): a node other than the candidate
-   * leads, or was promised a ballot so recently that it may be about to lead.
+   * Returns whether this node must refuse the pre-vote of a candidate (rule E2): another node
+   * leads, or this node has promised a ballot of another node so recently that the other node may
+   * be about to lead.
    */
   boolean isContentWith(long tick, NodeId candidate) {
     return isRecent(leader, heardTick, candidate, tick)
@@ -138,7 +139,10 @@ final class ElectionTimer {
     return tick >= campaignTick;
   }
 
-  /** Waits longer before the next campaign, because an attempt has failed (rule E3). */
+  /**
+   * Doubles the random part of the time until the next campaign, because an attempt has failed
+   * (rule E3).
+   */
   void backOff(long tick) {
     failures = Math.min(failures + 1, BACKOFF_DOUBLINGS);
     waitAnew(tick);

@@ -12,8 +12,8 @@ import java.util.OptionalLong;
 /**
  * Decides when this node campaigns, when it steps down, and which leader it follows otherwise.
  * Connects the {@link Proposer}, which campaigns and leads, with the {@link ElectionTimer}, which
- * knows when to campaign. Two nodes that both believe that they lead do not endanger what is
- * chosen. Only leases depend on elections; the {@link LeaseGuard} protects them.
+ * knows when to campaign. If two nodes believe that they lead at the same time, chosen decrees are
+ * not at risk. Only leases depend on elections; the {@link LeaseGuard} protects them.
  */
 final class Elections {
 
@@ -44,12 +44,15 @@ final class Elections {
     this.preference = new PreferredLeader(config);
   }
 
-  /** Returns the ballot of the leader followed, possibly this node's own; or NONE. */
+  /**
+   * Returns the ballot of the leader, which may be this node itself; {@link Ballot#NONE} if no
+   * leader is known.
+   */
   Ballot leader() {
     return watch.leader();
   }
 
-  /** Returns the slot of that leader's barrier; 0 while it is not known. */
+  /** Returns the slot of the leader's barrier; 0 while it is not known. */
   long barrierSlot() {
     return watch.barrierSlot();
   }
@@ -79,7 +82,9 @@ final class Elections {
     }
   }
 
-  /** Returns the barrier of that ballot if its leader is followed and the barrier is chosen. */
+  /**
+   * Returns the barrier of that ballot, if this node follows its leader and the barrier is chosen.
+   */
   OptionalLong chosenBarrier(Ballot ballot, long chosenThrough) {
     long slot = watch.barrierSlot();
     boolean isChosen = slot > 0 && chosenThrough >= slot && ballot.equals(watch.leader());
@@ -116,8 +121,8 @@ final class Elections {
 
   /**
    * Steps down if a peer reports a chosen decree that contradicts this leader's proposals (rule
-   * P12). A leader must not announce in its ballot what was chosen in another one: its followers
-   * would treat their votes of its ballot as chosen.
+   * P12). A leader must not announce a slot in its ballot that was chosen in another ballot: its
+   * followers would treat their votes in its own ballot as chosen.
    */
   void onChosenElsewhere(long slot, Decree decree) {
     if (proposer.leadership().filter(it -> it.isRefutedBy(slot, decree)).isPresent()) {
@@ -125,14 +130,20 @@ final class Elections {
     }
   }
 
-  /** Steps down after installing a snapshot: higher ballots have chosen its decrees (rule P12). */
+  /**
+   * Steps down after installing a snapshot, because the decrees in it were chosen in higher ballots
+   * (rule P12).
+   */
   void onInstalled(long slot) {
     if (proposer.leadership().isPresent()) {
       stepDown("slots up to " + slot + " were chosen in higher ballots");
     }
   }
 
-  /** Stops following the leader of that ballot if it says that it does not lead. */
+  /**
+   * Handles a refusal of forwarded commands: stops following a node that reports that it does not
+   * lead.
+   */
   void onRefused(Refused refused) {
     if (refused.reason() != Refused.Reason.OVERLOADED) {
       Ballot followed = watch.leader();
@@ -169,7 +180,7 @@ final class Elections {
     return true;
   }
 
-  /** Acknowledges a leader's round, and guards that leader from now on (rule R5). */
+  /** Acknowledges a heartbeat, and protects the lease of its leader from now on (rule R5). */
   void acknowledge(NodeId from, Message.Heartbeat heartbeat, long chosenThrough, StateHash state) {
     Ballot ballot = heartbeat.ballot();
     long guardMillis = guard.onLeader(ballot, clock.tick());
@@ -201,8 +212,8 @@ final class Elections {
   }
 
   /**
-   * Campaigns at once when a leader transfers its leadership to this node (rules E5 and R7). No
-   * pre-vote is needed, and no guard either, because that leader has given up its lease.
+   * Campaigns at once when a leader transfers its leadership to this node (rules E5 and R7). Skips
+   * the pre-vote, and ignores the lease guard, because that leader has given up its lease.
    */
   void onTimeoutNow(Message.TimeoutNow takeOver, Ballot promised, long chosenThrough) {
     Ballot released = takeOver.ballot();
@@ -215,7 +226,7 @@ final class Elections {
 
   /**
    * Campaigns at once in an epoch that has just begun, because its stop sign names this node as
-   * successor. No pre-vote is needed if no other node leads.
+   * successor. Skips the pre-vote, because no other node leads in the new epoch.
    */
   void succeed(Ballot promised, long chosenThrough) {
     boolean isIdle = proposer.state() instanceof Following && leader().equals(Ballot.NONE);
@@ -250,7 +261,10 @@ final class Elections {
             () -> goOnWaiting(promised, chosenThrough, isFarBehind));
   }
 
-  /** Steps down and forgets the leader: all that was heard before a long pause is outdated. */
+  /**
+   * Steps down and stops following the leader after a long pause of the process, because the
+   * messages received before the pause are outdated.
+   */
   private void onPause(long ticks) {
     outbox.notice(new MachineNotice.Paused(ticks));
     if (!(proposer.state() instanceof Following)) {
@@ -305,8 +319,8 @@ final class Elections {
   }
 
   /**
-   * Leads if a quorum has promised and this node lacks no decree that it must learn first. Returns
-   * whether it has just started to lead.
+   * Starts to lead if a quorum has promised and this node has learnt every decree that it must know
+   * first. Returns whether it has just started to lead.
    */
   boolean leadIfPromised(long chosenThrough) {
     if (!proposer.leadIfPromised(chosenThrough, clock.tick())) {

@@ -6,16 +6,16 @@ import io.github.multipaxos.message.SupportedVersions;
 import io.github.multipaxos.model.NodeId;
 
 /**
- * The parts of a replica whose state ends with the epoch: who leads, who campaigns, and what the
- * voters have told. They are created again for each epoch, so nothing of an earlier one can have an
- * effect on the next. The promise, the log and the requests of clients outlive an epoch.
+ * The components of a replica whose state ends with the epoch: the leadership, the campaign, and
+ * the reports of the voters. They are created again for each epoch, so no state of an earlier epoch
+ * can affect the next. The promise, the log and the requests of clients stay when an epoch ends.
  *
  * @param clock the time
  * @param clocks the wall clocks of the voters
  * @param states the state hashes of the voters
  * @param proposer campaigns and leads
- * @param elections decides when to do so
- * @param reports tells the leader what this node supports
+ * @param elections decides when to campaign and when to step down
+ * @param reports reports the versions that this node supports to the leader
  */
 record EpochRoles(
     Clock clock,
@@ -42,8 +42,8 @@ record EpochRoles(
   }
 
   /**
-   * Handles a message of an election, which is phase 1, the pre-vote before it, or a refusal; or a
-   * report of a member to this leader.
+   * Handles a message of an election (phase 1, the pre-vote before it, or a refusal), or a report
+   * of a member to this leader.
    */
   void receive(NodeId from, Message message, Acceptor acceptor, RetainedLog log) {
     if (message instanceof Message.PreVoteRequest request) {

@@ -48,16 +48,16 @@ public sealed interface Event {
    *
    * @param command the command; its id consists of this node, this boot and a sequence that was
    *     never used before
-   * @param deadlineTick the tick in which to give up
+   * @param deadlineTick the tick in which the operation times out
    */
   record Proposed(Command command, long deadlineTick) implements Event {}
 
   /** A client of this node requests a read. */
   sealed interface Read extends Event {
-    /** Returns the id of the read. No other read has it; a repeated read keeps it. */
+    /** Returns the id of the read, which is unique. If the read is repeated, it has the same id. */
     long read();
 
-    /** Returns the tick in which to give up. */
+    /** Returns the tick in which the read times out. */
     long deadlineTick();
   }
 
@@ -65,7 +65,7 @@ public sealed interface Event {
    * A client of this node requests a linearizable read that does not rely on clocks.
    *
    * @param read the id of the read
-   * @param deadlineTick the tick in which to give up
+   * @param deadlineTick the tick in which the operation times out
    */
   record ReadAsked(long read, long deadlineTick) implements Read {}
 
@@ -73,7 +73,7 @@ public sealed interface Event {
    * A client of this node requests a linearizable read that may use a lease.
    *
    * @param read the id of the read
-   * @param deadlineTick the tick in which to give up
+   * @param deadlineTick the tick in which the operation times out
    */
   record LeasedReadAsked(long read, long deadlineTick) implements Read {}
 
@@ -81,7 +81,7 @@ public sealed interface Event {
    * A client of this node requests a read that may be stale (rule R9).
    *
    * @param read the id of the read
-   * @param deadlineTick the tick in which to give up
+   * @param deadlineTick the tick in which the operation times out
    * @param staleTicks the maximum staleness in ticks
    */
   record StaleReadAsked(long read, long deadlineTick, long staleTicks) implements Read {}
@@ -89,7 +89,8 @@ public sealed interface Event {
   /**
    * Reports which members should not lead, because they have no links with a quorum (rule E7).
    *
-   * @param isolated those members; includes this node only if another one has such links
+   * @param isolated those members; includes this node only if another member has links with a
+   *     quorum
    */
   record LinksChanged(SortedSet<NodeId> isolated) implements Event {
     /** Takes an unmodifiable copy. */
@@ -103,7 +104,8 @@ public sealed interface Event {
    *
    * @param target a voter, or {@link NodeId#NOBODY} for the reachable voter with the longest chosen
    *     prefix
-   * @param absent members known to be unreachable; they are not selected if no target is named
+   * @param absent members known to be unreachable, which are not selected if {@code target} is
+   *     {@code NOBODY}
    */
   record TransferLeadership(NodeId target, SortedSet<NodeId> absent) implements Event {
     /** Takes an unmodifiable copy of the set. */
@@ -138,7 +140,7 @@ public sealed interface Event {
    * @param snapshot the snapshot to which the part belongs
    * @param bytes how many bytes of the snapshot are stored so far; once all are, the snapshot has
    *     been verified and is durable
-   * @param isFailed whether the disk or the checksum failed, so that nothing is stored
+   * @param isFailed whether the disk or the checksum failed, so that none of the snapshot is stored
    * @param configuration the members after the snapshot's slot, if it is complete
    */
   record PartKept(
@@ -170,7 +172,7 @@ public sealed interface Event {
    * Votes were read from the log, as requested by {@link Effects.VoteRead}.
    *
    * @param to the candidate that requested the promise
-   * @param prepare the request of the candidate, which a promise with these votes answers
+   * @param prepare the request of the candidate. The votes are sent to it in a promise
    * @param firstSlot the slot of the first vote
    * @param votes the votes of consecutive slots; empty if the log has lost the vote in {@code
    *     firstSlot}
@@ -183,9 +185,9 @@ public sealed interface Event {
   }
 
   /**
-   * Commands of this node's clients were applied from a snapshot (rule L7) or from the log. Their
-   * clients have an answer, but the replica may not have seen the decrees that contain the
-   * commands.
+   * Commands of this node's clients were applied from a snapshot (rule L7) or from the log. The
+   * clients have received the results, but the replica may not have seen the decrees that contain
+   * the commands.
    *
    * @param sequences the sequences of their ids
    */
@@ -199,6 +201,6 @@ public sealed interface Event {
   /** All peers have confirmed this node's data directory, so the node may vote (rule N4). */
   record Admitted() implements Event {}
 
-  /** The node is closing: all operations of its clients are given up. */
+  /** The node is closing: all operations of its clients fail. */
   record Closing() implements Event {}
 }

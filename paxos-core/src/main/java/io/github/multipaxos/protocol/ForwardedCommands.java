@@ -17,15 +17,15 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Holds the commands that other nodes have forwarded to this node as their leader: the commands
- * that wait for a slot, and the ids of all commands received in the ballot, because the leader
- * decides only once about each (rule C2). The ids are kept after the leadership ends, so that late
- * copies get a correct answer.
+ * that wait for a slot, and the ids of all commands received in the ballot. The leader accepts or
+ * refuses each command once, and ignores later copies (rule C2). The ids are kept after the
+ * leadership has ended, so that late copies are still recognized.
  */
 final class ForwardedCommands {
 
   /**
-   * The maximum number of command ids in one message: a backlog of very small commands has a huge
-   * number of ids.
+   * The maximum number of command ids in one message: if many very small commands wait, their ids
+   * would not fit into one message.
    */
   private static final int REFUSALS_PER_MESSAGE = 4096;
 
@@ -37,7 +37,7 @@ final class ForwardedCommands {
   private boolean isLeading;
   private long bytes;
 
-  /** A node and its boot. */
+  /** A node, and the boot in which it has created commands. */
   private record Origin(NodeId node, long boot) implements Comparable<Origin> {
     @Override
     public int compareTo(Origin other) {

@@ -4,14 +4,17 @@ import io.github.multipaxos.collection.SortedMaps;
 import java.util.TreeMap;
 
 /**
- * Tracks the maximum age of this node's chosen prefix (rule R9). The leader determines a read index
- * after this node has sent the request for it. The index therefore covers everything that any
- * client had seen when the request was sent, and a prefix that reaches the index is at most as old
- * as the request. Only the clock of this node is used.
+ * Tracks the maximum age of this node's chosen prefix (rule R9). A read index is determined by the
+ * leader after this node has sent the request. It therefore covers every result that any client had
+ * received when the request was sent. If the chosen prefix has reached the index, the prefix is at
+ * most as old as the request. Only the clock of this node is used.
  */
 final class Freshness {
 
-  /** The most unanswered requests to remember. Older ones are unlikely to be answered. */
+  /**
+   * The maximum number of unanswered requests that are stored. Older requests are unlikely to be
+   * answered.
+   */
   private static final int ASKS_LIMIT = 1024;
 
   private final TreeMap<Long, Long> tickByAsk = new TreeMap<>();
@@ -39,9 +42,10 @@ final class Freshness {
   }
 
   /**
-   * Returns whether a prefix that reaches {@link #slot} is at most {@code staleTicks} old for a
-   * read that arrives in this tick. The read may have arrived at the end of this tick, and the
-   * request may have been sent at the beginning of its tick, so one more tick is added.
+   * Returns whether a chosen prefix that has reached {@link #slot} is at most {@code staleTicks}
+   * old for a read that arrives in this tick. One tick is added to the age: the read may have
+   * arrived at the end of this tick, and the request may have been sent at the beginning of an
+   * earlier tick.
    */
   boolean isWithin(long staleTicks, long tick) {
     return slot >= 0 && tick + 1 - askedTick <= staleTicks;

@@ -8,9 +8,9 @@ import io.github.multipaxos.model.Ballot;
 import io.github.multipaxos.model.NodeId;
 
 /**
- * Checks after every step what must be true of a replica, whatever its peers do. The checks run in
- * production: each costs a few comparisons, and a node that violates one stops before it sends
- * anything of that step.
+ * Checks after every step the invariants that must hold whatever the peers of the replica do. The
+ * checks also run in production, because each costs only a few comparisons. A node that violates an
+ * invariant stops before it sends any message of that step.
  */
 final class Invariants {
 
@@ -102,8 +102,8 @@ final class Invariants {
   }
 
   /**
-   * Checks that a leader leads in the ballot that it has promised, which is its own and its latest,
-   * and that it uses no slot twice (rules P1, P6 and P10).
+   * Checks that a leader leads in a ballot of its own, that it has promised no higher ballot, and
+   * that it uses no slot twice (rules P1, P6 and P10).
    */
   private void leaderIsAllowedToLead(Replica replica, Leadership leadership) {
     Ballot ballot = leadership.ballot();

@@ -18,8 +18,8 @@ final class LeaderPlacement {
   private static final int TRANSFER_TIMEOUTS = 2;
 
   /**
-   * How long it may lack them before it steps down, in election timeouts. A transfer fails if the
-   * proposed decrees cannot be chosen.
+   * How long a leader may lack links with a quorum before it steps down, in election timeouts. This
+   * is needed if the transfer fails, because the proposed decrees cannot be chosen.
    */
   private static final int STEP_DOWN_TIMEOUTS = 6;
 
@@ -61,12 +61,15 @@ final class LeaderPlacement {
     return isolated;
   }
 
-  /** Returns whether this node should not lead. */
+  /** Returns whether this node should not lead, because it lacks links with a quorum. */
   boolean isIsolated() {
     return isolated.contains(self);
   }
 
-  /** Returns once that leadership should be transferred. */
+  /**
+   * Returns whether leadership should be transferred now; true only once for each loss of the
+   * links.
+   */
   boolean shouldTransfer(long tick) {
     boolean should = !hasTransferred && isIsolatedFor(TRANSFER_TIMEOUTS, tick);
     hasTransferred |= should;

@@ -18,8 +18,8 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs phase 2 for all slots of one leadership. Its state ends with the leadership, and none of it
- * is durable: the votes belong to the acceptors.
+ * Runs phase 2 for all slots of one leadership. The state exists only as long as the leadership,
+ * and none of it is durable, because the acceptors record the votes.
  */
 final class Leadership implements Proposing {
 
@@ -67,8 +67,9 @@ final class Leadership implements Proposing {
 
   /**
    * Proposes again the decrees that may have been chosen, a no-op in each gap below them, and then
-   * this leader's barrier (rules P3, P4 and P8). Nothing may follow a stop sign (rule M3), so there
-   * the barrier is the slot after it, which is never chosen in this ballot.
+   * this leader's barrier (rules P3, P4 and P8). If the last of these decrees is a stop sign,
+   * nothing may follow it (rule M3). The barrier is then the slot after the stop sign, which is
+   * never chosen in this ballot.
    */
   void recover(SortedMap<Long, Vote> votes, long tick) {
     long firstSlot = nextSlot;
@@ -91,7 +92,10 @@ final class Leadership implements Proposing {
     heartbeat(firstSlot - 1, tick);
   }
 
-  /** Proposes the decree in the next slot, which gets no other decree in this ballot (rule P6). */
+  /**
+   * Proposes the decree in the next slot. No other decree is ever proposed for that slot in this
+   * ballot (rule P6).
+   */
   void propose(Decree decree, long chosenThrough, long tick) {
     if (change.isStopping()) {
       throw new SafetyViolation("slot " + nextSlot + " follows a stop sign in one ballot"); // M3
@@ -155,7 +159,10 @@ final class Leadership implements Proposing {
     }
   }
 
-  /** Returns whether the prefix may be used as a read index without a round (rules R1 and R4). */
+  /**
+   * Returns whether the lease allows this leader to use its chosen prefix as a read index without
+   * asking a quorum (rules R1 and R4).
+   */
   boolean isLeased(long chosenThrough, long tick) {
     return chosenThrough >= barrierSlot && lease.isHeld(tick);
   }
@@ -164,7 +171,7 @@ final class Leadership implements Proposing {
     return lease;
   }
 
-  /** Sends a heartbeat, which begins a round. */
+  /** Sends a heartbeat, which begins a confirmation round. */
   private void heartbeat(long chosenThrough, long tick) {
     heartbeatTick = tick;
     announcedThrough = counted(chosenThrough);
@@ -189,12 +196,15 @@ final class Leadership implements Proposing {
     }
   }
 
-  /** Changes the members at the request of a node, or refuses to (rule M8). */
+  /** Handles a request to change the members: accepts or refuses it (rule M8). */
   void onMembershipRequest(NodeId from, MembershipRequest request, long tick) {
     change.onRequest(from, request, tick);
   }
 
-  /** Records what a member supports, unless it was told to an earlier leader (rule M11). */
+  /**
+   * Records the versions that a member supports. Ignores a report that was sent to an earlier
+   * leader (rule M11).
+   */
   void onSupported(NodeId from, SupportedVersions told, long tick) {
     if (told.ballot().equals(ballot)) {
       change.upgrade().onSupported(from, told, tick);
@@ -202,8 +212,8 @@ final class Leadership implements Proposing {
   }
 
   /**
-   * Tells all members that the stop sign is chosen, and that this leadership has ended with it. A
-   * heartbeat, because a lost {@code Chosen} would be repeated by the next leader only.
+   * Tells all members that the stop sign is chosen, which ends this leadership. Uses a heartbeat,
+   * because a lost {@code Chosen} message would be repeated only by the next leader.
    */
   void end(long stopSlot, long tick) {
     heartbeat(stopSlot, tick);
@@ -271,12 +281,12 @@ final class Leadership implements Proposing {
     return behind;
   }
 
-  /** Returns how far the peers have come, and what each member supports. */
+  /** Returns how many chosen slots each peer lacks, and which versions each member supports. */
   ReplicationProgress progress(long knownThrough, long tick) {
     return new ReplicationProgress(knownThrough, behind(tick), change.upgrade().supported(tick));
   }
 
-  /** Returns whether an accept quorum was heard within an election timeout (rule E4). */
+  /** Returns whether an accept quorum has answered within the last election timeout (rule E4). */
   boolean isQuorumHeard(long tick) {
     return peers.isQuorumHeard(tick, config.timing().electionTicks());
   }

@@ -43,7 +43,7 @@ final class LeadershipTransfer {
 
   /**
    * Starts a transfer. Refuses a named target that is far behind, because the cluster would have no
-   * leader until the target had caught up. Keeps the leadership if no other member could get it.
+   * leader until the target had caught up. Keeps the leadership if no other member can lead.
    *
    * @param wanted the target; {@link NodeId#NOBODY} for the member with the longest chosen prefix
    * @param absent members that are not selected
@@ -93,8 +93,8 @@ final class LeadershipTransfer {
   }
 
   /**
-   * Returns whether enough voters answer to replace this leader. Fewer may be enough to have
-   * decrees chosen (rule M10), but only as long as this node leads.
+   * Returns whether enough voters answer to replace this leader. A smaller number may be enough to
+   * choose decrees (rule M10), but not to elect a new leader.
    */
   private boolean isPossible(long tick) {
     return peers.isPrepareQuorumHeard(tick, config.timing().electionTicks());
@@ -114,7 +114,7 @@ final class LeadershipTransfer {
     return isFarBehind(furthest) ? NodeId.NOBODY : furthest;
   }
 
-  /** Returns whether that member could lead at once, as {@link #hasSuccessor} says of any. */
+  /** Returns whether that member could lead at once; see {@link #hasSuccessor}. */
   boolean isReady(NodeId node, long tick) {
     return config.membership().mayLead(node)
         && !isolated.contains(node)
@@ -137,7 +137,7 @@ final class LeadershipTransfer {
 
   /**
    * Asks the target to campaign when no slot is open, and again after each retransmission timeout.
-   * The lease ends before (rule R7).
+   * Ends the lease before the first request (rule R7).
    */
   void askTarget(boolean isNothingOpen, Lease lease, long tick) {
     if (isUnderWay() && isNothingOpen && tick - askedTick >= config.timing().retransmitTicks()) {

@@ -75,7 +75,7 @@ final class Learner {
   }
 
   /** Returns whether the slot is known to be chosen, even if its decree is not known. */
-  boolean isSettled(long slot) {
+  boolean isKnownChosen(long slot) {
     return slot <= settledThrough || knows(slot);
   }
 
@@ -89,9 +89,9 @@ final class Learner {
   }
 
   /**
-   * Handles a leader's watermark: every slot up to {@code through} is chosen (rule L1). This node
-   * relies on it only for slots in which its own vote was cast in that leader's ballot, because an
-   * older vote may be for another decree.
+   * Handles a leader's watermark: every slot up to {@code through} is chosen (rule L1). Applies
+   * only to slots in which this node has voted in that leader's ballot, because an older vote may
+   * be for another decree.
    *
    * <p>Visits only the slots that the watermark adds, because a node that lags has a vote in every
    * slot above its gap, and leaders send a watermark with every message. Votes below an earlier
@@ -119,7 +119,8 @@ final class Learner {
   }
 
   /**
-   * Learns a decree if this node votes after the watermark that covers it has arrived (rule L1).
+   * Learns a decree for which this node has just voted, if a watermark that covers the slot has
+   * arrived before the vote (rule L1).
    */
   void onVote(long slot, Votes votes) {
     if (slot <= watermark && watermarkBallot.equals(votes.ballot(slot))) {
@@ -152,8 +153,9 @@ final class Learner {
   }
 
   /**
-   * Checks a leader's barrier that has been chosen (rule L12). All decrees of lower ballots lie
-   * below it. If this node knows one at or above it, a member has forgotten its votes or promises.
+   * Checks a leader's barrier that has been chosen (rule L12). All decrees that were chosen in
+   * lower ballots must be in slots below the barrier. If this node knows such a decree at or above
+   * the barrier, some member has lost its votes or promises.
    */
   void onBarrier(Ballot ballot, long barrierSlot) {
     long through = chosenBallots.throughBelow(ballot);
@@ -181,7 +183,8 @@ final class Learner {
 
   /**
    * Learns a decree from a peer's log. Records it even if this node voted for it (rule L4), because
-   * the vote may be of another ballot than the one that chose the decree (rule L12).
+   * the vote may have been cast in another ballot than the one in which the decree was chosen (rule
+   * L12).
    */
   void learnFromPeer(long slot, Decree decree) {
     if (!knows(slot)) {
@@ -217,7 +220,10 @@ final class Learner {
     } while (resume() || joinFromLog(ahead.inLogThrough(chosenThrough + 1)));
   }
 
-  /** Adds the decrees that the log has after a closed gap to the prefix (rule L11). */
+  /**
+   * Extends the prefix by decrees that only the log has, after the gap below them was closed (rule
+   * L11).
+   */
   private boolean resume() {
     long first = chosenThrough + 1;
     boolean isJoined = joinFromLog(Math.min(heldThrough, gaps.firstAbove(chosenThrough) - 1));
@@ -240,10 +246,10 @@ final class Learner {
 
   /**
    * Installs a snapshot, which replaces every decree up to its slot (rule L7). Votes and decrees
-   * above it stay as they are. Returns false if the prefix already reaches that slot.
+   * above it stay as they are.
    *
-   * <p>The state machine receives the snapshot before it resumes from the log after it: below the
-   * snapshot's slot the log may have votes for decrees that were never chosen.
+   * <p>The state machine must restore the snapshot before it applies decrees from the log: in slots
+   * that the snapshot covers, the log may have votes for decrees that were never chosen.
    *
    * @param configuration the members after that slot
    */
@@ -280,8 +286,8 @@ final class Learner {
   }
 
   /**
-   * Returns the decrees that have joined the prefix since the last call, in slot order. For the
-   * slots whose decrees only the log has, requests that the state machine reads them there.
+   * Returns the decrees that have joined the prefix since the last call, in slot order. Decrees
+   * that only the log has are not in the list; for them, creates {@link StorageTask.Resume} tasks.
    */
   List<Effects.Chosen> takeChosen() {
     resumed.forEach(outbox::task);

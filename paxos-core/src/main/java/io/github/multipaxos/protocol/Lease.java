@@ -4,10 +4,10 @@ import io.github.multipaxos.collection.SortedMaps;
 import java.util.TreeMap;
 
 /**
- * Tracks until when a leader can rely on being the only one (rule R4). The lease begins when the
- * leader has <em>sent</em> a round that an accept quorum has acknowledged and guards. The time at
- * which the answers arrive does not matter, because each follower's guard began after the round was
- * sent.
+ * Tracks until when a leader can be sure that no other node leads (rule R4). The lease begins when
+ * the leader has <em>sent</em> a round that an accept quorum has acknowledged and guards. The time
+ * at which the answers arrive does not matter, because each follower's guard began after the round
+ * was sent.
  */
 final class Lease {
 
@@ -25,8 +25,8 @@ final class Lease {
   }
 
   /**
-   * Records that a round is sent. Only the first round of a tick is kept, because an
-   * acknowledgement of a later one covers it.
+   * Records that a round is sent. Only the first round of each tick is stored, because an
+   * acknowledgement of a later round counts for it too.
    */
   void onRound(long round, long tick) {
     if (!terms.isOn() || isSurrendered) {
@@ -45,7 +45,10 @@ final class Lease {
     return Math.max(1, terms.holdTicks());
   }
 
-  /** Counts the lease from the latest round that a quorum has acknowledged and guards. */
+  /**
+   * Renews the lease: it now begins with the latest round that a quorum has acknowledged and
+   * guards.
+   */
   void onAcknowledged() {
     for (var sent : tickByRound.descendingMap().entrySet()) {
       if (peers.isGuarded(sent.getKey())) {
@@ -63,8 +66,9 @@ final class Lease {
   }
 
   /**
-   * Ends the lease permanently, before another node is asked to campaign in spite of all guards
-   * (rule R7). That request may arrive at any time, so there is no further lease in this ballot.
+   * Ends the lease permanently, before another node is asked to campaign, because that node ignores
+   * all lease guards (rule R7). The request may arrive at any time, so there is no further lease in
+   * this ballot.
    */
   void surrender() {
     isSurrendered = true;
@@ -75,7 +79,7 @@ final class Lease {
     return tick < endTick();
   }
 
-  /** Returns the first tick without the lease. */
+  /** Returns the first tick in which the lease is no longer held. */
   long endTick() {
     return confirmedTick + terms.holdTicks();
   }

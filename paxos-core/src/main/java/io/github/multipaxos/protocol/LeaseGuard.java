@@ -5,8 +5,8 @@ import io.github.multipaxos.model.NodeId;
 
 /**
  * Protects the lease of a leader whose round this node has acknowledged: for the time of a lease,
- * this node promises no ballot to any other node, including itself (rule R5). The duration is this
- * node's own setting, not the leader's.
+ * this node promises no ballot to any other node, including itself (rule R5). The duration is taken
+ * from this node's own configuration, not from the leader.
  */
 final class LeaseGuard {
 
@@ -17,9 +17,9 @@ final class LeaseGuard {
   private long endTick;
 
   /**
-   * Creates the guard of a node that has just started. If the node ran before, it may have
-   * acknowledged any leader right before it stopped, and has no record of that. It therefore
-   * refuses all candidates for the time of a lease.
+   * Creates the guard of a node that has just started. Before it was restarted, the node may have
+   * acknowledged the heartbeat of any leader, and it has no record of that. It therefore refuses
+   * all candidates for the time of a lease.
    */
   LeaseGuard(ReplicaConfig config) {
     boolean isAlone = config.membership().voters().size() == 1;
@@ -53,8 +53,8 @@ final class LeaseGuard {
    * Returns whether a candidate must be refused although its ballot is high enough.
    *
    * @param released the ballot of a leader that has given up its lease and asked the candidate to
-   *     campaign. All leases of lower ballots are over then, too. It does not end the guard of a
-   *     restarted node, which may be for a higher ballot
+   *     campaign. All leases of lower ballots have ended too. The guard of a restarted node stays,
+   *     because it may protect a leader of a higher ballot
    */
   boolean refuses(NodeId candidate, Ballot released, long tick) {
     if (tick < bootEndTick) {
@@ -68,7 +68,10 @@ final class LeaseGuard {
     return refuses(self, Ballot.NONE, tick);
   }
 
-  /** Returns the guarded ballot; {@link Ballot#NONE} if the guard is from before a restart. */
+  /**
+   * Returns the ballot of the leader whose lease is guarded; {@link Ballot#NONE} if it is not
+   * known, because this node was restarted.
+   */
   Ballot guarded(long tick) {
     return tick < bootEndTick ? Ballot.NONE : guarded;
   }

@@ -12,13 +12,14 @@ package io.github.multipaxos.protocol;
  */
 public record LeaseTerms(long millis, int holdTicks, int guardTicks) {
 
-  /** No leases. */
+  /** Leases are disabled. */
   public static final LeaseTerms OFF = new LeaseTerms(0, 0, 0);
 
   private static final long NANOS_PER_MILLI = 1_000_000;
 
   /**
-   * A gap between two ticks of more than a lease divided by this is a reason to distrust the clock.
+   * If the time between two ticks exceeds the duration of a lease divided by this number, the clock
+   * may be wrong.
    */
   private static final int GAPS_PER_LEASE = 4;
 
@@ -65,7 +66,7 @@ public record LeaseTerms(long millis, int holdTicks, int guardTicks) {
     return millis > 0;
   }
 
-  /** Returns whether a gap of this many ticks is a reason to distrust the clock (rule R6). */
+  /** Returns whether a gap of this many ticks shows that the clock may be wrong (rule R6). */
   boolean isGap(long ticks) {
     return isOn() && ticks > Math.max(2, guardTicks / GAPS_PER_LEASE);
   }

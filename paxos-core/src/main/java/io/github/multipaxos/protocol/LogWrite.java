@@ -35,8 +35,8 @@ public final class LogWrite implements Runnable {
   }
 
   /**
-   * Returns the chosen prefix after the step. Its decrees can be read from the log when this write
-   * is durable, and not before (rule D4).
+   * Returns the last slot of the chosen prefix after the step. Decrees up to this slot must not be
+   * read from the log before this write is durable (rule D4).
    */
   public long chosenThrough() {
     return chosenThrough;
@@ -60,7 +60,7 @@ public final class LogWrite implements Runnable {
     }
   }
 
-  /** Rule D1. */
+  /** Sends the vows, whose records are durable now (rule D1). */
   private void sendVows() {
     boolean isHeardByPeers = false;
     for (Envelope<Vow> vow : effects.vows()) {

@@ -12,9 +12,9 @@ import java.util.SortedMap;
 public interface MachineNotice extends Notice {
 
   /**
-   * The leader finds its own disk much slower than those of the others (rule E6).
+   * The leader's disk is much slower than the disks of other members (rule E6).
    *
-   * @param ballot the ballot it leads in
+   * @param ballot the ballot of the leader
    */
   record FindsItsDiskSlow(Ballot ballot) implements MachineNotice {
     @Override

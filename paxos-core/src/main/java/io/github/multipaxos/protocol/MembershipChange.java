@@ -59,13 +59,13 @@ final class MembershipChange {
   }
 
   /**
-   * Takes a request. A request that is valid waits until {@link #onTick} has proof that a majority
-   * of the new voters is alive now and has caught up. One that died a moment ago could leave the
-   * cluster without a quorum permanently, and one that lags without a leader until it has caught
-   * up.
+   * Handles a request. A valid request waits until {@link #onTick} has proof that a majority of the
+   * new voters is running and has caught up. Otherwise, a voter that has just failed could leave
+   * the cluster without a quorum permanently, and a voter that lags could leave it without a leader
+   * for a while.
    *
-   * <p>A request that was made for an earlier epoch gets no answer: its node is behind, and learns
-   * from the log whether that request has ended the epoch.
+   * <p>A request for an earlier epoch gets no answer: the requesting node lags, and will learn from
+   * the log whether its request has ended that epoch.
    */
   void onRequest(NodeId from, MembershipRequest request, long tick) {
     ClusterConfiguration next = request.next();
@@ -89,8 +89,8 @@ final class MembershipChange {
   }
 
   /**
-   * Returns the stop sign that is due: for a request, to complete a change once all joining members
-   * have kept up with this leader for some time, or to upgrade the cluster.
+   * Returns a stop sign if the epoch should end now: for a request, to complete a change because
+   * all joining members have kept up with this leader for some time, or to upgrade the cluster.
    */
   Optional<StopSign> onTick(long tick) {
     if (isStopping) {

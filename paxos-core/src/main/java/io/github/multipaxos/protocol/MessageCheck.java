@@ -28,8 +28,8 @@ import org.jspecify.annotations.Nullable;
 final class MessageCheck {
 
   /**
-   * How far above its chosen prefix a leader can propose. It proposes without gaps, so it would
-   * have to hold that many decrees in memory.
+   * The largest distance between a leader's chosen prefix and a slot that it proposes in. A leader
+   * proposes without gaps, so it would need this many decrees in memory to exceed the limit.
    */
   static final long SLOT_LEAP_LIMIT = 1L << 32;
 
@@ -66,8 +66,8 @@ final class MessageCheck {
   }
 
   /**
-   * Returns the highest ballot that the sender has promised, as far as the message says it;
-   * otherwise {@link Ballot#NONE}.
+   * Returns the highest ballot that the sender has promised, if the message contains it; otherwise
+   * {@link Ballot#NONE}.
    */
   static Ballot promisedBySender(Message message) {
     Ballot owned = ballotOfSender(message);

@@ -10,8 +10,8 @@ import java.util.Set;
 import java.util.SortedSet;
 
 /**
- * Something a replica did that an operator may want to know. {@code toString} returns the line that
- * logs and scenarios show: a verb in the present tense, then {@code key=value} pairs.
+ * An action of a replica that an operator may want to know about. {@code toString} returns the line
+ * that logs and scenarios show: a verb in the present tense, then {@code key=value} pairs.
  */
 public interface Notice {
 
@@ -50,12 +50,12 @@ public interface Notice {
   }
 
   /**
-   * The candidate has the promises of a prepare quorum, but for one slot too many of these nodes
+   * The candidate has the promises of a prepare quorum, but in some slot too many of these nodes
    * may have lost their votes (rule A8). It waits for more promises.
    *
    * @param ballot the ballot
    * @param slot the first such slot
-   * @param faulty the nodes that may have voted in it and have lost the record
+   * @param faulty the nodes that may have voted in the slot and have lost the record
    */
   record AwaitsVotes(Ballot ballot, long slot, Set<NodeId> faulty) implements Notice {
     @Override
@@ -103,8 +103,8 @@ public interface Notice {
   /**
    * The node stops leading or campaigning.
    *
-   * @param ballot the ballot it gives up
-   * @param openSlots how many slots were proposed in it and are not known to be chosen
+   * @param ballot the ballot in which the node led or campaigned
+   * @param openSlots how many slots were proposed in that ballot and are not known to be chosen
    * @param reason the reason, as text for operators
    */
   record StepsDown(Ballot ballot, int openSlots, String reason) implements Notice {
@@ -114,7 +114,7 @@ public interface Notice {
     }
   }
 
-  /** The node follows a leader that it did not know before. */
+  /** The node follows a new leader. */
   record Follows(Ballot ballot) implements Notice {
     @Override
     public String toString() {
@@ -134,7 +134,8 @@ public interface Notice {
   }
 
   /**
-   * The new leader proposes a decree again that has a vote in an earlier ballot (rule P3).
+   * The new leader proposes a decree again, because it may have been chosen in an earlier ballot
+   * (rule P3).
    *
    * @param slot the slot
    * @param ballot the ballot of the vote
@@ -171,7 +172,8 @@ public interface Notice {
    * The leader gives up a leadership transfer, and continues to lead.
    *
    * @param ballot the ballot it leads in
-   * @param target the node that did not take over; {@link NodeId#NOBODY} if none was available
+   * @param target the node that did not become the leader; {@link NodeId#NOBODY} if no member was
+   *     available
    */
   record KeepsLeading(Ballot ballot, NodeId target) implements Notice {
     @Override
@@ -295,7 +297,7 @@ public interface Notice {
   }
 
   /**
-   * The node gives up a snapshot that it could not store, or whose checksum was wrong.
+   * The node discards a snapshot that it could not store, or whose checksum was wrong.
    *
    * @param from the peer that sent it
    * @param snapshot the snapshot

@@ -16,14 +16,14 @@ import org.jspecify.annotations.Nullable;
 final class OpenSlots {
 
   /**
-   * How many bytes are sent again to one peer in one tick, so that a slow peer delays the others
-   * little.
+   * The maximum size of the decrees that are sent again to one peer in one tick, in bytes, so that
+   * a slow peer hardly delays the others.
    */
   private static final long RESEND_BYTES = 1L << 20;
 
   /**
    * The longest time between two retransmissions of a slot, in retransmission timeouts. The time
-   * doubles up to it, so that a slow network does not carry most decrees several times.
+   * doubles up to this limit. Otherwise, most decrees would cross a slow network several times.
    */
   private static final int MAX_TIMEOUTS = 4;
 
@@ -113,8 +113,8 @@ final class OpenSlots {
 
   /**
    * Returns the decrees to send now, oldest slots first, and marks them as sent: those that have
-   * been unanswered for too long (rule P11), and those that are sent for the first time, which this
-   * node's own acceptor gets too.
+   * been unanswered for too long (rule P11), and those that are sent for the first time. Only the
+   * latter are also sent to this node's own acceptor.
    */
   List<Resend> due(NodeId self, long tick, int retransmitTicks) {
     List<Resend> due = new ArrayList<>();

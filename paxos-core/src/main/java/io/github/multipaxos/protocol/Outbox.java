@@ -57,9 +57,9 @@ final class Outbox {
   }
 
   /**
-   * Delivers a message to the node itself within the step, without waiting for the disk. In this
-   * way a candidate's own promise is recorded in the same step as its {@link Message.Prepare},
-   * which therefore leaves only when the promise is durable.
+   * Delivers a message to the node itself within the step, without waiting for the disk. A
+   * candidate's own promise is therefore recorded in the same step as its {@link Message.Prepare},
+   * and the prepare is sent only when the promise is durable.
    */
   void deliverToSelf(Message message) {
     local.add(message);
@@ -146,8 +146,8 @@ final class Outbox {
   }
 
   /**
-   * Returns the list, or a constant if it is empty. Most lists are empty in most steps, and an
-   * empty one stays here to be used again.
+   * Returns the list, or a constant if it is empty. Most lists are empty in most steps; the outbox
+   * keeps an empty list and uses it again.
    */
   private static <T> List<T> give(List<T> list) {
     return list.isEmpty() ? List.of() : list;

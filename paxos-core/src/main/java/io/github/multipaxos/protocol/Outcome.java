@@ -1,6 +1,9 @@
 package io.github.multipaxos.protocol;
 
-/** The outcome of a proposal that this node has not seen to be chosen (rule C1). */
+/**
+ * The outcome of a proposal that failed, because this node has not learnt that it was chosen (rule
+ * C1).
+ */
 public sealed interface Outcome {
 
   /** Returns the sequence of the proposal. */
@@ -15,7 +18,7 @@ public sealed interface Outcome {
   record Rejected(long sequence, Reason reason) implements Outcome {
     /** Why a command was not proposed. */
     public enum Reason {
-      /** The leader's backlog is full. */
+      /** Too many commands wait at the leader. */
       OVERLOADED,
       /** The deadline passed while the command waited for a leader or for a slot. */
       DEADLINE,
@@ -35,7 +38,10 @@ public sealed interface Outcome {
     public enum Reason {
       /** The deadline passed after the command was proposed or forwarded. */
       DEADLINE,
-      /** The leader that had the command was replaced, and its successor has no room for it. */
+      /**
+       * The leader that had the command was replaced, and the new leader refused it because too
+       * many commands wait there.
+       */
       LEADER_CHANGED,
       /** The node closes. */
       STOPPED

@@ -7,8 +7,8 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * Tracks each member for a leader: when it last answered, which round it confirmed, and how far its
- * chosen prefix reaches.
+ * Tracks, on a leader, for each member: when it last answered, the latest round that it confirmed,
+ * and how far its chosen prefix reaches.
  */
 final class PeerProgress {
 
@@ -149,7 +149,7 @@ final class PeerProgress {
     return furthestOf(candidates, tick, withinTicks);
   }
 
-  /** Returns the same as {@link #furthest}, of these members. */
+  /** Returns the same as {@link #furthest}, but only among these candidates. */
   NodeId furthestOf(Set<NodeId> candidates, long tick, int withinTicks) {
     NodeId furthest = NodeId.NOBODY;
     long through = -1;

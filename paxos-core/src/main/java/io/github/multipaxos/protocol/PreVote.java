@@ -9,8 +9,9 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * Asks whether a prepare quorum would promise a ballot, before the ballot is used up (rule E1). A
- * node that receives no answers gets no further, no matter how often it tries.
+ * Asks whether a prepare quorum would promise a ballot, before the ballot is used (rule E1). A node
+ * that is cut off from its peers therefore never raises its ballot, however often it tries, and
+ * does not disturb the leader when it returns.
  */
 final class PreVote implements Proposing {
 

@@ -12,13 +12,19 @@ import java.util.function.Predicate;
  */
 final class PreferredLeader {
 
-  /** For how many election timeouts a member must be ready at first. */
+  /** How long a member must be ready before the first transfer, in election timeouts. */
   private static final int LEAST_TIMEOUTS = 3;
 
-  /** The longest such time, in election timeouts: about an hour by default. */
+  /**
+   * The longest time for which a member must be ready before a later transfer, in election
+   * timeouts: about an hour by default.
+   */
   private static final int MOST_TIMEOUTS = 3 << 10;
 
-  /** After how many times the last wait leadership counts as stable. */
+  /**
+   * A leadership that has lasted this many times longer than the last waiting time counts as
+   * stable.
+   */
   private static final int STABLE_WAITS = 4;
 
   private final Membership membership;

@@ -54,8 +54,8 @@ final class Preparation implements Proposing {
 
   /**
    * Returns the prepare for a voter whose promise is missing or incomplete: it requests the first
-   * missing page (rule P2). Votes in slots that any voter knows to be chosen are not needed (rule
-   * P5), and they may not fit in the memory of this node.
+   * missing page (rule P2). Does not request votes in slots that any voter knows to be chosen: they
+   * are not needed (rule P5), and may not fit into the memory of this node.
    */
   Prepare prepareFor(NodeId voter) {
     PromisePages promised = pages.get(voter);
@@ -121,8 +121,8 @@ final class Preparation implements Proposing {
   }
 
   /**
-   * Returns, only once, a notice of the slot for which this candidate still waits although a quorum
-   * has promised (rule A8).
+   * Returns, only once, a notice about the slot whose lost votes keep this candidate from leading
+   * although a quorum has promised (rule A8).
    */
   Optional<Notice> faultToTell(long prefix) {
     if (isFaultTold || !membership.isPrepareQuorum(promisers.all())) {
@@ -141,7 +141,10 @@ final class Preparation implements Proposing {
     return chosenThrough;
   }
 
-  /** Returns whether to report that this candidate waits for decrees: true only once. */
+  /**
+   * Returns true when called for the first time, so that it is reported only once that this
+   * candidate waits for decrees.
+   */
   boolean shouldTellAwaiting() {
     boolean should = !isAwaitingTold;
     isAwaitingTold = true;
@@ -154,13 +157,13 @@ final class Preparation implements Proposing {
   }
 
   /**
-   * Returns the decrees that the new leader must propose again: for each slot the one with the
-   * highest ballot that the quorum has reported (rule P3), as the stop signs among them allow.
+   * Returns the decrees that the new leader must propose again: for each slot the decree of the
+   * reported vote with the highest ballot (rule P3), with two exceptions for stop signs.
    *
    * <p>A stop sign is void if a later slot has a vote of a higher ballot: the leader of that ballot
-   * had made sure that the sign was not chosen, or it would have proposed nothing after it. A no-op
-   * takes its place (rule M4). Nothing can have been chosen above a stop sign that is not void, so
-   * it is the last decree (rule M5).
+   * knew that the stop sign was not chosen, because otherwise it would have proposed nothing after
+   * it. A no-op replaces a void stop sign (rule M4). Nothing can have been chosen above a stop sign
+   * that is not void, so votes above it are ignored (rule M5).
    */
   SortedMap<Long, Vote> votesToRecover() {
     TreeMap<Long, Vote> recovered = new TreeMap<>(highestVotes);

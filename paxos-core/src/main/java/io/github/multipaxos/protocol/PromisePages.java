@@ -8,10 +8,9 @@ import java.util.TreeMap;
 /**
  * Collects the pages of one acceptor's promise until they leave out no slot (rule P2).
  *
- * <p>While the promise holds, the acceptor does not vote in a lower ballot, and the candidate has
- * not proposed anything yet, so what a page says about its slots stays true. Pages are therefore
- * combined by the slots that they cover, no matter in which order they arrive and which copy of the
- * request they answer.
+ * <p>The votes in a page stay up to date: after the promise the acceptor no longer votes in a lower
+ * ballot, and the candidate has not proposed anything yet. Pages can therefore be combined in any
+ * order, even if they answer different copies of the request.
  */
 final class PromisePages {
 

@@ -22,8 +22,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A command waits here until it is given to a leader. If that leader is replaced, the command is
  * given to the next one under the same id: if both copies are chosen, the second is not applied
- * (rule C6). The outcome is therefore certain only if the command was seen to be chosen, or if no
- * leader can have proposed it (rules C1 and C3).
+ * (rule C6). The outcome is therefore certain only if this node has learnt that the command is
+ * chosen, or if no leader can have proposed it (rules C1 and C3).
  */
 final class Proposals {
 
@@ -44,15 +44,21 @@ final class Proposals {
 
   private long earliestDeadline = Long.MAX_VALUE;
 
-  /** When a command may have waited for its leader for too long. */
+  /** The earliest tick in which a command that was given to a leader may be overdue. */
   private long overdueTick = Long.MAX_VALUE;
 
-  /** The newest command that was forwarded again, and the tick in which it was given before. */
+  /**
+   * The newest command that was forwarded again, and the tick in which it had been forwarded
+   * before.
+   */
   private @Nullable Pending probe;
 
   private long probeTick;
 
-  /** Commands given up to this tick were lost, because a later one has been chosen. */
+  /**
+   * Commands that were forwarded up to this tick and are still unanswered were lost, because a
+   * command that was forwarded later has been chosen.
+   */
   private long lostThroughTick = NOTHING_LOST;
 
   private long givenBytes;
@@ -63,7 +69,7 @@ final class Proposals {
     private Ballot givenIn = Ballot.NONE;
     private long givenTick;
     private boolean mayBeProposed;
-    private boolean isSettled;
+    private boolean isAnswered;
 
     private Pending(Command command, long deadlineTick) {
       this.command = command;
@@ -98,7 +104,7 @@ final class Proposals {
     if (!again.isEmpty()) {
       return again.get(again.firstKey()).command;
     }
-    while (!waiting.isEmpty() && waiting.peek().isSettled) {
+    while (!waiting.isEmpty() && waiting.peek().isAnswered) {
       waiting.remove();
     }
     Pending next = waiting.peek();
@@ -118,7 +124,10 @@ final class Proposals {
     return pending.command;
   }
 
-  /** Returns the bytes of the commands that a leader has, as far as this node knows. */
+  /**
+   * Returns the size of the commands that were given to a leader and are not known to be chosen, in
+   * bytes.
+   */
   long givenBytes() {
     return givenBytes;
   }
@@ -154,12 +163,12 @@ final class Proposals {
         lostThroughTick = probeTick;
       }
       takeBack(pending);
-      pending.isSettled = true;
+      pending.isAnswered = true;
       again.remove(sequence);
     }
   }
 
-  /** Handles the answer of a node that did not take commands as the leader (rule C3). */
+  /** Handles the refusal of forwarded commands (rule C3). */
   void onRefused(Refused refused) {
     for (CommandId id : refused.ids()) {
       Pending pending = id.boot() == boot ? bySequence.get(id.sequence()) : null;
@@ -184,8 +193,8 @@ final class Proposals {
   }
 
   /**
-   * Answers a command that was not seen to be chosen. It is rejected only if no leader can have
-   * proposed it; otherwise its outcome is unknown (rules C1 and C3).
+   * Reports the failure of a command that is not known to be chosen. The command is rejected only
+   * if no leader can have proposed it; otherwise its outcome is unknown (rules C1 and C3).
    */
   private void settle(Pending pending, Rejected.Reason ifCertain, Unknown.Reason otherwise) {
     boolean isOverloaded = ifCertain == Rejected.Reason.OVERLOADED;
@@ -199,7 +208,7 @@ final class Proposals {
 
   private void settle(Pending pending, Outcome outcome) {
     takeBack(pending);
-    pending.isSettled = true;
+    pending.isAnswered = true;
     bySequence.remove(pending.sequence());
     again.remove(pending.sequence());
     outbox.settle(outcome);
@@ -208,7 +217,8 @@ final class Proposals {
   /**
    * Queues the commands that were given to earlier leaders, for the leader of {@code ballot} (rule
    * C4). Called when the barrier of that leader is chosen and this node has seen all decrees up to
-   * it. The new leader has therefore not recovered any command that is still unanswered.
+   * it. If the new leader had recovered such a command from an earlier ballot, this node would have
+   * seen it in one of those decrees.
    */
   void onRecovered(Ballot ballot) {
     for (Pending pending : bySequence.values()) {
@@ -226,7 +236,7 @@ final class Proposals {
     }
     settleAll(
         pending -> pending.deadlineTick <= tick, Rejected.Reason.DEADLINE, Unknown.Reason.DEADLINE);
-    waiting.removeIf(pending -> pending.isSettled); // no leader may come for a long time
+    waiting.removeIf(pending -> pending.isAnswered); // no leader may come for a long time
     earliestDeadline = Long.MAX_VALUE;
     for (Pending pending : bySequence.values()) {
       earliestDeadline = Math.min(earliestDeadline, pending.deadlineTick);

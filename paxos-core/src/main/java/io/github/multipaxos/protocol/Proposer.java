@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Tries to become the leader, and proposes while it leads. It is always in one of four states. This
- * class only changes from one state to another; the states do the work.
+ * class changes from one state to another; the classes of the states do the work.
  */
 final class Proposer {
 
@@ -62,7 +62,7 @@ final class Proposer {
     return state instanceof Leadership leadership ? Optional.of(leadership) : Optional.empty();
   }
 
-  /** Returns the ballot that this node leads or campaigns in, if it does. */
+  /** Returns the ballot in which this node leads or campaigns; empty if it does neither. */
   Optional<Ballot> ballot() {
     if (state instanceof Leadership leadership) {
       return Optional.of(leadership.ballot());
@@ -100,7 +100,7 @@ final class Proposer {
 
   /**
    * Prepares a ballot that was never used before (rule P1). This node's own promise, which records
-   * the ballot, is made in the same step, so it is durable before any {@code Prepare} leaves.
+   * the ballot, is made in the same step, so it is durable before any {@code Prepare} is sent.
    */
   void campaign(Ballot promised, long chosenThrough, long tick) {
     takeOver(Ballot.NONE, promised, chosenThrough, tick);

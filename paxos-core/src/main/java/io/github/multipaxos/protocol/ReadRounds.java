@@ -8,9 +8,9 @@ import java.util.List;
 
 /**
  * Finds the read index for the requests that a leader receives. The index is the chosen prefix when
- * the request arrived. It is returned when a quorum has confirmed a round that began after that:
- * until then, another leader may already have chosen more (rule R2). All waiting requests share one
- * round.
+ * the request arrived. The response is sent when a quorum has confirmed a round that began after
+ * the request had arrived. Without that, another node might already lead and have chosen further
+ * decrees (rule R2). All waiting requests share one round.
  */
 final class ReadRounds {
 
@@ -34,8 +34,9 @@ final class ReadRounds {
   }
 
   /**
-   * Takes a request for a read index. It waits until the barrier is chosen: before that, the
-   * leader's prefix may lack decrees that clients of earlier leaders have seen (rule R1).
+   * Handles a request for a read index. The request waits until the barrier is chosen: before that,
+   * the leader's prefix may lack decrees whose results clients have received from earlier leaders
+   * (rule R1).
    */
   void onReadIndexRequest(NodeId from, ReadIndexRequest ask, long chosenThrough, long barrierSlot) {
     Early asked = new Early(from, ask);
@@ -47,7 +48,8 @@ final class ReadRounds {
   }
 
   /**
-   * Gives the current prefix as index to the requests that arrived before the barrier was chosen.
+   * Sets the current prefix as the read index of the requests that arrived before the barrier was
+   * chosen.
    */
   void onBarrierChosen(long chosenThrough) {
     for (Early asked : early) {

@@ -46,7 +46,7 @@ final class Reads {
   }
 
   /**
-   * Takes a read that may be stale. It needs no request if the prefix is known to be fresh enough
+   * Handles a read that may be stale. It needs no request if the prefix is known to be fresh enough
    * (rule R9).
    */
   void onReadAsked(Event.StaleReadAsked asked, long tick) {
@@ -93,8 +93,8 @@ final class Reads {
   }
 
   /**
-   * Takes an index. It serves every read that arrived before the answered request was sent (rule
-   * R2).
+   * Handles a read index. It serves every read that arrived before the answered request was sent
+   * (rule R2).
    */
   void onReadIndexResponse(ReadIndexResponse index) {
     if (index.boot() != boot || index.mayLease() != mayLease) {

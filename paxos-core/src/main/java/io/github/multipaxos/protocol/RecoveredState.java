@@ -13,9 +13,9 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Recovers the state of a replica from the records of its log, oldest first, and the slot of the
- * snapshot that its state machine was restored from. Keeps votes and decrees only above the slots
- * that are known to be chosen, so a long log takes no more memory than a short one.
+ * Restores the state of a replica from the records of its log, oldest first, and from the slot of
+ * the snapshot with which its state machine was restored. Keeps votes and decrees only above the
+ * slots that are known to be chosen, so a long log takes no more memory than a short one.
  */
 public final class RecoveredState {
 
@@ -51,8 +51,8 @@ public final class RecoveredState {
   /**
    * Creates an empty state.
    *
-   * @param maxVoteBytes the most memory that decrees voted for above the prefix may take, in bytes,
-   *     now and while the replica runs; the log has the others (rule A9)
+   * @param maxVoteBytes the maximum memory for votes above the chosen prefix with their decrees, in
+   *     bytes, now and while the replica runs. Further decrees are only in the log (rule A9)
    */
   public RecoveredState(long maxVoteBytes) {
     this.votes = new Votes(maxVoteBytes);
@@ -97,9 +97,9 @@ public final class RecoveredState {
 
   /**
    * Adds a vote. If an earlier record says that the slot is chosen, the slot becomes a gap (rule
-   * D5). A node never votes in a slot that it knows to be chosen (rule A7), so that record was
-   * unreadable when the node voted, and is readable again. The vote may be for another decree, and
-   * the log would return it as the chosen one.
+   * D5). A node never votes in a slot that it knows to be chosen (rule A7), so the earlier record
+   * must have been unreadable when the node voted, and has become readable again. The vote may be
+   * for another decree, and the log would return that decree as the chosen one.
    */
   private void onVote(LogRecord.Voted voted) {
     boolean isSettled = voted.slot() <= settledThrough;
@@ -126,8 +126,8 @@ public final class RecoveredState {
   }
 
   /**
-   * Handles a loss of records (rule D5). A vote above the settled slots may have been superseded by
-   * a lost one, so it is no longer relied on. A decree that is known to be chosen is still valid.
+   * Handles a loss of records (rule D5). A lost record may have replaced a vote above the settled
+   * slots, so such votes are no longer used. A decree that is known to be chosen is still valid.
    */
   private void lose() {
     isReachedAwaited = true;
@@ -137,8 +137,8 @@ public final class RecoveredState {
   }
 
   /**
-   * Limits the loss that {@link #lose} has recorded to what the lost records can have named (rule
-   * D6).
+   * Limits the loss that {@link #lose} has recorded to the ballots and slots that the lost records
+   * can have contained (rule D6).
    */
   private void reach(LogRecord.Reached reached) {
     raise(reached.promised());
@@ -262,8 +262,8 @@ public final class RecoveredState {
   }
 
   /**
-   * Returns the members after {@link #chosenThrough}, as the snapshot and the stop signs after it
-   * say; empty if these do not say it: the members are those of the first epoch.
+   * Returns the members after {@link #chosenThrough}, from the snapshot and the stop signs after
+   * it; empty if there are none, so that the node is in the first epoch.
    */
   public Optional<ClusterConfiguration> configuration() {
     return stopSigns
@@ -283,7 +283,7 @@ public final class RecoveredState {
 
   /**
    * Returns the last slot in which a vote may have been lost; 0 if no vote above {@link
-   * #settledThrough} can have been (rule A8).
+   * #settledThrough} was lost (rule A8).
    */
   public long faultyThrough() {
     return faultyThrough > settledThrough ? faultyThrough : 0;
@@ -308,8 +308,8 @@ public final class RecoveredState {
   }
 
   /**
-   * Returns the ballots in which decrees were chosen (rule L12). Compacted slots are left out,
-   * because the log may still hold a vote there but no longer the decree that was learnt later.
+   * Returns the ballots in which decrees were chosen (rule L12). Does not contain compacted slots:
+   * for such a slot, the log may still have a vote but no longer the decree that was learnt later.
    */
   ChosenBallots chosenBallots() {
     ChosenBallots known = chosenBallots.copy();

@@ -19,9 +19,9 @@ import java.util.Optional;
 /**
  * Runs the protocol of one node as a function: events in, effects out.
  *
- * <p>Passes each event to the role that handles it. The acceptor, the learner and the proposer do
- * not know each other; this class gives each of them what it needs from the others. Not
- * thread-safe. After an exception the state is undefined, and the replica must not be used again.
+ * <p>Passes each event to the class that handles it. The acceptor, the learner and the proposer do
+ * not know each other; this class passes data between them. Not thread-safe. After an exception the
+ * state is undefined, and the replica must not be used again.
  */
 public final class Replica {
 
@@ -114,7 +114,7 @@ public final class Replica {
     }
   }
 
-  /** Passes a request on to the leader. Without one, the node repeats the request later. */
+  /** Sends a request to the leader. If there is none, the node repeats the request later. */
   private void requestMembers(MembershipRequest request) {
     if (!leader().equals(Ballot.NONE)) {
       outbox.send(leader().node(), request);
@@ -201,7 +201,7 @@ public final class Replica {
   // Phase 2
 
   private void onAccept(NodeId from, Accept accept) {
-    acceptor.onAccept(from, accept, learner.isSettled(accept.slot()));
+    acceptor.onAccept(from, accept, learner.isKnownChosen(accept.slot()));
     roles.elections().yieldTo(acceptor.promised());
     roles.elections().onLeader(accept.ballot(), acceptor.promised());
     learner.onVote(accept.slot(), acceptor.votes());
@@ -310,7 +310,7 @@ public final class Replica {
     return learner.chosenThrough();
   }
 
-  /** Returns how far this node and, if it leads, its peers have come. */
+  /** Returns the replication progress of this node and, if it leads, of its peers. */
   public ReplicationProgress progress() {
     ReplicationProgress own = ReplicationProgress.of(retainedLog.knownThrough());
     return leadership().map(it -> it.progress(own.knownThrough(), clock.tick())).orElse(own);
@@ -336,7 +336,7 @@ public final class Replica {
     return roles.proposer().leadership();
   }
 
-  /** Counts the bytes of memory that the decrees above the prefix take. */
+  /** Returns the size of the decrees above the prefix that are in memory, in bytes. */
   public long heldBytes() {
     return learner.ahead().bytesWith(acceptor.votes());
   }

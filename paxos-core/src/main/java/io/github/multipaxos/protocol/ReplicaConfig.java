@@ -6,14 +6,14 @@ import io.github.multipaxos.model.NodeId;
 /**
  * The configuration of a replica.
  *
- * @param self the node it runs on
+ * @param self the node on which the replica runs
  * @param boot the boot count of that node's data directory; distinguishes requests of this boot
  *     from those of earlier ones
  * @param membership the members of the first epoch, or of the current one within the replica
  * @param timing the intervals and timeouts
- * @param limits how much it proposes, sends and queues at a time
+ * @param limits the limits on proposals, messages and queues
  * @param seed the seed for random election timeouts; differs between nodes
- * @param upgrades what the node supports, and when it upgrades the cluster
+ * @param upgrades the versions that the node supports, and when it upgrades the cluster
  */
 public record ReplicaConfig(
     NodeId self,
@@ -24,7 +24,7 @@ public record ReplicaConfig(
     long seed,
     UpgradeTerms upgrades) {
 
-  /** Creates the configuration of a node that supports only what a new cluster uses. */
+  /** Creates the configuration of a node that supports only the first versions. */
   public ReplicaConfig(
       NodeId self,
       long boot,
@@ -40,7 +40,7 @@ public record ReplicaConfig(
     return new ReplicaConfig(self, boot, members, timing, limits, seed, upgrades);
   }
 
-  /** Returns a copy with other terms of upgrades. */
+  /** Returns a copy with other {@link UpgradeTerms}. */
   ReplicaConfig withUpgrades(UpgradeTerms terms) {
     return new ReplicaConfig(self, boot, membership, timing, limits, seed, terms);
   }

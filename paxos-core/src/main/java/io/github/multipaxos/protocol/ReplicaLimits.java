@@ -1,13 +1,13 @@
 package io.github.multipaxos.protocol;
 
 /**
- * The limits on what a replica proposes, sends and queues at a time. A leader that reaches one
- * waits, which is the beginning of back-pressure.
+ * The limits on what a replica proposes, sends and queues at a time. When a leader reaches a limit,
+ * new commands wait (back-pressure).
  *
  * @param windowSlots how many slots above the chosen prefix a leader may use
  * @param windowBytes how many bytes of decrees a leader may have in flight
- * @param batchBytes how many bytes of commands share a slot or a message, unless one alone is
- *     larger
+ * @param batchBytes the maximum size of the commands that share a slot or a message, in bytes,
+ *     unless a single command is larger
  * @param backlogBytes how many bytes of forwarded commands may wait for a slot at the leader
  * @param transferBytesPerTick about how many bytes of snapshots are fetched per tick
  */
@@ -33,8 +33,9 @@ public record ReplicaLimits(
   }
 
   /**
-   * Returns how many bytes of votes one page of a promise holds: those of a few full slots, but no
-   * more than the largest command, so that a transport need not carry larger messages.
+   * Returns the maximum size of one page of a promise, in bytes: enough for the votes of a few full
+   * slots, but no more than the largest command, so that a page is never the largest message of a
+   * transport.
    */
   long pageBytes() {
     return Math.min(4L * batchBytes, MOST_PAGE_BYTES);

@@ -14,8 +14,8 @@ import io.github.multipaxos.record.LogRecord;
 import java.util.List;
 
 /**
- * Serves the chosen prefix to peers that lag, fetches what this node lacks of it, and compacts the
- * log (rules L5 to L9). A node that lags fetches decrees while a peer's log still has them, and
+ * Sends chosen decrees to lagging peers, fetches those that this node lacks, and compacts the log
+ * (rules L5 to L9). A node that lags fetches decrees while a peer's log still has them, and
  * otherwise a snapshot.
  */
 final class RetainedLog {
@@ -54,19 +54,21 @@ final class RetainedLog {
     this.firstRetained = recovered.firstRetained();
   }
 
-  /** Continues in a new epoch. */
+  /** Sets the members and the elections of a new epoch. */
   void begin(Membership membership, Elections elections) {
     this.elections = elections;
     snapshots.begin(membership);
     catchUp.begin(membership);
   }
 
-  /** Fetches what this node lacks, because a peer is in a later epoch (rule M2). */
+  /**
+   * Fetches the decrees up to the end of this epoch, because a peer is in a later epoch (rule M2).
+   */
   void onLaterEpoch(NodeId peer) {
     catchUp.onLaterEpoch(peer, learner.chosenThrough());
   }
 
-  /** Handles a message about catching up. Returns false if it is about something else. */
+  /** Handles a message if it is part of a catch-up, and returns whether it is. */
   boolean receive(NodeId from, Message message) {
     if (message instanceof Fetch fetch) {
       onFetch(from, fetch);
@@ -92,7 +94,7 @@ final class RetainedLog {
     return firstRetained;
   }
 
-  /** Takes note of how far the chosen prefix of a peer reaches. */
+  /** Records how far the chosen prefix of a peer reaches. */
   void onPrefix(NodeId peer, long chosenThrough) {
     catchUp.onPrefix(peer, chosenThrough);
   }
@@ -131,8 +133,8 @@ final class RetainedLog {
   }
 
   /**
-   * Sends a part of a snapshot: of the requested one, or of the newest if that one is gone (rule
-   * L9). Each part identifies its snapshot.
+   * Sends a part of the requested snapshot, or of the newest one if the requested snapshot no
+   * longer exists (rule L9). Each part identifies its snapshot.
    */
   private void onSnapshotRequest(NodeId from, SnapshotRequest ask) {
     outbox.task(new StorageTask.Give(from, ask.slot(), ask.offset()));
@@ -194,9 +196,10 @@ final class RetainedLog {
   }
 
   /**
-   * Requests what is missing above the prefix, at the end of a step.
+   * Requests the decrees that are missing above the prefix, at the end of a step.
    *
-   * @param isLeaderKnown whether a leader announces what is missing, so that no peer must be asked
+   * @param isLeaderKnown whether a leader is known. A leader announces its chosen prefix, so no
+   *     peer has to be asked for it
    */
   void pursue(boolean isLeaderKnown) {
     long prefix = learner.chosenThrough();
@@ -226,7 +229,7 @@ final class RetainedLog {
     return snapshots.snapshot();
   }
 
-  /** Returns how many bytes of it have been fetched. */
+  /** Returns how many bytes of that snapshot have been fetched. */
   long fetchedBytes() {
     return snapshots.bytes();
   }

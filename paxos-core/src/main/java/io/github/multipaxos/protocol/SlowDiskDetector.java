@@ -8,9 +8,10 @@ import java.util.Set;
 
 /**
  * Detects that this leader's own disk slows the cluster down (rule E6). Observes one slot at a
- * time, and compares when its own vote arrives with when the votes of a quorum of other nodes do.
- * Leadership is transferred only if the own disk is much slower many times in a row, and only to a
- * voter that is much faster, so that leadership does not move back and forth.
+ * time, and compares the time until this node's own vote is durable with the time until a quorum of
+ * other nodes has voted. Leadership is transferred only if the own disk is much slower many times
+ * in a row, and only to a voter that is much faster, so that leadership does not move back and
+ * forth.
  */
 final class SlowDiskDetector {
 
@@ -19,7 +20,7 @@ final class SlowDiskDetector {
 
   private final Membership membership;
   private final NodeId self;
-  private final int patienceTicks;
+  private final int hangTicks;
   private final Set<NodeId> voted = new LinkedHashSet<>(); // in the order of their votes
   private long slot;
   private long sinceTick;
@@ -29,7 +30,7 @@ final class SlowDiskDetector {
   SlowDiskDetector(ReplicaConfig config) {
     this.membership = config.membership();
     this.self = config.self();
-    this.patienceTicks = config.timing().electionTicks();
+    this.hangTicks = config.timing().electionTicks();
   }
 
   /** Starts to observe a proposed slot, unless another one is being observed. */
@@ -43,7 +44,7 @@ final class SlowDiskDetector {
   }
 
   /**
-   * Takes a vote. Returns the nodes to which leadership should be transferred, the fastest first;
+   * Handles a vote. Returns the nodes to which leadership should be transferred, the fastest first;
    * none if this node should keep it.
    */
   List<NodeId> onVote(NodeId from, long voteSlot, long tick) {
@@ -62,10 +63,10 @@ final class SlowDiskDetector {
 
   /**
    * Ends the observation of a slot if this node's own vote has not arrived within an election
-   * timeout: a missing vote counts as the slowest. Returns the same as {@link #onVote}.
+   * timeout: the disk then counts as slow. Returns the same as {@link #onVote}.
    */
   List<NodeId> onTick(long tick) {
-    if (slot != 0 && tick - sinceTick >= patienceTicks) {
+    if (slot != 0 && tick - sinceTick >= hangTicks) {
       return end(tick);
     }
     return List.of();
@@ -74,7 +75,7 @@ final class SlowDiskDetector {
   private List<NodeId> end(long tick) {
     long ownTicks = tick - sinceTick;
     boolean isSlow = othersTicks >= 0 && ownTicks > TIMES_SLOWER * (othersTicks + 1);
-    boolean isHung = isSlow && ownTicks >= patienceTicks;
+    boolean isHung = isSlow && ownTicks >= hangTicks;
     slowRounds = isSlow ? slowRounds + 1 : 0;
     slot = 0;
     if (isHung || slowRounds >= ROUNDS) {

@@ -15,17 +15,17 @@ import java.util.TreeSet;
  *
  * <p>If the transfer is interrupted, because this node or the peer is restarted, the next one
  * continues with the same snapshot if any peer still has it. Otherwise a large snapshot would never
- * arrive where restarts are more frequent than complete transfers. While a peer that may have it
- * does not answer, this node waits for it, but no longer than fetching the stored bytes again would
- * take.
+ * arrive where restarts are more frequent than complete transfers. If a peer that may have this
+ * snapshot does not answer, this node waits for the peer, but no longer than it would take to fetch
+ * the stored bytes again.
  */
 final class SnapshotFetch {
 
   /**
-   * The number of unanswered requests in a row after which a peer is given up. Also the number of
-   * retransmission intervals before the next fetch if a part could not be stored.
+   * The number of unanswered requests in a row after which the transfer from a peer ends. Also the
+   * number of retransmission intervals before the next fetch if a part could not be stored.
    */
-  private static final int PATIENCE = 8;
+  private static final int MAX_UNANSWERED = 8;
 
   private final Outbox outbox;
   private final int retransmitTicks;
@@ -39,13 +39,16 @@ final class SnapshotFetch {
 
   private long offset;
 
-  /** When the last part of it was stored. */
+  /** The tick in which the last part of the snapshot was stored. */
   private long keptTick;
 
-  /** The peers that have answered since then with another snapshot or with none. */
+  /** The peers that have responded since {@link #keptTick} and do not have this snapshot. */
   private final TreeSet<NodeId> lacking = new TreeSet<>();
 
-  /** Whether this node needs no decree that the snapshot replaces. */
+  /**
+   * Whether this node fetches the snapshot only to compact its log, because it has learnt all
+   * decrees in it.
+   */
   private boolean isInBackground;
 
   private boolean hasBegun;
@@ -72,7 +75,7 @@ final class SnapshotFetch {
     this.offset = fetched.bytes();
   }
 
-  /** Takes the members of a new epoch: only they are expected to have the rest of a snapshot. */
+  /** Sets the members of a new epoch. Only they are expected to have the rest of a snapshot. */
   void begin(Membership membership) {
     peers.clear();
     peers.addAll(membership.voters());
@@ -84,8 +87,8 @@ final class SnapshotFetch {
   }
 
   /**
-   * Begins to fetch a snapshot from a peer: the rest of the one that is partly stored, or the
-   * peer's newest. Does nothing if a fetch is in progress or has just failed.
+   * Begins to fetch a snapshot from a peer: the rest of a snapshot that is partly stored, or the
+   * peer's newest snapshot. Does nothing if a fetch is in progress or has just failed.
    */
   void begin(NodeId peer, long tick) {
     isInBackground = false; // also if one is in progress
@@ -100,8 +103,8 @@ final class SnapshotFetch {
   }
 
   /**
-   * Begins like {@link #begin}, for a witness that lacks only the snapshot. It goes on to fetch
-   * decrees meanwhile.
+   * Works like {@link #begin}, for a witness that needs the snapshot only to compact its log. The
+   * witness continues to fetch decrees during the transfer.
    */
   void beginInBackground(NodeId peer, long tick) {
     if (!isUnderway() && tick >= notBeforeTick) {
@@ -110,15 +113,18 @@ final class SnapshotFetch {
     }
   }
 
-  /** Returns whether this node waits for the snapshot to catch up. */
+  /**
+   * Returns whether this node needs the snapshot to catch up, and must not fetch decrees until it
+   * has the snapshot.
+   */
   boolean isCatchingUp() {
     return isUnderway() && !isInBackground;
   }
 
   /**
-   * Takes a part of a snapshot and has it stored. A part of another snapshot than the requested one
-   * shows that the sender does not have the requested one. It starts the transfer of the other one,
-   * unless another peer may have the requested one.
+   * Handles a part of a snapshot, and requests that it is stored. If the part belongs to another
+   * snapshot than the requested one, the sender no longer has the requested snapshot. This node
+   * then fetches the other snapshot, unless another peer may still have the requested one.
    *
    * @param knownThrough snapshots up to this slot contain nothing that this node needs
    */
@@ -134,7 +140,7 @@ final class SnapshotFetch {
       lacking.add(from);
     }
     if (part.snapshot().slot() <= knownThrough) { // do not ask peers in a tight loop
-      notBeforeTick = tick + (long) retransmitTicks * (isInBackground ? PATIENCE : 1);
+      notBeforeTick = tick + (long) retransmitTicks * (isInBackground ? MAX_UNANSWERED : 1);
       end(); // it contains nothing new
       return;
     }
@@ -142,7 +148,8 @@ final class SnapshotFetch {
       return; // a late copy
     }
     if (!isSame && isWorthWaiting(tick)) {
-      notBeforeTick = isInBackground ? tick + (long) PATIENCE * retransmitTicks : notBeforeTick;
+      notBeforeTick =
+          isInBackground ? tick + (long) MAX_UNANSWERED * retransmitTicks : notBeforeTick;
       end();
       return;
     }
@@ -175,7 +182,7 @@ final class SnapshotFetch {
    * Handles the result of storing a part. Returns whether the snapshot is complete.
    *
    * @param bytes how many bytes of the snapshot are stored
-   * @param isFailed whether the disk or the checksum failed, so that nothing is stored
+   * @param isFailed whether the disk or the checksum failed, so that none of the snapshot is stored
    */
   boolean onKept(SnapshotId kept, long bytes, boolean isFailed, long tick) {
     if (!isKeeping || !kept.equals(snapshot)) {
@@ -184,7 +191,7 @@ final class SnapshotFetch {
     isKeeping = false;
     if (isFailed) {
       outbox.notice(new Notice.LosesSnapshot(source, snapshot));
-      notBeforeTick = tick + (long) PATIENCE * retransmitTicks;
+      notBeforeTick = tick + (long) MAX_UNANSWERED * retransmitTicks;
       forget();
       end();
       return false;
@@ -212,7 +219,7 @@ final class SnapshotFetch {
     }
     refill(tick);
     boolean isOverdue = !isDue && tick - askedTick >= retransmitTicks;
-    if (isOverdue && ++unanswered >= PATIENCE) {
+    if (isOverdue && ++unanswered >= MAX_UNANSWERED) {
       end();
     } else if ((isDue && budgetBytes > 0) || isOverdue) {
       isDue = false;
@@ -238,7 +245,7 @@ final class SnapshotFetch {
     return isUnderway() ? snapshot : SnapshotId.NONE;
   }
 
-  /** Returns how many bytes of it are stored. */
+  /** Returns how many bytes of that snapshot are stored. */
   long bytes() {
     return offset;
   }

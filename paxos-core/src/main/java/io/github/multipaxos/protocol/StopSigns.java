@@ -49,7 +49,7 @@ final class StopSigns {
     }
   }
 
-  /** Returns the members after the last sign in these slots; empty if there is none. */
+  /** Returns the members after the last stop sign in these slots; empty if there is none. */
   Optional<ClusterConfiguration> configuration(long firstSlot, long throughSlot) {
     var last = firstSlot > throughSlot ? null : inLog.floorEntry(throughSlot);
     return last == null || last.getKey() < firstSlot
@@ -64,7 +64,7 @@ final class StopSigns {
     }
   }
 
-  /** Records that slots whose decrees only the log has have joined the prefix. */
+  /** Records that slots have joined the prefix whose decrees are only in the log. */
   void onResumed(long firstSlot, long throughSlot) {
     inLog.subMap(firstSlot, throughSlot + 1).forEach(this::onChosen);
   }

@@ -5,9 +5,9 @@ import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.model.SnapshotId;
 
 /**
- * Work on snapshots or the log that a step requests, done outside the protocol thread. The tasks of
- * a step must begin in their order: the state machine must be given a snapshot before it resumes
- * from the log after it (rule L7).
+ * A task for snapshots or for the log that a step requests. It does not run on the protocol thread.
+ * The tasks of a step must begin in their order: the state machine must restore a snapshot before
+ * it applies decrees from the log after it (rule L7).
  */
 public sealed interface StorageTask {
 
@@ -39,8 +39,8 @@ public sealed interface StorageTask {
   record Install(SnapshotId snapshot) implements StorageTask {}
 
   /**
-   * Keeps a fetched snapshot that is not ahead of the chosen prefix, in place of the log before it.
-   * Only a witness fetches such snapshots (rule L14).
+   * Lets a fetched snapshot replace the log before it. The snapshot is not ahead of the chosen
+   * prefix. Only a witness fetches such snapshots (rule L14).
    *
    * @param snapshot the snapshot, complete and durable
    */
@@ -54,9 +54,9 @@ public sealed interface StorageTask {
   record Compact(long throughSlot) implements StorageTask {}
 
   /**
-   * Applies decrees from the log, after all earlier ones. They joined the prefix without being in
-   * {@link Effects#chosen}, because only the log holds them: they follow a gap that is now closed
-   * (rule L11), or did not fit in the memory for votes (rule A9).
+   * Applies decrees that are read from the log, after all earlier decrees. They joined the prefix
+   * without being in {@link Effects#chosen}, because only the log holds them: they follow a gap
+   * that is now closed (rule L11), or did not fit in the memory for votes (rule A9).
    *
    * @param firstSlot the slot of the first decree
    * @param throughSlot the slot of the last decree

@@ -5,9 +5,9 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 
 /**
- * Reports the members for which a leader waits before it upgrades the cluster (rule M11), once for
- * the same members. Not before the delay of an upgrade has passed: in a rolling upgrade, some
- * members are always older for a while.
+ * Reports the members for which a leader waits before it upgrades the cluster (rule M11). Reports
+ * the same members only once, and not before the upgrade delay has passed: in a rolling upgrade,
+ * some members always run an older release for a while.
  */
 final class UpgradeDelays {
 

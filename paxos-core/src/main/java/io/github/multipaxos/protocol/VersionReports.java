@@ -7,9 +7,9 @@ import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.model.Versions;
 
 /**
- * Tells the leader what this node supports, while that is more than the cluster uses (rule M11).
- * Repeated from time to time, because the leader forgets it: the node may have been replaced by an
- * older release.
+ * Reports the versions that this node supports to the leader, as long as they are newer than those
+ * that the cluster uses (rule M11). Repeats the report from time to time, because it expires on the
+ * leader: the node could have been restarted with an older release.
  */
 final class VersionReports {
 

@@ -11,13 +11,13 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * Decides for a leader when the cluster can use more than before: when all members have supported
- * it for some time (rule M11). A member that does not answer may be running an older release, and
- * therefore counts as one that supports only what is used.
+ * Decides for a leader when to upgrade the cluster to newer versions: when all members have
+ * supported them for some time (rule M11). A member that does not answer may be running an older
+ * release, and therefore counts as supporting only the versions in use.
  */
 final class VersionUpgrade {
 
-  /** After how many election timeouts without a new report a member counts as not upgraded. */
+  /** The time after which a report expires, in election timeouts. */
   private static final int REPORT_TIMEOUTS = 2;
 
   private final ReplicaConfig config;
@@ -27,7 +27,7 @@ final class VersionUpgrade {
   private Versions candidate = Versions.FIRST;
   private long sinceTick;
 
-  /** The latest report of a member. Reports with an earlier round are late. */
+  /** The latest report of a member. A report with a lower round is older, and is ignored. */
   private record Report(long round, long tick, Versions versions) {}
 
   VersionUpgrade(ReplicaConfig config, Outbox outbox, CurrentEpoch epoch) {
@@ -36,7 +36,7 @@ final class VersionUpgrade {
     this.delays = new UpgradeDelays(config.upgrades(), outbox);
   }
 
-  /** Records what a member supports. */
+  /** Records the versions that a member supports. */
   void onSupported(NodeId from, SupportedVersions told, long tick) {
     Report last = reports.get(from);
     if (last == null || told.round() > last.round) {
@@ -59,7 +59,7 @@ final class VersionUpgrade {
     return isRecent ? report.versions : used();
   }
 
-  /** Returns what each member, also this node, is known to support. */
+  /** Returns the versions that each member supports, including this node. */
   SortedMap<NodeId, Versions> supported(long tick) {
     SortedMap<NodeId, Versions> supported = new TreeMap<>();
     for (NodeId member : epoch.configuration().members().keySet()) {
@@ -69,8 +69,8 @@ final class VersionUpgrade {
   }
 
   /**
-   * Returns the configuration of the next epoch, if all members have supported more than the
-   * cluster uses for long enough. Called in every tick while no member joins or leaves.
+   * Returns the upgraded configuration of the next epoch, if all members have supported newer
+   * versions for long enough. Called in every tick while no member joins or leaves.
    */
   Optional<ClusterConfiguration> due(long tick) {
     SortedMap<NodeId, Versions> supported = supported(tick);

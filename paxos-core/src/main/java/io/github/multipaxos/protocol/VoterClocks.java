@@ -14,9 +14,10 @@ import java.util.TreeSet;
  * Compares the wall clocks of the voters, and adds the time to the batches that this node proposes
  * as leader (rules T1 and T2).
  *
- * <p>The latest reading of each peer's clock is stored as its distance from this node's monotonic
- * clock, so it advances by itself, and a change of this node's wall clock does not affect it. A
- * peer's clock appears to be behind by the time that the message took, never ahead.
+ * <p>The latest reading of each peer's clock is stored as its difference from this node's monotonic
+ * clock. The estimate therefore advances with time, and a change of this node's wall clock does not
+ * affect it. Because of the latency of messages, a peer's clock may appear to be behind, but never
+ * ahead.
  */
 final class VoterClocks {
 
@@ -40,8 +41,8 @@ final class VoterClocks {
   }
 
   /**
-   * Takes a reading of a peer's wall clock, from a promise or a heartbeat answer in this node's own
-   * ballot.
+   * Records a reading of a peer's wall clock, from a promise or a heartbeat acknowledgement in this
+   * node's own ballot.
    */
   void onReading(NodeId from, long wallMillis) {
     if (!from.equals(config.self()) && config.membership().voters().contains(from)) {

@@ -10,11 +10,11 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Holds the latest vote of this node in each slot above the chosen prefix (rule A9). All ballots
- * are in memory, but the decrees only up to a budget; the log has the others.
+ * are in memory, but decrees only up to a limit in bytes; the other decrees are only in the log.
  *
- * <p>A node that keeps up never needs more than the budget. A node that lags votes in every new
- * slot while it learns the old ones, and the decrees of these votes can be larger than its heap.
- * Votes arrive in slot order, so the decrees in memory are those that are needed first when the gap
+ * <p>A node that keeps up never reaches the limit. A node that lags votes in every new slot while
+ * it still fetches old decrees, and the decrees of these votes can be larger than its heap. Votes
+ * arrive in slot order, so the decrees in memory are those that are needed first when the gap
  * closes.
  */
 final class Votes {
@@ -27,7 +27,7 @@ final class Votes {
   /**
    * Creates an empty collection.
    *
-   * @param maxBytes the most memory that votes with their decrees may take, in bytes
+   * @param maxBytes the maximum memory for votes with their decrees, in bytes
    */
   Votes(long maxBytes) {
     this(maxBytes, new TreeMap<>(), new BallotRuns());

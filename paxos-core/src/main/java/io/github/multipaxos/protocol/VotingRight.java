@@ -11,15 +11,16 @@ import io.github.multipaxos.model.Ballot;
 import java.util.Optional;
 
 /**
- * Knows whether this node may vote yet, and filters its messages until then (rule N4).
+ * Tracks whether this node may vote, and filters the received messages until it may (rule N4).
  *
- * <p>A new data directory may replace a lost one, and the node may have made promises that it no
- * longer knows. Until its peers have confirmed that there was no earlier directory, the node
- * processes no request to promise, vote, campaign or confirm a heartbeat. It still learns from such
- * messages which node leads and what is chosen.
+ * <p>A new data directory may replace a lost directory, in which the node had recorded promises and
+ * votes. Until its peers have confirmed that there was no earlier directory, the node processes no
+ * request to promise, vote, campaign or confirm a heartbeat. It still learns from such messages
+ * which node leads and what is chosen.
  *
- * <p>The same holds for a member that does not vote in the current epoch. It does confirm
- * heartbeats, so that the leader knows how far it has caught up; no leader counts it.
+ * <p>A member that does not vote in the current epoch is restricted in the same way, except that it
+ * confirms heartbeats, so that the leader knows how far it has caught up. The leader does not count
+ * these confirmations.
  */
 final class VotingRight {
 
@@ -45,9 +46,10 @@ final class VotingRight {
   }
 
   /**
-   * Returns the part of a message that the node may process: the whole message if it may vote, and
-   * otherwise no request. A heartbeat is a request too: its answer says that no higher ballot was
-   * promised (rule R2).
+   * Returns the message that the node may process instead of the received one. If the node may
+   * vote, this is the received message; otherwise it is only the watermark in the received message,
+   * or empty if the message is a pure request. A heartbeat is a request too, because its
+   * acknowledgement asserts that no higher ballot was promised (rule R2).
    */
   Optional<Message> heard(Message message) {
     if (isGranted && epoch.isVoter()) {

@@ -4,8 +4,8 @@
  * <p>A {@link io.github.multipaxos.protocol.Replica} takes a batch of events and returns the {@link
  * io.github.multipaxos.protocol.Effects} that the node must carry out. No class here reads a clock,
  * opens a file, starts a thread, writes a log line or uses a random source other than a seed, and
- * nothing depends on hash order. A run can therefore be repeated exactly with the same events.
- * {@code PurityTest} enforces this.
+ * nothing depends on hash order. The same events therefore always cause the same effects. {@code
+ * PurityTest} enforces this.
  *
  * <p>{@link io.github.multipaxos.protocol.EffectDispatcher} defines the order in which effects are
  * carried out, and passes each to the node's {@link io.github.multipaxos.protocol.EffectHandler}.

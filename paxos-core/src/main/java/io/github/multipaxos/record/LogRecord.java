@@ -54,8 +54,8 @@ public sealed interface LogRecord {
 
   /**
    * The chosen prefix; Raft calls it the commit index. Every slot up to this one is chosen, and its
-   * decree is in the latest {@link Voted} or {@link Learnt} of that slot before this record. With
-   * this record a restarted node need not ask its peers; the record may be written late or never.
+   * decree is in the latest {@link Voted} or {@link Learnt} of that slot before this record. This
+   * record spares a restarted node a request to its peers. It may be written late or never.
    *
    * @param slot the last slot of the gap-free chosen prefix
    */
@@ -145,8 +145,9 @@ public sealed interface LogRecord {
   }
 
   /**
-   * Marks the place of durable records that are missing (rule D5). Never written: the log passes it
-   * to the node when it opens. A {@link Reached} follows before the log is open.
+   * Marks the place of durable records that are missing (rule D5). Never written to the log: when
+   * the log is opened, it passes this record to the node in place of the missing ones. A {@link
+   * Reached} follows before the log is open.
    *
    * @param place the place of the missing records: file and offset
    */

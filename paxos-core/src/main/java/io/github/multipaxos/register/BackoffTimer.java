@@ -23,6 +23,6 @@ interface BackoffTimer {
   /** Returns the time in nanoseconds, as {@link System#nanoTime} does. */
   long nanos();
 
-  /** Runs a task after a delay, on another thread or later on this one. */
+  /** Runs a task after a delay, on any thread. */
   void after(long pauseNanos, Runnable task);
 }

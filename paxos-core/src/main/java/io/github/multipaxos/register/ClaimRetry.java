@@ -30,7 +30,7 @@ final class ClaimRetry<A, V> {
   private final long maxPauseNanos;
   private final CompletableFuture<V> future = new CompletableFuture<>();
 
-  // Attempts never overlap, and each sees the values that the previous one has written.
+  // Attempts never overlap, and each attempt sees the values that the previous attempt has written.
   private long pauseNanos;
   private boolean mayHaveHappened;
 
@@ -98,7 +98,9 @@ final class ClaimRetry<A, V> {
     }
   }
 
-  /** Returns whether a retry can succeed: not after a timeout, and not if this node has stopped. */
+  /**
+   * Returns whether a retry can succeed. It cannot after the timeout, or if this node has stopped.
+   */
   private static boolean isWorthRepeating(PaxosException failure) {
     if (failure instanceof OutcomeUnknownException unknown) {
       return switch (unknown.reason()) {

@@ -17,8 +17,9 @@ import java.util.concurrent.ConcurrentSkipListMap;
  * values are never changed or removed. Every replica that has a value for a key therefore has the
  * same value, however far it lags behind.
  *
- * <p>For this reason {@link #decided} may be called on any thread: a value that it finds is final.
- * Only for a key that it does not find must the log be consulted.
+ * <p>Because values are final, {@link #decided} may be called on any thread. If this replica has no
+ * value for a key, another replica may have one, so only a linearizable read shows whether the key
+ * is decided.
  */
 final class RegisterMachine implements StateMachine<Claim, Bytes> {
 

@@ -39,7 +39,7 @@ final class RegisterSnapshot {
     data.write(bytes);
   }
 
-  /** Reads the bytes that {@link #write} wrote, and not a byte more. */
+  /** Reads a snapshot that {@link #write} has written, and no bytes after it. */
   static NavigableMap<String, Bytes> read(InputStream in) throws IOException {
     try {
       return read(new DataInputStream(in));

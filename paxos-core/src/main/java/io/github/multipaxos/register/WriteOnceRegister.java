@@ -19,9 +19,9 @@ import java.util.concurrent.CompletableFuture;
 
 /**
  * A replicated map in which the first value of a key is final (consensus on one value per key).
- * {@link #decide} proposes a value and returns the value that the key has, which is the first one
- * that was proposed. All callers on all nodes get the same value, however often they ask.
- * Thread-safe.
+ * {@link #decide} proposes a value for a key, and returns the value that the key has: the first
+ * value that was ever proposed for it. All callers on all nodes get the same value, however often
+ * they ask. Thread-safe.
  *
  * <p>An instance is one member of a cluster: a {@link PaxosNode} with its own state machine. The
  * rules of {@code PaxosNode} for futures and their threads apply.
@@ -88,8 +88,8 @@ public final class WriteOnceRegister<V> implements AutoCloseable {
   }
 
   /**
-   * Proposes a value for a key and returns the value that the key has: this one, or one that was
-   * proposed earlier. Compare the two values to find out.
+   * Proposes a value for a key, and returns the value that the key has: the given value, or another
+   * value that was proposed earlier. To find out which, compare the result with {@code value}.
    *
    * <p>If the outcome of an attempt is unknown, the register retries until the timeout, because a
    * repeated claim does no harm. The future therefore fails only if the timeout has passed, the

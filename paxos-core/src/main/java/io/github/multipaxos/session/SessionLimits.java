@@ -6,8 +6,8 @@ package io.github.multipaxos.session;
  * restore a snapshot that was taken with other limits.
  *
  * @param maxBytes the approximate memory for all sessions, which is also their size in a snapshot.
- *     One half is reserved for sessions: an open is rejected when it is used up. The other half is
- *     for results: when it is used up, the oldest results are dropped
+ *     One half is for sessions: when it is full, no session can be opened. The other half is for
+ *     results: when it is full, the oldest results are dropped
  * @param maxResultBytes the size of the largest result that is stored for retries. Of a larger
  *     result the session remembers only that the command was applied
  * @param maxInFlightCommands the maximum difference between a sequence and the client's

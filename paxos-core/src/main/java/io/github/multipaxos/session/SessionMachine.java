@@ -18,7 +18,7 @@ import java.io.InputStream;
 
 /**
  * Wraps the state machine of an application and applies each command of a session exactly once, no
- * matter how often and on which nodes it is proposed. A retry returns the result of the first time.
+ * matter how often and on which nodes it is proposed. A retry returns the original result.
  *
  * <pre>{@code
  * var machine = new SessionMachine<>(new Accounts(), Balance.CODEC, SessionLimits.defaults());

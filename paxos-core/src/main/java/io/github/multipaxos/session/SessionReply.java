@@ -10,7 +10,7 @@ public sealed interface SessionReply<R> {
   /**
    * The command was applied, either now or when it was first proposed.
    *
-   * @param result the application's result of that time
+   * @param result the original result of the application
    */
   record Applied<R>(R result) implements SessionReply<R> {}
 

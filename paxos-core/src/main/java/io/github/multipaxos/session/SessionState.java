@@ -47,16 +47,16 @@ final class SessionState {
   }
 
   /**
-   * Returns the highest sequence that the client has acknowledged. It never retries that one or a
-   * lower one.
+   * Returns the highest sequence that the client has acknowledged. The client never retries a
+   * command with this or a lower sequence.
    */
   long acknowledgedThrough() {
     return acknowledgedThrough;
   }
 
   /**
-   * Raises the acknowledged sequence, unless a higher one is known already. Returns the results
-   * that are no longer needed, as a view of the map.
+   * Raises the acknowledged sequence, unless it is higher already. Returns the results that are no
+   * longer needed, as a view of the map.
    */
   SortedMap<Long, CachedResult> acknowledge(long throughSequence) {
     acknowledgedThrough = Math.max(acknowledgedThrough, throughSequence);

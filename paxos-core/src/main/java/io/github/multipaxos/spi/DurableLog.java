@@ -12,7 +12,8 @@ import java.util.Set;
 import java.util.function.Consumer;
 
 /**
- * Stores the records of a node durably: its promises, its votes, and what it has learnt.
+ * Stores the records of a node durably: its promises, its votes, and the decrees that it has
+ * learnt.
  *
  * <p>An implementation need not understand Paxos. It must keep the records in order, must never
  * lose a record after it has reported the record durable, and must find decrees by their slot.
@@ -26,10 +27,10 @@ public interface DurableLog extends AutoCloseable {
    * node.
    *
    * <p><b>Damage.</b> Where durable records are damaged or missing, {@code replay} receives a
-   * {@link LogRecord.Lost} in their place. Before any later record that the log had not promised to
-   * keep together with them, it also receives a {@link LogRecord.Reached}, which bounds what the
-   * lost records may have said (rules D5 and D6). A log that can no longer tell what was promised
-   * does not open.
+   * {@link LogRecord.Lost} in their place. After it, and before any record of a later append, it
+   * also receives a {@link LogRecord.Reached} with the highest ballot and slot that the lost
+   * records can have contained (rules D5 and D6). If the log cannot determine these, it must not
+   * open.
    *
    * <p><b>Durability.</b> On return every replayed record is durable: records found only in the
    * page cache of the operating system have been synced again (rule D3). The tail of a write that a
@@ -91,8 +92,9 @@ public interface DurableLog extends AutoCloseable {
   }
 
   /**
-   * Sets the receiver of the log's syncs, for metrics. Called once, after {@link #open} and before
-   * the first append. A log that does not call it has no such metrics.
+   * Sets a listener that the log notifies of each sync, for metrics. Called once, after {@link
+   * #open} and before the first append. Optional: if a log does not notify the listener, the node
+   * has no metrics about syncs.
    */
   default void reportSyncs(SyncListener listener) {}
 
@@ -121,10 +123,10 @@ public interface DurableLog extends AutoCloseable {
   List<Decree> read(long firstSlot, long throughSlot, long maxBytes) throws IOException;
 
   /**
-   * Reads votes of consecutive slots, beginning with {@code firstSlot}: for each slot that of the
-   * latest {@link LogRecord.Voted}, even if a decree has been learnt since. Everything else is as
-   * in {@link #read}. The node reads votes that it does not hold in memory, above the slots that it
-   * knows to be chosen (rule A9).
+   * Reads votes of consecutive slots, beginning with {@code firstSlot}: for each slot the vote of
+   * the latest {@link LogRecord.Voted}, even if a later {@link LogRecord.Learnt} exists. The other
+   * rules of {@link #read} apply. The node reads votes that it does not hold in memory, above the
+   * slots that it knows to be chosen (rule A9).
    *
    * @throws ShortageException if the log cannot be read for the moment; the caller tries again
    * @throws IOException if a record cannot be read or fails its checksum; the message names file
@@ -163,8 +165,8 @@ public interface DurableLog extends AutoCloseable {
   SnapshotStore snapshots();
 
   /**
-   * Returns the store of what this node knows about its peers. It is part of the same data
-   * directory, and is lost and copied together with the records. Called after {@link #open}, by any
+   * Returns the store for the identities of this node's peers. It is in the same data directory as
+   * the records, so both are always lost or copied together. Called after {@link #open}, by any
    * thread.
    */
   PeerMemory peers();
@@ -177,8 +179,8 @@ public interface DurableLog extends AutoCloseable {
   void close() throws IOException;
 
   /**
-   * Is told when the log makes records durable. Its methods are called on the thread that writes,
-   * never two at the same time, and must return at once.
+   * Receives a notification before and after each sync. Its methods are called on the thread that
+   * writes, never two at the same time, and must return at once.
    */
   interface SyncListener {
     /** The log begins to write appended records and to sync them. */
@@ -187,7 +189,7 @@ public interface DurableLog extends AutoCloseable {
     /**
      * The records are durable; their callbacks run next. Not called if the log has failed.
      *
-     * @param bytes how much was written
+     * @param bytes the number of bytes written
      */
     default void syncEnds(long bytes) {}
   }

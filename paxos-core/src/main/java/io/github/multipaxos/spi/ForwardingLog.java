@@ -15,9 +15,9 @@ import java.util.function.Consumer;
  * Forwards every call to another log. A subclass overrides the methods whose behavior it changes,
  * for example to measure appends, or to fail in a test.
  *
- * <p>Prefer this to an own implementation that forwards: it also forwards the methods that have a
- * default, and those that later versions add. A subclass that changes {@link #append} usually has
- * to change {@link #appendNow} in the same way.
+ * <p>Extend this class instead of implementing the interface: it also forwards the methods with a
+ * default implementation, and methods that later versions add. A subclass that changes {@link
+ * #append} usually has to change {@link #appendNow} in the same way.
  */
 public abstract class ForwardingLog implements DurableLog {
 

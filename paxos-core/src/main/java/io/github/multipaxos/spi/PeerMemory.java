@@ -5,9 +5,9 @@ import io.github.multipaxos.model.NodeId;
 import java.util.Optional;
 
 /**
- * Stores durably what a node knows about the data directories of its peers, and whether its own
- * directory has been admitted to voting. Belongs to a {@link DurableLog}; the {@link Transport}
- * consults it in every handshake.
+ * Stores durably which data directories a node has seen of its peers, and whether its own directory
+ * has been admitted to voting. Belongs to a {@link DurableLog}; the {@link Transport} consults it
+ * in every handshake.
  *
  * <p>Methods return without waiting for the disk and are called by several threads. An entry is
  * visible to {@link #of} at once, and is durable when its callback runs. Callbacks run as those of

@@ -8,7 +8,7 @@ import java.io.IOException;
 
 /**
  * The beginning of the content of every snapshot: its format, and the members after its slot. Tools
- * and peers read it without the state that follows.
+ * and peers can read it without reading the state that follows.
  */
 public final class SnapshotPreamble {
 

@@ -56,13 +56,13 @@ public interface SnapshotStore {
 
   /**
    * Returns how much of the incomplete download is stored; {@link PartialSnapshot#NONE} if there is
-   * none. A node that has just started asks its peers for the rest. Without this it would fetch
-   * their newest snapshot from the beginning, and if it is restarted more often than a transfer
-   * takes, it would never catch up.
+   * none. A node that has just started asks its peers for the rest. Without this method, it would
+   * fetch their newest snapshot from the beginning after each restart. If the node was restarted
+   * again and again before a transfer was complete, it would never catch up.
    */
   PartialSnapshot incompleteDownload() throws IOException;
 
-  /** Removes a snapshot. Does nothing if it does not exist. */
+  /** Removes a snapshot. Does nothing if the snapshot does not exist. */
   void remove(SnapshotId snapshot) throws IOException;
 
   /** A snapshot that is being written. Used by one thread. */

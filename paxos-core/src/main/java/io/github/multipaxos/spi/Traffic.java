@@ -1,7 +1,7 @@
 package io.github.multipaxos.spi;
 
 /**
- * How much a transport has exchanged with a peer since it was started.
+ * The amount of data that a transport has exchanged with a peer since the transport was started.
  *
  * @param sentBytes the size of the messages sent to the peer
  * @param receivedBytes the size of the messages received from the peer

@@ -5,9 +5,9 @@ import io.github.multipaxos.log.format.Advice;
 import java.io.IOException;
 
 /**
- * Thrown when durable data of the log is corrupt or unreadable: its checksum is wrong, it is
- * missing, or the operating system reports an error, which is then the cause. The log has not been
- * changed, and no record with a wrong checksum has been returned.
+ * Thrown when durable data of the log is missing, has a wrong checksum, or cannot be read. In the
+ * last case, the exception of the operating system is the cause. The log has not been changed, and
+ * no record with a wrong checksum has been returned.
  */
 public final class DamagedLogException extends IOException {
 
@@ -18,11 +18,11 @@ public final class DamagedLogException extends IOException {
   private final String problem;
 
   /**
-   * Creates an exception for a file that has to be restored.
+   * Creates an exception that advises the operator to restore the file.
    *
    * @param file the path of the file
    * @param offset where the damage begins
-   * @param problem what is wrong, without position and advice
+   * @param problem a description of the damage, without position and advice
    */
   public DamagedLogException(String file, long offset, String problem) {
     this(
@@ -37,7 +37,7 @@ public final class DamagedLogException extends IOException {
   /**
    * Creates an exception with other advice.
    *
-   * @param remedy what the operator should do after the inspection
+   * @param remedy what the operator should do after {@code paxos log verify}
    */
   public DamagedLogException(String file, long offset, String problem, String remedy) {
     super(
@@ -71,7 +71,7 @@ public final class DamagedLogException extends IOException {
   }
 
   /**
-   * Returns an exception for data that the operating system cannot read. The data itself may be
+   * Creates an exception for data that the operating system cannot read. The data itself may be
    * intact.
    *
    * @param what the data, as in "the segment header"

@@ -35,7 +35,10 @@ public interface LogScheduler {
   /** Runs a task soon, in parallel to writes. The task may take long; no write waits for it. */
   void runInBackground(Runnable task);
 
-  /** Runs a task in the background after a delay; not at all if the scheduler stops before. */
+  /**
+   * Runs a task in the background after a delay. Does not run the task if the scheduler has stopped
+   * by then.
+   */
   void schedule(Duration delay, Runnable task);
 
   /**
@@ -46,7 +49,7 @@ public interface LogScheduler {
 
   /**
    * Runs writes until none is pending, and then stops. Returns when neither a write nor a task is
-   * running. The log itself writes what is still pending after that.
+   * running. Appends that are still pending after that are written by the log itself.
    */
   void stop();
 

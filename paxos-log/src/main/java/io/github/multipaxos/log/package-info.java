@@ -33,8 +33,8 @@
  * </dl>
  *
  * <p>Three rules hold throughout. Durable records are never truncated or changed. A block of a file
- * that contains durable bytes is never overwritten with other bytes. After one failed write or
- * sync, the log relies on nothing that it wrote and stops. The page {@code docs/storage.md}
+ * that contains durable bytes is never overwritten with other bytes. After a failed write or sync,
+ * the log stops, because the content of the disk is unknown. The page {@code docs/storage.md}
  * describes the file formats.
  *
  * <p>Read {@code engine.LogOpening} first, which connects all parts, then {@code

@@ -13,7 +13,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Proposes one command repeatedly, until there is a reply, a retry is pointless, or the timeout has
+ * Proposes a command repeatedly, until there is a reply, a retry cannot succeed, or the timeout has
  * passed. There is at most one attempt at a time.
  *
  * @param <C> the application's command type
@@ -24,7 +24,10 @@ final class CommandRetry<C, R> {
   private static final long PAUSE_NANOS = 20_000_000;
   private static final long SHORTEST_NANOS = 50_000_000;
 
-  /** Longer timeouts are shortened to this, because their nanoseconds may exceed a {@code long}. */
+  /**
+   * The maximum timeout. The nanoseconds of a longer timeout may exceed the range of a {@code
+   * long}.
+   */
   private static final Duration LONGEST = Duration.ofDays(365);
 
   private final ClusterClient<C, R> cluster;
@@ -143,7 +146,10 @@ final class CommandRetry<C, R> {
     }
   }
 
-  /** Combines the failure of the last attempt with what is known about the earlier ones. */
+  /**
+   * Returns the exception for all attempts together: if an earlier attempt may have been applied,
+   * the outcome is unknown.
+   */
   private PaxosException known(PaxosException last) {
     return mayBeApplied && last instanceof RejectedException
         ? new OutcomeUnknownException(

@@ -174,8 +174,8 @@ public final class Session<C, R> {
   }
 
   /**
-   * Closes the session. No command of it is applied afterwards. Completes normally also if the
-   * session has expired before.
+   * Closes the session. No command of the session is applied afterwards. The future completes
+   * normally even if the session has expired already.
    */
   public CompletableFuture<@Nullable Void> close() {
     return after(attempt(new SessionCommand.Close<>(id)), reply -> null);

@@ -6,7 +6,7 @@ import io.github.multipaxos.session.SessionReply;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 
-/** Sends all commands to one node, and has no other node to fall back to. */
+/** Sends all commands to the same node. If this node stops, commands fail. */
 record SingleNodeClient<C, R>(PaxosNode<SessionCommand<C>, SessionReply<R>> node)
     implements ClusterClient<C, R> {
 

@@ -1,6 +1,7 @@
 /**
  * The client side of sessions, for a program that runs a node or can reach one: numbers the
- * commands, retries them, and reports what is known when the timeout has passed.
+ * commands, retries them, and reports whether a command may have been applied when the timeout has
+ * passed.
  *
  * <p>Clocks and threads are used only here. {@link io.github.multipaxos.session} defines what a
  * session is. Read {@link io.github.multipaxos.session.client.Session} first.

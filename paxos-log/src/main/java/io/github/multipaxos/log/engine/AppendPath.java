@@ -6,8 +6,8 @@ import io.github.multipaxos.spi.DurableLog.SyncListener;
 import java.util.List;
 
 /**
- * Takes appends, and has the scheduler write them. One thread appends; any thread may call {@link
- * #isStalled}.
+ * Queues appends, and asks the scheduler to write them. One thread appends; any thread may call
+ * {@link #isStalled}.
  */
 final class AppendPath {
 
@@ -55,8 +55,8 @@ final class AppendPath {
   }
 
   /**
-   * Rejects further appends, stops the scheduler, and writes what is waiting and a fence. Returns
-   * false if records are left, because there is no segment to write them to.
+   * Rejects further appends, stops the scheduler, and writes the waiting appends and a fence.
+   * Returns false if records could not be written because there is no segment for them.
    */
   boolean finish() {
     queue.close();

@@ -65,8 +65,8 @@ final class AppendQueue {
   }
 
   /**
-   * Removes and returns the oldest appends, up to the first that brings them above {@code bytes} in
-   * total.
+   * Removes and returns the oldest appends, until their total size exceeds {@code bytes} or the
+   * queue is empty.
    */
   synchronized List<Append> take(long bytes) {
     List<Append> taken = new ArrayList<>(waiting.size());
@@ -79,7 +79,7 @@ final class AppendQueue {
     return taken;
   }
 
-  /** Returns the bytes of appends that are durable to the budget, and wakes blocked callers. */
+  /** Frees the capacity that durable appends have used, and wakes blocked callers. */
   synchronized void release(long bytes) {
     heldBytes -= bytes;
     notifyAll();

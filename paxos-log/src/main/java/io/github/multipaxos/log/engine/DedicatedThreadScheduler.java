@@ -150,7 +150,10 @@ final class DedicatedThreadScheduler implements LogScheduler {
     return true;
   }
 
-  /** Makes the log's thread start its idle timer, which ends with {@link Work#onIdle}. */
+  /**
+   * Tells the log's thread that another thread has written, so that it calls {@link Work#onIdle}
+   * when no further write follows.
+   */
   private void noteWriteElsewhere() {
     if (!writtenElsewhere) {
       writtenElsewhere = true;
@@ -170,7 +173,10 @@ final class DedicatedThreadScheduler implements LogScheduler {
         });
   }
 
-  /** Waits for {@code delay}. Returns true, without waiting further, if the scheduler stops. */
+  /**
+   * Waits for {@code delay}. Returns true as soon as the scheduler stops, and false after the
+   * delay.
+   */
   private boolean stopsWithin(Duration delay) {
     try {
       return stopped.await(delay.toNanos(), TimeUnit.NANOSECONDS);

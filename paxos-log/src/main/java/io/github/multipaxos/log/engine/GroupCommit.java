@@ -21,8 +21,9 @@ import org.slf4j.Logger;
  * Makes appends durable by group commit: takes all waiting appends, writes them together, syncs
  * once, and then runs their callbacks in order (rule D1).
  *
- * <p>After a failed write or sync it writes nothing more (rule D2). While there is no segment to
- * write to (a shortage), it keeps the appends that it has taken, and writes them later.
+ * <p>After a failed write or sync it writes nothing more (rule D2). If no segment is available,
+ * because the disk is full for instance (a shortage), it keeps the appends that it has taken from
+ * the queue, and writes them later.
  */
 final class GroupCommit implements LogScheduler.Work {
 
@@ -174,8 +175,9 @@ final class GroupCommit implements LogScheduler.Work {
   }
 
   /**
-   * Writes a fence when the log becomes idle. It states that everything before it was durable, so
-   * later damage to the last records can be told from a torn write.
+   * Writes a fence when the log becomes idle: frames without records that state that everything
+   * before them is durable. If the last records are damaged later, recovery can therefore
+   * distinguish the damage from a torn write.
    */
   @Override
   public void onIdle() {

@@ -38,7 +38,9 @@ final class LogCompactor {
     this.allocator = allocator;
   }
 
-  /** Deletes the segments before {@code firstSegment}, which an interrupted compaction has left. */
+  /**
+   * Deletes the segments before {@code firstSegment}, which remain if a compaction was interrupted.
+   */
   static void deleteLeftovers(long firstSegment, StorageDirectory directory) throws IOException {
     List<Long> removed = before(firstSegment, directory);
     for (long number : removed) {
@@ -52,11 +54,12 @@ final class LogCompactor {
   /**
    * Removes the segments that are not needed for slots above {@code throughSlot} (rule L8).
    *
-   * <p>The identity file is updated first, so an opening after a crash deletes what is left. The
-   * segments are then kept for reuse or deleted. At most as many are kept as this compaction
-   * removes, plus one, so that the directory does not outgrow its largest log.
+   * <p>The identity file is updated first. If the process crashes after that, the next opening
+   * deletes the remaining segments. Removed segments are kept for reuse, or deleted. The number
+   * kept is at most the number that this compaction removes, plus one, so that the directory never
+   * becomes larger than its largest log.
    *
-   * @throws ShortageException if files are left, which the next compaction deletes
+   * @throws ShortageException if some files could not be deleted; the next compaction deletes them
    */
   void compact(long throughSlot) throws IOException {
     long first = index.firstNeeded(throughSlot);

@@ -31,7 +31,7 @@ import java.util.function.Consumer;
 import org.slf4j.Logger;
 
 /**
- * Opens a log, step by step. If a step fails, everything that was opened before is closed again.
+ * Opens a log in several steps. If a step fails, the resources opened by earlier steps are closed.
  * {@code docs/storage.md} explains the order.
  */
 final class LogOpening {
@@ -91,8 +91,8 @@ final class LogOpening {
   }
 
   /**
-   * Opens the peers file, and creates it if it is missing. Directories of an earlier release have
-   * none; their node waits for its peers' confirmation again before it votes.
+   * Opens the peers file, and creates it if it is missing. A directory of an earlier release has no
+   * such file; its node waits again until its peers have confirmed the directory before it votes.
    */
   private PeersFile openPeers(IdentityFile identity) throws IOException {
     if (!directory.list().contains(LogFormat.PEERS)) {
@@ -128,7 +128,10 @@ final class LogOpening {
         resources, identity.identity(), appends, slots, compactor, snapshots, memory);
   }
 
-  /** Counts this opening, and writes a fence, which states that everything found is durable. */
+  /**
+   * Increases the boot count, and writes a fence, which states that all recovered records are
+   * durable.
+   */
   private AppendPath openAppends(
       IdentityFile identity, SegmentAllocator allocator, RecoveredLog found) throws IOException {
     SegmentWriter writer =

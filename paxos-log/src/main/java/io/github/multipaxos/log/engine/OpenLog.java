@@ -33,8 +33,9 @@ import java.util.function.LongSupplier;
 public final class OpenLog implements Closeable {
 
   /**
-   * How long the log is idle before it writes a fence. Longer than a node waits before it records
-   * its chosen prefix, so that one fence covers both the vote and that record.
+   * How long the log must be idle before it writes a fence. This is longer than the delay after
+   * which a node records its chosen prefix, so that one fence follows both the last vote and that
+   * record.
    */
   static final Duration IDLE = Duration.ofSeconds(1);
 
@@ -50,7 +51,7 @@ public final class OpenLog implements Closeable {
   /**
    * Creates an open log from its components.
    *
-   * @param resources what has to be closed, in the order in which it is closed
+   * @param resources the resources to close, in the order in which they are closed
    */
   OpenLog(
       Deque<Closeable> resources,
@@ -111,12 +112,12 @@ public final class OpenLog implements Closeable {
     }
   }
 
-  /** Returns to which node the log belongs, and how often it was opened. */
+  /** Returns the identity of the node to which the log belongs, with its boot count. */
   public Identity identity() {
     return identity;
   }
 
-  /** Returns what the node knows of its peers' data directories. */
+  /** Returns the store of the data directories that this node has seen of its peers. */
   public PeerMemory peers() {
     return peers;
   }
@@ -146,12 +147,12 @@ public final class OpenLog implements Closeable {
     return appends.isStalled();
   }
 
-  /** Reads decrees back, as {@link io.github.multipaxos.spi.DurableLog#read} demands. */
+  /** Reads decrees; see {@link io.github.multipaxos.spi.DurableLog#read}. */
   public List<Decree> read(long firstSlot, long throughSlot, long maxBytes) throws IOException {
     return slots.decrees(firstSlot, throughSlot, maxBytes);
   }
 
-  /** Reads votes back, as {@link io.github.multipaxos.spi.DurableLog#readVotes} demands. */
+  /** Reads votes; see {@link io.github.multipaxos.spi.DurableLog#readVotes}. */
   public List<Vote> readVotes(long firstSlot, long throughSlot, long maxBytes) throws IOException {
     return slots.votes(firstSlot, throughSlot, maxBytes);
   }
@@ -171,7 +172,7 @@ public final class OpenLog implements Closeable {
   /**
    * Writes the waiting appends, and releases the directory.
    *
-   * @throws IOException if appends are left that could not be written, or a file was not closed
+   * @throws IOException if some appends could not be written, or if a file could not be closed
    */
   @Override
   public void close() throws IOException {

@@ -16,8 +16,8 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 
 /**
- * Writes batches to the end of the log, and knows how much of it is durable. Used by one thread at
- * a time.
+ * Writes batches to the end of the log, and tracks up to which position the log is durable. Used by
+ * one thread at a time.
  */
 final class SegmentWriter implements Closeable {
 
@@ -70,8 +70,8 @@ final class SegmentWriter implements Closeable {
 
   /**
    * Writes a batch to the end of the log, without a sync, and returns its position. A batch is
-   * never split between two segments; one that exceeds the usual length gets a longer segment of
-   * its own.
+   * never split between two segments; a batch that is longer than a segment gets a longer segment
+   * of its own.
    *
    * @throws ShortageException if a new segment is needed but cannot be created yet; nothing was
    *     written

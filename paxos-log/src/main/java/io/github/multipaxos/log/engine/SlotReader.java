@@ -35,11 +35,11 @@ import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads decrees or votes back from the log, for one call. Opens the segment files again instead of
- * sharing those of the log: Java closes a file if the thread that reads it is interrupted, and the
- * log must be able to continue writing.
+ * Reads decrees or votes from the log. Used for one call. Opens the segment files itself instead of
+ * using the open files of the log: Java closes a file if a thread is interrupted while it reads
+ * from it, and the log must be able to continue writing.
  *
- * @param <T> what is read of a slot
+ * @param <T> the type that is read: decrees or votes
  */
 final class SlotReader<T> {
 
@@ -56,8 +56,8 @@ final class SlotReader<T> {
   private Map<Long, T> latestFound = Map.of();
 
   /**
-   * Stores what a record contains for a slot, if anything, in place of the content of earlier
-   * records.
+   * Puts the decree or vote in a record into the map, in place of those from earlier records of the
+   * same slot. Ignores records of other kinds.
    */
   @FunctionalInterface
   private interface Collector<T> {
@@ -77,12 +77,12 @@ final class SlotReader<T> {
     this.size = size;
   }
 
-  /** Returns a reader of the decree that was voted for or learnt last. */
+  /** Returns a reader that finds, for each slot, the decree of the latest vote or learnt decree. */
   static SlotReader<Decree> ofDecrees(StorageDirectory directory, LogOwner owner, SlotIndex index) {
     return new SlotReader<>(directory, owner, index, SlotReader::collectDecree, Decree::bytes);
   }
 
-  /** Returns a reader of the latest vote. */
+  /** Returns a reader that finds the latest vote in each slot. */
   static SlotReader<Vote> ofVotes(StorageDirectory directory, LogOwner owner, SlotIndex index) {
     return new SlotReader<>(directory, owner, index, SlotReader::collectVote, Vote::bytes);
   }

@@ -1,11 +1,12 @@
 /**
- * The log while it is open: opens and closes its parts, writes appends, reads slots back, and
- * removes old segments.
+ * The open log: opens and closes its components, writes appends, reads slots, and removes old
+ * segments.
  *
  * <p>One thread at a time writes; it owns the encoder, the writer and the end of the log. Appends
  * reach it through {@code AppendQueue}.
  *
- * <p>Read {@code LogOpening} first, which connects the parts in order, then {@code GroupCommit}.
+ * <p>Read {@code LogOpening} first, which creates and connects the components, then {@code
+ * GroupCommit}.
  */
 @NullMarked
 package io.github.multipaxos.log.engine;

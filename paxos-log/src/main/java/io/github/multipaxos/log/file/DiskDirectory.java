@@ -26,16 +26,16 @@ public final class DiskDirectory implements StorageDirectory {
 
   /**
    * The directories locked by this process. A file lock belongs to the whole process, and closing
-   * any other handle on the lock file releases it. So a second opening must be refused before it
-   * touches the lock file.
+   * any other handle of the lock file releases it. A second attempt to open the directory must
+   * therefore be refused before the lock file is opened again.
    */
   private static final Set<Path> LOCKED = ConcurrentHashMap.newKeySet();
 
   private final Path directory;
 
   /**
-   * The open directory, for syncing names. Kept open with the lock, so that it works without a free
-   * file descriptor.
+   * The open directory, for syncing the names of files. It stays open as long as the lock is held,
+   * so that a sync needs no free file descriptor.
    */
   private volatile @Nullable FileChannel channelOfDirectory;
 

@@ -11,9 +11,7 @@ public final class FileErrors {
 
   private FileErrors() {}
 
-  /**
-   * Returns the reason without the path. The message of some exceptions is nothing but the path.
-   */
+  /** Returns the reason without the path. Some exceptions have only the path as their message. */
   public static String reason(IOException e) {
     if (e instanceof NoSuchFileException) {
       return "no such file or directory";

@@ -8,8 +8,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /**
- * Explains file system errors and says what to do. The messages of Java's own exceptions are often
- * nothing but the path.
+ * Explains file system errors and says what to do. The messages of Java's own exceptions often
+ * contain only the path.
  */
 final class PathErrors {
 

@@ -34,7 +34,8 @@ public interface StorageFile extends Closeable {
 
   /**
    * Extends the file to {@code bytes} with zeros that occupy disk space. They are durable after the
-   * next {@link #force}, which then has little left to write.
+   * next {@link #force}. Most of them may be written to the disk before that, so that this sync is
+   * short.
    */
   void allocate(long bytes) throws IOException;
 

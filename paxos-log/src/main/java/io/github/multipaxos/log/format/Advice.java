@@ -1,9 +1,9 @@
 package io.github.multipaxos.log.format;
 
-/** What an operator should do about a file of the log that is damaged or missing. */
+/** The advice in error messages about damaged or missing files of the log. */
 public final class Advice {
 
-  /** For a file that may be lost for ever. */
+  /** For a file that may be lost permanently. */
   public static final String IF_NOT_RESTORABLE =
       "If it cannot be restored, leave this node stopped and replace it by a new member: the other"
           + " nodes serve without it while a majority of all members is running";

@@ -25,7 +25,7 @@ public final class DataDirectoryFiles {
 
   private DataDirectoryFiles() {}
 
-  /** Returns whether the file is an unfinished one of an earlier process, which must be deleted. */
+  /** Returns whether the file was left unfinished by an earlier process and must be deleted. */
   public static boolean isUnfinished(String name) {
     return UNFINISHED.matcher(name).matches();
   }

@@ -12,16 +12,19 @@ import java.util.regex.Pattern;
 /** Defines the file names, sizes and encodings that all files of a log share. */
 public final class LogFormat {
 
-  /** The size of a sector, which a disk writes completely or not at all. */
+  /** The size of a sector in bytes. A disk writes a sector completely or not at all. */
   public static final int SECTOR_BYTES = 512;
 
-  /** The lock file, whose content does not matter. */
+  /** The name of the lock file, whose content does not matter. */
   public static final String LOCK = "lock";
 
-  /** The file that says to which node the log belongs. */
+  /** The name of the identity file, which contains the node to which the log belongs. */
   public static final String IDENTITY = "identity";
 
-  /** The file about the other members. */
+  /**
+   * The name of the peers file, which contains the data directories that the node has seen of its
+   * peers.
+   */
   public static final String PEERS = "peers";
 
   /** The suffix of unfinished files, which are deleted when the log is opened. */

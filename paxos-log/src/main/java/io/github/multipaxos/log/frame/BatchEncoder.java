@@ -20,9 +20,10 @@ import java.util.List;
  * Encodes the records of one batch, which are synced together, into frames. Reuses its buffer for
  * the next batch. Used by one thread at a time.
  *
- * <p>Records are added first. When the position of the batch in the log is known, it is {@linkplain
- * #seal sealed} for that position. One frame takes records until it is as long as an extent of the
- * {@link SlotIndex}, so reading a slot back never reads more than that, or one large record.
+ * <p>First, records are added. When the position of the batch in the log is known, the batch is
+ * {@linkplain #seal sealed} for that position. A frame ends when it is as long as an extent of the
+ * {@link SlotIndex}, so reading a slot never reads more than an extent, or than a single large
+ * record.
  */
 public final class BatchEncoder {
 
@@ -81,7 +82,7 @@ public final class BatchEncoder {
       return start;
     }
 
-    /** Returns the slots of which the frame has a decree. */
+    /** Returns the slots for which the frame contains a decree. */
     public SlotRanges slots() {
       return slots;
     }
@@ -135,9 +136,9 @@ public final class BatchEncoder {
   }
 
   /**
-   * Turns the batch into a fence: two frames without records, which state the durable watermark and
-   * the highest ballot and slots so far. They are in different blocks, so a single damaged block
-   * cannot remove the latest promise.
+   * Turns the batch into a fence: two frames without records, which contain the durable watermark
+   * and the highest ballot and slots so far. The frames are in different blocks, so one damaged
+   * block cannot destroy the latest promise.
    */
   public void addFence() {
     beginFrame();
@@ -170,7 +171,8 @@ public final class BatchEncoder {
   }
 
   /**
-   * Pads the open frame to a whole block, after saving the words that sector stamps will replace.
+   * Completes the current frame: saves the words that sector stamps will replace, and pads the
+   * frame to a whole block.
    */
   private void endFrame() {
     if (frames.isEmpty()) {

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Reads frames of a segment from a disk that may have unreadable sectors. After the first I/O error
- * it reads one sector at a time, so that a bad sector does not hide its neighbours.
+ * it reads one sector at a time, so that the sectors next to a bad sector are still read.
  */
 public final class FaultTolerantReader {
 

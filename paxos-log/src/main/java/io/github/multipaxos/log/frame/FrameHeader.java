@@ -7,15 +7,15 @@ import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The header of a frame. A frame contains records that were synced together. Its first sector, like
- * all others, begins with a {@linkplain SectorStamps#stamp stamp}.
+ * The header of a frame. A frame contains records that were synced together. The first sector of a
+ * frame begins with a {@linkplain SectorStamps#stamp stamp}, like all sectors.
  *
  * @param version the format version of the frame
  * @param recordVersion the format version of its records
- * @param group the group to which the records belong; always 0 today
+ * @param group reserved for a log that several groups share; always 0
  * @param payloadBytes the length of the payload: the high-water mark and the records
  * @param recordCount the number of records; 0 in a fence
- * @param sequence numbers the frames from 1, across segments
+ * @param sequence the number of the frame in the log, from 1
  * @param watermark everything before this position was durable when the frame was written
  * @param payloadChecksum the checksum of everything after the header
  */

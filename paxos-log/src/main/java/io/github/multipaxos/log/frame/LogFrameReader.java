@@ -30,7 +30,7 @@ public final class LogFrameReader {
     this.windowBytes = (int) Math.min(windowBytes, segment.header().segmentBytes());
   }
 
-  /** The condition of a position at which a frame should begin. */
+  /** The state of the data at a position at which a frame should begin. */
   public enum Condition {
     /** The frame has correct checksums. */
     INTACT,
@@ -42,7 +42,7 @@ public final class LogFrameReader {
     HEADER_DAMAGED,
     /** All sectors were written, but the checksum of the payload is wrong. */
     PAYLOAD_DAMAGED,
-    /** The operating system reports an error when reading it. */
+    /** The operating system reports an error when the frame is read. */
     UNREADABLE
   }
 

@@ -8,8 +8,8 @@ import java.nio.ByteBuffer;
  * words (fixups) after the payload. {@link #restore} puts them back. NTFS uses the same technique
  * to detect torn multi-sector writes.
  *
- * <p>The fixups begin at the next multiple of eight after the payload. Where they cross the
- * beginning of a sector, they skip its stamp. A frame of one sector has none, because its header
+ * <p>The fixups begin at the next multiple of eight after the payload. If they extend into another
+ * sector, they continue after its stamp. A frame of one sector needs no fixups, because its header
  * contains the stamp.
  */
 final class SectorFixups {
@@ -45,7 +45,10 @@ final class SectorFixups {
     return LogFormat.roundUp(FrameHeader.BYTES + payloadBytes, WORD);
   }
 
-  /** Saves the words that will be replaced after the payload of the frame at {@code start}. */
+  /**
+   * Copies the words that stamps will replace to the end of the payload of the frame at {@code
+   * start}.
+   */
   static void save(ByteBuffer buffer, int start, int payloadBytes) {
     int at = firstFixup(payloadBytes);
     for (int sector = 1; sector <= fixupCount(payloadBytes); sector++) {

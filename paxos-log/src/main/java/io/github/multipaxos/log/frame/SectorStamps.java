@@ -5,9 +5,10 @@ import java.nio.ByteBuffer;
 import java.util.zip.CRC32C;
 
 /**
- * Computes the sector stamps and checksums of one segment. They identify data that was written at a
- * certain offset of this segment, and exclude data from other offsets, from other logs, and from
- * the time when the same file was an earlier segment. Used by one thread at a time.
+ * Computes the sector stamps and checksums of one segment. They are correct only for data that was
+ * written at the same offset of this segment. Data from other offsets, from other logs, and from
+ * the time when the same file was an earlier segment is therefore recognized. Used by one thread at
+ * a time.
  */
 final class SectorStamps {
 

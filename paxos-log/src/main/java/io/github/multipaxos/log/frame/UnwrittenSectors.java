@@ -5,7 +5,7 @@ import java.nio.ByteBuffer;
 
 /**
  * Detects sectors that have not been written since their file became the current segment. They
- * still contain zeros, or what was written when the file was an earlier segment.
+ * still contain zeros, or data from the time when the file was an earlier segment.
  */
 final class UnwrittenSectors {
 

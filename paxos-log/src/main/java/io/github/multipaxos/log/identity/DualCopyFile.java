@@ -32,14 +32,10 @@ public final class DualCopyFile<C extends DualCopyFile.Copy> implements Closeabl
 
   /** One copy of the content. */
   public interface Copy {
-    /** Returns the number of changes so far. The copy with the higher one is valid. */
+    /** Returns the number of changes so far. The copy with the higher number is valid. */
     long generation();
 
-    /**
-     * Returns the copy as it is stored.
-     *
-     * @throws IOException if it does not fit into its space
-     */
+    /** Returns the encoded copy. @throws IOException if it is longer than the space for a copy */
     ByteBuffer encode() throws IOException;
   }
 
@@ -49,7 +45,7 @@ public final class DualCopyFile<C extends DualCopyFile.Copy> implements Closeabl
     /**
      * Reads a copy from the open file.
      *
-     * @throws IOException if the disk cannot read it, or another release wrote it
+     * @throws IOException if the disk cannot read the copy, or if another release wrote it
      */
     @Nullable C read(String path, StorageFile file, int number) throws IOException;
   }
@@ -193,8 +189,8 @@ public final class DualCopyFile<C extends DualCopyFile.Copy> implements Closeabl
   }
 
   /**
-   * Writes and syncs both copies, first the older one. Either may be damaged later without any
-   * loss.
+   * Writes and syncs both copies, first the older one. If one copy is damaged later, nothing is
+   * lost.
    */
   void write(C copy) throws IOException {
     try {
@@ -207,8 +203,9 @@ public final class DualCopyFile<C extends DualCopyFile.Copy> implements Closeabl
   }
 
   /**
-   * Writes the content that was read once more, so that it can be relied on (rule D3). The newer
-   * copy may never have been synced. The older one was, so it is overwritten last.
+   * Writes the content again that was read when the file was opened, so that it is certainly
+   * durable (rule D3). The newer copy may never have been synced. The older copy has been, so it is
+   * overwritten last.
    */
   void rewrite() throws IOException {
     if (!isOneDamaged) {

@@ -9,7 +9,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
- * Stores what the node knows of its peers' data directories in a {@link PeersFile}. Safe for
+ * Stores the data directories that the node has seen of its peers in a {@link PeersFile}. Safe for
  * several threads. The log's own thread writes the file between its batches, so that no caller
  * waits for the disk.
  */
@@ -22,8 +22,8 @@ public final class FilePeerMemory implements PeerMemory {
   /**
    * Creates a memory with the content of the file.
    *
-   * @param logThread runs a task on the log's thread, after all tasks that it was given before. A
-   *     task that throws stops the log
+   * @param logThread runs tasks on the log's thread, in order. If a task throws an exception, the
+   *     log stops
    */
   public FilePeerMemory(PeersFile file, Consumer<Runnable> logThread) {
     this.file = file;

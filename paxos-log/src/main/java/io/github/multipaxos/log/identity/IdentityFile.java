@@ -15,14 +15,14 @@ import java.util.Set;
 import java.util.function.LongSupplier;
 
 /**
- * Stores to which node the log belongs, how often and by which processes it was opened, and which
- * segments must exist. Safe for several threads.
+ * Stores the node to which the log belongs, the boot history, and the range of segments that must
+ * exist. Safe for several threads.
  */
 public final class IdentityFile implements Closeable {
 
   /**
-   * The layout of the file. Each copy has its full space from the beginning, so updating it never
-   * needs disk space.
+   * The layout of the file. The full space of both copies is allocated when the file is created, so
+   * an update never needs disk space.
    */
   public static final DualCopyFile.Layout<IdentityCopy> LAYOUT =
       new DualCopyFile.Layout<>(
@@ -101,7 +101,7 @@ public final class IdentityFile implements Closeable {
 
   /**
    * Checks that the log was opened with the voters that it was created with (rule N6). Called only
-   * if the log is still in the first epoch: later, the log itself says who votes.
+   * if the log is still in the first epoch. In later epochs, the log itself contains the voters.
    */
   public void requireVoters() throws IOException {
     if (objection.isPresent()) {
@@ -141,9 +141,8 @@ public final class IdentityFile implements Closeable {
   /**
    * Increases the boot count durably, and records the process that it belongs to (rule N1).
    *
-   * <p>The process may send messages only after both copies contain its boot. If it ends before
-   * that, no other node has seen it, so it does not matter whether its boot count is skipped or
-   * used again.
+   * <p>The process sends no message before both copies contain its boot. If it crashes before that,
+   * no other node has seen this boot count, so the next process may use it again or skip it.
    */
   public synchronized void increaseBoot(long process, long lastSegment) throws IOException {
     copies.write(copies.newest().withBoot(process, lastSegment));

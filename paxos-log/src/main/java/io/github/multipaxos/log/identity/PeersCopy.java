@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * One of the two copies in the peers file.
  *
  * @param incarnation the incarnation of the data directory to which the file belongs
- * @param generation counts the changes; the copy with the higher one is valid
+ * @param generation the number of changes so far; the copy with the higher number is valid
  * @param isAdmitted whether every other member has confirmed this data directory
  * @param isRejected whether a peer has permanently rejected this data directory
  * @param met the data directories of the peers
@@ -31,7 +31,7 @@ public record PeersCopy(
     SortedMap<NodeId, KnownPeer> met)
     implements DualCopyFile.Copy {
 
-  /** The distance between the copies, and the maximum length of one. */
+  /** The distance between the copies, and the maximum length of a copy, in bytes. */
   static final int MAX_BYTES = 1 << 14;
 
   private static final int MAGIC = 0x4D505850; // "MPXP"

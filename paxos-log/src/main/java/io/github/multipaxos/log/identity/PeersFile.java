@@ -7,14 +7,14 @@ import java.io.Closeable;
 import java.io.IOException;
 
 /**
- * Stores which data directories the node has seen under the ids of its peers, and whether its own
- * directory was confirmed by them.
+ * Stores which data directories the node has seen under the ids of its peers, and whether the peers
+ * have confirmed its own directory.
  */
 public final class PeersFile implements Closeable {
 
   /**
-   * The advice if the file is damaged. The file contains no promises or votes, so a node can do
-   * without it if the peers have theirs.
+   * The advice if the file is damaged. The file contains no promises or votes, so the node can
+   * create it again if the peers files of the other members are intact.
    */
   private static final String REMEDY =
       "check the disk, then delete this file and start the node while all other members are"
@@ -37,8 +37,8 @@ public final class PeersFile implements Closeable {
   }
 
   /**
-   * Opens the file and checks that it belongs to the data directory. The content is written once
-   * more and synced before it is used (rule D3).
+   * Opens the file and checks that it belongs to the data directory. The content is written again
+   * and synced before it is used (rule D3).
    */
   public static PeersFile open(StorageDirectory directory, LogOwner owner) throws IOException {
     DualCopyFile<PeersCopy> copies = DualCopyFile.open(directory, LAYOUT);

@@ -1,6 +1,7 @@
 /**
- * The two small files next to the segments: {@code identity} says to which node the log belongs and
- * which segments must exist, and {@code peers} what the node knows of the other members.
+ * The two small files next to the segments: {@code identity} contains the node to which the log
+ * belongs and the range of segments that must exist; {@code peers} contains the data directories
+ * that the node has seen of its peers.
  *
  * <p>Both have two copies that are written one after the other, so that one is intact at any time.
  *

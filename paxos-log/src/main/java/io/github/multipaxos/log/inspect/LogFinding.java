@@ -9,8 +9,8 @@ import java.nio.file.Path;
  *
  * @param kind the kind of problem
  * @param file the path of the file
- * @param offset the offset in the file; {@link #WHOLE_FILE} if the whole file is concerned
- * @param bytes the number of bytes concerned; 0 if the whole file is
+ * @param offset the offset in the file; {@link #WHOLE_FILE} if the problem concerns the whole file
+ * @param bytes the number of bytes concerned; 0 if the problem concerns the whole file
  * @param problem what is wrong
  * @param advice what the operator should do next
  * @param mayLoseRecords whether records of the log may be lost
@@ -24,7 +24,7 @@ public record LogFinding(
     String advice,
     boolean mayLoseRecords) {
 
-  /** Replaces the offset if the whole file is concerned. */
+  /** The offset of a finding that concerns the whole file. */
   public static final long WHOLE_FILE = -1;
 
   static final String RESTART =
@@ -43,7 +43,10 @@ public record LogFinding(
   public enum Kind {
     /** Durable data is corrupt, missing or unreadable. */
     DAMAGED,
-    /** The data is intact, but another release wrote it in a format that this one cannot read. */
+    /**
+     * The data is intact, but was written by another release in a format that this release cannot
+     * read.
+     */
     UNREADABLE,
     /** A crash interrupted the last write, which was never acknowledged. Harmless. */
     TORN_TAIL

@@ -62,7 +62,7 @@ public final class LogInspection {
         visitor.peers(new TreeSet<>(peers.met().keySet()));
       }
     }
-    // listed after the identity was read, so that a segment made meanwhile is not missed
+    // Listed after the identity was read: a segment that is created meanwhile is then not missing.
     List<Long> numbers = DataDirectoryFiles.segmentsIn(directory.list());
     LogOwner owner = identity == null ? ownerOf(numbers) : identity.owner();
     if (owner != null) {

@@ -7,8 +7,8 @@ import io.github.multipaxos.record.LogRecord;
 import java.util.SortedSet;
 
 /**
- * Receives the content of a log from a {@link LogInspection}, in the order of the files. A finding
- * comes after everything that precedes it in the log.
+ * Receives the content of a log from a {@link LogInspection}, in the order of the files. Findings
+ * are reported at their position in this order.
  */
 public interface LogVisitor {
 
@@ -16,15 +16,17 @@ public interface LogVisitor {
    * Called once, before any segment, with the node to which the log belongs. Not called if no
    * intact file contains it.
    *
-   * @param identity the identity; its boot is 0 if the identity file is lost and was derived from a
-   *     segment
+   * @param identity the identity. If the identity file is lost, it comes from the header of a
+   *     segment, and its boot count is 0
    */
   default void identity(Identity identity) {}
 
-  /** Called once with the voting members that the directory records, unless they are lost. */
+  /**
+   * Called once with the epoch and the voters in the identity file. Not called if they are lost.
+   */
   default void epoch(Epoch epoch) {}
 
-  /** Called once with the nodes that this node has met, unless they are lost. */
+  /** Called once with the peers in the peers file. Not called if they are lost. */
   default void peers(SortedSet<NodeId> met) {}
 
   /**

@@ -23,9 +23,10 @@ final class SegmentHeaderInspection {
   }
 
   /**
-   * The header to use for reading the frames, with the length of the segment that is still there.
+   * The header with which the frames are read. Its segment length is that of the existing file,
+   * which may be too short.
    *
-   * @param header the header read from the segment, or an assumed one if that is damaged
+   * @param header the header of the segment, or a header with assumed values if that one is damaged
    * @param isOwn whether the header was read from the segment
    * @param cut the finding to report after the frames if the file is too short; else null
    */

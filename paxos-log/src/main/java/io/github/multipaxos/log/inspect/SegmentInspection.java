@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class SegmentInspection {
 
-  /** Replaces a sequence number that is not known. */
+  /** Stands for a sequence number that is not known. */
   static final long UNKNOWN = -1;
 
   private static final int MAX_REREADS = 5; // of a frame that a running node may be writing
@@ -57,7 +57,7 @@ final class SegmentInspection {
   }
 
   /**
-   * What the inspection has to know besides the segment itself.
+   * The information that the inspection needs in addition to the segment itself.
    *
    * @param next the header of the next segment, which states where this one ends; null if there is
    *     none or it is damaged

@@ -67,7 +67,7 @@ final class SnapshotInspection {
                         + cluster));
       }
     } catch (NoSuchFileException e) {
-      // deleted since it was listed, so it is not needed any more
+      // deleted after it had been listed, so it is not needed any more
     } catch (UnsupportedFormatException e) {
       visitor.finding(LogFinding.unreadable(path, 0, SnapshotHeader.BYTES, e.problem()));
     } catch (IOException e) {
@@ -96,8 +96,8 @@ final class SnapshotInspection {
   }
 
   /**
-   * Inspects a snapshot that is still being fetched. Damage is no finding here: no node relies on
-   * it, and it costs only another transfer.
+   * Inspects a snapshot that is still being fetched. Damage is not reported, because its only
+   * effect is that the snapshot is fetched again.
    */
   private void inspectPartial(String name) {
     String path = directory.pathOf(name);
@@ -112,7 +112,7 @@ final class SnapshotInspection {
               && (bytes < id.bytes() || problemOf(header.get(), id.slot(), file).isEmpty());
       visitor.snapshot(new SnapshotFileInfo(path, id, bytes, true, isIntact));
     } catch (NoSuchFileException e) {
-      // completed or deleted since it was listed
+      // completed or deleted after it had been listed
     } catch (IOException e) {
       visitor.snapshot(new SnapshotFileInfo(path, SnapshotId.NONE, 0, true, false));
     }

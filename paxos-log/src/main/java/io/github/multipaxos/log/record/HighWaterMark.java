@@ -9,7 +9,8 @@ import java.nio.ByteBuffer;
 
 /**
  * Tracks the highest ballot and the highest slots of all records so far. Each frame begins with
- * them. If earlier records are damaged, this bounds what they can have contained (rule D6).
+ * these values. If earlier records are damaged, they limit the ballots and slots that the damaged
+ * records can have contained (rule D6).
  */
 public final class HighWaterMark {
 
@@ -23,7 +24,9 @@ public final class HighWaterMark {
     reached = reached.with(record);
   }
 
-  /** Returns whether no record shows that the members have changed. */
+  /**
+   * Returns whether the log is still in the first epoch: no ballot of a later epoch is recorded.
+   */
   public boolean isFirstEpoch() {
     return reached.promised().epoch() == 0;
   }

@@ -15,10 +15,10 @@ import java.nio.ByteBuffer;
 
 /**
  * Encodes and decodes log records: a length, a type, and a body that depends on the type. Type
- * codes from 7 on are free for later kinds of records.
+ * codes from 7 on are reserved for new kinds of records.
  *
- * <p>Decoding accepts any bytes: the result is a record or a {@link MalformedRecordException}, and
- * it never allocates more memory than there are bytes.
+ * <p>Decoding is safe for any bytes: the result is a record or a {@link MalformedRecordException},
+ * and the decoder never allocates more memory than the number of bytes justifies.
  */
 public final class RecordCodec {
 

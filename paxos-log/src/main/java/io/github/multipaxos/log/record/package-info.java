@@ -1,8 +1,8 @@
 /**
  * Log records as bytes.
  *
- * <p>Decoding accepts any bytes: the result is a record or an exception, and no length is trusted
- * beyond the bytes that exist. Type codes are never used again for something else.
+ * <p>Decoding is safe for any bytes: the result is a record or an exception, and each length is
+ * checked before memory is allocated. The type code of a record is never reused for another type.
  *
  * <p>Read {@link io.github.multipaxos.log.record.RecordCodec} first.
  */

@@ -27,9 +27,9 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 
 /**
- * Recovers the log when it is opened. Reads every segment, replays its records and reports where
- * some are lost (rule D5), drops a torn write at the end, and makes the end of the log durable
- * again before the node relies on it (rule D3).
+ * Recovers the log when it is opened. Reads every segment, replays its records, reports where
+ * records are lost (rule D5), drops a torn write at the end, and syncs the end of the log again
+ * before the node relies on it (rule D3).
  */
 public final class LogRecovery {
 
@@ -68,7 +68,8 @@ public final class LogRecovery {
   /**
    * Recovers the log. Called once.
    *
-   * @throws DamagedLogException if the extent of a loss is unknown
+   * @throws DamagedLogException if records are lost and it is unknown which ballots and slots they
+   *     had
    * @throws IOException if the last segment is missing
    */
   public RecoveredLog recover() throws IOException {
@@ -155,11 +156,12 @@ public final class LogRecovery {
   }
 
   /**
-   * Replays a segment other than the last. Every frame before the end that the next segment states
-   * was durable, so a frame that is not intact is lost (rule D5).
+   * Replays a segment other than the last. The header of the next segment contains the end of this
+   * segment. Every frame before that end was durable, so a frame that is not intact is lost (rule
+   * D5).
    *
-   * @param next the header of the next segment; null if it is damaged. Then everything after the
-   *     last intact frame of this segment is lost too
+   * @param next the header of the next segment; null if it is damaged. In this case, everything
+   *     after the last intact frame of this segment is lost too
    */
   private void replaySealed(long number, @Nullable SegmentHeader next) throws IOException {
     Segment sealed;
@@ -188,7 +190,10 @@ public final class LogRecovery {
     }
   }
 
-  /** Checks that the frames end where the next segment states that this one ends. */
+  /**
+   * Checks that the frames end at the offset that the next segment states as the end of this
+   * segment.
+   */
   private static void checkEnd(
       SegmentScan scan, TornTailDetector detector, DamagedLogException damage)
       throws DamagedLogException {
@@ -256,10 +261,9 @@ public final class LogRecovery {
   }
 
   /**
-   * Writes the frames that may never have been synced once more, with the same bytes, and syncs
-   * them. A sync alone is not enough: after a failed one, the operating system may treat pages as
-   * clean that never reached the disk. Unreadable sectors are skipped; they have been reported as
-   * lost.
+   * Writes the frames that may never have been synced again, with the same bytes, and syncs them. A
+   * sync alone is not enough: after a failed sync, the operating system may treat pages as clean
+   * that never reached the disk. Unreadable sectors are skipped; they have been reported as lost.
    */
   private static void rewrite(Segment last, SegmentScan scan) throws IOException {
     long end = scan.end();

@@ -14,7 +14,8 @@ import org.slf4j.Logger;
 
 /**
  * Passes the recovered records to the node, and reports where records were lost (rules D5 and D6).
- * The high-water mark at the head of each frame is passed on only after a loss, which it bounds.
+ * The high-water mark at the beginning of a frame is passed on only after a loss, because it limits
+ * the ballots and slots that the lost records can have contained.
  */
 final class RecordReplay {
 
@@ -70,8 +71,8 @@ final class RecordReplay {
   /**
    * Ends the replay.
    *
-   * @throws DamagedLogException if the last loss is followed by no intact frame, so that it is
-   *     unbounded
+   * @throws DamagedLogException if no intact frame follows the last loss, so that it is unknown
+   *     which ballots and slots were lost
    */
   void finish() throws DamagedLogException {
     if (!unbounded.isEmpty()) {

@@ -5,7 +5,7 @@ import io.github.multipaxos.log.segment.Segment;
 import io.github.multipaxos.log.segment.SlotIndex;
 
 /**
- * What a recovery has found: the position at which the log continues, and a summary of what is
+ * The result of a recovery: the position at which the log continues, and a summary of the records
  * before it.
  *
  * @param segment the last segment, open

@@ -23,7 +23,7 @@ import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 
-/** Reads the frames of one segment in order, passes on their records, and skips damaged frames. */
+/** Reads the frames of one segment in order, replays their records, and skips damaged frames. */
 final class SegmentScan {
 
   private static final Logger LOG = AsyncLogger.of(SegmentScan.class);
@@ -141,7 +141,7 @@ final class SegmentScan {
   }
 
   /**
-   * Records that the second half of a fence is damaged. It contained no records, so nothing is
+   * Records that the second half of a fence is damaged. A fence contains no records, so nothing is
    * lost.
    */
   void ignoreDamagedFence(DamagedLogException damage) {

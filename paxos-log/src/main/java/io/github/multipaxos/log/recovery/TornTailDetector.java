@@ -11,20 +11,21 @@ import io.github.multipaxos.log.segment.SegmentOffset;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides what a place without an intact frame means: the log ends there, a crash interrupted a
+ * Decides why there is no intact frame at a position: the log ends there, a crash interrupted a
  * write (a torn write, which is dropped), or durable data is damaged and lost (rule D5). It also
- * decides where the log continues after such a place, and whether frames are missing at the end of
- * a segment. Recovery and inspection leave all of these decisions to it.
+ * decides where the log continues after such a position, and whether frames are missing at the end
+ * of a segment. Both recovery and inspection use this class for all of these decisions.
  *
  * <p>Four facts decide:
  *
  * <ul>
- *   <li>Everything before the end that the next segment states was durable.
+ *   <li>The header of the next segment contains the end of this segment. Everything before that end
+ *       was durable.
  *   <li>If the watermark of a later frame lies beyond a position, the position was durable.
  *   <li>If a sector of a batch has not been written since the file became this segment, the batch
  *       was never synced. Such a sector still contains zeros or data of an earlier segment.
- *   <li>A disk writes a sector completely or not at all. A sector that contains neither old content
- *       nor what was written to it is therefore damaged.
+ *   <li>A disk writes a sector completely or not at all. A sector that contains neither its old
+ *       content nor the written data is therefore damaged.
  * </ul>
  */
 public final class TornTailDetector {
@@ -59,22 +60,25 @@ public final class TornTailDetector {
      * records, so nothing is lost (rule D6).
      */
     DAMAGED_FENCE,
-    /** The data was durable, or may have been. */
+    /** The data was durable, or may have been durable. */
     DAMAGED
   }
 
-  /** How the end of the frames compares with what the next segment states about it. */
+  /** The result of comparing the end of the frames with the end that the next segment states. */
   public enum End {
-    /** The frames end where they should, or there is no statement about it. */
+    /** The frames end at the stated offset, or no intact header states the end. */
     AS_STATED,
     /** The last frames are missing. */
     FRAMES_MISSING,
-    /** The frames end elsewhere, or there are more of them: one of the two segments is wrong. */
+    /**
+     * The frames end at another offset, or there are more of them than stated: one of the two
+     * segments is wrong.
+     */
     CONTRADICTED
   }
 
   /**
-   * What the sectors of a segment after the first damaged frame contain.
+   * A summary of the sectors of a segment after the first damaged frame.
    *
    * @param writtenEnd nothing after this offset has been written since the file became this segment
    * @param witness the frame header with the highest watermark; null if there is no intact header
@@ -99,9 +103,9 @@ public final class TornTailDetector {
   }
 
   /**
-   * Returns where reading continues after a damaged frame: behind it if its header is intact, and
-   * otherwise at the next intact header. Frames begin at block boundaries, so they can be found.
-   * The result is not below {@link #limit} if there are no more frames.
+   * Returns the offset at which reading continues after a damaged frame: the end of the frame if
+   * its header is intact, and otherwise the next intact header. Frames begin at block boundaries,
+   * so they can be found. The result is not below {@link #limit} if there are no more frames.
    */
   public long resumeAfter(Frame bad) {
     int blockBytes = segment.header().blockBytes();
@@ -117,7 +121,7 @@ public final class TornTailDetector {
   }
 
   /**
-   * Compares the end of the frames with what the next segment states about it.
+   * Compares the end of the frames with the end that the next segment states.
    *
    * @param end the offset after the last frame
    * @param nextSequence the sequence number after that of the last frame
@@ -134,8 +138,8 @@ public final class TornTailDetector {
 
   /**
    * Returns whether {@code at} is right after the first half of a fence, in the last block that was
-   * written. The second half was there, or the first half of a later fence if the power failed in
-   * between; neither contains records.
+   * written. The data at {@code at} can then only be the second half of this fence, or the first
+   * half of a later fence if the power failed in between. Neither contains records.
    */
   private boolean isEndOfFence(SegmentOffset at) {
     int blockBytes = segment.header().blockBytes();
@@ -159,12 +163,12 @@ public final class TornTailDetector {
     return witness != null && witness.watermark().compareTo(at) > 0;
   }
 
-  /** Returns the end of what was written at {@code at} or later. */
+  /** Returns the end of the data that was written at {@code at} or after it. */
   public long writtenEnd(SegmentOffset at) {
     return next != null ? limit() : Math.max(at.offset(), tailFrom(at).writtenEnd());
   }
 
-  /** Returns why a frame is damaged and not torn, for messages. */
+  /** Returns the evidence that a frame was damaged later and not torn by a crash, for messages. */
   public String evidence(Frame bad) {
     if (next != null) {
       return next.previousEndStatement();
@@ -180,14 +184,14 @@ public final class TornTailDetector {
         : "it was written completely";
   }
 
-  /** Discards what is known of the segment, so that the next call reads the file again. */
+  /** Discards the stored summary of the segment, so that the next call reads the file again. */
   public void invalidate() {
     tail = null;
   }
 
   /**
-   * Returns what is known of the segment from {@code at} on. Callers ask for ascending positions,
-   * so one pass over the segment serves them all.
+   * Returns the summary of the sectors from {@code at} on. Callers pass ascending positions, so the
+   * segment is read only once.
    */
   private Tail tailFrom(SegmentOffset at) {
     Tail known = tail;

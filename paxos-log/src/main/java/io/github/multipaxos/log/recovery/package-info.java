@@ -1,6 +1,6 @@
 /**
- * Finds out what a log contains when it is opened: replays the records, reports where some are
- * lost, and drops a torn write at the end.
+ * Recovers a log when it is opened: replays the records, reports where records are lost, and drops
+ * a torn write at the end.
  *
  * <p>{@link io.github.multipaxos.log.recovery.TornTailDetector} alone decides whether a place
  * without an intact frame is the end of the log, a torn write or damage. Durable bytes are never

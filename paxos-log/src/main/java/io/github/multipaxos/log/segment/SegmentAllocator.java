@@ -75,8 +75,8 @@ public final class SegmentAllocator {
   }
 
   /**
-   * Prepares a reserve if there is none. Reports a failure and retries until it succeeds; no record
-   * is lost meanwhile.
+   * Prepares a reserve if there is none. Reports a failure as a shortage, and retries until it
+   * succeeds. The log keeps its records in memory meanwhile.
    */
   public void fillReserve() {
     if (!backoff.isActive()) { // otherwise the next attempt is already scheduled
@@ -184,8 +184,8 @@ public final class SegmentAllocator {
   }
 
   /**
-   * Creates a file of zeros. Each gets a name of its own, because the one before may still have its
-   * name while it becomes a segment.
+   * Creates a file of zeros. Each file gets a unique name, because the previous file may still have
+   * its name while it becomes a segment.
    */
   private Reserve fill(long bytes) throws ShortageException {
     String name = "next-" + fills.incrementAndGet() + LogFormat.UNFINISHED;
@@ -203,7 +203,10 @@ public final class SegmentAllocator {
     }
   }
 
-  /** Sets how much of its segment the log has used. A reserve is prepared at the same pace. */
+  /**
+   * Sets the number of bytes of the current segment that are in use. A reserve is filled at the
+   * same rate.
+   */
   public void setUsedBytes(long bytes) {
     filler.setUsedBytes(bytes);
   }
@@ -221,15 +224,15 @@ public final class SegmentAllocator {
   }
 
   /**
-   * Keeps a segment that the log does not need any more for reuse, with its content, or deletes it.
-   * The identity file must already permit that it is missing. The caller syncs the directory.
+   * Keeps a segment for reuse, with its old content, or deletes it. Before this call, the identity
+   * file must state that the segment is not needed any more. The caller syncs the directory.
    *
    * @param limit the maximum number of segments to keep for reuse, including those already kept
    */
   public void recycle(long segment, int limit) throws IOException {
     String name = LogFormat.segmentName(segment);
     if (!isReusable(segment, Math.min(limit, MAX_RESERVES)) || !hasUsualLength(name)) {
-      // without the lock, since this may take long and the log may need a segment
+      // without the lock, because this may be slow while the log needs a segment
       directory.delete(name);
       return;
     }
@@ -265,8 +268,9 @@ public final class SegmentAllocator {
    * Creates a segment durably, from the oldest reserve if that has the right length.
    *
    * <p>The header is durable before the file gets its name, and the name before anything else is
-   * written to the file. Everything else in it was therefore written under another segment number.
-   * The file stays open throughout, so that no new file descriptor is needed if there is a reserve.
+   * written to the file. All other content of the file was therefore written under an earlier
+   * segment number. The file stays open throughout, so that no new file descriptor is needed if
+   * there is a reserve.
    *
    * @throws ShortageException if there is no reserve and none can be created now; {@link
    *     #fillReserve} retries until there is one

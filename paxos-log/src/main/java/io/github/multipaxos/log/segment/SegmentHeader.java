@@ -16,7 +16,7 @@ import java.util.zip.CRC32C;
  * @param owner the node and data directory to which the log belongs
  * @param segment the segment number, from 1
  * @param segmentBytes the length of the segment
- * @param blockBytes frames begin at multiples of this
+ * @param blockBytes the size of a block; frames begin at multiples of this size
  * @param previousEnd the offset at which the previous segment ends: everything before it is
  *     durable, and everything after it does not belong to the log
  * @param firstSequence the sequence number of the first frame
@@ -86,7 +86,7 @@ public record SegmentHeader(
     return header;
   }
 
-  /** Reads the header of any segment of any log. Checks only that it is intact. */
+  /** Reads the header of a segment of any log. Checks only that the header is intact. */
   public static SegmentHeader parse(StorageFile file, String path) throws IOException {
     ByteBuffer from = ByteBuffer.allocate(BYTES);
     try {
@@ -120,7 +120,10 @@ public record SegmentHeader(
     return new SegmentHeader(owner, segment, bytes, blockBytes, previousEnd, firstSequence);
   }
 
-  /** Returns what this header states about the segment before it, for messages. */
+  /**
+   * Returns a sentence about the end of the previous segment, as this header states it, for
+   * messages.
+   */
   public String previousEndStatement() {
     return "segment " + segment + " states that the log was durable up to offset " + previousEnd;
   }

@@ -4,8 +4,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Finds the extents of the log that may contain a slot. An extent of 64 KiB takes about 200 bytes
- * of memory, however many slots it contains. The log's thread fills the index; any thread may
+ * Maps slots to the extents of the log that may contain them. An extent of 64 KiB takes about 200
+ * bytes of memory, however many slots it contains. The log's thread fills the index; any thread may
  * search it.
  */
 public final class SlotIndex {
@@ -17,7 +17,7 @@ public final class SlotIndex {
   private long keptFrom;
 
   /**
-   * A contiguous part of a segment that consists of whole frames.
+   * A contiguous range of whole frames in a segment.
    *
    * @param at the position at which it begins
    * @param bytes the length
@@ -42,8 +42,8 @@ public final class SlotIndex {
 
   /**
    * Records that a segment has lost records, which may belong to any slot up to {@code
-   * throughSlot}. The segment is kept as long as one of these slots is needed, because the loss
-   * itself must not be forgotten either.
+   * throughSlot}. The segment is kept as long as one of these slots is needed, so that the next
+   * recovery detects the loss again.
    */
   public synchronized void mayHold(long segment, long throughSlot) {
     slotsOf(segment).all.add(throughSlot);

@@ -13,7 +13,9 @@ import java.util.concurrent.CancellationException;
  */
 final class ZeroFiller {
 
-  /** The size of one piece. A write of the log may have to wait for one. */
+  /**
+   * The size of one piece in bytes. A write of the log may have to wait until one piece is written.
+   */
   static final int STEP_BYTES = 1 << 16;
 
   /**
@@ -36,7 +38,8 @@ final class ZeroFiller {
   }
 
   /**
-   * Sets how much of its segment the log has used. Called by the thread that writes the segment.
+   * Sets the number of bytes of the current segment that are in use. Called by the thread that
+   * writes the segment.
    */
   void setUsedBytes(long bytes) {
     usedBytes = bytes;

@@ -3,7 +3,7 @@
  * a peer.
  *
  * <p>A file gets its final name only when its content is durable, so every file with such a name is
- * complete. The node defines the content.
+ * complete. The node defines the format of the content.
  *
  * <p>Read {@link io.github.multipaxos.log.snapshot.FileSnapshotStore} first.
  */

@@ -9,9 +9,9 @@ import java.util.List;
 import java.util.regex.Pattern;
 
 /**
- * The records of earlier recoveries in the data directories of the members that are left. A name
- * that the cluster had before any of them must not be used again: members of that time would not be
- * refused.
+ * The descriptions of earlier recoveries of a cluster, from the data directories of its surviving
+ * members. No earlier name of the cluster may be used again, because members from the time of that
+ * name could then connect.
  */
 final class PastRecoveries {
 
@@ -20,9 +20,8 @@ final class PastRecoveries {
   private final List<String> records = new ArrayList<>();
 
   /**
-   * Reads the records in these directories.
-   *
-   * @throws IOException if a record cannot be read
+   * Reads the descriptions in these directories. @throws IOException if a description cannot be
+   * read
    */
   static PastRecoveries in(List<Path> directories) throws IOException {
     PastRecoveries past = new PastRecoveries();
@@ -35,14 +34,14 @@ final class PastRecoveries {
     return past;
   }
 
-  /** Returns whether the cluster has had that name, as far as the records say. */
+  /** Returns whether the cluster has had that name, according to the descriptions. */
   boolean haveUsed(ClusterId name) {
     return records.stream()
         .flatMap(record -> NAME.matcher(record).results())
         .anyMatch(found -> found.group(1).equals(name.toString()));
   }
 
-  /** Returns all records, to be kept in the next one. */
+  /** Returns all descriptions, to be included in the next one. */
   String text() {
     StringBuilder text = new StringBuilder();
     records.forEach(record -> text.append("\nearlier recovery\n").append(record));

@@ -19,8 +19,8 @@ import java.util.stream.Stream;
 
 /**
  * The history with which a cluster continues after it has permanently lost its quorum: the longest
- * chosen prefix of all survivors, and above it what a new leader would propose again if the
- * survivors were a quorum (rules P3 and M4). Which of the latter was chosen is unknown.
+ * chosen prefix of all survivors, and above it the decrees that a new leader would propose again if
+ * the survivors were a quorum (rules P3 and M4). It is unknown which of these decrees were chosen.
  */
 final class SurvivingHistory {
 
@@ -154,7 +154,10 @@ final class SurvivingHistory {
         .sum();
   }
 
-  /** Returns whether the survivors can go on by themselves, so that nothing need be lost. */
+  /**
+   * Returns whether the survivors are a quorum and can continue without a recovery, so that nothing
+   * is lost.
+   */
   boolean isQuorum() {
     SortedSet<NodeId> nodes = new TreeSet<>();
     survivors.forEach(it -> nodes.add(it.identity().node()));

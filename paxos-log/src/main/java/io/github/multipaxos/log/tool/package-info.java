@@ -3,8 +3,8 @@
  * and {@code restore} create the first data directory of a new cluster.
  *
  * <p>{@code log} neither writes nor locks, so it is safe to use on a damaged log and on the log of
- * a running node. {@link io.github.multipaxos.log.inspect.LogInspection} reads the log and decides
- * what counts as damage; this package formats the output.
+ * a running node. {@link io.github.multipaxos.log.inspect.LogInspection} reads the log and finds
+ * the damage; this package formats the output.
  *
  * <p>Read {@code FileCommands} first. The text for a new kind of record belongs in {@code
  * RecordSummary}.

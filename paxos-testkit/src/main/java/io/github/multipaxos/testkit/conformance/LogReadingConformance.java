@@ -191,7 +191,7 @@ public interface LogReadingConformance extends LogFixture {
     }
   }
 
-  /** "That of the latest Voted, even if a decree has been learnt since." */
+  /** "The vote of the latest Voted, even if a later Learnt exists." */
   @Test
   default void readsTheLatestVoteOfASlotWithItsBallot() throws Exception {
     LogStorage storage = newStorage();
@@ -227,7 +227,7 @@ public interface LogReadingConformance extends LogFixture {
     return new Vote(SampleRecords.ballot(round, 1), SampleRecords.decree(text));
   }
 
-  /** "Everything else is as in read." */
+  /** "The other rules of read apply." */
   @Test
   default void readsVotesUpToAGapOrALimit() throws Exception {
     try (LogProbe log = LogProbe.open(this, newStorage())) {

@@ -159,7 +159,7 @@ public interface SnapshotTakingConformance extends LogFixture {
     }
   }
 
-  /** "Removes a snapshot. Does nothing if it does not exist." */
+  /** "Removes a snapshot. Does nothing if the snapshot does not exist." */
   @Test
   default void removesASnapshotIfItExists() throws Exception {
     try (LogProbe log = LogProbe.open(this, newStorage())) {

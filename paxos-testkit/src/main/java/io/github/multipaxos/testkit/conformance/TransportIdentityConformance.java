@@ -186,7 +186,7 @@ public interface TransportIdentityConformance extends TransportFixture {
     return ofRejected.isRejected();
   }
 
-  /** "Not called if the peer's own directory is not the one that this node knows." */
+  /** "Not called if this node knows another data directory under the id of the peer." */
   @Test
   default void ignoresTheRejectionOfAnUnknownPeer() throws Exception {
     Members members = newMembers(3);
@@ -257,7 +257,7 @@ public interface TransportIdentityConformance extends TransportFixture {
     }
   }
 
-  /** "Peers with other members are refused." */
+  /** "Nodes of the first epoch that were started with different members refuse each other." */
   @Test
   default void exchangesNoMessagesWithNodesThatHaveOtherMembers() throws Exception {
     Members members = newMembers(3);

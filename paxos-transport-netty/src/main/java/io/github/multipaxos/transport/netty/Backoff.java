@@ -5,8 +5,8 @@ import java.util.random.RandomGenerator;
 
 /**
  * Computes the pauses between attempts to connect: exponential backoff with jitter. The pause
- * doubles with each attempt, up to a limit, and is reduced by a random part. Without that part,
- * nodes that lost their connections at the same time would all reconnect at the same time.
+ * doubles with each attempt, up to a limit, and is reduced by a random part. Without the random
+ * part, nodes that lost their connections at the same time would all reconnect at the same time.
  */
 final class Backoff {
 

@@ -22,7 +22,10 @@ record CloseReason(Kind kind, String sentence) {
     REFUSED_BY_PEER,
     /** The peer rejected this node's data directory permanently, because it lacks promises. */
     DIRECTORY_REJECTED,
-    /** The peer refused this node because its own directory is not the one known to this node. */
+    /**
+     * The peer refused this node, because this node knows another data directory under the peer's
+     * id.
+     */
     STRANGER,
     /** The handshake took too long. */
     HANDSHAKE_TIMEOUT,

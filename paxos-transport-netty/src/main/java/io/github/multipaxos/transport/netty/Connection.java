@@ -31,8 +31,8 @@ import org.slf4j.Logger;
 
 /**
  * A TCP connection that this node opened or accepted. Runs the handshake, decodes frames, and
- * closes the connection when it times out. The {@link Handler} decides what happens with the frames
- * of a peer, so this class does not depend on queues or on other connections.
+ * closes the connection when it times out. A {@link Handler} processes the frames of the peer, so
+ * this class does not depend on queues or on other connections.
  *
  * <p>All methods are called by the event loop.
  */
@@ -202,7 +202,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
         .ifPresentOrElse(this::refuse, () -> handshake.opening().ifPresent(this::send));
   }
 
-  /** Refuses a peer that uses TLS if this node does not, or the reverse. */
+  /** Refuses a peer because only one of the two nodes uses TLS. */
   void refuseEncryption() {
     refuse(handshake.encryptionDiffers());
   }
@@ -271,7 +271,8 @@ final class Connection extends ChannelInboundHandlerAdapter {
 
   /**
    * Handles a frame that arrives while the identity of the peer is being written to disk. The peer
-   * may have completed its handshake already, but must not send messages before this node has.
+   * may have completed its side of the handshake, but must not send messages before this node has
+   * completed the handshake too.
    */
   private void receiveWhileRecording(Frame frame) throws MalformedFrameException {
     if (frame instanceof Refusal refusal) {
@@ -305,7 +306,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
     return isOpen() && require(channel).isWritable();
   }
 
-  /** Counts what is sent and received from now on. */
+  /** Sets the counter for the bytes that are sent and received from now on. */
   void countIn(TrafficCounter counter) {
     traffic = counter;
   }
@@ -330,8 +331,8 @@ final class Connection extends ChannelInboundHandlerAdapter {
   }
 
   /**
-   * Closes an encrypted connection that another one replaces, without losing messages: says that
-   * nothing follows, and waits until the peer has read everything and closes it.
+   * Closes an encrypted connection that another connection replaces, without losing messages: ends
+   * the outgoing stream, and waits until the peer has read everything and closes the connection.
    */
   void finish() {
     Channel open = require(channel);
@@ -342,7 +343,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
     deadline = open.eventLoop().schedule(() -> open.close(), millis, TimeUnit.MILLISECONDS);
   }
 
-  /** Closes the connection. If it is closed already, the first reason stays. */
+  /** Closes the connection. If it is closed already, keeps the first reason. */
   void close(CloseReason.Kind kind, String sentence) {
     if (closeReason == null) {
       closeReason = new CloseReason(kind, sentence);

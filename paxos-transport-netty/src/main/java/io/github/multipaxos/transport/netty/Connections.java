@@ -26,7 +26,7 @@ final class Connections {
 
   private static final int BACKLOG = 128;
 
-  /** Limits how many bytes of a peer's queue are encoded before the socket can take them. */
+  /** Limits how many bytes of messages are encoded before the socket can accept them. */
   private static final WriteBufferWaterMark WATER_MARK =
       new WriteBufferWaterMark(256 << 10, 512 << 10);
 

@@ -112,8 +112,9 @@ record EventLoops(
   }
 
   /**
-   * Runs a task, and reports what it throws. Netty would log that at most, and never run a repeated
-   * task again: without keep-alives, the node would lose its connections one after the other.
+   * Runs a task, and reports an exception that it throws. Without this method, Netty would at most
+   * log the exception, and would not run a repeated task again: the node would send no more
+   * keep-alive frames, and lose its connections.
    */
   private void run(Runnable task) {
     try {

@@ -8,9 +8,9 @@ import java.net.UnknownHostException;
 import java.util.Optional;
 
 /**
- * Chooses the address that a node listens on. The address in the member list is the one to which
- * peers connect. It need not be an address of the node's own machine: it may be translated (NAT),
- * and Debian resolves a machine's own name to a loopback address.
+ * Chooses the address that a node listens on. Peers connect to the address in the member list. It
+ * need not be an address of the node's own machine: it may be translated (NAT), and Debian resolves
+ * a machine's own name to a loopback address.
  */
 final class ListenAddress {
 

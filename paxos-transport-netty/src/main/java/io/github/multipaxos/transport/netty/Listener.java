@@ -22,8 +22,8 @@ import org.jspecify.annotations.Nullable;
 final class Listener implements Connection.Handler {
 
   /**
-   * The largest number of connections without a completed handshake. More than a cluster needs, and
-   * few enough to use little memory.
+   * The maximum number of connections without a completed handshake. A cluster needs fewer, and 64
+   * use little memory.
    */
   static final int MAX_UNIDENTIFIED = 64;
 

@@ -16,7 +16,7 @@ record PeerState(SendQueue queue, PeerLink link, Dialler dialler) {
     return dialler.member();
   }
 
-  /** Closes the connections with the peer, and opens no others. */
+  /** Closes the connections with the peer, and opens no new ones. */
   void close() {
     dialler.close();
     link.close();

@@ -15,14 +15,18 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The peers of this node: the other members, and <em>guests</em>. A guest is a node of the same
- * cluster that is not a member, or not any more, and has connected to this one. This node connects
- * back, so that the guest can learn who the members are, and forgets it when it has gone.
+ * cluster that has connected to this node but is not a member: it has not been added yet, or was
+ * removed. This node connects back, so that the guest can learn the current members, and removes
+ * the guest from the table when it disconnects.
  *
  * <p>The event loop calls all methods, and any thread {@link #get}.
  */
 final class PeerTable {
 
-  /** More than a cluster replaces at a time, and few enough to use little memory. */
+  /**
+   * The maximum number of guests. A cluster never adds or removes so many members at a time, and 16
+   * guests use little memory.
+   */
   static final int MAX_GUESTS = 16;
 
   private final NodeId self;
@@ -33,7 +37,7 @@ final class PeerTable {
   /**
    * Creates a table of members.
    *
-   * @param factory creates the objects for a peer, which do nothing yet
+   * @param factory creates the objects for a peer, without connecting to it
    */
   PeerTable(NodeId self, Members members, Function<Member, PeerState> factory) {
     this.self = self;
@@ -83,8 +87,8 @@ final class PeerTable {
   }
 
   /**
-   * Returns the objects of a peer that has connected to this node; empty if it is not a member and
-   * cannot be a guest, because it does not say where it listens or there are too many.
+   * Returns the objects of a peer that has connected to this node; empty if the peer is not a
+   * member and cannot be a guest, because it has not sent its address or there are too many guests.
    */
   Optional<PeerState> welcome(Peer peer) {
     Optional<Member> told = addressOf(peer);

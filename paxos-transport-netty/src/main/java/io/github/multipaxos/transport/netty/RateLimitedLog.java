@@ -11,7 +11,7 @@ import org.slf4j.event.Level;
  * Writes at most one log line of each kind per interval, and counts the suppressed ones. Otherwise
  * any program that can connect to a node could fill its disk with log lines.
  *
- * <p>There must be few kinds, because each one stays in memory. Not thread-safe.
+ * <p>Use only a few kinds, because each kind stays in memory. Not thread-safe.
  */
 final class RateLimitedLog {
 
@@ -49,7 +49,10 @@ final class RateLimitedLog {
     write(kinds.containsKey(kind) ? Level.WARN : Level.INFO, kind, line);
   }
 
-  /** Ends a condition that {@link #infoThenWarn} has logged. The next one starts at INFO again. */
+  /**
+   * Ends a condition that {@link #infoThenWarn} has logged. When the condition occurs again, it is
+   * first logged at INFO again.
+   */
   void reset(String kind) {
     kinds.remove(kind);
   }

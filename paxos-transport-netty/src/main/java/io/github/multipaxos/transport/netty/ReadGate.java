@@ -9,9 +9,9 @@ import java.util.concurrent.atomic.AtomicLong;
  * Applies back-pressure: stops reading from all peers when the node has too many messages waiting,
  * and continues when the node calls {@link #resume}.
  *
- * <p>Any thread may call {@link #resume}, even after the node has reported that it is full and
- * before the event loop has paused. Calls are therefore counted, and the event loop compares the
- * count after it has paused, so that no resume is lost.
+ * <p>Another thread may call {@link #resume} between the moment when the node reports that it is
+ * full and the moment when the event loop stops reading. Calls are therefore counted, and the event
+ * loop compares the count after it has stopped reading, so that no call is lost.
  */
 final class ReadGate {
 

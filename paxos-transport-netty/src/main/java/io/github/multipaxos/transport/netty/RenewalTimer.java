@@ -7,9 +7,10 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Decides when the connection to one peer is renewed, so that both nodes prove again who they are.
- * Connections may exist for longer than certificates are valid. Each one is renewed once in the
- * last third of its certificate's life, when the next certificate is usually there. The exact time
- * is random, so that a cluster does not renew all connections at the same time.
+ * Connections may exist for longer than certificates are valid. Each connection is renewed once in
+ * the last third of its certificate's lifetime, when the next certificate is usually installed
+ * already. The exact time is random, so that a cluster does not renew all connections at the same
+ * time.
  */
 final class RenewalTimer {
 
@@ -27,15 +28,15 @@ final class RenewalTimer {
   /**
    * Sets the time for a new connection.
    *
-   * @param isRenewal whether it replaces a connection. If it has the same certificates, it is not
-   *     renewed again
+   * @param isRenewal whether the new connection replaces an earlier one. If both have the same
+   *     certificates, the new connection is not renewed again
    */
   void opened(@Nullable TlsSession session, boolean isRenewal, Instant now) {
     due = session == null || (isRenewal && session.equals(current)) ? null : time(session, now);
     current = session;
   }
 
-  /** Returns a time in the middle half of what remains of the last third. */
+  /** Returns a random time in the middle half of the remaining part of the last third. */
   private Instant time(TlsSession session, Instant now) {
     Instant from = session.lastThird().isBefore(now) ? now : session.lastThird();
     long remaining = Math.max(0, Duration.between(from, session.expires()).toMillis());

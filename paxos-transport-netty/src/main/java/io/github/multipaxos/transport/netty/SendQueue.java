@@ -33,7 +33,7 @@ final class SendQueue {
 
   /**
    * Queues a message, or drops it if the peer is not connected, if the queue is full, or if the
-   * peer would not understand it.
+   * peer's protocol version does not have this message.
    */
   synchronized boolean offer(SharedFrame message) {
     if (!open || message.version() > version) {
@@ -87,7 +87,7 @@ final class SendQueue {
     return dropped;
   }
 
-  /** Returns how many messages have been dropped for that reason since the last call. */
+  /** Returns how many messages have been dropped since the last call because the queue was full. */
   synchronized long takeDropped() {
     long since = dropped - reported;
     reported = dropped;

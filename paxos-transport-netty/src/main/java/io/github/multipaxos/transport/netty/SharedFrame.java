@@ -16,8 +16,9 @@ import org.jspecify.annotations.Nullable;
  * A message in the send queues of one or more peers, which share its encoded form. The message is
  * encoded when the first queue takes it.
  *
- * <p>References are counted. Each queue {@linkplain #retain retains} the message, on any thread,
- * and later either takes or releases it, on the event loop. The last one frees the buffer.
+ * <p>References are counted. A thread that adds the message to a queue calls {@link #retain}. The
+ * event loop later calls either {@link #take} or {@link #release} for this queue. The last of these
+ * calls frees the buffer.
  */
 final class SharedFrame {
 

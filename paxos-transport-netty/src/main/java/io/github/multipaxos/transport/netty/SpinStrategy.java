@@ -10,13 +10,13 @@ import java.util.function.LongSupplier;
  * frequently, waking the thread would take longer than most waits. After each poll without a result
  * the thread yields the core to other threads.
  *
- * <p>If a spin finds no work, the loop sleeps without a spin the next time, after another one the
- * next two times, and so on, doubling up to {@link #MAX_SKIPPED}. An idle loop therefore hardly
- * spins.
+ * <p>If polling finds no work, the loop skips polling the next time it has no work. After each
+ * further unsuccessful attempt, the number of times that it skips polling doubles, up to {@link
+ * #MAX_SKIPPED}. An idle loop therefore hardly spins.
  */
 final class SpinStrategy implements SelectStrategy {
 
-  /** The largest number of sleeps without a spin between two spins. */
+  /** The maximum number of times in a row that the loop sleeps without polling first. */
   static final int MAX_SKIPPED = 64;
 
   private final long nanos;

@@ -43,7 +43,9 @@ public record Tls(
     return new Tls(files, CertificateNames::match, RELOAD);
   }
 
-  /** Returns these settings with another rule about the names in certificates. */
+  /**
+   * Returns these settings with another test that decides whether a certificate belongs to a node.
+   */
   public Tls withNames(BiPredicate<X509Certificate, ClaimedNode> names) {
     return new Tls(files, names, reload);
   }

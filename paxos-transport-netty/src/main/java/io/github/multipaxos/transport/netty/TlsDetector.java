@@ -6,14 +6,15 @@ import io.netty.channel.ChannelInboundHandlerAdapter;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Looks at the first byte on an accepted connection, which is different in TLS and in plain text,
- * and refuses a peer that does not do what this node does. The refusal is in plain text: a peer
- * without TLS can read it, and one with TLS recognises that it is no TLS.
+ * Checks the first byte on an accepted connection, which differs between TLS and plain text.
+ * Refuses the peer if only one of the two nodes uses TLS. The refusal is in plain text: a peer
+ * without TLS can read it, and a peer with TLS detects that it is not a TLS message.
  */
 final class TlsDetector extends ChannelInboundHandlerAdapter {
 
   /**
-   * The first byte of every TLS connection. A plain one begins with the length of a short frame.
+   * The first byte of every TLS connection. A plain-text connection begins with the length of a
+   * short frame, which has another first byte.
    */
   private static final int HANDSHAKE = 22;
 

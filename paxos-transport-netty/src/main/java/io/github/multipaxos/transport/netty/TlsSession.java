@@ -37,7 +37,7 @@ record TlsSession(X509Certificate peer, X509Certificate own) {
     return firstToExpire().getNotAfter().toInstant();
   }
 
-  /** Returns when the last third of that certificate's life begins. */
+  /** Returns the time at which the last third of that certificate's lifetime begins. */
   Instant lastThird() {
     Instant from = firstToExpire().getNotBefore().toInstant();
     return expires().minus(Duration.between(from, expires()).dividedBy(3));

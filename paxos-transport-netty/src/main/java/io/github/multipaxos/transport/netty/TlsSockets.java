@@ -18,8 +18,8 @@ import javax.net.ssl.SSLException;
 import org.slf4j.Logger;
 
 /**
- * Encrypts the sockets of a transport. Its threads compute the expensive steps of TLS handshakes,
- * for which the event loop must not wait, and read the certificate files again.
+ * Encrypts the sockets of a transport. Threads of this class run the expensive steps of TLS
+ * handshakes, for which the event loop must not wait, and reload the certificate files.
  *
  * <p>The event loop calls {@link #dialled} and {@link #accepted}; all other methods may be called
  * by any thread.
@@ -29,14 +29,14 @@ final class TlsSockets implements AutoCloseable {
   private static final Logger LOG = AsyncLogger.of(TlsSockets.class);
   private static final String PROTOCOL = "TLSv1.3";
 
-  /** One that reads files, which may take long, and one that computes meanwhile. */
+  /** The number of threads: one may be waiting for a slow file, while the other runs handshakes. */
   private static final int THREADS = 2;
 
   private final RotatingCredentials credentials;
   private final ScheduledThreadPoolExecutor threads;
   private volatile Contexts contexts;
 
-  /** The contexts that belong to the same credentials. */
+  /** The TLS contexts for both directions that were created from the same credentials. */
   private record Contexts(Credentials credentials, SslContext client, SslContext server) {
 
     static Contexts of(Credentials credentials) throws SSLException {

@@ -51,9 +51,9 @@ public final class Handshake {
   }
 
   /**
-   * Sets the certificate that the peer has proved to own. Called before any frame is exchanged, if
-   * this node uses TLS. Returns a refusal if this node opened the connection to another node, or if
-   * the certificate has expired: TLS does not check that when a peer resumes an earlier session.
+   * Sets the certificate of the peer, which TLS has verified. Called before any frame is exchanged,
+   * if this node uses TLS. Returns a refusal if this node opened the connection to another node, or
+   * if the certificate has expired: TLS does not check that when a peer resumes an earlier session.
    */
   public Optional<Refusal> authenticate(X509Certificate shown) {
     certificate = shown;
@@ -65,7 +65,7 @@ public final class Handshake {
     return target == null ? Optional.empty() : checkCertificate(target.value());
   }
 
-  /** Returns the refusal of a peer that uses TLS if this node does not, or the reverse. */
+  /** Returns the refusal for a peer if only one of the two nodes uses TLS. */
   public Refusal encryptionDiffers() {
     String difference = local.names().isPresent() ? " uses TLS" : " does not use TLS";
     return new Refusal(
@@ -141,9 +141,10 @@ public final class Handshake {
 
   /**
    * Handles a refusal by the peer. If the peer rejects this node's data directory as a copy, this
-   * is recorded durably (rule N3). Otherwise the copy could be opened until its boot count reaches
-   * the one that the peer knows. A refusal on a connection that this node accepted is not recorded,
-   * because any program may have sent it.
+   * is recorded durably (rule N3). Otherwise the copy could be opened again and again, until its
+   * boot count reaches the boot count that the peer has recorded, and the peer would accept it. A
+   * refusal on a connection that this node accepted is not recorded, because any program may have
+   * sent it.
    */
   public void refusedByPeer(Refusal refusal) {
     if (target != null && refusal.reason().isCopy()) {
@@ -162,8 +163,8 @@ public final class Handshake {
   }
 
   /**
-   * Returns a refusal if the hello shows that the nodes must not exchange messages. The order of
-   * the checks matters: if the nodes belong to different clusters, their ids mean nothing.
+   * Returns a refusal if the hello shows that the nodes must not exchange messages. The cluster is
+   * checked first, because node ids of different clusters cannot be compared.
    */
   private Optional<Refusal> check(Hello hello) {
     if (!isSupported(hello)) {
@@ -321,7 +322,10 @@ public final class Handshake {
             + local.node();
   }
 
-  /** Describes a peer that knows another data directory under this node's id (rule N7). */
+  /**
+   * Returns the message for a peer that has recorded another data directory under this node's id
+   * (rule N7).
+   */
   private String stranger(Hello hello) {
     String caller = "node " + Integer.toUnsignedString(hello.from());
     return caller
@@ -348,7 +352,7 @@ public final class Handshake {
         + "; check that all nodes are started with the same member list";
   }
 
-  /** Describes a peer that was started with other members (rule N5). */
+  /** Returns the message for a peer that was started with other members (rule N5). */
   private String otherMembers(Hello hello) {
     return "node "
         + local.node()

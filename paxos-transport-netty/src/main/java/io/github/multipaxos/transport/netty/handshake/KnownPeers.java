@@ -17,8 +17,8 @@ import java.util.function.Supplier;
  * Compares the identity of a peer with the durable entry for its node id, and refuses a peer whose
  * data directory lacks promises that the node has made (rule N3).
  *
- * <p>A refusal goes only to the process that showed the refused identity. A late hello from an
- * earlier process of a healthy node therefore does not harm the current process.
+ * <p>A refusal is sent only on the connection on which the refused identity was received. A late
+ * hello from an earlier process of a healthy node therefore does not affect the current process.
  *
  * <p>Not thread-safe.
  */

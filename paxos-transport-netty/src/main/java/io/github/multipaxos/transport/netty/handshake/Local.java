@@ -14,10 +14,10 @@ import java.util.function.Supplier;
  * The properties of this node that it states in every handshake.
  *
  * @param identity the identity of this node
- * @param firstMembers returns the members with which peers of the first epoch must agree, as {@link
- *     io.github.multipaxos.spi.Transport.Receiver#firstMembers} does
- * @param supported what this node supports
- * @param used returns what the cluster uses, so that peers must support it
+ * @param firstMembers returns the members with which every peer in the first epoch must have been
+ *     started; see {@link io.github.multipaxos.spi.Transport.Receiver#firstMembers}
+ * @param supported the newest versions that this node supports
+ * @param used returns the versions that the cluster uses, which every peer must support
  * @param address {@code host:port}, where other nodes find this one
  * @param maxFrameBytes the largest frame body that this node accepts
  * @param names returns whether a certificate belongs to a node; empty if this node does not use TLS
@@ -33,7 +33,7 @@ public record Local(
 
   /**
    * Returns the newest protocol version that this node supports: that of its release. In a
-   * simulation, a node may be run as an earlier one.
+   * simulation, a node may imitate an earlier release.
    */
   int version() {
     return Math.min(ProtocolVersion.NEWEST, supported.level());

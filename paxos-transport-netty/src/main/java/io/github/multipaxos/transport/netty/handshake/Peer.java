@@ -10,7 +10,8 @@ import io.github.multipaxos.model.Versions;
  * @param identity the member, its data directory and the boot history of that directory
  * @param version the protocol version that the connection uses
  * @param maxFrameBytes the largest frame body that both nodes accept
- * @param address {@code host:port}, where the peer listens, as it says; empty if it does not
+ * @param address {@code host:port}, the address on which the peer says that it listens; empty if it
+ *     sends none
  * @param supported the newest versions that the peer supports
  */
 public record Peer(

@@ -11,13 +11,17 @@ import java.util.concurrent.Executor;
 import javax.net.ssl.SSLException;
 
 /**
- * Encrypts a connection, and limits what an unknown peer can use before it has completed the TLS
- * handshake. Netty alone would store everything that arrives during an expensive step, run the
- * steps of connections that are closed already, and keep such connections open until then.
+ * Encrypts a connection, and limits the memory and CPU time that an unknown peer can use before it
+ * has completed the TLS handshake. Without these limits, Netty would buffer all data that arrives
+ * during an expensive step of the handshake, would run such steps even for closed connections, and
+ * would keep the connections open until then.
  */
 public final class BoundedSslHandler extends SslHandler {
 
-  /** More than a handshake needs: the JDK accepts messages of 32 KiB. */
+  /**
+   * The maximum size of the data of one handshake in bytes. A handshake needs less: the JDK accepts
+   * messages of up to 32 KiB.
+   */
   static final int MAX_HANDSHAKE_BYTES = 128 << 10;
 
   private int received;
@@ -52,7 +56,10 @@ public final class BoundedSslHandler extends SslHandler {
     super.channelRead(context, message);
   }
 
-  /** Closes the connection at once if there is no session yet whose end the peer must know. */
+  /**
+   * Closes the connection at once if the TLS handshake is not complete. Otherwise first tells the
+   * peer that the session ends.
+   */
   @Override
   public void close(ChannelHandlerContext context, ChannelPromise promise) throws Exception {
     if (handshakeFuture().isDone()) {

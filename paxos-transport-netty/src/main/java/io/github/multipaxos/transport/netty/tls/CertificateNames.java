@@ -10,8 +10,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The names in a certificate, which say to which nodes it belongs. No addresses of connections are
- * compared, and no names are looked up: both differ behind proxies and in containers.
+ * Decides by the names in a certificate to which nodes it belongs. Does not compare the addresses
+ * of connections and does not resolve names, because both may be different behind proxies and in
+ * containers.
  */
 public final class CertificateNames {
 

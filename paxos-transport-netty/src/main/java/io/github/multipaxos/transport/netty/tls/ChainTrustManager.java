@@ -10,8 +10,8 @@ import javax.net.ssl.X509ExtendedTrustManager;
 import javax.net.ssl.X509TrustManager;
 
 /**
- * Accepts every certificate that an authority has issued, whatever its names. The JDK would compare
- * them with the host of the connection.
+ * Accepts every certificate that a trusted authority has issued, whatever names it contains. The
+ * default trust manager of the JDK would compare the names with the host of the connection.
  */
 final class ChainTrustManager extends X509ExtendedTrustManager {
 

@@ -21,8 +21,8 @@ import javax.net.ssl.TrustManagerFactory;
 import javax.net.ssl.X509TrustManager;
 
 /**
- * A private key, its certificate, and the authorities whose certificates are accepted. All of them
- * were checked to fit together. Immutable.
+ * A private key, its certificate, and the authorities whose certificates are accepted. {@link
+ * #parse} checks that they belong together. Immutable.
  */
 public final class Credentials {
 

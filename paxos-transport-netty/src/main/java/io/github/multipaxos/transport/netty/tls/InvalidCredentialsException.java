@@ -3,7 +3,7 @@ package io.github.multipaxos.transport.netty.tls;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
-/** Certificate files cannot be used. The message names the file and what is wrong with it. */
+/** Thrown when certificate files cannot be used. The message names the file and the problem. */
 public final class InvalidCredentialsException extends IOException {
 
   private static final long serialVersionUID = 1;

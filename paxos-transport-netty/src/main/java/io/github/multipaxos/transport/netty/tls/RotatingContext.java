@@ -6,8 +6,9 @@ import java.util.function.Supplier;
 import javax.net.ssl.SSLContext;
 
 /**
- * Returns a context of the JDK with the certificate of a node, for servers and clients of its
- * operators. Reads the files again when it is asked, at most every ten seconds. Thread-safe.
+ * Supplies an {@link SSLContext} with the certificate of a node, for the HTTP endpoint of the node
+ * and its clients. When a context is requested, reads the files again, at most every ten seconds.
+ * Thread-safe.
  */
 public final class RotatingContext implements Supplier<SSLContext> {
 

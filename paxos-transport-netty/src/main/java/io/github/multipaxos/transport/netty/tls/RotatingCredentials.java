@@ -11,9 +11,10 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 
 /**
- * The credentials in three files, which may be replaced while they are in use. New contents are
- * used as a whole, when two readings in a row have found them and they fit together. Otherwise the
- * previous credentials stay in use, and a warning says why.
+ * Reads credentials from three files, and reloads them when the files are replaced. New contents
+ * are used only together: two readings in a row must return the same contents, and these must be
+ * valid and belong together. Otherwise the previous credentials stay in use, and a warning says
+ * why.
  *
  * <p>Thread-safe. The owner calls {@link #reload} from time to time, on a thread that may wait for
  * the disk.
@@ -42,8 +43,8 @@ public final class RotatingCredentials {
 
   /**
    * Reads the files for the first time. A certificate that seems to belong to another node is used,
-   * with a warning: peers may know this node by another name than it does. It never replaces one
-   * that belongs to this node.
+   * with a warning: peers may know this node under a name that the node itself does not know. When
+   * the files are reloaded, such a certificate never replaces one that belongs to this node.
    *
    * @param isOwn returns whether a certificate belongs to this node
    * @throws InvalidCredentialsException if the contents cannot be used
@@ -59,7 +60,7 @@ public final class RotatingCredentials {
   }
 
   /**
-   * Reads the files for the first time, for a certificate that may have any name.
+   * Reads the files for the first time, without checking the names in the certificate.
    *
    * @throws InvalidCredentialsException if the contents cannot be used
    * @throws IOException if a file cannot be read

@@ -5,12 +5,12 @@ import java.nio.ByteBuffer;
 import java.util.zip.CRC32C;
 
 /**
- * A frame whose encoded size is known, and which can be written to a buffer. It refers to the
- * payloads of its message, which are copied only once, when the frame is written.
+ * A frame that is ready to be written to a buffer, with its encoded size. The payloads of its
+ * message are not copied before the frame is written.
  */
 public final class EncodedFrame {
 
-  private static final int FEW_PARTS = 8;
+  private static final int FEW_SUBMESSAGES = 8;
 
   private final Content content;
   private final int[] lengths;
@@ -21,8 +21,8 @@ public final class EncodedFrame {
     void encode(FieldSink out);
   }
 
-  private EncodedFrame(Content content, int expectedParts) {
-    FieldMeasure measure = new FieldMeasure(expectedParts);
+  private EncodedFrame(Content content, int expectedSubmessages) {
+    FieldMeasure measure = new FieldMeasure(expectedSubmessages);
     content.encode(measure);
     this.content = content;
     this.lengths = measure.lengths();
@@ -33,13 +33,13 @@ public final class EncodedFrame {
   public static EncodedFrame of(Frame frame) {
     return frame instanceof Frame.MessageFrame carrier
         ? of(carrier.message())
-        : new EncodedFrame(out -> FrameEncoder.encode(out, frame), FEW_PARTS);
+        : new EncodedFrame(out -> FrameEncoder.encode(out, frame), FEW_SUBMESSAGES);
   }
 
   /** Returns the encoded form of a frame that contains {@code message}. */
   public static EncodedFrame of(Message message) {
     return new EncodedFrame(
-        out -> MessageEncoder.encode(out, message), MessageEncoder.expectedParts(message));
+        out -> MessageEncoder.encode(out, message), MessageEncoder.expectedSubmessages(message));
   }
 
   /** Returns the size of the body in bytes. The limits apply to this size. */

@@ -3,16 +3,19 @@ package io.github.multipaxos.transport.netty.wire;
 import io.github.multipaxos.model.Bytes;
 import java.util.Arrays;
 
-/** Computes the encoded size of a message and of each of its parts. */
+/** Computes the encoded size of a message and of each of its submessages. */
 final class FieldMeasure implements FieldSink {
 
-  private int[] lengths; // for a part that has not ended: the offset at which it began
-  private int parts;
+  private int[] lengths; // for a submessage that has not ended: the offset at which it began
+  private int submessages;
   private long bytes;
 
-  /** Allocates space for the lengths of {@code expectedParts} parts; it grows if necessary. */
-  FieldMeasure(int expectedParts) {
-    lengths = new int[Math.max(1, expectedParts)];
+  /**
+   * Allocates space for the lengths of {@code expectedSubmessages} submessages; it grows if
+   * necessary.
+   */
+  FieldMeasure(int expectedSubmessages) {
+    lengths = new int[Math.max(1, expectedSubmessages)];
   }
 
   /**
@@ -24,7 +27,8 @@ final class FieldMeasure implements FieldSink {
   }
 
   /**
-   * Returns the lengths of all parts, in the order in which they begin. The array may be longer.
+   * Returns the lengths of all submessages, in the order in which they begin. The array may be
+   * longer.
    */
   int[] lengths() {
     return lengths;
@@ -61,27 +65,33 @@ final class FieldMeasure implements FieldSink {
 
   @Override
   public int begin(int field) {
-    if (parts == lengths.length) {
-      lengths = Arrays.copyOf(lengths, 4 * parts);
+    if (submessages == lengths.length) {
+      lengths = Arrays.copyOf(lengths, 4 * submessages);
     }
     bytes += tagBytes(field);
-    lengths[parts] = (int) bytes;
-    return parts++;
+    lengths[submessages] = (int) bytes;
+    return submessages++;
   }
 
   @Override
-  public void end(int part) {
-    int length = (int) bytes - lengths[part];
-    lengths[part] = length;
+  public void end(int submessage) {
+    int length = (int) bytes - lengths[submessage];
+    lengths[submessage] = length;
     bytes += varintBytes(length);
   }
 
-  /** The schema has no field number above 2047. */
+  /**
+   * Returns the size of a tag. The schema has no field number above 2047, so one or two bytes are
+   * enough.
+   */
   private static int tagBytes(int field) {
     return field < 16 ? 1 : 2;
   }
 
-  /** Returns how many groups of seven bits a number has, without a division; 0 has one. */
+  /**
+   * Returns the number of bytes of a varint: one for each group of seven bits, and at least one.
+   * Uses no division.
+   */
   private static int varintBytes(long value) {
     return (Long.SIZE * 10 - Long.numberOfLeadingZeros(value) * 9) >>> 6;
   }

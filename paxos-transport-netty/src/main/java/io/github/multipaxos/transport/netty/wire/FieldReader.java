@@ -6,26 +6,29 @@ import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 
 /**
- * Reads the fields of a message in the order of the schema: no field twice, no unknown field. A
- * field that is not the next one is taken for omitted, and then has the value 0 or no bytes. What
- * remains at the end of a part is an error. Allocates nothing except the values that it returns.
+ * Reads the fields of a message. The fields must be in the order of the schema; repeated, unknown
+ * and additional fields are errors. If the next field in the input is not the requested one, the
+ * requested field was omitted, and its value is 0 or empty. Allocates memory only for the returned
+ * values.
  */
 class FieldReader {
 
   private final byte[] bytes;
   private int at;
-  private int limit; // the end of the current part
-  private int partsLeft;
+  private int limit; // the end of the current submessage
+  private int submessagesLeft;
 
-  /** Creates a reader of {@code bytes}, which may have at most {@code maxParts} parts. */
-  FieldReader(byte[] bytes, int maxParts) {
+  /**
+   * Creates a reader of {@code bytes}, which may have at most {@code maxSubmessages} submessages.
+   */
+  FieldReader(byte[] bytes, int maxSubmessages) {
     this.bytes = bytes;
     this.limit = bytes.length;
-    this.partsLeft = maxParts;
+    this.submessagesLeft = maxSubmessages;
   }
 
-  /** Reads the tag of the next field, which must be a part, and returns the field number. */
-  int part() throws MalformedFrameException {
+  /** Reads the tag of the next field, which must be a submessage, and returns the field number. */
+  int submessageField() throws MalformedFrameException {
     if (at == limit) {
       throw new MalformedFrameException("a frame of an unknown kind: it is empty");
     }
@@ -38,22 +41,19 @@ class FieldReader {
     return (int) (tag >>> 3);
   }
 
-  /**
-   * Begins to read the part (embedded message) whose tag was read. Returns the argument for {@link
-   * #leave}.
-   */
+  /** Begins to read the submessage whose tag was read. Returns the argument for {@link #leave}. */
   int enter() throws MalformedFrameException {
     int end = end();
-    takeParts(1);
+    countSubmessages(1);
     int outer = limit;
     limit = end;
     return outer;
   }
 
   /**
-   * Enters a part, which must be the next field. Returns the argument for {@link #leave}.
+   * Enters a submessage, which must be the next field. Returns the argument for {@link #leave}.
    *
-   * @param name what the part contains, for the error message
+   * @param name a description of the submessage, for the error message
    */
   int enter(int field, String name) throws MalformedFrameException {
     if (!isNext(field, WireFormat.WIRETYPE_LENGTH_DELIMITED)) {
@@ -62,27 +62,27 @@ class FieldReader {
     return enter();
   }
 
-  /** Leaves a part, which must have been read completely. */
+  /** Leaves a submessage, which must have been read completely. */
   void leave(int outer) throws MalformedFrameException {
     requireEnd();
     limit = outer;
   }
 
-  /** Leaves a part, and skips the fields that a later version may have added to it. */
+  /** Leaves a submessage, and skips the fields that a later version may have added to it. */
   void leaveRest(int outer) {
     at = limit;
     limit = outer;
   }
 
-  /** Returns whether the next field is the part {@code field}, without reading it. */
-  boolean isPartNext(int field) {
+  /** Returns whether the next field is the submessage {@code field}, without reading it. */
+  boolean isSubmessageNext(int field) {
     int here = at;
     boolean isNext = isNext(field, WireFormat.WIRETYPE_LENGTH_DELIMITED);
     at = here;
     return isNext;
   }
 
-  /** Returns how many parts with this field number follow, without reading them. */
+  /** Returns how many submessages with this field number follow, without reading them. */
   int count(int field) throws MalformedFrameException {
     int here = at;
     int count = 0;
@@ -91,8 +91,8 @@ class FieldReader {
       count++;
     }
     at = here;
-    if (count > partsLeft) {
-      throw tooManyParts();
+    if (count > submessagesLeft) {
+      throw tooManySubmessages();
     }
     return count;
   }
@@ -133,14 +133,14 @@ class FieldReader {
     }
   }
 
-  /** Reads a repeated number. Each of the numbers counts as a part. */
+  /** Reads a repeated number. Each number counts towards the limit for submessages. */
   long[] numbers(int field) throws MalformedFrameException {
     int end = packed(field);
     int count = 0;
     for (int i = at; i < end; i++) {
       count += bytes[i] >= 0 ? 1 : 0; // the last byte of a number
     }
-    takeParts(count);
+    countSubmessages(count);
     long[] numbers = new long[count];
     for (int i = 0; i < count; i++) {
       numbers[i] = varint();
@@ -148,11 +148,11 @@ class FieldReader {
     return requireEnd(end, numbers);
   }
 
-  /** Reads a repeated {@code fixed64}. Each of the numbers counts as a part. */
+  /** Reads a repeated {@code fixed64}. Each number counts towards the limit for submessages. */
   long[] fixed64s(int field) throws MalformedFrameException {
     int end = packed(field);
     int count = (end - at) / Long.BYTES;
-    takeParts(count);
+    countSubmessages(count);
     long[] numbers = new long[count];
     for (int i = 0; i < count; i++) {
       numbers[i] = littleEndian(Long.BYTES);
@@ -160,7 +160,9 @@ class FieldReader {
     return requireEnd(end, numbers);
   }
 
-  /** Returns the end of a field that contains several numbers, or of none. */
+  /**
+   * Returns the end of a packed field of numbers, or the current position if the field was omitted.
+   */
   private int packed(int field) throws MalformedFrameException {
     return isNext(field, WireFormat.WIRETYPE_LENGTH_DELIMITED) ? end() : at;
   }
@@ -172,7 +174,7 @@ class FieldReader {
     return numbers;
   }
 
-  /** Checks that the current part has been read completely. */
+  /** Checks that the current submessage has been read completely. */
   void requireEnd() throws MalformedFrameException {
     if (at != limit) {
       throw unexpectedField();
@@ -186,18 +188,21 @@ class FieldReader {
             + ", which is unknown in this version, or out of order, or of another type");
   }
 
-  private void takeParts(int count) throws MalformedFrameException {
-    if (count > partsLeft) {
-      throw tooManyParts();
+  private void countSubmessages(int count) throws MalformedFrameException {
+    if (count > submessagesLeft) {
+      throw tooManySubmessages();
     }
-    partsLeft -= count;
+    submessagesLeft -= count;
   }
 
-  private static MalformedFrameException tooManyParts() {
-    return new MalformedFrameException("a frame with more parts than its size allows");
+  private static MalformedFrameException tooManySubmessages() {
+    return new MalformedFrameException("a frame with more submessages than its size allows");
   }
 
-  /** Reads the tag of a field if it is the next one. The schema has no number above 2047. */
+  /**
+   * Reads the tag of a field and returns true, if the field is the next one. The schema has no
+   * field number above 2047.
+   */
   private boolean isNext(int field, int wireType) {
     int tag = field << 3 | wireType;
     if (tag < 0x80) {

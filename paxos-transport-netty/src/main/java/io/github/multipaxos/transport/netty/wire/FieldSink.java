@@ -3,12 +3,12 @@ package io.github.multipaxos.transport.netty.wire;
 import io.github.multipaxos.model.Bytes;
 
 /**
- * Receives the fields of a message in the order of the schema. A <i>part</i> is an embedded
- * message. Each message is encoded in two passes: a {@link FieldMeasure} computes the length of
- * each part, because the length precedes the content, and a {@link FieldWriter} then writes the
- * bytes. Both passes use the same encoder, and need no object for each part.
+ * Receives the fields of a message in the order of the schema. A <i>submessage</i> is a field that
+ * is itself a message. Each message is encoded in two passes: a {@link FieldMeasure} computes the
+ * length of each submessage, because the length precedes the content, and a {@link FieldWriter}
+ * then writes the bytes. Both passes use the same encoder, so no object per submessage is needed.
  *
- * <p>As usual in proto3, a field that is 0 or empty is omitted, unless it is a part.
+ * <p>As usual in proto3, a field that is 0 or empty is omitted, unless it is a submessage.
  */
 interface FieldSink {
 
@@ -24,9 +24,9 @@ interface FieldSink {
   /** Adds a {@code bytes} or {@code string} field. */
   void bytes(int field, Bytes value);
 
-  /** Begins a part. Returns the argument for the matching call of {@link #end}. */
+  /** Begins a submessage. Returns the argument for the matching call of {@link #end}. */
   int begin(int field);
 
-  /** Ends a part. */
-  void end(int part);
+  /** Ends a submessage. */
+  void end(int submessage);
 }

@@ -4,17 +4,20 @@ import com.google.protobuf.WireFormat;
 import io.github.multipaxos.model.Bytes;
 import java.nio.ByteBuffer;
 
-/** Writes a message in the format of protobuf. A {@link FieldMeasure} has measured its parts. */
+/**
+ * Writes a message in the format of protobuf, with the lengths that a {@link FieldMeasure} has
+ * computed.
+ */
 final class FieldWriter implements FieldSink {
 
   private final ByteBuffer target;
   private final int[] lengths;
-  private int parts;
+  private int submessages;
 
   /**
    * Creates a writer to {@code target}, which must be big-endian and have enough space.
    *
-   * @param lengths the lengths of the parts, in the order in which they begin
+   * @param lengths the lengths of the submessages, in the order in which they begin
    */
   FieldWriter(ByteBuffer target, int[] lengths) {
     this.target = target;
@@ -57,13 +60,13 @@ final class FieldWriter implements FieldSink {
   @Override
   public int begin(int field) {
     varint(tag(field, WireFormat.WIRETYPE_LENGTH_DELIMITED));
-    varint(lengths[parts]);
-    return parts++;
+    varint(lengths[submessages]);
+    return submessages++;
   }
 
   @Override
-  public void end(int part) {
-    // The length was written at the beginning of the part.
+  public void end(int submessage) {
+    // The length was written at the beginning of the submessage.
   }
 
   private static int tag(int field, int wireType) {

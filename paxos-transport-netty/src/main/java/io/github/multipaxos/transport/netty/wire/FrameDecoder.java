@@ -16,15 +16,16 @@ public final class FrameDecoder {
   private static final int MAX_SENTENCE_CHARS = 1024;
   private static final int MAX_CLUSTER_CHARS = 64;
 
-  private final int maxParts;
+  private final int maxSubmessages;
 
   /**
-   * Creates a decoder for bodies of up to {@code maxBodyBytes}. A body may have at most one part
-   * (command, decree, vote, ...) for every 16 of these bytes, but at least 64. The reason is that
-   * an empty part takes two bytes on the wire and fifty in memory.
+   * Creates a decoder for bodies of up to {@code maxBodyBytes}. A body may contain at most one
+   * submessage (command, decree, vote, ...) for every 16 bytes of this limit, but 64 are always
+   * allowed. The reason is that an empty submessage takes two bytes on the wire and fifty in
+   * memory.
    */
   public FrameDecoder(int maxBodyBytes) {
-    this.maxParts = Math.max(64, maxBodyBytes / 16);
+    this.maxSubmessages = Math.max(64, maxBodyBytes / 16);
   }
 
   /**
@@ -35,7 +36,7 @@ public final class FrameDecoder {
    */
   public Frame decode(byte[] body) throws MalformedFrameException {
     try {
-      ValueReader in = new ValueReader(body, maxParts);
+      ValueReader in = new ValueReader(body, maxSubmessages);
       Frame frame = frame(in);
       in.requireEnd();
       return frame;
@@ -50,7 +51,7 @@ public final class FrameDecoder {
       throw new MalformedFrameException(
           "a frame of group " + Long.toUnsignedString(group) + ", but only group 0 exists");
     }
-    int kind = in.part();
+    int kind = in.submessageField();
     if (kind == Wire.Frame.RELAY_FIELD_NUMBER) {
       return new Frame.MessageFrame(RoutingDecoder.relayed(in));
     }

@@ -37,7 +37,7 @@ public final class FrameReader {
     this.maxBodyBytes = maxBodyBytes;
   }
 
-  /** Returns whether a frame has arrived only in part. */
+  /** Returns whether a frame has arrived incompletely so far. */
   public boolean isMidFrame() {
     return header.position() > 0;
   }

@@ -17,13 +17,15 @@ import java.util.List;
  * @param boot the boot count of the sender's data directory
  * @param process a random number, drawn when the sender's process opened that directory
  * @param maxFrameBytes the largest frame body that the sender accepts
- * @param members the ids of all members with which the sender was started; empty if it does not say
- * @param earlierProcesses the numbers of the processes of the earlier boots, the latest first, as
- *     far back as the sender remembers
+ * @param members the ids of all members with which the sender was started; empty if they are not to
+ *     be compared
+ * @param earlierProcesses the process numbers of the earlier boots, the latest first, as many as
+ *     the sender has stored
  * @param met the incarnation of the data directory that the sender knows under the id {@code to}; 0
  *     if it knows none
  * @param opened the last position of the sender's log when it was opened
- * @param address {@code host:port}, where the sender listens; empty if it does not say
+ * @param address {@code host:port}, the address on which the sender listens; empty if it is not
+ *     known
  * @param supported the newest versions that the sender supports
  */
 public record Hello(

@@ -26,8 +26,10 @@ import java.util.List;
 import java.util.SortedMap;
 
 /**
- * Decodes messages. One method for each kind, in the order of the schema. Java evaluates arguments
- * in their order. Where a constructor has another order than the schema, the values are read first.
+ * Decodes messages, with one method for each kind, in the order of the schema. Fields must be read
+ * in the order of the schema. Java evaluates arguments from left to right, so a constructor call
+ * can read its arguments if it has the same order; otherwise the values are read into variables
+ * first.
  */
 final class MessageDecoder {
 
@@ -86,7 +88,7 @@ final class MessageDecoder {
   private static Message prepare(ValueReader in) throws MalformedFrameException {
     Ballot ballot = in.ballot(Wire.Prepare.BALLOT_FIELD_NUMBER);
     long firstSlot = in.slot(Wire.Prepare.FIRST_SLOT_FIELD_NUMBER);
-    boolean isReleased = in.isPartNext(Wire.Prepare.RELEASED_FIELD_NUMBER);
+    boolean isReleased = in.isSubmessageNext(Wire.Prepare.RELEASED_FIELD_NUMBER);
     Ballot released = isReleased ? in.ballot(Wire.Prepare.RELEASED_FIELD_NUMBER) : Ballot.NONE;
     return new Message.Prepare(ballot, firstSlot, released);
   }

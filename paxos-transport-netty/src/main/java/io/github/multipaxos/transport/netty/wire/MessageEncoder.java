@@ -24,27 +24,27 @@ import io.github.multipaxos.model.Decree;
 import io.github.multipaxos.transport.netty.proto.Wire;
 
 /**
- * Encodes frames that contain a message. One method for each kind of message, in the order of the
- * schema.
+ * Encodes frames that contain a message, with one method for each kind of message, in the order of
+ * the schema.
  */
 final class MessageEncoder {
 
-  private static final int FEW_PARTS = 8;
+  private static final int FEW_SUBMESSAGES = 8;
 
   private MessageEncoder() {}
 
-  /** Returns the approximate number of parts that the encoded message has. */
-  static int expectedParts(Message message) {
+  /** Returns the approximate number of submessages in the encoded message. */
+  static int expectedSubmessages(Message message) {
     if (message instanceof Message.Accept accept
         && accept.decree() instanceof Decree.CommandBatch batch) {
-      return FEW_PARTS + batch.commands().size();
+      return FEW_SUBMESSAGES + batch.commands().size();
     }
     if (message instanceof Forward forward) {
-      return FEW_PARTS + forward.commands().size();
+      return FEW_SUBMESSAGES + forward.commands().size();
     }
     return message instanceof Relayed relayed
-        ? FEW_PARTS + expectedParts(relayed.message())
-        : FEW_PARTS;
+        ? FEW_SUBMESSAGES + expectedSubmessages(relayed.message())
+        : FEW_SUBMESSAGES;
   }
 
   static void encode(FieldSink out, Message message) {

@@ -10,9 +10,9 @@ import io.github.multipaxos.model.Decree;
 import io.github.multipaxos.model.Versions;
 
 /**
- * The versions of the wire format. Two nodes use the newest one that both support. A later version
- * only adds kinds of messages and values, so a message is encoded in the same way in each version
- * that has it.
+ * The versions of the wire format. Two nodes use the newest version that both support. A later
+ * version only adds kinds of messages and values, so a message is encoded in the same way in each
+ * version that has it.
  */
 public final class ProtocolVersion {
 
@@ -27,7 +27,7 @@ public final class ProtocolVersion {
 
   private ProtocolVersion() {}
 
-  /** Returns the first version that has this message, with everything in it. */
+  /** Returns the first version that can encode this message with all its values. */
   public static int of(Message message) {
     if (message instanceof Message.Accept accept) {
       return of(accept.decree());

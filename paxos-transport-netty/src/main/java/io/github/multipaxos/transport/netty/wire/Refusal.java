@@ -30,8 +30,8 @@ public record Refusal(Reason reason, String sentence) implements Frame {
      */
     OTHER_INCARNATION(Wire.Refusal.Reason.OTHER_INCARNATION_VALUE),
     /**
-     * The node's data directory is older than the version that the other node knows: a backup was
-     * restored.
+     * The node's data directory is older than the state that the other node has recorded: an old
+     * copy was restored.
      */
     LOWER_BOOT(Wire.Refusal.Reason.LOWER_BOOT_VALUE),
     /** Another process with that id is connected. */
@@ -41,8 +41,8 @@ public record Refusal(Reason reason, String sentence) implements Frame {
     /** The node's data directory is a copy of one that another process has opened. */
     COPIED_DIRECTORY(Wire.Refusal.Reason.COPIED_DIRECTORY_VALUE),
     /**
-     * The node's data directory diverged from the version that the other node knows: it is an old
-     * backup that was opened again, or a copy.
+     * The node's data directory diverged from the state that the other node has recorded: it is an
+     * old copy that was opened again.
      */
     DIVERGED_DIRECTORY(Wire.Refusal.Reason.DIVERGED_DIRECTORY_VALUE),
     /**
@@ -59,7 +59,7 @@ public record Refusal(Reason reason, String sentence) implements Frame {
     WRONG_CERTIFICATE(Wire.Refusal.Reason.WRONG_CERTIFICATE_VALUE),
     /** One of the nodes uses TLS, and the other does not. */
     ENCRYPTION_DIFFERS(Wire.Refusal.Reason.ENCRYPTION_DIFFERS_VALUE),
-    /** The node does not support what the cluster uses since it was upgraded. */
+    /** The node does not support the versions that the cluster uses since it was upgraded. */
     TOO_OLD(Wire.Refusal.Reason.TOO_OLD_VALUE);
 
     private final int number;
@@ -102,9 +102,10 @@ public record Refusal(Reason reason, String sentence) implements Frame {
     }
 
     /**
-     * Returns whether the refused data directory is a copy or an older version of the one that the
-     * other node knows. Such a directory could look healthy later, when its boot count reaches the
-     * one that the peer knows. A new directory never does, because its incarnation differs.
+     * Returns whether the refused data directory is a copy or an older version of the directory
+     * that the other node knows. Such a refusal must be recorded, because the directory could be
+     * accepted later, when its boot count reaches the recorded boot count. A new directory is never
+     * accepted, because its incarnation differs.
      */
     public boolean isCopy() {
       return isPermanent() && this != OTHER_INCARNATION && this != TOO_OLD;

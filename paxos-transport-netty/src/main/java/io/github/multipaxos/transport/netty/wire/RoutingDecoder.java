@@ -37,7 +37,7 @@ final class RoutingDecoder {
     NodeId to = in.node(Wire.Relay.TO_FIELD_NUMBER);
     int hops = in.uint31(Wire.Relay.HOPS_FIELD_NUMBER, "number of hops");
     in.leave(outer);
-    int kind = in.part();
+    int kind = in.submessageField();
     outer = in.enter();
     Message message = MessageDecoder.decode(kind, in);
     in.leave(outer);
@@ -47,7 +47,7 @@ final class RoutingDecoder {
   private static Message reachability(ValueReader in) throws MalformedFrameException {
     SortedSet<NodeId> heard = new TreeSet<>();
     SortedMap<NodeId, Integer> hops = new TreeMap<>();
-    while (in.isPartNext(Wire.Reachability.MEMBERS_FIELD_NUMBER)) {
+    while (in.isSubmessageNext(Wire.Reachability.MEMBERS_FIELD_NUMBER)) {
       int outer = in.enter(Wire.Reachability.MEMBERS_FIELD_NUMBER, "member");
       NodeId member = in.node(Wire.Reach.NODE_FIELD_NUMBER);
       if (in.flag(Wire.Reach.HEARD_FIELD_NUMBER)) {
@@ -63,7 +63,8 @@ final class RoutingDecoder {
   }
 
   /**
-   * The constructors check the values, for instance that there are not more processes than boots.
+   * Decodes an introduction. The constructors of its values check them, for instance that there are
+   * not more processes than boots.
    */
   private static Message introduction(ValueReader in) throws MalformedFrameException {
     ClusterId cluster = new ClusterId(in.text(Wire.Introduction.CLUSTER_FIELD_NUMBER));
@@ -71,7 +72,7 @@ final class RoutingDecoder {
     long incarnation = in.fixed64(Wire.Introduction.INCARNATION_FIELD_NUMBER);
     long boot = in.number(Wire.Introduction.BOOT_FIELD_NUMBER);
     List<Long> processes = new ArrayList<>();
-    while (in.isPartNext(Wire.Introduction.PROCESSES_FIELD_NUMBER)) {
+    while (in.isSubmessageNext(Wire.Introduction.PROCESSES_FIELD_NUMBER)) {
       int outer = in.enter(Wire.Introduction.PROCESSES_FIELD_NUMBER, "process");
       processes.add(in.fixed64(Wire.Process.NUMBER_FIELD_NUMBER));
       in.leave(outer);

@@ -21,9 +21,11 @@ final class ValueReader extends FieldReader {
 
   private NodeId latest = NodeId.NOBODY; // reused: most commands of a batch have the same origin
 
-  /** Creates a reader of {@code bytes}, which may have at most {@code maxParts} parts. */
-  ValueReader(byte[] bytes, int maxParts) {
-    super(bytes, maxParts);
+  /**
+   * Creates a reader of {@code bytes}, which may have at most {@code maxSubmessages} submessages.
+   */
+  ValueReader(byte[] bytes, int maxSubmessages) {
+    super(bytes, maxSubmessages);
   }
 
   /** Reads a slot, a round or a size, which must not be negative. */
@@ -58,7 +60,7 @@ final class ValueReader extends FieldReader {
     return (int) value;
   }
 
-  /** Reads the versions that a node supports. Unset ones are the first. */
+  /** Reads the versions that a node supports. An omitted version is 1. */
   Versions versions(int level, int commands) throws MalformedFrameException {
     return new Versions(
         Math.max(1, uint31(level, "level")), Math.max(1, uint31(commands, "command version")));
@@ -86,7 +88,7 @@ final class ValueReader extends FieldReader {
 
   /** Reads the position of a log, which is omitted if the log is empty. */
   LogPosition position(int field) throws MalformedFrameException {
-    if (!isPartNext(field)) {
+    if (!isSubmessageNext(field)) {
       return LogPosition.NONE;
     }
     int outer = enter(field, "log position");
@@ -100,11 +102,11 @@ final class ValueReader extends FieldReader {
   Decree decree(int field) throws MalformedFrameException {
     int outer = enter(field, "decree");
     Decree decree;
-    if (isPartNext(Wire.Decree.BATCH_FIELD_NUMBER)) {
+    if (isSubmessageNext(Wire.Decree.BATCH_FIELD_NUMBER)) {
       decree = batch();
-    } else if (isPartNext(Wire.Decree.STOP_SIGN_FIELD_NUMBER)) {
+    } else if (isSubmessageNext(Wire.Decree.STOP_SIGN_FIELD_NUMBER)) {
       decree = stopSign();
-    } else if (isPartNext(Wire.Decree.NOOP_FIELD_NUMBER)) {
+    } else if (isSubmessageNext(Wire.Decree.NOOP_FIELD_NUMBER)) {
       leave(enter(Wire.Decree.NOOP_FIELD_NUMBER, "no-op"));
       decree = Decree.Noop.INSTANCE;
     } else {
@@ -166,7 +168,7 @@ final class ValueReader extends FieldReader {
 
   List<CommandId> ids(int field) throws MalformedFrameException {
     List<CommandId> ids = new ArrayList<>();
-    while (isPartNext(field)) {
+    while (isSubmessageNext(field)) {
       ids.add(id(field));
     }
     return ids;
@@ -186,7 +188,7 @@ final class ValueReader extends FieldReader {
   SortedMap<Long, Vote> votes(int field) throws MalformedFrameException {
     SortedMap<Long, Vote> votes = new TreeMap<>();
     long before = -1;
-    while (isPartNext(field)) {
+    while (isSubmessageNext(field)) {
       int outer = enter(field, "vote");
       long slot = slot(Wire.Vote.SLOT_FIELD_NUMBER);
       if (slot <= before) {
