@@ -23,16 +23,15 @@ import java.util.Arrays;
 import java.util.zip.CRC32C;
 
 /**
- * Describes a backup of a cluster: the header with which the backup begins. The content follows,
- * and is the state of the cluster at one slot. {@link PaxosNode#backup} takes backups, and {@code
- * paxos restore} creates a new cluster from one.
+ * The header at the beginning of a backup. The replicated state at one slot follows it. {@link
+ * PaxosNode#backup} takes a backup, and {@code paxos restore} creates a new cluster from a backup.
  *
  * @param cluster the cluster that the backup belongs to
  * @param node the node that took it
  * @param slot the last slot that it contains
  * @param taken when it was taken, by the clock of that node
- * @param bytes the length of the content
- * @param checksum the CRC-32C of the content
+ * @param bytes the length of the state after this header, in bytes
+ * @param checksum the CRC-32C of the state after this header
  */
 public record Backup(
     ClusterId cluster, NodeId node, long slot, Instant taken, long bytes, int checksum) {
@@ -68,7 +67,7 @@ public record Backup(
   }
 
   /**
-   * Reads the header of a backup. The content is then the next data in the stream.
+   * Reads the header of a backup. Afterwards the stream is positioned at the replicated state.
    *
    * @throws IOException if the stream is not a backup, is damaged, or was written by a later
    *     release
@@ -111,8 +110,9 @@ public record Backup(
 
   /**
    * Saves a backup to a new file. The file gets its name when it is complete, correct and durable;
-   * before that, the data is in a file with the extension {@code unfinished} beside it. Only the
-   * user of this process can read it. Closes neither stream nor node.
+   * before that, the data is in a file with the extension {@code unfinished} beside it, which the
+   * next backup with the same name deletes if this process dies. Only the user of this process can
+   * read it. Closes neither stream nor node.
    *
    * @param from a backup, from {@link PaxosNode#backup()} or from a network
    * @throws FileAlreadyExistsException if the file exists; it is not changed
@@ -121,22 +121,17 @@ public record Backup(
   public static Backup save(InputStream from, Path file) throws IOException {
     Path target = file.toAbsolutePath();
     requireNew(target);
-    Path unfinished =
-        Files.createTempFile(target.getParent(), target.getFileName() + ".", ".unfinished");
-    try {
-      Backup saved;
-      try (FileChannel channel = FileChannel.open(unfinished, StandardOpenOption.WRITE)) {
-        saved = readHeader(from);
-        OutputStream to = Channels.newOutputStream(channel);
-        to.write(saved.header());
-        saved.copyContent(from, to);
-        channel.force(true);
-      }
-      Files.move(unfinished, target); // fails if the file exists by now
+    try (UnfinishedFile unfinished = UnfinishedFile.create(target)) {
+      Backup saved = readHeader(from);
+      OutputStream to = Channels.newOutputStream(unfinished.channel());
+      to.write(saved.header());
+      saved.copyContent(from, to);
+      unfinished.finish();
       force(target.getParent());
       return saved;
-    } finally {
-      Files.deleteIfExists(unfinished);
+    } catch (FileAlreadyExistsException e) {
+      requireNew(target); // says what to do
+      throw e;
     }
   }
 
@@ -157,7 +152,7 @@ public record Backup(
     }
   }
 
-  /** Makes the name of the file durable. */
+  /** Syncs the directory, so that the name of the new file survives a power cut. */
   private static void force(Path directory) throws IOException {
     if (WINDOWS) {
       return; // directories cannot be opened there; NTFS journals file names
@@ -174,9 +169,17 @@ public record Backup(
    *     the file
    */
   public static Backup verify(Path file) throws IOException {
+    return verify(file, OutputStream.nullOutputStream());
+  }
+
+  /**
+   * Verifies a file as {@link #verify(Path)} does, and copies the content to a stream while it is
+   * read. Do not use the copy if this throws an exception.
+   */
+  public static Backup verify(Path file, OutputStream content) throws IOException {
     try (InputStream in = new BufferedInputStream(Files.newInputStream(file), BUFFER_BYTES)) {
       Backup read = readHeader(in);
-      read.copyContent(in, OutputStream.nullOutputStream());
+      read.copyContent(in, content);
       if (in.read() >= 0) {
         throw new IOException("it has more data than its header says; use another backup");
       }

@@ -13,23 +13,27 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The wanted members of a cluster, to be edited in {@link PaxosNode#changeMembers}. Begins with the
- * current members. Any number of edits make one change. Used by one thread.
+ * An editable list of members, for {@link PaxosNode#changeMembers}. It initially contains the
+ * current members. All edits take effect together, as one change. Not thread-safe.
  */
 public final class MembershipEdit {
 
   private final SortedMap<NodeId, ConfiguredMember> members;
 
-  /** The voters that are about to leave, with the settings that they keep if they stay. */
+  /**
+   * The voters that an unfinished change removes, with their settings, which apply again if an edit
+   * adds the voter again.
+   */
   private final SortedMap<NodeId, ConfiguredMember> leaving = new TreeMap<>();
 
-  /** The quorum sizes, for any number of votes; null for majorities. */
+  /** The wanted quorum sizes; null if a majority of the votes is to be a quorum. */
   private @Nullable Quorums sizes;
 
   private boolean isUpgrade;
 
   /**
-   * Begins with these members. A member that joins is wanted as a voter, one that leaves is not.
+   * Creates a list with the members of a configuration. Members that are joining are in the list as
+   * voters; members that are leaving are not in the list.
    */
   public MembershipEdit(ClusterConfiguration now) {
     this.members = new TreeMap<>();
@@ -45,14 +49,17 @@ public final class MembershipEdit {
         });
   }
 
-  /** Returns what a change wants, beginning with these members. */
+  /**
+   * Applies the edits of a caller to the current members, and returns the members that the caller
+   * wants.
+   */
   static WantedMembers wanted(ClusterConfiguration now, Consumer<MembershipEdit> change) {
     MembershipEdit edit = new MembershipEdit(now);
     change.accept(edit);
     if (edit.isUpgrade && !now.members().keySet().containsAll(edit.members.keySet())) {
       throw new IllegalArgumentException(
-          "a new member cannot say yet what it supports; add it first, and upgrade the cluster in"
-              + " the next change");
+          "it is not known which versions a new member supports; add it first, and upgrade the"
+              + " cluster in the next change");
     }
     return edit.wanted();
   }
@@ -71,7 +78,7 @@ public final class MembershipEdit {
 
   /**
    * Adds a learner: a member that applies everything and serves reads, but does not vote, so that
-   * no write waits for it. A voter becomes a learner.
+   * no write waits for it. If the id is that of a voter, this voter becomes a learner.
    *
    * @param id an id that no member has had before, or that of a voter
    * @param address {@code host:port}, where the other members find it
@@ -83,8 +90,8 @@ public final class MembershipEdit {
 
   /**
    * Adds a witness: a member that votes and keeps the log, but has no state machine and never
-   * leads. It must be running as {@link PaxosNode#witness}. A voter becomes a witness, and can be
-   * restarted as one after the change.
+   * leads. It must have been started with {@link PaxosNode#witness}. If the id is that of a voter,
+   * this voter becomes a witness; restart it with {@link PaxosNode#witness} after the change.
    *
    * @param id an id that no member has had before, or that of another member
    * @param address {@code host:port}, where the other members find it
@@ -122,9 +129,9 @@ public final class MembershipEdit {
 
   /**
    * Replaces a member by a new one with another id, which must be running with {@link
-   * PaxosNode.Builder#joins}. The new one has the votes and the priority of the old one, and is a
-   * witness or a learner if that was one. The old member is counted until the new one has caught
-   * up.
+   * PaxosNode.Builder#joins}. The new member has the votes and the priority of the old member, and
+   * is a witness or a learner if the old member was one. The old member keeps its votes until the
+   * new member has caught up.
    *
    * @param oldId the member to remove
    * @param newId an id that no member has had before
@@ -149,8 +156,9 @@ public final class MembershipEdit {
   }
 
   /**
-   * Gives a voter several votes. Added voters have one. A voter with more than half of the votes
-   * decides alone: commands are then acknowledged when they are on its disk, and are lost with it.
+   * Sets the number of votes of a voter; the default is 1. A voter with more than half of all votes
+   * is a quorum by itself: commands are then acknowledged when they are on its disk, and are lost
+   * if this disk is lost.
    *
    * @param id the voter
    * @param votes 1 to {@link VoterSettings#MAX_WEIGHT}
@@ -165,8 +173,8 @@ public final class MembershipEdit {
   }
 
   /**
-   * Sets the priority of a voter; the default is 0. The voter with the highest priority leads when
-   * it can: leadership is transferred to it when it has been ready for some time.
+   * Sets the priority of a voter; the default is 0. Leadership is transferred to the voter with the
+   * highest priority once that voter has been up to date for some time.
    *
    * @param id the voter, which must not be a witness
    * @param priority 0 to {@link VoterSettings#MAX_PRIORITY}
@@ -190,13 +198,13 @@ public final class MembershipEdit {
   }
 
   /**
-   * Sets the quorum sizes, in votes. Their sum must exceed the votes of all voters. A small accept
-   * quorum makes writes fast, and lets them go on with fewer voters, but then more voters are
-   * needed to replace a leader. Without this call, a majority is a quorum for both.
+   * Sets the quorum sizes, in votes. Their sum must exceed the votes of all voters. With a small
+   * accept quorum, writes are faster and continue with fewer running voters, but more voters must
+   * run to replace a failed leader. Without this call, a majority is a quorum for both.
    *
    * <p>An acknowledged command is on the disks of an accept quorum, and perhaps on no other. With
-   * {@code accept} = 1 that is a single disk. If it is lost, so are the latest commands, and the
-   * other members cannot go on without it.
+   * {@code accept} = 1 that is a single disk. If this disk is lost, the latest commands are lost
+   * too, and the other members cannot elect a leader.
    *
    * @param prepare how many votes a new leader needs
    * @param accept how many votes a command needs
@@ -211,17 +219,17 @@ public final class MembershipEdit {
     return this;
   }
 
-  /** Makes a majority of the votes a quorum again. */
+  /** Resets the quorum sizes to the default: a majority of the votes. */
   public MembershipEdit majorityQuorums() {
     sizes = null;
     return this;
   }
 
   /**
-   * Has the cluster use everything that the release and the state machine of the requesting node
-   * support, without waiting for {@link PaxosConfig#upgradeDelay}. All members must be running and
-   * support it too, so the same change cannot add any. Afterwards no member can go back to an older
-   * release.
+   * Upgrades the cluster to the newest versions that the release and the state machine of the
+   * requesting node support, without waiting for {@link PaxosConfig#upgradeDelay}. All members must
+   * be running and support these versions too, so the same change cannot add members. Afterwards no
+   * member can go back to an older release.
    */
   public MembershipEdit upgrade() {
     isUpgrade = true;

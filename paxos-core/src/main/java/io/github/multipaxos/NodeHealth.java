@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * Whether a node works, for probes and for people.
+ * The health of a node, for liveness and readiness probes and for operators.
  *
  * <p><b>Live</b> means that the process works by itself; restart a process that is not live. It
  * never depends on other nodes, because a restart cannot bring those back.
@@ -28,7 +28,7 @@ public record NodeHealth(boolean isLive, boolean isReady, List<String> reasons) 
   public static final Duration MAX_SINCE_TURN = Duration.ofSeconds(30);
 
   /**
-   * A node that lacks more chosen slots than this is not ready. A busy cluster chooses some
+   * A node that lacks more chosen slots than this is not ready. A busy cluster chooses a few
    * thousand slots per second.
    */
   public static final long MAX_SLOTS_BEHIND = 10_000;
@@ -58,6 +58,7 @@ public record NodeHealth(boolean isLive, boolean isReady, List<String> reasons) 
     } else if (status.spareVoters() < 1) {
       addUnreachable(status, reasons);
     }
+    addRefusals(status, reasons);
     status.transfer().ifPresent(it -> reasons.add(fetching(it)));
     if (behind > MAX_SLOTS_BEHIND) {
       reasons.add(String.format(Locale.ROOT, "catching up, %,d slots behind", behind));
@@ -74,10 +75,11 @@ public record NodeHealth(boolean isLive, boolean isReady, List<String> reasons) 
   }
 
   private static String notConfirmed(NodeStatus status) {
+    List<NodeId> absent = startable(status.awaited(), status);
     return "waiting for "
         + nodes(status.awaited())
-        + " to confirm this data directory: it is new, and this node does not vote before. Start "
-        + addresses(status.awaited(), status);
+        + " to confirm this data directory: it is new, and this node does not vote before"
+        + (absent.isEmpty() ? "" : ". Start " + addresses(absent, status));
   }
 
   private static String noLeader(NodeStatus status) {
@@ -91,13 +93,34 @@ public record NodeHealth(boolean isLive, boolean isReady, List<String> reasons) 
   }
 
   private static String noQuorum(List<NodeId> unreachable, NodeStatus status) {
+    List<NodeId> absent = startable(unreachable, status);
     return "no quorum: "
         + unreachable.size()
         + " of "
         + status.members().membership().voters().size()
-        + " unreachable. Start "
-        + addresses(unreachable, status)
-        + ", or restore the connection";
+        + " unreachable"
+        + (absent.isEmpty()
+            ? ""
+            : ". Start " + addresses(absent, status) + ", or restore the connection");
+  }
+
+  /** Returns the nodes that may not run: none of those that refuse this one, or are refused. */
+  private static List<NodeId> startable(Collection<NodeId> nodes, NodeStatus status) {
+    return nodes.stream()
+        .filter(node -> !status.peers().containsKey(node) || !status.peers().get(node).isRefused())
+        .toList();
+  }
+
+  /** A refused connection needs an operator even if the cluster can do without the member. */
+  private static void addRefusals(NodeStatus status, List<String> reasons) {
+    status
+        .peers()
+        .forEach(
+            (node, peer) -> {
+              if (peer.isRefused()) {
+                peer.describeProblem(node).ifPresent(reasons::add);
+              }
+            });
   }
 
   private static void addUnreachable(NodeStatus status, List<String> reasons) {
@@ -138,12 +161,12 @@ public record NodeHealth(boolean isLive, boolean isReady, List<String> reasons) 
   }
 
   private static String addresses(Collection<NodeId> nodes, NodeStatus status) {
-    return join(nodes.stream().map(node -> "node " + node + address(node, status)).toList());
+    return join(nodes.stream().map(node -> name(node, status)).toList());
   }
 
-  private static String address(NodeId node, NodeStatus status) {
+  private static String name(NodeId node, NodeStatus status) {
     PeerStatus peer = status.peers().get(node);
-    return peer == null || peer.address().isEmpty() ? "" : " (" + peer.address() + ")";
+    return peer == null ? "node " + node : peer.name(node);
   }
 
   private static String join(List<String> items) {

@@ -1,6 +1,9 @@
 package io.github.multipaxos;
 
+import io.github.multipaxos.model.NodeId;
+import io.github.multipaxos.spi.ConnectionProblem;
 import io.github.multipaxos.spi.Traffic;
+import java.util.Optional;
 import java.util.OptionalLong;
 
 /**
@@ -8,9 +11,38 @@ import java.util.OptionalLong;
  *
  * @param address {@code host:port}; empty if this node does not know it
  * @param isConnected whether this node can exchange messages with the member
+ * @param problem why the member is not connected; empty if it is, or if the reason is not known
  * @param behind how many chosen slots the member lacked at its last answer. Only a leader knows
  *     that, and only of members that have answered within the last election timeout
  * @param traffic how much this node has exchanged with the member since it was started
  */
 public record PeerStatus(
-    String address, boolean isConnected, OptionalLong behind, Traffic traffic) {}
+    String address,
+    boolean isConnected,
+    Optional<ConnectionProblem> problem,
+    OptionalLong behind,
+    Traffic traffic) {
+
+  /**
+   * Returns whether one of the two nodes refuses the other. The member runs, and a setting has to
+   * be corrected.
+   */
+  public boolean isRefused() {
+    return problem.filter(ConnectionProblem::isRefusal).isPresent();
+  }
+
+  /**
+   * Returns why the member is not connected, as a sentence that names it; empty if it is connected,
+   * or if the reason is not known.
+   *
+   * @param node the id of the member
+   */
+  public Optional<String> describeProblem(NodeId node) {
+    return problem.map(it -> it.describe(name(node)));
+  }
+
+  /** Returns the id with the address, as in {@code node 2 (host-b:7001)}. */
+  String name(NodeId node) {
+    return "node " + node + (address.isEmpty() ? "" : " (" + address + ")");
+  }
+}

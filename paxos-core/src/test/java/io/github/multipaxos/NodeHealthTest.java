@@ -9,10 +9,13 @@ import io.github.multipaxos.model.ClusterId;
 import io.github.multipaxos.model.Identity;
 import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.model.Role;
+import io.github.multipaxos.spi.ConnectionProblem;
+import io.github.multipaxos.spi.ConnectionProblem.Kind;
 import io.github.multipaxos.spi.Traffic;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
@@ -80,6 +83,31 @@ class NodeHealthTest {
   }
 
   @Test
+  void doesNotAskToStartNodesThatRefuseEachOther() {
+    Sample sample = new Sample();
+    sample.leader = Optional.empty();
+    sample.connected = Set.of();
+    sample.problems =
+        Map.of(
+            NodeId.of(2), new ConnectionProblem(Kind.REFUSED_BY_PEER, "other cluster"),
+            NodeId.of(3), new ConnectionProblem(Kind.UNREACHABLE, "no route to host"));
+
+    assertThat(sample.status().health().reasons())
+        .containsExactly(
+            "no quorum: 2 of 3 unreachable. Start node 3 (host-3:7001), or restore the connection",
+            "node 2 (host-2:7001) runs, but refuses this node: other cluster");
+    sample.problems =
+        Map.of(
+            NodeId.of(2), new ConnectionProblem(Kind.REFUSED, "its certificate has expired"),
+            NodeId.of(3), new ConnectionProblem(Kind.REFUSED_BY_PEER, "other cluster"));
+    assertThat(sample.status().health().reasons())
+        .containsExactly(
+            "no quorum: 2 of 3 unreachable",
+            "this node refuses node 2 (host-2:7001): its certificate has expired",
+            "node 3 (host-3:7001) runs, but refuses this node: other cluster");
+  }
+
+  @Test
   void warnsWhenNoMoreVoterMayFail() {
     Sample sample = new Sample();
     sample.connected = Set.of(NodeId.of(2));
@@ -140,6 +168,7 @@ class NodeHealthTest {
     private Role role = Role.FOLLOWER;
     private Optional<NodeId> leader = Optional.of(NodeId.of(2));
     private Collection<NodeId> connected = MEMBERS;
+    private Map<NodeId, ConnectionProblem> problems = Map.of();
     private Collection<NodeId> awaited = List.of();
     private Optional<SnapshotTransfer> transfer = Optional.empty();
     private Optional<String> failure = Optional.empty();
@@ -154,6 +183,7 @@ class NodeHealthTest {
             new PeerStatus(
                 "host-" + peer + ":7001",
                 connected.contains(peer),
+                Optional.ofNullable(problems.get(peer)),
                 OptionalLong.empty(),
                 Traffic.NONE));
       }

@@ -12,21 +12,21 @@ import java.util.function.ToLongFunction;
 
 /**
  * The members of the cluster in one epoch. A {@link Decree.StopSign} ends an epoch, and contains
- * the configuration of the next one. The first epoch has no such decree: its members are those with
- * which its nodes were started.
+ * the configuration of the next epoch. No stop sign precedes the first epoch: its members are those
+ * with which the nodes were started.
  *
- * <p>New voters must catch up before they vote. The cluster therefore changes in two epochs: in the
- * first one they are {@link Kind#JOINING}, and the second one, {@link #completed}, begins when they
- * have caught up.
+ * <p>New voters must catch up before they vote. A change that adds voters therefore takes two
+ * epochs. In the first, the new voters are {@link Kind#JOINING}. The second, {@link #completed},
+ * begins when they have caught up.
  *
  * @param epoch the number of the epoch, from 0
  * @param lastId the highest id that a member has ever had. No id is used twice, because votes under
  *     it would be taken for those of the earlier member
  * @param members the members, by id
- * @param quorums the quorum sizes when no member joins or leaves any more. Until then, a majority
- *     of the present votes is a quorum
+ * @param quorums the quorum sizes in epochs without joining and leaving members. In other epochs, a
+ *     majority of the present votes is a quorum
  * @param request the request that led to this configuration; {@link #NO_REQUEST} for the first one
- * @param versions what the cluster uses. All members support it
+ * @param versions the versions that the cluster uses; all members support them
  */
 public record ClusterConfiguration(
     long epoch,
@@ -39,7 +39,7 @@ public record ClusterConfiguration(
   /** The largest number of members. */
   public static final int MAX_MEMBERS = 255;
 
-  /** The number of the last epoch, which is what a {@link Ballot} can hold. */
+  /** The highest epoch number that fits into a {@link Ballot}. */
   public static final long LAST_EPOCH = Long.MAX_VALUE >>> Ballot.ATTEMPT_BITS;
 
   /** The request of the first configuration, which no one has requested. */
@@ -97,8 +97,8 @@ public record ClusterConfiguration(
   }
 
   /**
-   * Returns majority quorums for the members that vote when no one joins or leaves any more; for
-   * one vote if there are none.
+   * Returns majority quorums for the members that will vote when the change is complete: voters and
+   * joining members. Counts at least one vote.
    */
   public static Quorums majority(SortedMap<NodeId, ConfiguredMember> members) {
     int votes = 0;
@@ -115,7 +115,7 @@ public record ClusterConfiguration(
     return member != null && member.kind().votes();
   }
 
-  /** Returns the voters and learners of this epoch, and their quorums (rule M10). */
+  /** Returns the voters and learners of this epoch, and the quorum sizes (rule M10). */
   public Membership membership() {
     SortedSet<NodeId> voters = new TreeSet<>();
     SortedSet<NodeId> learners = new TreeSet<>();
@@ -131,9 +131,9 @@ public record ClusterConfiguration(
         }
       }
     }
-    boolean isSettled = members.values().stream().noneMatch(it -> it.kind().isPassing());
+    boolean isLasting = members.values().stream().noneMatch(it -> it.kind().isPassing());
     return new Membership(
-        voters, isSettled ? quorums : Quorums.majority(votes), learners, settings);
+        voters, isLasting ? quorums : Quorums.majority(votes), learners, settings);
   }
 
   /** Returns the members of one kind. */
@@ -149,10 +149,11 @@ public record ClusterConfiguration(
   }
 
   /**
-   * Returns the configuration of the next epoch on the way to other members. If some of them do not
-   * vote yet, they join first, and members that are not wanted vote until these have caught up.
+   * Returns the configuration of the next epoch in a change to the wanted members. If the change
+   * adds voters, they are {@link Kind#JOINING} in that epoch, and voters that are to be removed are
+   * {@link Kind#LEAVING} until the new ones have caught up.
    *
-   * @param wanted the members at the end
+   * @param wanted the members when the change is complete
    * @param by the id of the request
    * @throws IllegalArgumentException if there would be no voter, if an id was used before by a
    *     member that has left, or if a voter would become a learner while others join
@@ -193,15 +194,17 @@ public record ClusterConfiguration(
     }
   }
 
-  /** Returns whether the member has a state, and votes when the change is complete. */
+  /** Returns whether the member has a state machine and will vote when the change is complete. */
   private static boolean isReplica(ConfiguredMember member) {
     boolean isLasting = member.kind() == Kind.VOTER || member.kind() == Kind.JOINING;
     return isLasting && !member.isWitness();
   }
 
   /**
-   * Returns a wanted member as the next epoch begins. A voter keeps voting with its directory. The
-   * request may name that of a first member.
+   * Returns a wanted member as it is at the beginning of the next epoch: a voter stays a voter with
+   * the same data directory, and a new voter is {@link Kind#JOINING}. If the directory of a voter
+   * is not recorded yet, because it is one of the first members, the one in the request is
+   * recorded.
    */
   private ConfiguredMember beginning(NodeId node, ConfiguredMember wanted) {
     if (wanted.kind() != Kind.VOTER) {
@@ -236,7 +239,7 @@ public record ClusterConfiguration(
     }
   }
 
-  /** Returns whether members still have to catch up before the change is complete. */
+  /** Returns whether a change is in progress: joining members still have to catch up. */
   public boolean isChanging() {
     return !all(Kind.JOINING).isEmpty();
   }
@@ -260,17 +263,14 @@ public record ClusterConfiguration(
     return new ClusterConfiguration(epoch + 1, lastId, next, quorums, request, versions);
   }
 
-  /**
-   * Returns the configuration of the next epoch, in which the members are the same, and use these
-   * versions.
-   */
+  /** Returns the configuration of the next epoch with the same members and these versions. */
   public ClusterConfiguration upgraded(Versions to) {
     return new ClusterConfiguration(epoch + 1, lastId, members, quorums, request, to);
   }
 
   /**
-   * Returns a copy with these versions. A node without a state machine supports any command, and
-   * leaves their version as it is.
+   * Returns a copy with these versions. Keeps the command version if {@code to} has {@link
+   * Versions#ANY_COMMANDS}, because a node without a state machine cannot choose one.
    */
   public ClusterConfiguration withVersions(Versions to) {
     boolean isAny = to.commands() == Versions.ANY_COMMANDS;
@@ -279,10 +279,10 @@ public record ClusterConfiguration(
   }
 
   /**
-   * Returns the members for which an upgrade waits, because other members support more.
+   * Returns the members for which an upgrade waits, because other members support newer versions.
    *
-   * @param supported what each member is known to support. A member without an entry counts as one
-   *     that supports only what the cluster uses
+   * @param supported the versions that each member is known to support. A member without an entry
+   *     counts as supporting only the versions that the cluster uses
    */
   public SortedSet<NodeId> delayingUpgrade(Map<NodeId, Versions> supported) {
     int level = versions.level();
@@ -317,7 +317,7 @@ public record ClusterConfiguration(
   }
 
   /**
-   * Decodes what {@link #toBytes} has returned.
+   * Decodes the encoded form that {@link #toBytes} returns.
    *
    * @throws IllegalArgumentException if the bytes are no configuration, or one of a later release
    */

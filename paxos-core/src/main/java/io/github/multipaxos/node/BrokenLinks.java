@@ -15,18 +15,18 @@ import java.util.function.Consumer;
  */
 final class BrokenLinks {
 
-  private final int patienceTicks;
+  private final int reportTicks;
   private final Map<NodeId, Long> sinceTick = new HashMap<>();
   private final SortedSet<NodeId> reported = new TreeSet<>();
 
   /**
    * Creates an instance that knows of no broken link.
    *
-   * @param patienceTicks how long messages to a member must have been relayed before its link is
+   * @param reportTicks how long messages to a member must have been relayed before its link is
    *     reported, in ticks
    */
-  BrokenLinks(int patienceTicks) {
-    this.patienceTicks = patienceTicks;
+  BrokenLinks(int reportTicks) {
+    this.reportTicks = reportTicks;
   }
 
   /**
@@ -48,7 +48,7 @@ final class BrokenLinks {
             if (reported.remove(member)) {
               restored.accept(member);
             }
-          } else if (tick - sinceTick.computeIfAbsent(member, first -> tick) >= patienceTicks
+          } else if (tick - sinceTick.computeIfAbsent(member, first -> tick) >= reportTicks
               && reported.add(member)) {
             broken.accept(member);
           }

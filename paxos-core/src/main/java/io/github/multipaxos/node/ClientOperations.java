@@ -58,7 +58,7 @@ final class ClientOperations<C, R> {
   private final Admission admission;
   private final PendingOperations<PendingOperation<R>> proposals;
   private final PendingOperations<ReadOperation<?>> reads;
-  private volatile Standing standing = Standing.MEMBER;
+  private volatile MembershipStatus standing = MembershipStatus.MEMBER;
 
   /**
    * Creates an instance without operations.
@@ -87,9 +87,9 @@ final class ClientOperations<C, R> {
     this.reads = new PendingOperations<>(admission);
   }
 
-  /** Takes the members of an epoch. Called by the protocol thread, and before it starts. */
+  /** Sets the members of the current epoch. Called by the protocol thread, and before it starts. */
   void onMembers(ClusterConfiguration members) {
-    standing = Standing.of(self.node(), members);
+    standing = MembershipStatus.of(self.node(), members);
   }
 
   Admission admission() {
@@ -148,7 +148,9 @@ final class ClientOperations<C, R> {
     return new RejectedException(Reason.REMOVED, standing.problem());
   }
 
-  /** Returns the answer of a witness to all commands, reads and requests for a snapshot. */
+  /**
+   * Returns the exception with which a witness rejects all commands, reads and snapshot requests.
+   */
   RejectedException noStateMachine() {
     return new RejectedException(
         Reason.WITNESS,
@@ -315,7 +317,7 @@ final class ClientOperations<C, R> {
     reads.failOverdue(now, grace, this::readFailure);
   }
 
-  /** Rejects the proposal in an event that the protocol has never received. */
+  /** Rejects the proposal in an event that was still in the inbox when the node stopped. */
   void reject(Event event, String why) {
     if (event instanceof Event.Proposed proposed) {
       proposals.fail(
@@ -323,7 +325,7 @@ final class ClientOperations<C, R> {
     }
   }
 
-  /** Fails all operations, including those that are still to come. */
+  /** Fails all operations in flight, and rejects all later ones. */
   void failAll(String why) {
     proposals.failAll(
         () -> new OutcomeUnknownException(OutcomeUnknownException.Reason.STOPPED, why));

@@ -40,14 +40,17 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 
 /**
- * Follows the epochs of the replica for the rest of the node: connects to the members of a new
- * epoch, admits this node to voting when it joins, and requests changes for callers.
+ * Handles a change of the members outside of the protocol: connects to the members of a new epoch,
+ * admits this node to voting when it has joined, and requests changes for callers.
  */
 final class EpochTracker {
 
   private static final Logger LOG = AsyncLogger.of("io.github.multipaxos.node");
 
-  /** For how many election timeouts without a leader a caller waits for a change: a minute. */
+  /**
+   * How long a caller waits for a change while no leader is known, in election timeouts. With the
+   * default configuration, this is a minute.
+   */
   private static final int LEADERLESS = 60;
 
   private final Identity self;
@@ -97,7 +100,7 @@ final class EpochTracker {
     return configuration;
   }
 
-  /** Returns what this node supports. Called by any thread. */
+  /** Returns the newest versions that this node supports. Called by any thread. */
   Versions supported() {
     return supported;
   }
@@ -109,13 +112,19 @@ final class EpochTracker {
     return local.get(node).map(Member::address).orElse(recorded);
   }
 
-  /** Returns the members with which peers of the first epoch must agree. Called by any thread. */
+  /**
+   * Returns the members with which every peer in the first epoch must have been started too. Called
+   * by any thread.
+   */
   SortedSet<NodeId> firstMembers() {
     ClusterConfiguration now = configuration;
     return now.epoch() == 0 ? new TreeSet<>(now.members().keySet()) : Collections.emptySortedSet();
   }
 
-  /** Looks at the replica after a turn. Called by the protocol thread. */
+  /**
+   * Checks after a turn whether the replica has entered another epoch. Called by the protocol
+   * thread.
+   */
   void look(Replica replica, Effects effects, long tick) {
     for (Notice notice : effects.notices()) {
       if (notice instanceof Notice.EntersEpoch entered) {
@@ -145,7 +154,7 @@ final class EpochTracker {
     relays.begin(addresses(next), next.membership());
     statusView.enter(next);
     operations.accept(next);
-    Standing standing = Standing.of(self.node(), next);
+    MembershipStatus standing = MembershipStatus.of(self.node(), next);
     if (standing.isRemoved()) {
       LOG.warn("{}; stop this node when local reads are not needed", standing.problem());
     }
@@ -155,8 +164,8 @@ final class EpochTracker {
   }
 
   /**
-   * Stops a node without a state machine that is not to be a witness. As a joining member it does
-   * not vote yet, so the others go on with the old members.
+   * Stops this node if it has no state machine although the cluster has added it as a member with
+   * one. It is still joining and does not vote yet, so the cluster continues with the old members.
    */
   private void requireStateMachine(@Nullable ConfiguredMember member) {
     if (isWitness && member != null && !member.isWitness()) {
@@ -171,8 +180,9 @@ final class EpochTracker {
   }
 
   /**
-   * Returns the members with their addresses. An address in the settings of this node comes first,
-   * because a quorum that could record a new one may be what is missing.
+   * Returns the members with their addresses. An address in the settings of this node takes
+   * precedence over the address in the log: recording a new address needs a quorum, and there may
+   * be none until this node uses the new address.
    */
   private Members addresses(ClusterConfiguration next) {
     List<Member> members = new ArrayList<>();
@@ -188,8 +198,8 @@ final class EpochTracker {
   }
 
   /**
-   * Adds a member. One with the same address is removed: it is dead, and the new member has been
-   * started in its place.
+   * Adds a member to the list. Removes another member with the same address: it must be dead,
+   * because the new member was started in its place.
    */
   private static void add(Member member, List<Member> members) {
     members.removeIf(it -> it.address().equalsIgnoreCase(member.address()));
@@ -271,16 +281,18 @@ final class EpochTracker {
         });
   }
 
-  /** Adds the address that this node knows, because new members may not know it. */
+  /** Adds the address of a member to its entry, because new members may not know it. */
   private ConfiguredMember withAddress(NodeId node, ConfiguredMember member) {
     Optional<Member> known = member.address().isEmpty() ? local.get(node) : Optional.empty();
     return known.map(it -> member.at(it.address())).orElse(member);
   }
 
   /**
-   * Names the data directory of a first member that may still wait for the confirmation of one that
-   * is removed now (rule N4). Only a member that all others have confirmed does so: if that
-   * directory replaced one that had voted, this node would know the earlier one.
+   * Records the data directory of one of the first members in the request. This member may still
+   * wait until all others have confirmed its directory (rule N4), among them a member that this
+   * change removes; with the record, it may vote without that confirmation. Only a node whose own
+   * directory was confirmed by all others adds the record, because it has met every directory that
+   * has ever voted.
    */
   private ConfiguredMember withDirectory(NodeId node, ConfiguredMember member) {
     boolean isUnnamed = member.kind() == Kind.VOTER && member.incarnation() == 0;

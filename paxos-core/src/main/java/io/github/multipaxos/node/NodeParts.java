@@ -295,7 +295,10 @@ final class NodeParts<C, R> {
     }
   }
 
-  /** Reports the state of the replica to the log lines, the listener, the status and the relays. */
+  /**
+   * Updates everything that follows the state of the replica after a turn: log lines, events, the
+   * status and the routes.
+   */
   private void observe(Replica replica, Effects effects, long tick) {
     outside.observer().accept(replica, effects);
     statusView.look(replica);
@@ -376,7 +379,7 @@ final class NodeParts<C, R> {
         clientOperations.admission().operations(),
         clientOperations.admission().bytes(),
         epochs.configuration(),
-        statusView.peers(epochs::address, relays::traffic),
+        statusView.peers(epochs::address, relays),
         statusView.supported(),
         votingAdmission.awaited(),
         settings.config().tick().multipliedBy(protocol.ticksSinceTurn()),

@@ -16,21 +16,27 @@ import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 
-/** Starts the threads of a node, and shuts the node down in the only order that loses nothing. */
+/**
+ * Starts the threads of a node, and shuts the node down in an order in which no record and no
+ * answer is lost.
+ */
 final class NodeThreads {
 
   private static final Logger LOG = AsyncLogger.of("io.github.multipaxos.node");
 
   /** How long the shutdown waits for each thread, because application code may block it. */
-  private static final Duration PATIENCE = Duration.ofSeconds(5);
+  private static final Duration THREAD_TIMEOUT = Duration.ofSeconds(5);
 
   /**
    * How long a caller waits for the shutdown: longer than {@link #takeDown} takes if every thread
    * is blocked.
    */
-  private static final Duration SHUTDOWN = PATIENCE.multipliedBy(8);
+  private static final Duration SHUTDOWN = THREAD_TIMEOUT.multipliedBy(8);
 
-  /** How long to wait for the last log lines: the process may end once the node is closed. */
+  /**
+   * How long the shutdown waits until the last log lines are written: the process may end directly
+   * after it.
+   */
   static final Duration LAST_LINES = Duration.ofSeconds(1);
 
   private final Parts parts;
@@ -176,8 +182,8 @@ final class NodeThreads {
   }
 
   /**
-   * Shuts the node down, beginning with the sources of work. The transport is closed before the
-   * log, so that the node sends nothing more when closing the log blocks.
+   * Shuts the node down, beginning with the components that create work. The transport is closed
+   * before the log, so that the node sends nothing more when closing the log blocks.
    */
   private void takeDown() {
     parts
@@ -189,7 +195,7 @@ final class NodeThreads {
     parts.node().statusView().stop();
     rejectWhatWasNeverTaken();
     parts.node().applier().close();
-    joinFor(applyThread, PATIENCE);
+    joinFor(applyThread, THREAD_TIMEOUT);
     closeTransport();
     end(parts.reader(), "reader");
     end(parts.writer(), "snapshots");
@@ -203,12 +209,12 @@ final class NodeThreads {
     NodeLog.write(last);
     AsyncLogger.flush(LAST_LINES); // first, because a listener may end the process
     parts.publisher().close(last);
-    joinFor(publisherThread, PATIENCE);
+    joinFor(publisherThread, THREAD_TIMEOUT);
   }
 
   private void closeProtocol() {
     try {
-      if (!parts.node().protocol().close(PATIENCE)) {
+      if (!parts.node().protocol().close(THREAD_TIMEOUT)) {
         LOG.warn("the protocol thread did not finish in time, the shutdown continues");
       }
     } catch (InterruptedException e) {
@@ -236,7 +242,7 @@ final class NodeThreads {
   private void end(ExecutorService executor, String duty) {
     executor.shutdown();
     try {
-      if (!executor.awaitTermination(PATIENCE.toMillis(), TimeUnit.MILLISECONDS)) {
+      if (!executor.awaitTermination(THREAD_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)) {
         LOG.warn(
             "a thread did not end in time, the shutdown continues name={}",
             parts.settings().threadName(duty));
@@ -262,9 +268,9 @@ final class NodeThreads {
     }
   }
 
-  private static void joinFor(Thread thread, Duration patience) {
+  private static void joinFor(Thread thread, Duration timeout) {
     try {
-      thread.join(patience.toMillis());
+      thread.join(timeout.toMillis());
       if (thread.isAlive() && thread != Thread.currentThread()) {
         LOG.warn("a thread did not end in time, the shutdown continues name={}", thread.getName());
       }

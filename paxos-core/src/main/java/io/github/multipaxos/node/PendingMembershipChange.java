@@ -26,7 +26,7 @@ final class PendingMembershipChange {
   private static final long NOT_YET = -1;
 
   private final int retransmitTicks;
-  private final long patienceTicks;
+  private final long leaderlessTicks;
   private final Consumer<Event> inbox;
   private @Nullable MembershipRequest request;
   private CompletableFuture<ClusterConfiguration> future = new CompletableFuture<>();
@@ -39,12 +39,12 @@ final class PendingMembershipChange {
    * Creates an object without a change.
    *
    * @param retransmitTicks after how many ticks a request is repeated
-   * @param patienceTicks after how many ticks without a leader the caller gets an answer
+   * @param leaderlessTicks after how many ticks without a leader the future fails
    * @param inbox takes requests
    */
-  PendingMembershipChange(int retransmitTicks, long patienceTicks, Consumer<Event> inbox) {
+  PendingMembershipChange(int retransmitTicks, long leaderlessTicks, Consumer<Event> inbox) {
     this.retransmitTicks = retransmitTicks;
-    this.patienceTicks = patienceTicks;
+    this.leaderlessTicks = leaderlessTicks;
     this.inbox = inbox;
   }
 
@@ -61,7 +61,8 @@ final class PendingMembershipChange {
   }
 
   /**
-   * Looks at the current members after a turn.
+   * Checks after a turn whether the members have changed, and completes, fails or repeats the
+   * request.
    *
    * @param members the current members
    * @param isServing whether a decree of this epoch is chosen, so that a majority of its voters
@@ -89,12 +90,12 @@ final class PendingMembershipChange {
     } else if (members.epoch() == asked.next().epoch()) {
       reject("another change came first; look at the members and repeat the request");
     } else if (members.epoch() > asked.next().epoch()) {
-      giveUp("the members have changed several times since");
+      giveUp("the members have changed several times since the request");
     } else if (tick - askedTick >= retransmitTicks) {
       askedTick = tick;
       inbox.accept(new Event.MembershipRequested(asked));
     }
-    if (tick - ledTick >= patienceTicks) {
+    if (tick - ledTick >= leaderlessTicks) {
       giveUp("this node has found no leader for a long time; start the missing members");
     }
   }

@@ -22,7 +22,9 @@ import org.jspecify.annotations.Nullable;
  */
 final class ProtocolThread {
 
-  /** Reserves the first place in the list of events for the time, which is read last. */
+  /**
+   * A placeholder for the tick, which is the first event of a turn, although the time is read last.
+   */
   private static final Event.Tick NO_TIME = new Event.Tick(0, 0, 0);
 
   private final NodeId self;
@@ -78,7 +80,9 @@ final class ProtocolThread {
     }
   }
 
-  /** Runs a turn, unless one has run in this tick: each turn processes the time. */
+  /**
+   * Runs a turn if none has run in this tick. Every turn includes an event with the current time.
+   */
   private void tick() {
     if (ticks.now() > lastTick.getPlain()) {
       runSafely();
@@ -125,8 +129,9 @@ final class ProtocolThread {
   }
 
   /**
-   * Runs a turn with the events in the inbox, the time first. The time is read after the events
-   * were taken, so that a delayed thread never treats an event as older than it is (rule R6).
+   * Runs a turn with the current tick, followed by the events in the inbox. The time is read after
+   * the events were taken out of the inbox. Otherwise, if this thread was delayed in between, the
+   * tick would be older than the events (rule R6).
    */
   void turn() {
     if (!loop.canTurn()) {
@@ -142,7 +147,10 @@ final class ProtocolThread {
     loop.turn(events);
   }
 
-  /** Returns whether a turn would now process more than the time. Called by the protocol thread. */
+  /**
+   * Returns whether the inbox has events, so that a turn would process more than the tick. Called
+   * by the protocol thread.
+   */
   boolean hasEvents() {
     return !inbox.isEmpty() && loop.canTurn();
   }
@@ -162,12 +170,12 @@ final class ProtocolThread {
 
   /**
    * Runs one last turn, which fails the proposals and reads that the protocol has not finished.
-   * Returns whether it ended within {@code patience}. Called by any thread except the protocol
+   * Returns whether it ended within {@code timeout}. Called by any thread except the protocol
    * thread.
    */
-  boolean close(Duration patience) throws InterruptedException {
+  boolean close(Duration timeout) throws InterruptedException {
     isClosed = true;
     wake();
-    return executor == null || hasEnded.await(patience.toNanos(), TimeUnit.NANOSECONDS);
+    return executor == null || hasEnded.await(timeout.toNanos(), TimeUnit.NANOSECONDS);
   }
 }

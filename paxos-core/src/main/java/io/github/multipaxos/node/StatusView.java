@@ -12,7 +12,7 @@ import io.github.multipaxos.model.SnapshotId;
 import io.github.multipaxos.model.Versions;
 import io.github.multipaxos.protocol.Replica;
 import io.github.multipaxos.protocol.ReplicationProgress;
-import io.github.multipaxos.spi.Traffic;
+import io.github.multipaxos.spi.Transport;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.Optional;
@@ -27,12 +27,15 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 
 /**
- * Makes the state of the replica after the last turn, and the connections, visible to all threads.
+ * Publishes the state of the replica after the last turn, and the connections, to all threads.
  * Reports changes as events; a change of role comes before a change of leader.
  */
 final class StatusView {
 
-  /** How often the progress of the members is updated, in ticks: about as often as they report. */
+  /**
+   * The interval at which the progress of the members is updated, in ticks. The members report
+   * their progress about as often.
+   */
   private static final int PROGRESS_TICKS = 5;
 
   private final Consumer<NodeEvent> listener;
@@ -75,14 +78,14 @@ final class StatusView {
     setMembers(members.ids());
   }
 
-  /** Sets the members of the cluster. The connections to the others are shown. */
+  /** Sets the members of the cluster, whose connections are to be shown. */
   private void setMembers(Collection<NodeId> members) {
     SortedSet<NodeId> now = new TreeSet<>(members);
     isMember = now.remove(self);
     others = now;
   }
 
-  /** Shows the members of a new epoch, and reports them. */
+  /** Sets the members of a new epoch, and reports them to the listeners. */
   void enter(ClusterConfiguration members) {
     setMembers(members.members().keySet());
     listener.accept(new NodeEvent.MembersChanged(members));
@@ -155,12 +158,12 @@ final class StatusView {
     return isStopped ? view.stopped() : view;
   }
 
-  /** Returns how far the members have come, as of a few ticks ago. */
+  /** Returns the replication progress of the members, which is up to a few ticks old. */
   ReplicationProgress progress() {
     return progress;
   }
 
-  /** Returns what each member is known to support, if this node leads. */
+  /** Returns the versions that each member supports; empty if this node does not lead. */
   SortedMap<NodeId, Versions> supported() {
     return view().role() == Role.LEADER ? progress.supported() : Collections.emptySortedMap();
   }
@@ -176,10 +179,9 @@ final class StatusView {
    * Returns what this node knows about each other member.
    *
    * @param addresses returns the address of a member
-   * @param traffic returns how much was exchanged with a member
+   * @param transport knows the connections
    */
-  SortedMap<NodeId, PeerStatus> peers(
-      Function<NodeId, String> addresses, Function<NodeId, Traffic> traffic) {
+  SortedMap<NodeId, PeerStatus> peers(Function<NodeId, String> addresses, Transport transport) {
     SortedMap<NodeId, PeerStatus> now = new TreeMap<>();
     SortedMap<NodeId, Long> behind = progress.behind();
     for (NodeId member : others) {
@@ -190,8 +192,9 @@ final class StatusView {
           new PeerStatus(
               addresses.apply(member),
               isConnected,
+              isConnected || isStopped ? Optional.empty() : transport.problem(member),
               slots == null ? OptionalLong.empty() : OptionalLong.of(slots),
-              traffic.apply(member)));
+              transport.traffic(member)));
     }
     return now;
   }

@@ -163,7 +163,7 @@ public final class ThreadedNode<C, R> implements AutoCloseable {
         : cause;
   }
 
-  /** Returns the members of the epoch that this node has reached, and what they use. */
+  /** Returns the configuration of the epoch that this node has reached. */
   public ClusterConfiguration members() {
     return parts.epochs().configuration();
   }
@@ -268,11 +268,14 @@ public final class ThreadedNode<C, R> implements AutoCloseable {
   private boolean isDone() {
     return parts.failStop().hasFailed()
         || threads.hasEnded()
-        || (hasHandedOver() && parts.clientOperations().isIdle());
+        || (needsNoTransfer() && parts.clientOperations().isIdle());
   }
 
-  /** Returns whether no other node has to take over, or none can. */
-  private boolean hasHandedOver() {
+  /**
+   * Returns whether the shutdown need not wait for a leadership transfer: this node does not lead,
+   * or no other node can lead.
+   */
+  private boolean needsNoTransfer() {
     return parts.statusView().view().role() != Role.LEADER
         || parts.epochs().configuration().membership().leaders().size() == 1;
   }

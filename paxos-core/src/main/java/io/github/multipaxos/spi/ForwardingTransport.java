@@ -13,8 +13,8 @@ import java.util.concurrent.ScheduledExecutorService;
  * Forwards every call to another transport. A subclass overrides the methods whose behavior it
  * changes, for example to count messages, or to drop some in a test.
  *
- * <p>Prefer this to an own implementation that forwards: it also forwards the methods that have a
- * default, and those that later versions add.
+ * <p>Extend this class instead of implementing the interface: it also forwards the methods with a
+ * default implementation, and methods that later versions add.
  */
 public abstract class ForwardingTransport implements Transport {
 
@@ -65,6 +65,11 @@ public abstract class ForwardingTransport implements Transport {
   @Override
   public Traffic traffic(NodeId peer) {
     return transport.traffic(peer);
+  }
+
+  @Override
+  public Optional<ConnectionProblem> problem(NodeId peer) {
+    return transport.problem(peer);
   }
 
   @Override

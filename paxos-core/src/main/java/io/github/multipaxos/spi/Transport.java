@@ -34,7 +34,7 @@ public interface Transport extends AutoCloseable {
    * @param self the identity of this node, including its boot history. Every peer receives it, and
    *     refuses the connection if it contradicts what the peer knows
    * @param members all members with their addresses, including this node
-   * @param peers what this node knows about its peers
+   * @param peers stores the identities of the peers
    * @param receiver receives messages and events, on threads of the transport
    * @throws IOException if the transport cannot listen on this node's address. After any exception
    *     the transport has released what this call opened, because the node does not close it
@@ -45,10 +45,10 @@ public interface Transport extends AutoCloseable {
   /**
    * Replaces the members, because an epoch has begun or the operator has moved a node. The
    * transport connects to new members and to new addresses. Connections that a former member has
-   * opened stay usable in both directions until it closes them, so that it can still learn that it
-   * was removed. A node that is no member yet may connect in the same way. A transport between
-   * machines disconnects peers that do not support what the cluster {@linkplain Receiver#used uses}
-   * by now. Returns at once; called by one thread.
+   * opened stay usable in both directions until it closes them, so that the former member can still
+   * learn that it was removed. A node that is not a member yet may connect in the same way. A
+   * transport between machines disconnects peers that do not support the {@linkplain Receiver#used
+   * versions} that the cluster uses now. Returns at once; called by one thread.
    *
    * @param members all members with their addresses, including this node if it is one
    */
@@ -97,11 +97,19 @@ public interface Transport extends AutoCloseable {
   }
 
   /**
-   * Returns how much was exchanged with a peer; {@link Traffic#NONE} if the transport does not
-   * count it. Called by any thread after {@link #start}.
+   * Returns the amount of data exchanged with a peer; {@link Traffic#NONE} if the transport does
+   * not count it. Called by any thread after {@link #start}.
    */
   default Traffic traffic(NodeId peer) {
     return Traffic.NONE;
+  }
+
+  /**
+   * Returns why a peer is not connected; empty if it is, if the first attempt has not ended yet, or
+   * if the transport does not know. Called by any thread after {@link #start}.
+   */
+  default Optional<ConnectionProblem> problem(NodeId peer) {
+    return Optional.empty();
   }
 
   /**
@@ -143,16 +151,16 @@ public interface Transport extends AutoCloseable {
     }
 
     /**
-     * Returns what this node supports. A transport between machines tells its peers when it
-     * connects. Called by any thread.
+     * Returns the newest versions that this node supports. A transport between machines sends them
+     * to each peer when it connects. Called by any thread.
      */
     default Versions supported() {
       return new Versions(Versions.NEWEST_LEVEL, 1);
     }
 
     /**
-     * Returns what the cluster uses, as far as this node knows (rule M11). A transport between
-     * machines refuses peers that do not support it. Called by any thread.
+     * Returns the versions that the cluster uses, as far as this node knows (rule M11). A transport
+     * between machines refuses peers that do not support them. Called by any thread.
      */
     default Versions used() {
       return Versions.FIRST;
@@ -183,14 +191,14 @@ public interface Transport extends AutoCloseable {
 
     /**
      * Handles a permanent rejection: {@code peer} knows a different or a newer data directory under
-     * this node's id (rule N3), or this node does not support what the cluster uses (rule M11). The
-     * node stops. If the directory is a copy or an older version, the transport has already called
-     * {@link PeerMemory#reject}.
+     * this node's id (rule N3), or this node does not support the versions that the cluster uses
+     * (rule M11). The node stops. If the directory is a copy or an older version, the transport has
+     * already called {@link PeerMemory#reject}.
      *
-     * <p>Not called if the peer's own directory is not the one that this node knows under the
-     * peer's id, because such a peer may belong to another cluster (rule N7).
+     * <p>Not called if this node knows another data directory under the id of the peer, because
+     * such a peer may belong to another cluster (rule N7).
      *
-     * @param sentence what happened and what to do, as reported by the peer
+     * @param sentence a sentence from the peer that says what happened and what to do
      */
     void rejected(NodeId peer, String sentence);
   }

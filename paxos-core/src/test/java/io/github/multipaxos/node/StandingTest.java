@@ -14,20 +14,20 @@ class StandingTest {
 
   @Test
   void tellsAMemberFromARemovedNodeAndFromANewOne() {
-    assertThat(Standing.of(NodeId.of(3), MEMBERS)).isEqualTo(Standing.MEMBER);
-    assertThat(Standing.of(NodeId.of(2), MEMBERS).isRemoved()).isTrue();
-    assertThat(Standing.of(NodeId.of(2), MEMBERS).problem())
+    assertThat(MembershipStatus.of(NodeId.of(3), MEMBERS)).isEqualTo(MembershipStatus.MEMBER);
+    assertThat(MembershipStatus.of(NodeId.of(2), MEMBERS).isRemoved()).isTrue();
+    assertThat(MembershipStatus.of(NodeId.of(2), MEMBERS).problem())
         .contains(
             "node 2 is not a member of the cluster any more", "use one of the members [1, 3]");
-    assertThat(Standing.of(NodeId.of(4), MEMBERS).isRemoved()).isFalse();
-    assertThat(Standing.of(NodeId.of(4), MEMBERS).problem())
+    assertThat(MembershipStatus.of(NodeId.of(4), MEMBERS).isRemoved()).isFalse();
+    assertThat(MembershipStatus.of(NodeId.of(4), MEMBERS).problem())
         .contains("node 4 has not been added to the cluster yet");
   }
 
   /** It does not know the members yet. */
   @Test
   void takesAJoiningNodeForANewOne() {
-    assertThat(Standing.of(NodeId.of(1), ClusterConfiguration.UNKNOWN).problem())
+    assertThat(MembershipStatus.of(NodeId.of(1), ClusterConfiguration.UNKNOWN).problem())
         .contains("has not been added to the cluster yet");
   }
 }

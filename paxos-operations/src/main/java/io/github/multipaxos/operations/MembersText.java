@@ -5,6 +5,7 @@ import io.github.multipaxos.NodeStatus;
 import io.github.multipaxos.PeerStatus;
 import io.github.multipaxos.model.ConfiguredMember.Kind;
 import io.github.multipaxos.model.NodeId;
+import java.util.List;
 import java.util.Locale;
 import java.util.SortedSet;
 import java.util.TreeSet;
@@ -35,12 +36,27 @@ final class MembersText {
                   text,
                   node,
                   member.isWitness() ? "witness" : member.kind().name().toLowerCase(Locale.ROOT),
-                  peer == null ? "this node" : peer.isConnected() ? "connected" : "unreachable",
+                  peer == null ? "this node" : connection(peer),
                   votes ? member.settings().weight() : "-",
                   votes ? member.settings().priority() : "-",
                   peer == null ? "-" : peer.address());
             });
+    List<String> problems = problems(status);
+    text.append(problems.isEmpty() ? "" : "\n");
+    problems.forEach(it -> text.append(it).append('\n'));
     return text.toString();
+  }
+
+  /** Returns in one word whether a member is connected. */
+  static String connection(PeerStatus peer) {
+    return peer.isConnected() ? "connected" : peer.isRefused() ? "refused" : "unreachable";
+  }
+
+  /** Returns why members are not connected, as far as that is known. */
+  static List<String> problems(NodeStatus status) {
+    return status.peers().entrySet().stream()
+        .flatMap(entry -> entry.getValue().describeProblem(entry.getKey()).stream())
+        .toList();
   }
 
   private static String waiting(SortedSet<NodeId> joining, NodeStatus status) {

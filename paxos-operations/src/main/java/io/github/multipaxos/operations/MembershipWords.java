@@ -4,12 +4,16 @@ import io.github.multipaxos.MembershipEdit;
 import io.github.multipaxos.model.Members;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Locale;
 import java.util.function.Consumer;
 
-/** Parses edits of the members, such as {@code replace 3 4 host-d:7001 votes 4 2}. */
-final class MembershipWords {
+/**
+ * Parses edits of the members that an operator has typed, such as {@code replace 3 4 host-d:7001
+ * votes 4 2}. The command {@code paxos members} and the {@code MEMBER} of {@code kv-server} use it.
+ */
+public final class MembershipWords {
 
-  static final String EDITS =
+  private static final String EDITS =
       "add ID HOST:PORT, learner ID HOST:PORT, witness ID HOST:PORT, replace OLD-ID NEW-ID"
           + " HOST:PORT, remove ID, votes ID NUMBER, priority ID NUMBER, quorums PREPARE ACCEPT, or"
           + " upgrade";
@@ -21,11 +25,13 @@ final class MembershipWords {
   }
 
   /**
-   * Returns the change that consists of all edits.
+   * Returns the change that consists of all edits, for {@link
+   * io.github.multipaxos.PaxosNode#changeMembers}.
    *
-   * @throws IllegalArgumentException if the words are no edits
+   * @param words the edits, in upper or lower case
+   * @throws IllegalArgumentException if the words are no edits; the message lists those that exist
    */
-  static Consumer<MembershipEdit> parse(List<String> words) {
+  public static Consumer<MembershipEdit> parse(List<String> words) {
     MembershipWords parser = new MembershipWords(words);
     Consumer<MembershipEdit> all = parser.next();
     while (parser.words.hasNext()) {
@@ -35,34 +41,42 @@ final class MembershipWords {
   }
 
   private Consumer<MembershipEdit> next() {
-    String edit = word("an edit");
+    String edit = word("an edit").toLowerCase(Locale.ROOT);
     if (edit.equals("upgrade")) {
       return MembershipEdit::upgrade;
     }
-    int first = edit.equals("quorums") ? number("a quorum") : number("a node id");
-    switch (edit) {
-      case "remove":
-        return to -> to.remove(first);
-      case "votes", "priority", "quorums":
-        int second = number("a number");
-        return switch (edit) {
-          case "votes" -> to -> to.votes(first, second);
-          case "priority" -> to -> to.priority(first, second);
-          default -> to -> to.quorums(first, second);
-        };
-      case "replace":
-        int newId = number("the id of the new member");
-        String at = address();
-        return to -> to.replace(first, newId, at);
-      default:
+    return switch (edit) {
+      case "remove" -> {
+        int id = id();
+        yield to -> to.remove(id);
+      }
+      case "replace" -> {
+        int oldId = id();
+        int newId = id();
         String address = address();
-        return switch (edit) {
-          case "add" -> to -> to.add(first, address);
-          case "learner" -> to -> to.addLearner(first, address);
-          case "witness" -> to -> to.addWitness(first, address);
-          default -> throw new IllegalArgumentException("'" + edit + "' is no edit; use " + EDITS);
-        };
-    }
+        yield to -> to.replace(oldId, newId, address);
+      }
+      case "add", "learner", "witness" -> newMember(edit, id(), address());
+      case "votes", "priority" -> {
+        int id = id();
+        int number = number("a number", 0);
+        yield edit.equals("votes") ? to -> to.votes(id, number) : to -> to.priority(id, number);
+      }
+      case "quorums" -> {
+        int prepare = number("a quorum", 1);
+        int accept = number("a quorum", 1);
+        yield to -> to.quorums(prepare, accept);
+      }
+      default -> throw new IllegalArgumentException("'" + edit + "' is no edit; use " + EDITS);
+    };
+  }
+
+  private static Consumer<MembershipEdit> newMember(String kind, int id, String address) {
+    return switch (kind) {
+      case "add" -> to -> to.add(id, address);
+      case "learner" -> to -> to.addLearner(id, address);
+      default -> to -> to.addWitness(id, address);
+    };
   }
 
   private String word(String what) {
@@ -72,13 +86,20 @@ final class MembershipWords {
     return words.next();
   }
 
-  private int number(String what) {
+  private int id() {
+    return number("a node id", 1);
+  }
+
+  private int number(String what, int least) {
     String word = word(what);
-    try {
-      return Integer.parseUnsignedInt(word);
-    } catch (NumberFormatException e) {
-      throw new IllegalArgumentException("'" + word + "' is not " + what + "; use " + EDITS, e);
+    if (!word.matches("\\d{1,9}")) {
+      throw new IllegalArgumentException("'" + word + "' is not " + what + "; use " + EDITS);
     }
+    int number = Integer.parseInt(word);
+    if (number < least) {
+      throw new IllegalArgumentException(what + " must be at least " + least + ", was " + number);
+    }
+    return number;
   }
 
   private String address() {

@@ -5,6 +5,7 @@ import com.sun.net.httpserver.HttpExchange;
 import io.github.multipaxos.OutcomeUnknownException;
 import io.github.multipaxos.PaxosNode;
 import io.github.multipaxos.model.NodeId;
+import io.github.multipaxos.operations.json.Json;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;

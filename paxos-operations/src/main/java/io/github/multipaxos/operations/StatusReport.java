@@ -7,6 +7,8 @@ import io.github.multipaxos.model.ConfiguredMember;
 import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.model.Role;
 import io.github.multipaxos.model.Versions;
+import io.github.multipaxos.operations.json.Json;
+import io.github.multipaxos.spi.ConnectionProblem;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -111,6 +113,7 @@ final class StatusReport {
       member.put("behind", status.knownSlot() - status.appliedSlot());
     } else {
       member.put("address", peer.address());
+      peer.problem().ifPresent(it -> member.put("problem", problem(it)));
       peer.behind().ifPresent(it -> member.put("behind", it));
     }
     Versions supported = status.supported().get(node);
@@ -118,6 +121,13 @@ final class StatusReport {
       member.put("supports", versions(supported));
     }
     return member;
+  }
+
+  private static Map<String, Object> problem(ConnectionProblem problem) {
+    Map<String, Object> both = new LinkedHashMap<>();
+    both.put("kind", name(problem.kind()));
+    both.put("reason", problem.reason());
+    return both;
   }
 
   private static Map<String, Object> versions(Versions versions) {

@@ -7,6 +7,7 @@ import io.github.multipaxos.model.ConfiguredMember;
 import io.github.multipaxos.model.NodeId;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -33,6 +34,10 @@ final class StatusText {
     health.reasons().forEach(reason -> add(text, "%s\n", reason));
     add(text, "\n" + ROW, "NODE", "ROLE", "CONNECTION", "BEHIND", "ADDRESS");
     status.members().members().forEach((node, member) -> addMember(text, node, member, status));
+    List<String> problems = new ArrayList<>(MembersText.problems(status));
+    problems.removeAll(health.reasons());
+    text.append(problems.isEmpty() ? "" : "\n");
+    problems.forEach(it -> add(text, "%s\n", it));
     if (!status.delayingUpgrade().isEmpty()) {
       add(
           text,
@@ -65,7 +70,7 @@ final class StatusText {
       String behind = String.valueOf(status.knownSlot() - status.appliedSlot());
       add(text, ROW, node, role, "this node", behind, "-");
     } else {
-      String connection = peer.isConnected() ? "connected" : "unreachable";
+      String connection = MembersText.connection(peer);
       String behind = peer.behind().isPresent() ? "" + peer.behind().getAsLong() : "-";
       add(text, ROW, node, role, connection, behind, peer.address());
     }

@@ -72,6 +72,18 @@ function health(status) {
   }
 }
 
+/** Returns whether a member is connected, and why not. The reasons above explain refusals. */
+function connectionOf(member) {
+  if (member.connected) {
+    return member.self ? '–' : 'connected';
+  }
+  if (!member.problem) {
+    return 'unreachable';
+  }
+  return member.problem.kind === 'unreachable'
+    ? ['unreachable', element('span', member.problem.reason, 'address')] : 'refused';
+}
+
 function members(status) {
   const spare = status.voters.spare;
   const may = spare < 0 ? 'too few are reachable'
@@ -84,8 +96,7 @@ function members(status) {
     const node = element('td', [
       `${member.node}`, element('span', member.self ? 'this node' : member.address, 'address')]);
     const role = element('td', isLeader ? 'leader' : member.kind, isLeader ? 'leader' : '');
-    const connection = element('td', member.connected ? (member.self ? '–' : 'connected')
-      : 'unreachable', member.connected ? '' : 'down');
+    const connection = element('td', connectionOf(member), member.connected ? '' : 'down');
     const behind = element('td', member.behind === undefined ? '–' : number.format(member.behind),
       'number');
     return element('tr', [node, role, connection, behind]);

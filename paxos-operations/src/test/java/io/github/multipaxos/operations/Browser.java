@@ -1,5 +1,6 @@
 package io.github.multipaxos.operations;
 
+import io.github.multipaxos.operations.json.Json;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;

@@ -47,6 +47,27 @@ class StatusPageTest {
     }
   }
 
+  @Test
+  void saysWhyMembersAreNotConnected(@TempDir Path profile) throws Exception {
+    Assumptions.assumeTrue(Browser.program().isPresent(), "no Chromium in the PATH");
+    try (MisconfiguredCluster cluster = new MisconfiguredCluster();
+        OperationsServer server =
+            OperationsServer.start(cluster.node(), OperationsOptions.onPort(0));
+        Browser browser = Browser.start(profile)) {
+      browser.open(server.page(), 375, 812, true);
+
+      await()
+          .atMost(PATIENCE)
+          .untilAsserted(
+              () -> {
+                assertThat(textOf(browser, "reasons")).contains("belongs to cluster 'store'");
+                assertThat(textOf(browser, "members"))
+                    .contains("refused", "unreachable\nConnection refused");
+              });
+      assertThat(browser.evaluate("`${document.documentElement.scrollWidth}`")).isEqualTo("375");
+    }
+  }
+
   private static void awaitText(Browser browser, String id, String text) {
     await().atMost(PATIENCE).until(() -> textOf(browser, id).equals(text));
   }

@@ -3,11 +3,15 @@ package io.github.multipaxos.log.tool;
 import io.github.multipaxos.log.file.ReadOnlyDirectory;
 import io.github.multipaxos.log.inspect.LogInspection;
 import io.github.multipaxos.log.inspect.LogVisitor;
+import io.github.multipaxos.log.inspect.SnapshotFileInfo;
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.function.Consumer;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Parameters;
 
@@ -21,12 +25,35 @@ final class DirectoryArgument {
 
   /** Passes the content of the log and its snapshots to the visitor. */
   void walk(CommandSpec spec, LogVisitor visitor) throws IOException {
+    LogVisitor both = new TeeVisitor(progress(spec.commandLine().getErr()::println), visitor);
     inspect(
         spec,
         log -> {
-          log.walk(visitor);
-          log.walkSnapshots(visitor);
+          log.walk(both);
+          log.walkSnapshots(both);
         });
+  }
+
+  /** Returns a visitor that reports how much of the directory has been read, file by file. */
+  private LogVisitor progress(Consumer<String> out) {
+    File[] files = directory.toFile().listFiles();
+    long total = files == null ? 0 : Arrays.stream(files).mapToLong(File::length).sum();
+    Progress read = new Progress("read", total, out);
+    return new LogVisitor() {
+      private long current; // the size of the segment that is being read
+
+      @Override
+      public void segment(String file, long bytes) {
+        read.add(current);
+        current = bytes;
+      }
+
+      @Override
+      public void snapshot(SnapshotFileInfo found) {
+        read.add(current + found.bytes());
+        current = 0;
+      }
+    };
   }
 
   /** An operation on the inspected log. */

@@ -2,11 +2,12 @@ package io.github.multipaxos.log.tool;
 
 import java.io.IOException;
 import java.io.PrintWriter;
+import java.util.function.Function;
 import picocli.CommandLine;
 
 /**
- * The subcommands of {@code paxos} that work on files, and what all its subcommands have in common:
- * how they report errors, and their exit codes.
+ * The subcommands of {@code paxos} that work on files. Also defines the exit codes and the error
+ * messages of all subcommands.
  */
 public final class FileCommands {
 
@@ -16,7 +17,10 @@ public final class FileCommands {
   /** The exit code if a file or directory does not exist, or cannot be read or written. */
   public static final int NO_FILE = 66;
 
-  /** The exit code for a defect of the command itself, so that it is never taken for a result. */
+  /**
+   * The exit code for a defect of the command itself, which differs from the exit codes of all
+   * results.
+   */
   public static final int INTERNAL_ERROR = 70;
 
   private FileCommands() {}
@@ -40,12 +44,16 @@ public final class FileCommands {
     }
   }
 
-  /** Adds the subcommands. Call this after all others have been added. */
-  public static CommandLine addTo(CommandLine paxos) {
+  /**
+   * Adds the subcommands. Call this after all others have been added.
+   *
+   * @param json writes maps, lists, strings, numbers and booleans as JSON
+   */
+  public static CommandLine addTo(CommandLine paxos, Function<Object, String> json) {
     return paxos
-        .addSubcommand(new RecoverCommand())
-        .addSubcommand(new RestoreCommand())
-        .addSubcommand(LogCommand.commandLine())
+        .addSubcommand(new RecoverCommand(new JsonOption(json)))
+        .addSubcommand(new RestoreCommand(new JsonOption(json)))
+        .addSubcommand(LogCommand.commandLine(json))
         .setExecutionExceptionHandler((error, command, result) -> report(command, error))
         .setParameterExceptionHandler(
             (error, arguments) -> {

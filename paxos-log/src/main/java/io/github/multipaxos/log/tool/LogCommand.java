@@ -2,7 +2,11 @@ package io.github.multipaxos.log.tool;
 
 import java.io.IOException;
 import java.io.PrintWriter;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
 import java.util.concurrent.Callable;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -40,11 +44,11 @@ final class LogCommand implements Callable<Integer> {
   private LogCommand() {}
 
   /** Returns the command with its subcommands. */
-  static CommandLine commandLine() {
+  static CommandLine commandLine(Function<Object, String> json) {
     return new CommandLine(new LogCommand())
-        .addSubcommand(new Verify())
-        .addSubcommand(new DumpRecords())
-        .addSubcommand(new Stat());
+        .addSubcommand(new Verify(new JsonOption(json)))
+        .addSubcommand(new DumpRecords(new JsonOption(json)))
+        .addSubcommand(new Stat(new JsonOption(json)));
   }
 
   @Override
@@ -68,16 +72,26 @@ final class LogCommand implements Callable<Integer> {
 
     @Spec private CommandSpec spec;
     @Mixin private DirectoryArgument directory;
+    @Mixin private final JsonOption json;
+
+    Verify(JsonOption json) {
+      this.json = json;
+    }
 
     @Override
     public Integer call() throws IOException {
       PrintWriter out = spec.commandLine().getOut();
       LogStatistics statistics = new LogStatistics();
-      FindingPrinter findings = new FindingPrinter(out);
+      List<Map<String, Object>> found = new ArrayList<>();
+      FindingLocator findings =
+          new FindingLocator(json.isGiven() ? it -> found.add(it.data()) : it -> it.print(out));
       directory.walk(spec, new TeeVisitor(statistics, findings));
       statistics.missingSnapshot().ifPresent(new TeeVisitor(statistics, findings)::finding);
-      findings.printRest();
-      out.println(statistics.summary());
+      findings.finish();
+      Map<String, Object> data = statistics.data();
+      data.put("findings", found);
+      json.print(out, data);
+      json.printText(out, String.format("%s%n", statistics.summary()));
       return statistics.exitCode();
     }
   }
@@ -96,6 +110,7 @@ final class LogCommand implements Callable<Integer> {
 
     @Spec private CommandSpec spec;
     @Mixin private DirectoryArgument directory;
+    @Mixin private final JsonOption json;
 
     @Option(
         names = "--from-slot",
@@ -123,6 +138,10 @@ final class LogCommand implements Callable<Integer> {
         description = "Lists snapshots instead of records, including one that is being fetched.")
     private boolean snapshots;
 
+    DumpRecords(JsonOption json) {
+      this.json = json;
+    }
+
     @Override
     public Integer call() throws IOException {
       return snapshots ? listSnapshots() : dumpRecords();
@@ -132,17 +151,24 @@ final class LogCommand implements Callable<Integer> {
       PrintWriter out = spec.commandLine().getOut();
       SnapshotStatistics list = new SnapshotStatistics();
       LogStatistics statistics = new LogStatistics();
-      FindingPrinter findings = new FindingPrinter(out);
+      List<LocatedFinding> findings = new ArrayList<>();
+      FindingLocator locator = new FindingLocator(findings::add);
       directory.inspect(
           spec,
-          log -> log.walkSnapshots(new TeeVisitor(list, new TeeVisitor(statistics, findings))));
-      list.print(out);
-      findings.printRest();
+          log -> log.walkSnapshots(new TeeVisitor(list, new TeeVisitor(statistics, locator))));
+      locator.finish();
+      if (json.isGiven()) {
+        list.data().forEach(it -> json.print(out, it));
+        findings.forEach(it -> json.print(out, it.data()));
+      } else {
+        list.print(out);
+        findings.forEach(it -> it.print(out));
+      }
       return statistics.exitCode();
     }
 
     private int dumpRecords() throws IOException {
-      RecordPrinter printer = new RecordPrinter(spec.commandLine().getOut(), selection());
+      RecordPrinter printer = new RecordPrinter(spec.commandLine().getOut(), selection(), json);
       LogStatistics statistics = new LogStatistics();
       directory.inspect(spec, log -> log.walk(new TeeVisitor(printer, statistics)));
       if (limit != null && printer.isAtLimit()) {
@@ -187,12 +213,19 @@ final class LogCommand implements Callable<Integer> {
 
     @Spec private CommandSpec spec;
     @Mixin private DirectoryArgument directory;
+    @Mixin private final JsonOption json;
+
+    Stat(JsonOption json) {
+      this.json = json;
+    }
 
     @Override
     public Integer call() throws IOException {
       LogStatistics statistics = new LogStatistics();
       directory.walk(spec, statistics);
-      spec.commandLine().getOut().print(statistics.table());
+      PrintWriter out = spec.commandLine().getOut();
+      json.print(out, statistics.data());
+      json.printText(out, statistics.table());
       return statistics.exitCode();
     }
   }

@@ -8,10 +8,12 @@ import io.github.multipaxos.model.Ballot;
 import io.github.multipaxos.model.Boots;
 import io.github.multipaxos.model.Epoch;
 import io.github.multipaxos.model.Identity;
+import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.record.LogRecord;
 import io.github.multipaxos.record.LogRecord.ChosenThrough;
 import java.nio.file.Path;
 import java.util.EnumMap;
+import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -187,6 +189,36 @@ final class LogStatistics implements LogVisitor {
     line(lines, "damaged places", "" + count(LogFinding.Kind.DAMAGED));
     line(lines, "unreadable places", "" + count(LogFinding.Kind.UNREADABLE));
     return lines.toString();
+  }
+
+  /** Returns all statistics for scripts. */
+  Map<String, Object> data() {
+    Map<String, Object> data = new LinkedHashMap<>();
+    data.put("intact", exitCode() == 0);
+    Identity whose = identity;
+    if (whose != null) {
+      data.put("cluster", whose.cluster().name());
+      data.put("node", whose.node().value());
+      data.put("incarnation", Long.toHexString(whose.incarnation()));
+      data.put("boot", whose.boot());
+    }
+    if (epoch != null) {
+      data.put("epoch", epoch.number());
+      data.put("voters", epoch.voters().stream().map(NodeId::value).toList());
+    }
+    data.put("segments", segments);
+    data.put("bytes", fileBytes);
+    data.put("frames", frames);
+    data.put("records", records);
+    data.put("firstSlot", lastSlot == 0 ? 0 : firstSlot);
+    data.put("lastSlot", lastSlot);
+    data.put("promised", promise.toString());
+    data.put("chosenSlot", chosenThrough);
+    data.put("snapshots", snapshots.data());
+    data.put("tornBytes", tornBytes);
+    data.put("damagedPlaces", count(LogFinding.Kind.DAMAGED));
+    data.put("unreadablePlaces", count(LogFinding.Kind.UNREADABLE));
+    return data;
   }
 
   private static String voters(Epoch epoch) {

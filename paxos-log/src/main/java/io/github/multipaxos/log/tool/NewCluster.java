@@ -20,6 +20,7 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -31,8 +32,8 @@ import java.util.stream.Stream;
  * another one. The new cluster has another name, so no member of the old one can connect to it, and
  * its first member has an id that no node has had.
  *
- * <p>Everything is written to a directory beside the wanted one, which gets its name last. If the
- * process dies before that, the command can be repeated.
+ * <p>Everything is written to a temporary directory beside the target, which is renamed at the end.
+ * If the process dies before that, the command can be repeated.
  *
  * @param cluster the name of the new cluster
  * @param node the id of its first member
@@ -40,7 +41,7 @@ import java.util.stream.Stream;
  */
 record NewCluster(ClusterId cluster, NodeId node, Path target) {
 
-  /** The name of the file that says where the data came from. */
+  /** The name of the file that describes the origin of the data. */
   static final String ORIGIN = "origin.txt";
 
   private static final String UNFINISHED = ".unfinished";
@@ -48,6 +49,11 @@ record NewCluster(ClusterId cluster, NodeId node, Path target) {
   /** Makes the path absolute. */
   NewCluster {
     target = target.toAbsolutePath().normalize();
+  }
+
+  /** Returns what was created, for scripts. */
+  Map<String, Object> data() {
+    return Map.of("directory", target.toString(), "cluster", cluster.name(), "node", node.value());
   }
 
   /** The history with which the new cluster begins. */
@@ -79,7 +85,7 @@ record NewCluster(ClusterId cluster, NodeId node, Path target) {
   /**
    * Writes the directory.
    *
-   * @param origin what the file {@link #ORIGIN} says after the date and the user
+   * @param origin the text that follows the date and the user in the file {@link #ORIGIN}
    * @param warnings receives a sentence from time to time while the disk is full
    * @throws IOException if the directory exists already, or cannot be written
    */
@@ -133,7 +139,7 @@ record NewCluster(ClusterId cluster, NodeId node, Path target) {
     }
   }
 
-  /** Returns the records with which an epoch begins in which the node votes alone. */
+  /** Returns the records that begin an epoch in which this node is the only voter. */
   private List<LogRecord> beginning(End end, long incarnation) {
     List<LogRecord> records = new ArrayList<>();
     ClusterConfiguration next = end.members().recovered(end.nextEpoch(), node, incarnation);

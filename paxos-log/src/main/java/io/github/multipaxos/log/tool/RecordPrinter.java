@@ -9,8 +9,10 @@ import java.io.PrintWriter;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.HexFormat;
+import java.util.LinkedHashMap;
+import java.util.Map;
 
-/** Prints records, one per line, and problems where they are found. */
+/** Prints records, one per line, and findings at their positions between the records. */
 final class RecordPrinter implements LogVisitor {
 
   private static final int CHUNK_BYTES = 1 << 12;
@@ -18,11 +20,13 @@ final class RecordPrinter implements LogVisitor {
 
   private final PrintWriter out;
   private final Selection selection;
+  private final JsonOption json;
   private long printed;
   private boolean isOutputClosed; // the reader of the output has closed it
 
-  RecordPrinter(PrintWriter out, Selection selection) {
+  RecordPrinter(PrintWriter out, Selection selection, JsonOption json) {
     this.out = out;
+    this.json = json;
     this.selection = selection;
   }
 
@@ -51,9 +55,18 @@ final class RecordPrinter implements LogVisitor {
       return;
     }
     String file = String.valueOf(Path.of(frame.file()).getFileName());
-    out.println(file + ":" + offset + " #" + frame.sequence() + " " + parts.text());
-    if (selection.payload()) {
-      parts.commands().forEach(this::print);
+    if (json.isGiven()) {
+      Map<String, Object> data = new LinkedHashMap<>();
+      data.put("file", file);
+      data.put("offset", offset);
+      data.put("frame", frame.sequence());
+      parts.addTo(data, selection.payload());
+      json.print(out, data);
+    } else {
+      out.println(file + ":" + offset + " #" + frame.sequence() + " " + parts.text());
+      if (selection.payload()) {
+        parts.commands().forEach(this::print);
+      }
     }
     printed++;
     if (printed % LINES_BETWEEN_CHECKS == 0) {
@@ -75,7 +88,11 @@ final class RecordPrinter implements LogVisitor {
 
   @Override
   public void finding(LogFinding finding) {
-    out.println(TextFormat.finding(finding));
+    if (json.isGiven()) {
+      json.print(out, LocatedFinding.data(finding));
+    } else {
+      out.println(TextFormat.finding(finding));
+    }
   }
 
   boolean isAtLimit() {

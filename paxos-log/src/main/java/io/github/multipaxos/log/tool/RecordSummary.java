@@ -13,12 +13,16 @@ import io.github.multipaxos.record.LogRecord.Installed;
 import io.github.multipaxos.record.LogRecord.Learnt;
 import io.github.multipaxos.record.LogRecord.Promised;
 import io.github.multipaxos.record.LogRecord.Voted;
+import java.util.HexFormat;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.StringJoiner;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A record in readable form. Only this class distinguishes the kinds of records for output.
+ * A record in readable form. All output of records uses this class, so a new kind of record needs a
+ * change only here.
  *
  * @param kind the kind of the record
  * @param slot the slot of the record; null if it has none
@@ -75,6 +79,37 @@ record RecordSummary(
   /** Returns the commands of the decree. */
   List<Command> commands() {
     return decree instanceof CommandBatch batch ? batch.commands() : List.of();
+  }
+
+  /**
+   * Adds the record to data for scripts.
+   *
+   * @param payload whether the bytes of commands are added, in hex
+   */
+  void addTo(Map<String, Object> data, boolean payload) {
+    data.put("record", kind);
+    if (slot != null) {
+      data.put("slot", slot);
+    }
+    if (ballot != null) {
+      data.put("ballot", ballot.toString());
+    }
+    if (decree != null) {
+      data.put("decree", textOf(decree));
+    }
+    if (payload && decree instanceof CommandBatch) {
+      data.put("commands", commands().stream().map(RecordSummary::dataOf).toList());
+    }
+    if (!more.isEmpty()) {
+      data.put("text", more);
+    }
+  }
+
+  private static Map<String, Object> dataOf(Command command) {
+    Map<String, Object> data = new LinkedHashMap<>();
+    data.put("id", command.id().toString());
+    data.put("payload", HexFormat.of().formatHex(command.payload().toArray()));
+    return data;
   }
 
   /** Returns the record as one line of text. */

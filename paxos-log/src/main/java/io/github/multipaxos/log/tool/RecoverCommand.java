@@ -1,16 +1,17 @@
 package io.github.multipaxos.log.tool;
 
 import io.github.multipaxos.model.ClusterId;
-import io.github.multipaxos.model.NodeId;
-import io.github.multipaxos.protocol.RecoveredState;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.Callable;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
@@ -33,6 +34,7 @@ import picocli.CommandLine.Spec;
 final class RecoverCommand implements Callable<Integer> {
 
   @Spec private CommandSpec spec;
+  @Mixin private final JsonOption json;
 
   @Parameters(
       arity = "1..*",
@@ -59,6 +61,10 @@ final class RecoverCommand implements Callable<Integer> {
       description = "Confirms that acknowledged commands may be lost.")
   private boolean isConfirmed;
 
+  RecoverCommand(JsonOption json) {
+    this.json = json;
+  }
+
   @Override
   public Integer call() throws IOException {
     ClusterId cluster = checkedName();
@@ -67,34 +73,47 @@ final class RecoverCommand implements Callable<Integer> {
       survivors.add(Survivor.in(directory));
     }
     SurvivingHistory history = new SurvivingHistory(survivors);
-    String report = report(history);
+    RecoveryReport report = new RecoveryReport(history);
     PrintWriter out = spec.commandLine().getOut();
-    out.print(report);
-    out.flush(); // before anything is written, which may take long
+    Map<String, Object> data = report.data();
+    json.printText(out, report.text());
     if (history.isQuorum()) {
+      json.print(out, data);
       throw new IOException(
           "these nodes are a majority, so nothing is lost: start them, and replace the other"
               + " members");
     }
     if (target == null || cluster == null) {
-      out.println(
-          "nothing was written; to continue without the missing nodes, add --to, --cluster and"
-              + " --accept-data-loss");
-      return 0;
+      json.printText(
+          out,
+          String.format(
+              "nothing was written; to continue without the missing nodes, add --to, --cluster and"
+                  + " --accept-data-loss%n"));
+    } else {
+      NewCluster created = create(history, cluster, target, report.text());
+      data.put("created", created.data());
+      json.printText(out, nextSteps(created));
     }
+    json.print(out, data);
+    return 0;
+  }
+
+  private NewCluster create(
+      SurvivingHistory history, ClusterId cluster, Path directory, String report)
+      throws IOException {
     PastRecoveries past = PastRecoveries.in(directories);
     if (cluster.equals(history.base().identity().cluster()) || past.haveUsed(cluster)) {
       throw new ParameterException(
           spec.commandLine(),
           "--cluster must be a new name: this cluster was called " + cluster + " before");
     }
-    NewCluster created = new NewCluster(cluster, history.successor(), target);
-    RecoveredCluster recovered = new RecoveredCluster(history);
+    NewCluster created = new NewCluster(cluster, history.successor(), directory);
+    Consumer<String> err = spec.commandLine().getErr()::println;
+    RecoveredCluster recovered = new RecoveredCluster(history, err);
     created.requireNew();
     recovered.requireOutside(created.target());
-    created.write(recovered, report + past.text(), spec.commandLine().getErr()::println);
-    printNextSteps(out, history.successor(), cluster);
-    return 0;
+    created.write(recovered, report + past.text(), err);
+    return created;
   }
 
   /** Returns the name of the new cluster; null if nothing is to be written. */
@@ -111,70 +130,12 @@ final class RecoverCommand implements Callable<Integer> {
     }
   }
 
-  private static String report(SurvivingHistory history) {
-    StringBuilder text = new StringBuilder();
-    for (Survivor survivor : history.survivors()) {
-      describe(survivor, text);
-    }
-    long chosen = history.base().state().chosenThrough();
-    long through = history.throughSlot();
-    line(text, "missing voters", history.missing().toString());
-    line(text, "kept", "everything through slot " + chosen + ", which was chosen");
-    line(
-        text,
-        "kept, perhaps never chosen",
-        history.uncertainCommands() == 0
-            ? "nothing"
-            : TextFormat.count(history.uncertainCommands(), "command")
-                + " in "
-                + TextFormat.slots(chosen + 1, through)
-                + "; clients may have been told that they failed");
-    line(
-        text,
-        "may be lost",
-        "acknowledged commands that only the missing voters hold, after slot " + chosen);
-    return text.toString();
-  }
-
-  private static void describe(Survivor survivor, StringBuilder text) {
-    RecoveredState state = survivor.state();
-    line(text, "directory", survivor.directory().toString());
-    line(
-        text,
-        "  node",
-        survivor.identity().node() + " of cluster " + survivor.identity().cluster());
-    line(
-        text,
-        "  epoch",
-        survivor.members().epoch() + ", voters " + survivor.members().membership().voters());
-    line(text, "  highest promise", state.promised().toString());
-    line(
-        text,
-        "  chosen through",
-        "slot " + state.chosenThrough() + ", snapshot of slot " + state.snapshotSlot());
-    line(
-        text,
-        "  votes after that",
-        state.votes().isEmpty()
-            ? "none"
-            : state.votes().size()
-                + ", in "
-                + TextFormat.slots(state.votes().firstKey(), state.votes().lastKey()));
-  }
-
-  private static void line(StringBuilder text, String what, String value) {
-    text.append(TextFormat.field(what, value));
-  }
-
-  private void printNextSteps(PrintWriter out, NodeId node, ClusterId cluster) {
-    out.println("wrote " + target + ", with this report in " + NewCluster.ORIGIN);
-    out.println(
-        "next: start node "
-            + node
-            + " of cluster "
-            + cluster
-            + " with this directory and itself as the only member, then add new members with higher"
-            + " ids. Never start the old members again: together they could serve as the old"
-            + " cluster");
+  private String nextSteps(NewCluster created) {
+    return String.format(
+        "wrote %s, with this report in %s%n"
+            + "next: start node %s of cluster %s with this directory and itself as the only member,"
+            + " then add new members with higher ids. Never start the old members again: together"
+            + " they could serve as the old cluster%n",
+        target, NewCluster.ORIGIN, created.node(), created.cluster());
   }
 }

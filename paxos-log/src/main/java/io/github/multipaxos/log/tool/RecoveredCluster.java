@@ -10,14 +10,17 @@ import java.io.InputStream;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
 
 /**
  * Writes the history of a cluster that has lost its quorum to the log of a new one. The directories
  * of the old cluster are only read.
  *
  * @param history what is left
+ * @param progress receives a line from time to time
  */
-record RecoveredCluster(SurvivingHistory history) implements NewCluster.History {
+record RecoveredCluster(SurvivingHistory history, Consumer<String> progress)
+    implements NewCluster.History {
 
   /**
    * Checks that nothing will be written into a directory of the old cluster.
@@ -56,7 +59,8 @@ record RecoveredCluster(SurvivingHistory history) implements NewCluster.History 
     }
     try (InputStream from = history.base().openSnapshot();
         SnapshotStore.Draft to = store.begin(slot)) {
-      from.transferTo(to.stream());
+      Progress copied = new Progress("copied", history.base().snapshotBytes(), progress);
+      from.transferTo(copied.count(to.stream()));
       to.finish();
     }
   }

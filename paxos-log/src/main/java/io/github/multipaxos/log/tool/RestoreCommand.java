@@ -3,12 +3,17 @@ package io.github.multipaxos.log.tool;
 import io.github.multipaxos.Backup;
 import io.github.multipaxos.model.ClusterId;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.LinkedHashMap;
+import java.util.Map;
 import java.util.concurrent.Callable;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
@@ -30,6 +35,7 @@ import picocli.CommandLine.Spec;
 final class RestoreCommand implements Callable<Integer> {
 
   @Spec private CommandSpec spec;
+  @Mixin private final JsonOption json;
 
   @Parameters(paramLabel = "FILE", description = "The backup.")
   private Path file = Path.of("");
@@ -48,33 +54,50 @@ final class RestoreCommand implements Callable<Integer> {
               + " refused.")
   private @Nullable String name;
 
+  RestoreCommand(JsonOption json) {
+    this.json = json;
+  }
+
   @Override
   public Integer call() throws IOException {
     if ((target == null) != (name == null)) {
       throw new ParameterException(spec.commandLine(), "--to and --cluster are only used together");
     }
-    Backup backup = Backup.verify(file);
+    Consumer<String> err = spec.commandLine().getErr()::println;
+    Progress verified = new Progress("verified", file.toFile().length(), err);
+    Backup backup = Backup.verify(file, verified.count(OutputStream.nullOutputStream()));
     PrintWriter out = spec.commandLine().getOut();
-    String description = describe(backup);
-    out.print(description);
+    json.printText(out, describe(backup));
+    Map<String, Object> data = data(backup);
     if (target == null || name == null) {
-      out.println("nothing was written; to create a new cluster from it, add --to and --cluster");
-      return 0;
+      json.printText(
+          out,
+          String.format(
+              "nothing was written; to create a new cluster from it, add --to and --cluster%n"));
+    } else {
+      NewCluster created = create(backup, newName(name, backup.cluster()), target, err);
+      data.put("created", created.data());
+      json.printText(out, nextSteps(created));
     }
-    ClusterId cluster = newName(name, backup.cluster());
-    RestoredCluster history =
-        new RestoredCluster(file, RestoredCluster.slotAfter(backup, Instant.now()));
-    NewCluster created = new NewCluster(cluster, history.firstMember(), target);
-    created.write(history, description, spec.commandLine().getErr()::println);
-    out.println("wrote " + target + ", with this description in " + NewCluster.ORIGIN);
-    out.println(
-        "next: start node "
-            + created.node()
-            + " of cluster "
-            + cluster
-            + " with this directory and itself as the only member, then add new members with higher"
-            + " ids");
+    json.print(out, data);
     return 0;
+  }
+
+  private NewCluster create(Backup backup, ClusterId cluster, Path directory, Consumer<String> err)
+      throws IOException {
+    RestoredCluster history =
+        new RestoredCluster(file, RestoredCluster.slotAfter(backup, Instant.now()), err);
+    NewCluster created = new NewCluster(cluster, history.firstMember(), directory);
+    created.write(history, describe(backup), err);
+    return created;
+  }
+
+  private String nextSteps(NewCluster created) {
+    return String.format(
+        "wrote %s, with this description in %s%n"
+            + "next: start node %s of cluster %s with this directory and itself as the only member,"
+            + " then add new members with higher ids%n",
+        target, NewCluster.ORIGIN, created.node(), created.cluster());
   }
 
   private ClusterId newName(String wanted, ClusterId old) {
@@ -88,6 +111,17 @@ final class RestoreCommand implements Callable<Integer> {
     }
     throw new ParameterException(
         spec.commandLine(), "--cluster must differ from the old name, " + old);
+  }
+
+  private Map<String, Object> data(Backup backup) {
+    Map<String, Object> data = new LinkedHashMap<>();
+    data.put("backup", file.toString());
+    data.put("cluster", backup.cluster().name());
+    data.put("node", backup.node().value());
+    data.put("taken", backup.taken().toString());
+    data.put("slot", backup.slot());
+    data.put("bytes", backup.bytes());
+    return data;
   }
 
   private String describe(Backup backup) {

@@ -17,26 +17,33 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.zip.CRC32C;
 import java.util.zip.CheckedInputStream;
 
 /**
  * Writes the state in a backup to the log of a new cluster, as its first snapshot.
  *
- * <p>The slots of the new cluster continue at the present time, in microseconds since 1970. That is
- * above every slot of the old cluster, which may have continued after the backup, and of an earlier
- * attempt to restore it, unless one of them chose a million slots per second all its life. What
- * clients derive from slots is therefore never used twice: a session of the old cluster is unknown
- * in the new one instead of belonging to another client, and fencing tokens only increase. If the
- * clock is behind the slots of the old cluster, one of the machines has a wrong clock. The slots
- * then continue so far above the backup that the old cluster has not got there either.
+ * <p>The slots of the new cluster continue at the present time, in microseconds since 1970. This is
+ * above every slot of the old cluster, even if that cluster continued after the backup, and above
+ * every slot of an earlier attempt to restore the backup, because no cluster chooses a million
+ * slots per second for long. Values that clients derive from slots are therefore never used twice:
+ * the id of a session in the old cluster never becomes that of another client's session, and
+ * fencing tokens only increase. If the clock is behind the slots in the backup, the clock of one of
+ * the machines is wrong. The slots then continue so far above the backup that the old cluster
+ * cannot have reached them.
  *
  * @param file the backup, which was verified
  * @param slot the slot of the first snapshot
+ * @param progress receives a line from time to time
  */
-record RestoredCluster(Path file, long slot) implements NewCluster.History {
+record RestoredCluster(Path file, long slot, Consumer<String> progress)
+    implements NewCluster.History {
 
-  /** More slots than a cluster uses between a backup and its restoration. */
+  /**
+   * The distance to the slots of the backup if the clock is wrong: more slots than a cluster uses
+   * between a backup and its restoration.
+   */
   private static final long LEAP = 1L << 40;
 
   /** Returns the slot at which a cluster continues that is restored now. */
@@ -54,8 +61,8 @@ record RestoredCluster(Path file, long slot) implements NewCluster.History {
   }
 
   /**
-   * Writes the state, and verifies the backup once more: the disk may return something else than
-   * when it was verified.
+   * Writes the state, and verifies the backup again, because the disk may return other data than
+   * when the backup was first verified.
    */
   @Override
   public NewCluster.End writeTo(OpenLog log) throws IOException {
@@ -65,7 +72,8 @@ record RestoredCluster(Path file, long slot) implements NewCluster.History {
       Backup backup = Backup.readHeader(in);
       CheckedInputStream checked = new CheckedInputStream(in, new CRC32C());
       BackupContent content = BackupContent.readFrom(checked);
-      OutputStream out = new BufferedOutputStream(draft.stream());
+      Progress written = new Progress("written", backup.bytes(), progress);
+      OutputStream out = new BufferedOutputStream(written.count(draft.stream()));
       content.writeTo(slot, out);
       if ((int) checked.getChecksum().getValue() != backup.checksum()) {
         throw new IOException(file + " is damaged; check its disk, or use another backup");

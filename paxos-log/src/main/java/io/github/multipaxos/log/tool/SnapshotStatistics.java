@@ -5,7 +5,10 @@ import io.github.multipaxos.log.inspect.SnapshotFileInfo;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
 
 /** Collects the snapshots of a log for output. */
 final class SnapshotStatistics implements LogVisitor {
@@ -66,6 +69,24 @@ final class SnapshotStatistics implements LogVisitor {
         + ", "
         + bytes
         + (found.isIntact() ? "" : found.isFetched() ? ", transfer will start again" : ", damaged");
+  }
+
+  /** Returns the snapshots for scripts. */
+  List<Map<String, Object>> data() {
+    return Stream.concat(complete.stream(), partial.stream())
+        .map(SnapshotStatistics::dataOf)
+        .toList();
+  }
+
+  private static Map<String, Object> dataOf(SnapshotFileInfo found) {
+    Map<String, Object> data = new LinkedHashMap<>();
+    data.put("snapshot", found.file());
+    data.put("slot", found.snapshot().slot());
+    data.put("bytes", found.bytes());
+    data.put("totalBytes", found.snapshot().bytes());
+    data.put("fetching", found.isFetched());
+    data.put("intact", found.isIntact());
+    return data;
   }
 
   /** Prints one line per snapshot. */

@@ -25,8 +25,8 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The data directory of a member that is left after its cluster has lost its quorum. It is read as
- * its node would read it at a start, and never changed.
+ * The data directory of a surviving member of a cluster that has lost its quorum. It is read like
+ * at the start of the node, and never changed.
  */
 final class Survivor implements LogVisitor {
 
@@ -47,7 +47,8 @@ final class Survivor implements LogVisitor {
   /**
    * Reads a data directory.
    *
-   * @throws IOException if it is in use, or damaged so that it is unknown what the node knew
+   * @throws IOException if it is in use, or if damage makes it unknown which promises and votes the
+   *     node had made
    */
   static Survivor in(Path directory) throws IOException {
     if (!Files.isDirectory(directory)) {
@@ -161,6 +162,11 @@ final class Survivor implements LogVisitor {
     return state.snapshotSlot();
   }
 
+  /** Returns the size of its content; 0 if there is none. */
+  long snapshotBytes() {
+    return snapshot == null ? 0 : snapshot.snapshot().bytes();
+  }
+
   Path directory() {
     return directory;
   }
@@ -169,7 +175,7 @@ final class Survivor implements LogVisitor {
     return Objects.requireNonNull(identity);
   }
 
-  /** Returns what the node knew when it stopped. */
+  /** Returns the state of the replica when the node stopped. */
   RecoveredState state() {
     return state;
   }
@@ -181,7 +187,7 @@ final class Survivor implements LogVisitor {
         .orElseGet(() -> ClusterConfiguration.first(Objects.requireNonNull(first).voters()));
   }
 
-  /** Returns the highest id of any node that this one has known. */
+  /** Returns the highest id of any node in this directory: members, and origins of commands. */
   int highestId() {
     int met = peers.isEmpty() ? 0 : peers.last().value();
     return Math.max(Math.max(met, members().lastId()), identity().node().value());

@@ -54,7 +54,7 @@ class LogCommandTest {
 
   private int run(String... arguments) {
     CommandLine command =
-        FileCommands.addTo(new CommandLine(CommandSpec.create().name("paxos")))
+        FileCommands.addTo(new CommandLine(CommandSpec.create().name("paxos")), String::valueOf)
             .setOut(new PrintWriter(out, true))
             .setErr(new PrintWriter(err, true));
     String[] words = new String[arguments.length + 1];

@@ -73,7 +73,7 @@ class RecoverCommandTest {
       words[i + 1] = arguments[i].toString();
     }
     CommandLine command =
-        FileCommands.addTo(new CommandLine(CommandSpec.create().name("paxos")))
+        FileCommands.addTo(new CommandLine(CommandSpec.create().name("paxos")), String::valueOf)
             .setOut(new PrintWriter(out, true))
             .setErr(new PrintWriter(err, true));
     return FileCommands.execute(command, words);

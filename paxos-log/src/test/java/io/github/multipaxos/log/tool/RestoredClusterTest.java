@@ -59,7 +59,7 @@ class RestoredClusterTest {
   private Path restore(Path file) throws IOException {
     Path target = directory.resolve("new");
     new NewCluster(new ClusterId("shop-2"), NodeId.of(4), target)
-        .write(new RestoredCluster(file, 1000), "", warning -> {});
+        .write(new RestoredCluster(file, 1000, line -> {}), "", warning -> {});
     return target;
   }
 

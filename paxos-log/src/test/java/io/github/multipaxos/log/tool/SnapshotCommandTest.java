@@ -78,7 +78,7 @@ class SnapshotCommandTest {
 
   private int look(String... arguments) {
     CommandLine command =
-        FileCommands.addTo(new CommandLine(CommandSpec.create().name("paxos")))
+        FileCommands.addTo(new CommandLine(CommandSpec.create().name("paxos")), String::valueOf)
             .setOut(new PrintWriter(out, true))
             .setErr(new PrintWriter(err, true));
     String[] all = new String[arguments.length + 2];

@@ -3,6 +3,7 @@ package io.github.multipaxos.operations.command;
 import io.github.multipaxos.Backup;
 import io.github.multipaxos.log.tool.FileCommands;
 import io.github.multipaxos.log.tool.FileCommands.Failure;
+import io.github.multipaxos.operations.json.Json;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.PrintWriter;
@@ -12,6 +13,7 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Map;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -63,7 +65,12 @@ final class BackupCommand implements Callable<Integer> {
         .getOut()
         .println(
             node.isJson()
-                ? "{\"slot\":" + saved.slot() + ",\"bytes\":" + bytes + "}"
+                ? Json.of(
+                    Map.of(
+                        "cluster", saved.cluster().name(),
+                        "slot", saved.slot(),
+                        "file", file.toString(),
+                        "bytes", bytes))
                 : "saved cluster "
                     + saved.cluster()
                     + " through slot "

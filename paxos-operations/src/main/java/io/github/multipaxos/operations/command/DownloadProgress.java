@@ -1,12 +1,12 @@
 package io.github.multipaxos.operations.command;
 
+import io.github.multipaxos.log.tool.Progress;
 import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.time.Duration;
 import java.util.Timer;
 import java.util.TimerTask;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /**
@@ -15,17 +15,12 @@ import java.util.function.Consumer;
  */
 final class DownloadProgress extends FilterInputStream {
 
-  private static final long PERIOD_NANOS = TimeUnit.SECONDS.toNanos(2);
-
-  private final long total;
-  private final Consumer<String> out;
+  private final Progress progress;
   private final Duration patience;
   private final Timer watch = new Timer("paxos-download", true);
   private volatile long waitingNanos; // since when a read waits
   private volatile boolean isWaiting;
   private volatile boolean isStalled;
-  private long received;
-  private long lastNanos = System.nanoTime();
 
   /**
    * Creates a stream with the content of another one.
@@ -36,8 +31,7 @@ final class DownloadProgress extends FilterInputStream {
    */
   DownloadProgress(InputStream in, long total, Consumer<String> out, Duration patience) {
     super(in);
-    this.total = total;
-    this.out = out;
+    this.progress = new Progress("received", total, out);
     this.patience = patience;
     long millis = Math.max(1, patience.toMillis() / 10);
     watch.schedule(
@@ -81,7 +75,7 @@ final class DownloadProgress extends FilterInputStream {
     isWaiting = true;
     try {
       int count = super.read(into, offset, length);
-      count(Math.max(0, count));
+      progress.add(Math.max(0, count));
       return count;
     } catch (IOException e) {
       throw isStalled
@@ -93,15 +87,6 @@ final class DownloadProgress extends FilterInputStream {
           : e;
     } finally {
       isWaiting = false;
-    }
-  }
-
-  private void count(int bytes) {
-    received += bytes;
-    long now = System.nanoTime();
-    if (now - lastNanos >= PERIOD_NANOS && total > 0) {
-      lastNanos = now;
-      out.accept(received * 100 / total + " % of " + (total >> 20) + " MiB received");
     }
   }
 }

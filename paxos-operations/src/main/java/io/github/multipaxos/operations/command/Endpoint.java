@@ -55,20 +55,25 @@ final class Endpoint {
   @Option(
       names = "--tls-cert-file",
       paramLabel = "FILE",
+      defaultValue = "${env:PAXOS_TLS_CERT_FILE}",
       description =
           "A certificate of an authority of the cluster, in PEM format: the status page uses TLS."
-              + " Requires --tls-key-file and --tls-ca-cert-file.")
+              + " Requires --tls-key-file and --tls-ca-cert-file. Default: the environment variable"
+              + " PAXOS_TLS_CERT_FILE, and for the other two PAXOS_TLS_KEY_FILE and"
+              + " PAXOS_TLS_CA_CERT_FILE.")
   private @Nullable Path certificate;
 
   @Option(
       names = "--tls-key-file",
       paramLabel = "FILE",
+      defaultValue = "${env:PAXOS_TLS_KEY_FILE}",
       description = "The private key of the certificate.")
   private @Nullable Path key;
 
   @Option(
       names = "--tls-ca-cert-file",
       paramLabel = "FILE",
+      defaultValue = "${env:PAXOS_TLS_CA_CERT_FILE}",
       description = "The certificates of the authorities of the cluster.")
   private @Nullable Path authorities;
 

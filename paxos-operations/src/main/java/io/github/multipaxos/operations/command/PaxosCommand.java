@@ -1,6 +1,7 @@
 package io.github.multipaxos.operations.command;
 
 import io.github.multipaxos.log.tool.FileCommands;
+import io.github.multipaxos.operations.json.Json;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
 import java.io.OutputStreamWriter;
@@ -72,7 +73,7 @@ public final class PaxosCommand implements Callable<Integer> {
             .addSubcommand(new SnapshotCommand())
             .addSubcommand(new BackupCommand())
             .addSubcommand(new GenerateCompletion());
-    return FileCommands.addTo(paxos);
+    return FileCommands.addTo(paxos, Json::of);
   }
 
   @Override

@@ -2,6 +2,8 @@ package io.github.multipaxos.transport.netty;
 
 import io.github.multipaxos.logging.AsyncLogger;
 import io.github.multipaxos.model.Member;
+import io.github.multipaxos.spi.ConnectionProblem;
+import io.github.multipaxos.spi.ConnectionProblem.Kind;
 import io.github.multipaxos.transport.netty.handshake.Peer;
 import io.github.multipaxos.transport.netty.wire.Frame;
 import io.github.multipaxos.transport.netty.wire.MalformedFrameException;
@@ -10,20 +12,25 @@ import io.netty.buffer.ByteBufAllocator;
 import io.netty.util.concurrent.Future;
 import java.time.Instant;
 import java.util.SplittableRandom;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 
 /**
  * Keeps a connection to one peer open, and sends the messages of the peer's {@link SendQueue} on
  * it. While there is no connection, it retries with exponential backoff. To renew an encrypted
- * connection, it opens a second one, and sends on that as soon as the peer has read everything that
- * was sent on the first one. So no message is lost or overtaken.
+ * connection, it opens a second connection, and uses it as soon as the peer has read everything
+ * that was sent on the first. Therefore no message is lost or reordered.
  *
  * <p>All methods are called by the event loop.
  */
 final class Dialler implements Connection.Handler {
 
   private static final Logger LOG = AsyncLogger.of(Dialler.class);
+
+  /** What Netty writes before the message of the operating system. */
+  private static final Pattern NATIVE_PREFIX =
+      Pattern.compile("^\\w+\\(\\.\\.\\) failed with error\\(-?\\d+\\): ");
 
   private final SendQueue queue;
   private final PeerLink link;
@@ -71,7 +78,7 @@ final class Dialler implements Connection.Handler {
     return member;
   }
 
-  /** Connects to this address from now on. An open connection stays. */
+  /** Sets the address for the next connections. An open connection stays open. */
   void setMember(Member moved) {
     if (!moved.equals(member)) {
       member = moved;
@@ -80,8 +87,9 @@ final class Dialler implements Connection.Handler {
   }
 
   /**
-   * Records where the peer says that it listens. Every other attempt goes there: the address that
-   * this node was given may be outdated, and the handshake checks who answers.
+   * Sets the address on which the peer says that it listens. Every second attempt uses this
+   * address, because the configured address may be outdated. The handshake verifies the identity of
+   * the node that answers.
    */
   void setToldAddress(Member address) {
     told = address.equals(member) ? null : address;
@@ -107,11 +115,12 @@ final class Dialler implements Connection.Handler {
   }
 
   private void failed(Throwable cause) {
-    unreachable(String.valueOf(cause.getMessage()));
+    unreachable(NATIVE_PREFIX.matcher(String.valueOf(cause.getMessage())).replaceFirst(""));
     scheduleRetry();
   }
 
   private void unreachable(String reason) {
+    link.setProblem(new ConnectionProblem(Kind.UNREACHABLE, reason));
     log.infoThenWarn(
         unreachable,
         "cannot reach peer="
@@ -150,7 +159,10 @@ final class Dialler implements Connection.Handler {
     return connection != null && renewal.isDue(now);
   }
 
-  /** Returns whether a second connection is being opened, or waits for the end of the first. */
+  /**
+   * Returns whether a second connection is being opened, or is waiting until the first connection
+   * has ended.
+   */
   boolean isRenewing() {
     return renewing;
   }
@@ -205,7 +217,7 @@ final class Dialler implements Connection.Handler {
     }
   }
 
-  /** Sends queued messages until the socket takes no more, with one flush. */
+  /** Sends queued messages until the socket accepts no more, with one flush. */
   void drain() {
     Connection open = connection;
     if (open == null) {
@@ -271,16 +283,18 @@ final class Dialler implements Connection.Handler {
   private void report(Connection ended, CloseReason reason) {
     switch (reason.kind()) {
       case REFUSED, REFUSED_BY_PEER -> refused(reason);
-      case STRANGER ->
-          log.error(
-              "stranger " + member.id(),
-              "the data directory of a peer is not the one that this node knows peer="
-                  + member.id()
-                  + " address="
-                  + address()
-                  + " reason=\""
-                  + reason.sentence()
-                  + "\"");
+      case STRANGER -> {
+        link.setProblem(new ConnectionProblem(Kind.REFUSED_BY_PEER, reason.sentence()));
+        log.error(
+            "stranger " + member.id(),
+            "the data directory of a peer is not the one that this node knows peer="
+                + member.id()
+                + " address="
+                + address()
+                + " reason=\""
+                + reason.sentence()
+                + "\"");
+      }
       case DIRECTORY_REJECTED -> {
         refused(reason);
         link.rejected(reason.sentence());
@@ -295,11 +309,14 @@ final class Dialler implements Connection.Handler {
     }
   }
 
-  /** Logs a refused handshake. The reason says what to check. */
+  /** Logs a refused handshake. The reason tells the operator what to check. */
   private void refused(CloseReason reason) {
+    boolean isOwn = reason.kind() == CloseReason.Kind.REFUSED;
+    link.setProblem(
+        new ConnectionProblem(isOwn ? Kind.REFUSED : Kind.REFUSED_BY_PEER, reason.sentence()));
     log.warn(
         reason.kind() + " " + member.id(),
-        (reason.kind() == CloseReason.Kind.REFUSED ? "refuses" : "is refused by")
+        (isOwn ? "refuses" : "is refused by")
             + " peer="
             + member.id()
             + " address="
@@ -310,8 +327,8 @@ final class Dialler implements Connection.Handler {
   }
 
   /**
-   * Sends as many queued messages as the socket takes at once, and stops connecting. The {@link
-   * PeerLink} closes the connection.
+   * Sends as many queued messages as the socket accepts at once, and makes no further attempts to
+   * connect. The {@link PeerLink} closes the connection.
    */
   void close() {
     closed = true;

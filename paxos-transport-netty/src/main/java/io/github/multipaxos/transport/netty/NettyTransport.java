@@ -4,6 +4,7 @@ import io.github.multipaxos.message.Message;
 import io.github.multipaxos.model.Identity;
 import io.github.multipaxos.model.Members;
 import io.github.multipaxos.model.NodeId;
+import io.github.multipaxos.spi.ConnectionProblem;
 import io.github.multipaxos.spi.PeerMemory;
 import io.github.multipaxos.spi.Traffic;
 import io.github.multipaxos.spi.Transport;
@@ -112,10 +113,15 @@ public final class NettyTransport implements Transport {
     return started().certificateValidity();
   }
 
-  /** Returns the size of the frames, without what TLS and TCP add. */
+  /** Returns the size of the exchanged frames, without the overhead of TLS and TCP. */
   @Override
   public Traffic traffic(NodeId peer) {
     return started().traffic(peer);
+  }
+
+  @Override
+  public Optional<ConnectionProblem> problem(NodeId peer) {
+    return started().problem(peer);
   }
 
   private Network started() {

@@ -6,6 +6,7 @@ import io.github.multipaxos.model.Identity;
 import io.github.multipaxos.model.Member;
 import io.github.multipaxos.model.Members;
 import io.github.multipaxos.model.NodeId;
+import io.github.multipaxos.spi.ConnectionProblem;
 import io.github.multipaxos.spi.PeerMemory;
 import io.github.multipaxos.spi.Traffic;
 import io.github.multipaxos.spi.Transport;
@@ -95,7 +96,7 @@ final class Network {
     this.listener = new Listener(peers, receiver, gate, log);
   }
 
-  /** Returns whether a certificate belongs to a node, by the rule in the settings. */
+  /** Returns the test in the settings that decides whether a certificate belongs to a node. */
   private BiPredicate<X509Certificate, NodeId> isNamedBy(Tls settings, ClusterId cluster) {
     return (certificate, node) ->
         settings.names().test(certificate, new ClaimedNode(cluster, node, hostOf(node)));
@@ -114,7 +115,7 @@ final class Network {
 
   /**
    * Returns whether a process of that node is connected and alive. Connections of a dead process
-   * may stay open, but a live process sends something in every keep-alive interval.
+   * may stay open, but a live process sends at least one frame in every keep-alive interval.
    */
   private boolean isActive(NodeId node) {
     PeerState peer = peers.get(node);
@@ -189,6 +190,11 @@ final class Network {
     return peer == null ? Traffic.NONE : peer.link().traffic();
   }
 
+  /** Returns why a peer is not connected, if that is known. */
+  Optional<ConnectionProblem> problem(NodeId node) {
+    return Optional.ofNullable(peers.get(node)).flatMap(peer -> peer.link().problem());
+  }
+
   /** Starts connecting to the peers. */
   void dial() {
     loops.execute(
@@ -216,8 +222,8 @@ final class Network {
   }
 
   /**
-   * Makes the event loop send all queued messages. Calls from other threads that arrive before it
-   * does so share one wake-up. A call on the event loop itself sends at once.
+   * Makes the event loop send all queued messages. If several threads call this before the event
+   * loop has run, it is woken only once. A call on the event loop itself sends at once.
    */
   void flush() {
     if (loops.loop().inEventLoop()) {

@@ -3,25 +3,34 @@ package io.github.multipaxos.transport.netty;
 import io.github.multipaxos.logging.AsyncLogger;
 import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.model.Versions;
+import io.github.multipaxos.spi.ConnectionProblem;
+import io.github.multipaxos.spi.ConnectionProblem.Kind;
 import io.github.multipaxos.spi.Traffic;
 import io.github.multipaxos.spi.Transport;
 import io.github.multipaxos.transport.netty.handshake.Peer;
 import java.util.Arrays;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 
 /**
  * Manages the two connections with one peer: this node sends on the one that it opened, and
  * receives on the one that the peer opened. The peer counts as connected while both exist and lead
- * to the same process. If one is missing, no messages are sent on the other. Otherwise a peer could
- * receive the heartbeats of a leader that it cannot answer: it would follow that leader, and lose
- * every proposal that it forwards.
+ * to the same process. If one connection is missing, no messages are sent on the other one.
+ * Otherwise a peer could receive the heartbeats of a leader but not send messages to it: the peer
+ * would follow that leader, and lose every proposal that it forwards.
  *
- * <p>All methods are called by the event loop, except for {@link #traffic}.
+ * <p>All methods are called by the event loop, except for {@link #traffic} and {@link #problem}.
  */
 final class PeerLink {
 
   private static final Logger LOG = AsyncLogger.of(PeerLink.class);
+
+  private static final ConnectionProblem ONE_WAY =
+      new ConnectionProblem(
+          Kind.UNREACHABLE,
+          "it accepts connections of this node, but opens none; check that it can reach the address"
+              + " of this node");
 
   private final NodeId node;
   private final SendQueue queue;
@@ -30,6 +39,7 @@ final class PeerLink {
   private @Nullable Connection dialled;
   private @Nullable Connection accepted;
   private boolean connected;
+  private volatile @Nullable ConnectionProblem problem;
 
   PeerLink(NodeId node, SendQueue queue, Transport.Receiver receiver) {
     this.node = node;
@@ -58,8 +68,9 @@ final class PeerLink {
   }
 
   /**
-   * Adds a connection that the peer opened. An earlier one is dead, even if neither side has
-   * noticed that. Only an encrypted one of the same process may be alive: the peer renews it.
+   * Adds a connection that the peer opened. An earlier connection of the peer must be dead, even if
+   * neither side has noticed it. The only exception is an encrypted connection of the same process,
+   * which the peer is renewing.
    *
    * @return the earlier connection if it stays open, or null
    */
@@ -92,8 +103,8 @@ final class PeerLink {
 
   /**
    * Reports that the peer rejects this node's data directory permanently. Called only for a
-   * connection that this node opened: its address comes from the operator, but any program can
-   * connect to this node.
+   * connection that this node opened, because its address comes from the operator. On an accepted
+   * connection, the sender could be any program.
    */
   void rejected(String sentence) {
     receiver.rejected(node, sentence);
@@ -120,6 +131,19 @@ final class PeerLink {
     return traffic.read();
   }
 
+  /** Records why this node could not connect to the peer. */
+  void setProblem(ConnectionProblem found) {
+    problem = found;
+  }
+
+  /**
+   * Returns why the peer is not connected; empty if it is, or if no attempt has ended yet. Called
+   * by any thread.
+   */
+  Optional<ConnectionProblem> problem() {
+    return Optional.ofNullable(problem);
+  }
+
   /** Returns whether the peer has a connection open to this node. */
   boolean hasAccepted() {
     return accepted != null;
@@ -137,8 +161,9 @@ final class PeerLink {
 
   /**
    * Closes the connections of a peer that does not support what the cluster uses now (rule M11).
-   * When it connects again it is refused, and learns the reason. Otherwise it would stay connected
-   * without receiving what its protocol version lacks, and would wait for that for ever.
+   * When the peer connects again, it is refused and learns the reason. Otherwise it would stay
+   * connected, would never receive the messages that its protocol version does not have, and would
+   * wait for them for ever.
    */
   void requireSupport(Versions used) {
     for (Connection connection : Arrays.asList(dialled, accepted)) {
@@ -167,6 +192,11 @@ final class PeerLink {
    */
   private void update(Connection changed, String reason) {
     boolean both = dialled != null && accepted != null;
+    if (dialled != null) {
+      problem = both ? null : ONE_WAY;
+    } else if (connected) {
+      problem = new ConnectionProblem(Kind.UNREACHABLE, reason);
+    }
     Peer peer = changed.peer();
     if (both && !connected && peer != null) {
       connected = true;

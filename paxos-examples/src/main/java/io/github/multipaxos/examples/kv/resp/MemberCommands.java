@@ -6,6 +6,7 @@ import io.github.multipaxos.NodeStatus;
 import io.github.multipaxos.PeerStatus;
 import io.github.multipaxos.examples.kv.resp.RedisCommand.Effect;
 import io.github.multipaxos.examples.kv.resp.RedisCommand.Keys;
+import io.github.multipaxos.examples.kv.store.Blob;
 import io.github.multipaxos.examples.kv.store.Reply;
 import io.github.multipaxos.model.ConfiguredMember;
 import io.github.multipaxos.model.Member;
@@ -13,6 +14,7 @@ import io.github.multipaxos.model.Members;
 import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.model.Quorums;
 import io.github.multipaxos.model.VoterSettings;
+import io.github.multipaxos.operations.MembershipWords;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.Consumer;
@@ -37,96 +39,15 @@ final class MemberCommands {
   /** Parses one or more edits, which make one change. */
   private static RequestAction change(Arguments words, ClientState client)
       throws BadRequestException {
-    Consumer<MembershipEdit> all = edit -> {};
     boolean isPreview = words.keyword(1).equals("DRYRUN");
-    int next = isPreview ? 2 : 1;
-    while (next < words.size()) {
-      int size = size(words, next);
-      if (next + size > words.size()) {
-        throw RedisCommand.wrongNumber("member");
-      }
-      all = all.andThen(edit(words, next));
-      next += size;
-    }
-    return isPreview ? new RequestAction.PreviewMembers(all) : new RequestAction.ChangeMembers(all);
-  }
-
-  private static int size(Arguments words, int first) throws BadRequestException {
-    return switch (words.keyword(first)) {
-      case "UPGRADE" -> 1;
-      case "REMOVE" -> 2;
-      case "ADD", "LEARNER", "WITNESS", "VOTES", "PRIORITY", "QUORUMS" -> 3;
-      case "REPLACE" -> 4;
-      default ->
-          throw new BadRequestException(
-              "ERR '"
-                  + words.get(first)
-                  + "' is no edit; MEMBER supports ADD id host:port, LEARNER id host:port, WITNESS"
-                  + " id host:port, VOTES id number, PRIORITY id number, QUORUMS prepare accept,"
-                  + " REMOVE id, REPLACE old-id new-id host:port, and UPGRADE, several of them in one"
-                  + " change");
-    };
-  }
-
-  private static Consumer<MembershipEdit> edit(Arguments words, int first)
-      throws BadRequestException {
-    if (words.keyword(first).equals("UPGRADE")) {
-      return MembershipEdit::upgrade;
-    } else if (words.keyword(first).equals("QUORUMS")) {
-      int prepare = number(words, first + 1, "a quorum");
-      int accept = number(words, first + 2, "a quorum");
-      return edit -> edit.quorums(prepare, accept);
-    }
-    int id = id(words, first + 1);
-    return switch (words.keyword(first)) {
-      case "PRIORITY" -> {
-        int priority = (int) Math.max(-1, Math.min(words.number(first + 2), Integer.MAX_VALUE));
-        yield edit -> edit.priority(id, priority);
-      }
-      case "VOTES" -> {
-        int votes = number(words, first + 2, "a number of votes");
-        yield edit -> edit.votes(id, votes);
-      }
-      case "REMOVE" -> edit -> edit.remove(id);
-      case "ADD" -> {
-        String address = address(words, first + 2);
-        yield edit -> edit.add(id, address);
-      }
-      case "LEARNER" -> {
-        String address = address(words, first + 2);
-        yield edit -> edit.addLearner(id, address);
-      }
-      case "WITNESS" -> {
-        String address = address(words, first + 2);
-        yield edit -> edit.addWitness(id, address);
-      }
-      default -> {
-        int newId = id(words, first + 2);
-        String address = address(words, first + 3);
-        yield edit -> edit.replace(id, newId, address);
-      }
-    };
-  }
-
-  private static int id(Arguments words, int index) throws BadRequestException {
-    return number(words, index, "a member id");
-  }
-
-  private static int number(Arguments words, int index, String what) throws BadRequestException {
-    long number = words.number(index);
-    if (number < 1 || number > Integer.MAX_VALUE) {
-      throw new BadRequestException("ERR " + what + " must be at least 1, was " + number);
-    }
-    return (int) number;
-  }
-
-  private static String address(Arguments words, int index) throws BadRequestException {
-    String address = words.get(index).toString();
+    List<String> edits = words.from(isPreview ? 2 : 1).stream().map(Blob::toString).toList();
     try {
-      return Members.parse("1=" + address).all().iterator().next().address();
+      Consumer<MembershipEdit> all = MembershipWords.parse(edits);
+      return isPreview
+          ? new RequestAction.PreviewMembers(all)
+          : new RequestAction.ChangeMembers(all);
     } catch (IllegalArgumentException e) {
-      throw new BadRequestException(
-          "ERR '" + address + "' is no address; write host:port, for instance 10.0.0.4:7001");
+      throw new BadRequestException("ERR " + e.getMessage());
     }
   }
 

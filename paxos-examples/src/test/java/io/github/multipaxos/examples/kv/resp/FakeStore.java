@@ -142,7 +142,9 @@ final class FakeStore implements KvStore {
             CONFIGURATION,
             new TreeMap<>(
                 Map.of(
-                    NodeId.of(3), new PeerStatus("c:3", false, OptionalLong.of(17), Traffic.NONE))),
+                    NodeId.of(3),
+                    new PeerStatus(
+                        "c:3", false, Optional.empty(), OptionalLong.of(17), Traffic.NONE))),
             new TreeMap<>(),
             new TreeSet<>(List.of(NodeId.of(1))),
             Duration.ZERO,

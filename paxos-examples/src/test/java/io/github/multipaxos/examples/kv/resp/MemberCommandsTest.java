@@ -72,11 +72,11 @@ class MemberCommandsTest {
   @ParameterizedTest
   @CsvSource({
     "MEMBER, wrong number of arguments",
-    "MEMBER REMOVE 3 ADD 4, wrong number of arguments",
-    "MEMBER DANCE 3, MEMBER supports ADD id host:port",
-    "MEMBER REMOVE x, not an integer",
-    "MEMBER REMOVE 0, a member id must be at least 1",
-    "MEMBER ADD 4 nowhere, write host:port",
+    "MEMBER REMOVE 3 ADD 4, HOST:PORT is missing",
+    "MEMBER DANCE 3, '''dance'' is no edit; use add ID HOST:PORT'",
+    "MEMBER REMOVE x, is not a node id",
+    "MEMBER REMOVE 0, a node id must be at least 1",
+    "MEMBER ADD 4 nowhere, write HOST:PORT",
     "MEMBER QUORUMS 0 3, a quorum must be at least 1",
     "MEMBER VOTES 9 2, node 9 would not be a voter",
     "MEMBER REMOVE 9, node 9 is not a member",

@@ -1,10 +1,10 @@
-package io.github.multipaxos.operations;
+package io.github.multipaxos.operations.json;
 
 import java.util.Iterator;
 import java.util.Map;
 
 /** Writes maps, lists, strings, numbers and booleans as JSON. */
-final class Json {
+public final class Json {
 
   private Json() {}
 
@@ -13,7 +13,7 @@ final class Json {
    *
    * @throws IllegalArgumentException if the value contains an object of another type
    */
-  static String of(Object value) {
+  public static String of(Object value) {
     StringBuilder to = new StringBuilder();
     write(value, to);
     return to.toString();

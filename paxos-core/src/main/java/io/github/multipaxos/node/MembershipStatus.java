@@ -4,22 +4,24 @@ import io.github.multipaxos.model.ClusterConfiguration;
 import io.github.multipaxos.model.NodeId;
 
 /**
- * Whether this node is a member of the cluster. Operations that need a leader fail if it is not.
+ * The membership status of this node. Operations that need a leader fail on a node that is not a
+ * member.
  *
  * @param isRemoved whether the node cannot become a member any more
- * @param problem what the caller of an operation should do; empty if the node is a member
+ * @param problem why the node is not a member, and what the caller of an operation should do; empty
+ *     if it is a member
  */
-record Standing(boolean isRemoved, String problem) {
+record MembershipStatus(boolean isRemoved, String problem) {
 
-  static final Standing MEMBER = new Standing(false, "");
+  static final MembershipStatus MEMBER = new MembershipStatus(false, "");
 
-  /** Returns the standing of a node in an epoch. */
-  static Standing of(NodeId node, ClusterConfiguration members) {
+  /** Returns the membership status of a node in an epoch. */
+  static MembershipStatus of(NodeId node, ClusterConfiguration members) {
     if (members.members().containsKey(node)) {
       return MEMBER;
     }
     boolean isRemoved = node.value() <= members.lastId(); // no id is used twice
-    return new Standing(
+    return new MembershipStatus(
         isRemoved,
         isRemoved
             ? "node "

@@ -1,0 +1,143 @@
+package io.github.multipaxos;
+
+import java.io.Closeable;
+import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.nio.channels.OverlappingFileLockException;
+import java.nio.file.DirectoryStream;
+import java.nio.file.FileAlreadyExistsException;
+import java.nio.file.FileSystemException;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+
+/**
+ * A new file that is written beside its place, under a temporary name, and gets its own name when
+ * it is complete.
+ *
+ * <p>A process that dies leaves its temporary file behind. The next one for the same place deletes
+ * it. It recognizes the files of running processes by their locks, which end with the process.
+ */
+final class UnfinishedFile implements Closeable {
+
+  private static final String EXTENSION = ".unfinished";
+
+  /** The files of this process: opening and closing one of them would end its lock. */
+  private static final Set<Path> OWN = ConcurrentHashMap.newKeySet();
+
+  private final Path target;
+  private final Path path;
+  private final FileChannel channel;
+
+  private UnfinishedFile(Path target, Path path, FileChannel channel) {
+    this.target = target;
+    this.path = path;
+    this.channel = channel;
+  }
+
+  /**
+   * Creates a file that only the user of this process can read.
+   *
+   * @param target the absolute path that the file will get
+   */
+  static UnfinishedFile create(Path target) throws IOException {
+    deleteLeftovers(target);
+    Optional<UnfinishedFile> created = Optional.empty();
+    while (created.isEmpty()) {
+      created = attempt(target);
+    }
+    return created.get();
+  }
+
+  /** Returns empty if another process has taken the file for a leftover before it was locked. */
+  private static Optional<UnfinishedFile> attempt(Path target) throws IOException {
+    Path path = Files.createTempFile(target.getParent(), target.getFileName() + ".", EXTENSION);
+    OWN.add(path);
+    try {
+      FileChannel channel = FileChannel.open(path, StandardOpenOption.WRITE);
+      UnfinishedFile created = new UnfinishedFile(target, path, channel);
+      if (isLockable(channel, true) && Files.exists(path)) {
+        return Optional.of(created);
+      }
+      created.close();
+    } catch (NoSuchFileException e) {
+      OWN.remove(path);
+    }
+    return Optional.empty();
+  }
+
+  private static void deleteLeftovers(Path target) throws IOException {
+    DirectoryStream.Filter<Path> isLeftover =
+        file ->
+            String.valueOf(file.getFileName()).startsWith(target.getFileName() + ".")
+                && file.toString().endsWith(EXTENSION)
+                && Files.isRegularFile(file)
+                && !OWN.contains(file);
+    try (DirectoryStream<Path> leftovers =
+        Files.newDirectoryStream(target.getParent(), isLeftover)) {
+      for (Path file : leftovers) {
+        deleteUnlessLocked(file);
+      }
+    }
+  }
+
+  private static void deleteUnlessLocked(Path file) {
+    try (FileChannel channel = FileChannel.open(file, StandardOpenOption.WRITE)) {
+      if (isLockable(channel, false)) {
+        Files.deleteIfExists(file);
+      }
+    } catch (IOException e) {
+      return; // it belongs to another user, or is gone by now: no reason to take no backup
+    }
+  }
+
+  /**
+   * Locks a file until the channel is closed.
+   *
+   * @param otherwise the answer if the file system has no locks
+   * @return whether no other process has locked it
+   */
+  private static boolean isLockable(FileChannel channel, boolean otherwise) {
+    try {
+      return channel.tryLock() != null;
+    } catch (OverlappingFileLockException e) {
+      return false;
+    } catch (IOException e) {
+      return otherwise;
+    }
+  }
+
+  FileChannel channel() {
+    return channel;
+  }
+
+  /**
+   * Makes the content durable, and gives the file its name.
+   *
+   * @throws FileAlreadyExistsException if another file has got that name meanwhile
+   */
+  void finish() throws IOException {
+    channel.force(true);
+    try {
+      Files.createLink(target, path); // unlike a move, it never replaces a file
+    } catch (FileAlreadyExistsException e) {
+      throw e;
+    } catch (FileSystemException | UnsupportedOperationException e) {
+      Files.move(path, target); // the file system has no links
+    }
+  }
+
+  /** Deletes the temporary name, and with it the file if it is not finished. */
+  @Override
+  public void close() throws IOException {
+    try (channel) {
+      Files.deleteIfExists(path);
+    } finally {
+      OWN.remove(path);
+    }
+  }
+}

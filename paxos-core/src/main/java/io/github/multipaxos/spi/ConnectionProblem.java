@@ -1,0 +1,39 @@
+package io.github.multipaxos.spi;
+
+/**
+ * Why a transport has no connection with a peer.
+ *
+ * @param kind the kind of problem
+ * @param reason what happened, for operators; after a refusal also what to do
+ */
+public record ConnectionProblem(Kind kind, String reason) {
+
+  /** The kinds of problems. */
+  public enum Kind {
+    /** No connection could be opened, or it was lost. */
+    UNREACHABLE,
+    /** The peer runs, but refuses this node, for instance as a member of another cluster. */
+    REFUSED_BY_PEER,
+    /** The peer runs, but this node refuses it. */
+    REFUSED;
+  }
+
+  /** Returns whether one of the two nodes refuses the other. Starting the peer does not help. */
+  public boolean isRefusal() {
+    return kind != Kind.UNREACHABLE;
+  }
+
+  /**
+   * Returns the problem as a sentence.
+   *
+   * @param peer names the peer, such as {@code node 2}
+   */
+  public String describe(String peer) {
+    return switch (kind) {
+          case UNREACHABLE -> peer + " is unreachable: ";
+          case REFUSED_BY_PEER -> peer + " runs, but refuses this node: ";
+          case REFUSED -> "this node refuses " + peer + ": ";
+        }
+        + reason;
+  }
+}

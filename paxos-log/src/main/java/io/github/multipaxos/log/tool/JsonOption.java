@@ -1,0 +1,43 @@
+package io.github.multipaxos.log.tool;
+
+import java.io.PrintWriter;
+import java.util.Map;
+import java.util.function.Function;
+import picocli.CommandLine.Option;
+
+/** The option {@code --json} of the subcommands that work on files. */
+final class JsonOption {
+
+  private final Function<Object, String> writer;
+
+  @Option(names = "--json", description = "Print the result as JSON.")
+  private boolean isGiven;
+
+  /**
+   * Creates the option.
+   *
+   * @param writer writes maps, lists, strings, numbers and booleans as JSON
+   */
+  JsonOption(Function<Object, String> writer) {
+    this.writer = writer;
+  }
+
+  boolean isGiven() {
+    return isGiven;
+  }
+
+  /** Prints an object in one line, if the option is given. */
+  void print(PrintWriter out, Map<String, Object> object) {
+    if (isGiven) {
+      out.println(writer.apply(object));
+    }
+  }
+
+  /** Prints text for people, unless the option is given. What follows may take long. */
+  void printText(PrintWriter out, String text) {
+    if (!isGiven) {
+      out.print(text);
+      out.flush();
+    }
+  }
+}

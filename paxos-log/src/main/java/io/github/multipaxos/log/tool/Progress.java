@@ -1,0 +1,69 @@
+package io.github.multipaxos.log.tool;
+
+import java.io.FilterOutputStream;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.util.Locale;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.function.LongSupplier;
+
+/** Reports every two seconds how much of a long task is done. Not thread-safe. */
+public final class Progress {
+
+  private static final long PERIOD_NANOS = TimeUnit.SECONDS.toNanos(2);
+
+  private final String done;
+  private final long totalBytes;
+  private final Consumer<String> out;
+  private final LongSupplier nanos;
+  private long bytes;
+  private long lastNanos;
+
+  /**
+   * Begins a task.
+   *
+   * @param done what has happened to the bytes that are counted, such as {@code received}
+   * @param totalBytes the size of the task; 0 if it is not known, so that nothing is reported
+   * @param out receives the lines; none if the task takes less than two seconds
+   */
+  public Progress(String done, long totalBytes, Consumer<String> out) {
+    this(done, totalBytes, out, System::nanoTime);
+  }
+
+  Progress(String done, long totalBytes, Consumer<String> out, LongSupplier nanos) {
+    this.done = done;
+    this.totalBytes = totalBytes;
+    this.out = out;
+    this.nanos = nanos;
+    this.lastNanos = nanos.getAsLong();
+  }
+
+  /** Counts a part of the task that is done. */
+  public void add(long count) {
+    bytes += count;
+    long now = nanos.getAsLong();
+    if (now - lastNanos >= PERIOD_NANOS && totalBytes > 0) {
+      lastNanos = now;
+      long percent = Math.min(100, (long) (100.0 * bytes / totalBytes));
+      out.accept(String.format(Locale.ROOT, "%d %% of %d MiB %s", percent, totalBytes >> 20, done));
+    }
+  }
+
+  /** Returns a stream that counts what is written to another one. */
+  OutputStream count(OutputStream to) {
+    return new FilterOutputStream(to) {
+      @Override
+      public void write(int next) throws IOException {
+        out.write(next);
+        add(1);
+      }
+
+      @Override
+      public void write(byte[] from, int offset, int length) throws IOException {
+        out.write(from, offset, length);
+        add(length);
+      }
+    };
+  }
+}

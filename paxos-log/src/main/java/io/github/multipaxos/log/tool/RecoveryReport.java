@@ -1,0 +1,103 @@
+package io.github.multipaxos.log.tool;
+
+import io.github.multipaxos.model.NodeId;
+import io.github.multipaxos.protocol.RecoveredState;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Describes what is left of a cluster that has lost its quorum, and what may be lost.
+ *
+ * @param history what is left
+ */
+record RecoveryReport(SurvivingHistory history) {
+
+  /** Returns the report for people. */
+  String text() {
+    StringBuilder text = new StringBuilder();
+    for (Survivor survivor : history.survivors()) {
+      describe(survivor, text);
+    }
+    long chosen = history.base().state().chosenThrough();
+    long through = history.throughSlot();
+    line(text, "missing voters", history.missing().toString());
+    line(text, "kept", "everything through slot " + chosen + ", which was chosen");
+    line(
+        text,
+        "kept, perhaps never chosen",
+        history.uncertainCommands() == 0
+            ? "nothing"
+            : TextFormat.count(history.uncertainCommands(), "command")
+                + " in "
+                + TextFormat.slots(chosen + 1, through)
+                + "; clients may have been told that they failed");
+    line(
+        text,
+        "may be lost",
+        "acknowledged commands that only the missing voters hold, after slot " + chosen);
+    return text.toString();
+  }
+
+  private static void describe(Survivor survivor, StringBuilder text) {
+    RecoveredState state = survivor.state();
+    line(text, "directory", survivor.directory().toString());
+    line(
+        text,
+        "  node",
+        survivor.identity().node() + " of cluster " + survivor.identity().cluster());
+    line(
+        text,
+        "  epoch",
+        survivor.members().epoch() + ", voters " + survivor.members().membership().voters());
+    line(text, "  highest promise", state.promised().toString());
+    line(
+        text,
+        "  chosen through",
+        "slot " + state.chosenThrough() + ", snapshot of slot " + state.snapshotSlot());
+    line(
+        text,
+        "  votes after that",
+        state.votes().isEmpty()
+            ? "none"
+            : state.votes().size()
+                + ", in "
+                + TextFormat.slots(state.votes().firstKey(), state.votes().lastKey()));
+  }
+
+  private static void line(StringBuilder text, String what, String value) {
+    text.append(TextFormat.field(what, value));
+  }
+
+  /** Returns the report for scripts. */
+  Map<String, Object> data() {
+    Map<String, Object> data = new LinkedHashMap<>();
+    data.put("directories", history.survivors().stream().map(RecoveryReport::dataOf).toList());
+    data.put("majority", history.isQuorum());
+    data.put("missingVoters", ids(history.missing()));
+    data.put("chosenSlot", history.base().state().chosenThrough());
+    data.put("lastSlot", history.throughSlot());
+    data.put("uncertainCommands", history.uncertainCommands());
+    return data;
+  }
+
+  private static Map<String, Object> dataOf(Survivor survivor) {
+    RecoveredState state = survivor.state();
+    Map<String, Object> data = new LinkedHashMap<>();
+    data.put("directory", survivor.directory().toString());
+    data.put("cluster", survivor.identity().cluster().name());
+    data.put("node", survivor.identity().node().value());
+    data.put("epoch", survivor.members().epoch());
+    data.put("voters", ids(survivor.members().membership().voters()));
+    data.put("promised", state.promised().toString());
+    data.put("chosenSlot", state.chosenThrough());
+    data.put("snapshotSlot", state.snapshotSlot());
+    data.put("votes", state.votes().size());
+    return data;
+  }
+
+  private static List<Integer> ids(Collection<NodeId> nodes) {
+    return nodes.stream().map(NodeId::value).toList();
+  }
+}
