@@ -110,6 +110,12 @@ spec:
                 secretKeyRef:
                   name: kv-passwords
                   key: status
+            - name: PAXOS_TLS_CERT_FILE # these are for the command paxos: kubectl exec kv-0 -- paxos status
+              value: /tls/tls.crt
+            - name: PAXOS_TLS_KEY_FILE
+              value: /tls/tls.key
+            - name: PAXOS_TLS_CA_CERT_FILE
+              value: /tls/ca.crt
           ports:
             - name: clients
               containerPort: 6379

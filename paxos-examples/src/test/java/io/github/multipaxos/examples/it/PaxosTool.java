@@ -12,11 +12,16 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** Runs the shipped {@code paxos.jar}. */
 final class PaxosTool {
 
-  private static final Path JAR = shipped("paxos.jar");
+  static final Path JAR = shipped("paxos.jar");
+
+  /** A line that the command prints if it takes longer than two seconds. */
+  private static final Pattern PROGRESS = Pattern.compile("\\d+ % of \\d+ MiB .*");
 
   private PaxosTool() {}
 
@@ -33,7 +38,13 @@ final class PaxosTool {
    */
   static List<String> run(Path directory, String... arguments) {
     List<String> printed = ask("", directory, arguments);
-    assertThat(errors(directory)).as("errors of %s", List.of(arguments)).isEmptyFile();
+    try (Stream<String> errors = Files.lines(errors(directory))) {
+      assertThat(errors.filter(line -> !PROGRESS.matcher(line).matches()))
+          .as("errors of %s", List.of(arguments))
+          .isEmpty();
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
     return printed;
   }
 
