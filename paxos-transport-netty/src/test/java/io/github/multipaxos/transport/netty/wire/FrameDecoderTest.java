@@ -227,7 +227,7 @@ class FrameDecoderTest {
 
     assertThatThrownBy(() -> decoder.decode(bytes.toByteArray()))
         .isInstanceOf(MalformedFrameException.class)
-        .hasMessageContaining("parts");
+        .hasMessageContaining("submessages");
   }
 
   @Test
