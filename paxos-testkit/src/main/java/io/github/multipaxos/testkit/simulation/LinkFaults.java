@@ -81,6 +81,11 @@ final class LinkFaults implements Links {
     return busyUntilNanos[link] - now;
   }
 
+  /** Returns how long the link needs for the data that waits for it, in nanoseconds. */
+  long backlogNanos(NodeId from, NodeId to) {
+    return transmitNanos(from, to, 0);
+  }
+
   @Override
   public boolean isLost(NodeId from, NodeId to) {
     return !faultFree[link(from, to)] && random.chance(0.3 * faults.degree(Fault.LOSS));

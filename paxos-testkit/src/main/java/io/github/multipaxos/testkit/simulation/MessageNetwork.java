@@ -164,10 +164,10 @@ final class MessageNetwork implements SimulatedNetwork {
     int[] from = inFlight[packet.from.value()];
     int to = packet.to.value();
     if (from[to] < capacity || linkFaults.isFaultFree(packet.from, packet.to)) {
-      long transmitNanos = linkFaults.transmitNanos(packet.from, packet.to, packet.message.bytes());
-      if (transmitNanos > MOST_TRANSMIT_NANOS) {
+      if (linkFaults.backlogNanos(packet.from, packet.to) > MOST_TRANSMIT_NANOS) {
         return; // the sender has no more space
       }
+      long transmitNanos = linkFaults.transmitNanos(packet.from, packet.to, packet.message.bytes());
       from[to]++;
       timeline.after(
           transmitNanos + linkFaults.delayNanos(packet.from, packet.to),
