@@ -1,10 +1,7 @@
 package io.github.multipaxos.node;
 
 import io.github.multipaxos.NodeEvent;
-import io.github.multipaxos.protocol.Effects;
-import io.github.multipaxos.protocol.Replica;
 import java.util.concurrent.Executor;
-import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
@@ -16,7 +13,7 @@ import java.util.function.Consumer;
  * @param writer runs slow tasks: writes snapshots, and deletes the log and the snapshots that they
  *     replace
  * @param events receives the events of the node, on several threads
- * @param observer receives the replica and the effects after each step, on the protocol thread
+ * @param observer is called after each step, on the protocol thread
  * @param appliesInline returns whether the current turn also applies the decrees that were chosen
  *     in it, as long as this is fast, and wakes the apply thread for the others. If false, the
  *     caller runs the applier
@@ -26,5 +23,5 @@ record Environment(
     Executor reader,
     Executor writer,
     Consumer<NodeEvent> events,
-    BiConsumer<Replica, Effects> observer,
+    StepObserver observer,
     BooleanSupplier appliesInline) {}

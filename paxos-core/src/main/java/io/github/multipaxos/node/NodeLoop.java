@@ -24,7 +24,7 @@ final class NodeLoop {
   @FunctionalInterface
   interface TurnObserver {
     /** Handles the end of a turn in that tick, after its effects were carried out. */
-    void observe(Replica replica, Effects effects, long tick);
+    void observe(Replica replica, List<Event> events, Effects effects, long tick);
   }
 
   NodeLoop(Replica replica, EffectDispatcher dispatcher, DurableLog log, TurnObserver observer) {
@@ -49,6 +49,6 @@ final class NodeLoop {
     }
     Effects effects = replica.step(events);
     dispatcher.dispatch(effects, tick);
-    observer.observe(replica, effects, tick);
+    observer.observe(replica, events, effects, tick);
   }
 }

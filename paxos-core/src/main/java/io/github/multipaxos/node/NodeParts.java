@@ -19,6 +19,7 @@ import io.github.multipaxos.protocol.ReplicaConfig;
 import io.github.multipaxos.protocol.StorageTask;
 import java.io.IOException;
 import java.util.Collections;
+import java.util.List;
 import java.util.Optional;
 import java.util.SortedSet;
 import org.slf4j.Logger;
@@ -299,8 +300,8 @@ final class NodeParts<C, R> {
    * Updates everything that follows the state of the replica after a turn: log lines, events, the
    * status and the routes.
    */
-  private void observe(Replica replica, Effects effects, long tick) {
-    outside.observer().accept(replica, effects);
+  private void observe(Replica replica, List<Event> events, Effects effects, long tick) {
+    outside.observer().onStep(replica, events, effects);
     statusView.look(replica);
     statusView.lookAtProgress(replica, tick);
     epochs.look(replica, effects, tick);

@@ -7,15 +7,12 @@ import io.github.multipaxos.model.ClusterConfiguration;
 import io.github.multipaxos.model.Identity;
 import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.model.WantedMembers;
-import io.github.multipaxos.protocol.Effects;
 import io.github.multipaxos.protocol.Event;
-import io.github.multipaxos.protocol.Replica;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
-import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 
@@ -42,7 +39,7 @@ public final class SteppedNode<C, R> {
    * Opens the log and starts listening.
    *
    * @param reader runs the tasks for which a {@link ThreadedNode} has background threads
-   * @param observer receives the replica and the effects after each step
+   * @param observer is called after each step
    * @param appliesInline asked during each turn that has something to apply: whether the turn
    *     applies it, as in a {@link ThreadedNode} whose state machine is fast; otherwise {@link
    *     #apply} does
@@ -51,7 +48,7 @@ public final class SteppedNode<C, R> {
   public static <C, R> SteppedNode<C, R> start(
       NodeSettings<C, R> settings,
       Executor reader,
-      BiConsumer<Replica, Effects> observer,
+      StepObserver observer,
       BooleanSupplier appliesInline)
       throws IOException {
     NodeParts<C, R> parts =

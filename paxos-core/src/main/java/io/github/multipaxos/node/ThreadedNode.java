@@ -68,7 +68,7 @@ public final class ThreadedNode<C, R> implements AutoCloseable {
               transfer.look(event);
               journal.look(event);
             },
-            (replica, effects) ->
+            (replica, inputs, effects) ->
                 effects
                     .notices()
                     .forEach(

@@ -60,7 +60,7 @@ class ProtocolThreadTest {
     return new NodeLoop(replica, dispatcher, new HeldLog(), this::observe);
   }
 
-  private void observe(Replica replica, Effects of, long tick) {
+  private void observe(Replica replica, List<Event> events, Effects of, long tick) {
     turns.add(Thread.currentThread());
     if (thrown != null) {
       throw thrown;

@@ -9,11 +9,14 @@ import io.github.multipaxos.node.NoStateMachine;
 import io.github.multipaxos.node.NodeSettings;
 import io.github.multipaxos.node.SteppedNode;
 import io.github.multipaxos.protocol.Effects;
+import io.github.multipaxos.protocol.Event;
 import io.github.multipaxos.protocol.Notice;
 import io.github.multipaxos.protocol.Replica;
+import io.github.multipaxos.protocol.StorageTask;
 import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
@@ -36,6 +39,7 @@ final class SimulatedProcess<C, R> {
   private final SimulatedNode<C, R> machine;
   private final CheckedStateMachine<C, R> stateMachine;
   private final SteppedNode<NumberedCommand<C>, PlacedResult<R>> node;
+  private final DelayCheck delays;
   private final Deque<Runnable> deferred = new ArrayDeque<>();
   private final Deque<Runnable> pendingCallbacks = new ArrayDeque<>();
   private boolean isOver;
@@ -55,6 +59,7 @@ final class SimulatedProcess<C, R> {
     this.world = world;
     this.machine = machine;
     this.stateMachine = new CheckedStateMachine<>(world, machine.id());
+    this.delays = new DelayCheck(machine.id(), world.config());
     this.node = SteppedNode.start(settings(), this::read, this::observe, machine::appliesInline);
     tick();
     watch();
@@ -328,12 +333,35 @@ final class SimulatedProcess<C, R> {
     }
   }
 
-  private void observe(Replica replica, Effects effects) {
+  /**
+   * Checks the order of rule L7 (invariant I7). A real apply thread may run between two tasks of a
+   * step, which the simulated one never does.
+   */
+  private void requireInstallFirst(List<StorageTask> tasks) {
+    long resumedFrom = 0;
+    for (StorageTask task : tasks) {
+      if (task instanceof StorageTask.Resume resume) {
+        resumedFrom = resume.firstSlot();
+      } else if (task instanceof StorageTask.Install install) {
+        SimulationFailure.require(
+            resumedFrom <= install.snapshot().slot(),
+            "I7",
+            "node %s applies its log from slot %s before it installs the snapshot of slot %s",
+            machine.id(),
+            resumedFrom,
+            install.snapshot().slot());
+      }
+    }
+  }
+
+  private void observe(Replica replica, List<Event> events, Effects effects) {
     role = replica.role();
     observeLease(replica, effects);
     world.steps().onStep(machine.id(), effects);
     machine.memory().requirePromised(replica.promised());
     machine.requireBoundedMemory(replica.heldBytes());
+    requireInstallFirst(effects.storageTasks());
+    delays.onStep(events, effects, replica.chosenThrough());
     for (Effects.Chosen chosen : effects.chosen()) {
       world.trace().add(machine.id(), chosen);
       world.observer().onChosen(machine.id(), chosen);

@@ -112,7 +112,7 @@ class LeaseClockTest {
                 event -> {},
                 time),
             Runnable::run,
-            (replica, effects) -> {
+            (replica, inputs, effects) -> {
               notices.addAll(effects.notices());
               leasedReads += effects.leasedReads().size();
             },

@@ -83,7 +83,7 @@ class ReplicatedTimeTest {
                   event -> {},
                   this),
               Runnable::run,
-              (replica, effects) -> notices.addAll(effects.notices()),
+              (replica, inputs, effects) -> notices.addAll(effects.notices()),
               () -> false);
     }
 

@@ -105,7 +105,7 @@ final class SteppedCluster {
                 event -> {},
                 time),
             Runnable::run,
-            (replica, effects) -> {},
+            (replica, inputs, effects) -> {},
             () -> true);
     running.add(new Running(NodeId.of(id), log, transport, node));
     log.sync();

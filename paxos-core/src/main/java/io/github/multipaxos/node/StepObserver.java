@@ -1,0 +1,14 @@
+package io.github.multipaxos.node;
+
+import io.github.multipaxos.protocol.Effects;
+import io.github.multipaxos.protocol.Event;
+import io.github.multipaxos.protocol.Replica;
+import java.util.List;
+
+/** Observes the steps of a replica, on the protocol thread. Must not block. */
+@FunctionalInterface
+public interface StepObserver {
+
+  /** Handles a step whose effects have been carried out. */
+  void onStep(Replica replica, List<Event> events, Effects effects);
+}
