@@ -166,7 +166,7 @@ Leads(n, b)    == role[n].ballot = b /\ role[n].leads
 (* Nobody will look at the promises of a ballot that nobody prepares any more. *)
 PromisesWithout(b) == {p \in promises : p.ballot # b}
 
-(* Rule P10: who promises a higher ballot gives up his own. *)
+(* Rule P10: a node that promises a higher ballot gives up its own. *)
 YieldTo(n, b) ==
   IF role[n].ballot < b
   THEN /\ role' = [role EXCEPT ![n] = Following]
@@ -400,8 +400,8 @@ Crash(n, p, lost, kept) ==
   /\ UNCHANGED <<accepted, voted, prepared, given, proposed, announced, snapshots, seen, reading>>
 
 ---------------------------------------------------------------------------------
-(* Snapshots hold every decree up to a slot. Durable at once, and the log lets go of what lies below
-   but for the promise (L8). *)
+(* Snapshots hold every decree up to a slot. Durable at once, and the log is compacted up to there,
+   except for the promise (L8). *)
 Compacted(d, slot) ==
   [d EXCEPT !.votes = [s \in Slots |-> IF s <= slot THEN NoVote ELSE d.votes[s]],
             !.learnt = [s \in Slots |-> IF s <= slot THEN None ELSE d.learnt[s]],
@@ -506,7 +506,7 @@ Spec == Init /\ [][Next]_vars
 (* What must hold. *)
 
 (* An accept quorum has voted in one ballot, durably. Not what any node claims, nor what it has lost
-   since: what is chosen stays so, whoever still knows. *)
+   since: a chosen decree stays chosen, even if no node knows it. *)
 IsChosenIn(s, b) == \E Q \in Quorums : \A a \in Q : <<a, s, b>> \in voted
 IsChosen(s, d)   == \E b \in Ballots : proposed[b][s] = d /\ IsChosenIn(s, b)
 

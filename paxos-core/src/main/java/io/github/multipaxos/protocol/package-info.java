@@ -13,6 +13,38 @@
  * <p>Read {@code Replica} first, then {@code Acceptor}, which is the smallest role and the one on
  * which safety rests, then {@code Proposer} with its four states, then {@code Learner}. Rules are
  * cited by letter and number, as in {@code docs/protocol.md}.
+ *
+ * <p>The files, by topic:
+ *
+ * <ul>
+ *   <li>Input and output: {@code Replica}, {@code Event}, {@code Clock}, {@code MessageCheck},
+ *       {@code Effects}, {@code Outbox}, {@code StorageTask}, {@code Outcome}, {@code Notice},
+ *       {@code MachineNotice}, {@code ReplicationProgress}.
+ *   <li>Carrying out effects: {@code EffectDispatcher}, {@code EffectHandler}, {@code LogWrite},
+ *       {@code DeferredWatermarks}.
+ *   <li>Configuration and restart: {@code ReplicaConfig}, {@code ReplicaLimits}, {@code
+ *       ReplicaTiming}, {@code RecoveredState}.
+ *   <li>Acceptor: {@code Acceptor}, {@code Votes}, {@code BallotRuns}, {@code VotingRight}.
+ *   <li>Learner and commit index: {@code Learner}, {@code ChosenAhead}, {@code ChosenBallots}.
+ *   <li>Proposer and its states: {@code Proposer}, {@code Proposing}, {@code Following}, {@code
+ *       PreVote}, {@code Preparation}, {@code Leadership}.
+ *   <li>Elections and phase 1: {@code Elections}, {@code ElectionTimer}, {@code Jitter}, {@code
+ *       PromisePages}, {@code PromiseQuorum}.
+ *   <li>Replication, phase 2: {@code OpenSlots}, {@code PeerProgress}, {@code VoterClocks}.
+ *   <li>Leadership transfer: {@code LeadershipTransfer}, {@code LeaderPlacement}, {@code
+ *       PreferredLeader}, {@code SlowDiskDetector}.
+ *   <li>Client commands: {@code ClientRequests}, {@code Proposals}, {@code ForwardedCommands},
+ *       {@code Batcher}.
+ *   <li>Read index and leases: {@code Reads}, {@code ReadRounds}, {@code Freshness}, {@code Lease},
+ *       {@code LeaseGuard}, {@code LeaseTerms}.
+ *   <li>Catch-up and compaction: {@code RetainedLog}, {@code CatchUp}, {@code SnapshotFetch}.
+ *   <li>Membership changes: {@code MembershipChange}, {@code StopSigns}, {@code CurrentEpoch},
+ *       {@code EpochRoles}.
+ *   <li>Rolling upgrades: {@code VersionUpgrade}, {@code VersionReports}, {@code UpgradeTerms},
+ *       {@code UpgradeDelays}, {@code AwaitsUpgrade}.
+ *   <li>Safety checks: {@code Invariants}, {@code DivergenceDetector}, {@code SafetyViolation}.
+ *   <li>Collections: {@code SequenceMap}, {@code SlotSet}.
+ * </ul>
  */
 @NullMarked
 package io.github.multipaxos.protocol;
