@@ -769,7 +769,7 @@
       <properties>
         <playground.phase>none</playground.phase>
         <maven.test.skip>true</maven.test.skip>
-        <!-- A JDK younger than this project may warn of what nobody here has seen. -->
+        <!-- A newer JDK may have new warnings. -->
         <maven.compiler.failOnWarning>false</maven.compiler.failOnWarning>
         <enforcer.skip>true</enforcer.skip>
         <spotless.check.skip>true</spotless.check.skip>
@@ -788,7 +788,7 @@
       <id>playground</id>
       <properties>
         <maven.test.skip>true</maven.test.skip>
-        <!-- A JDK younger than this project may warn of what nobody here has seen. -->
+        <!-- A newer JDK may have new warnings. -->
         <maven.compiler.failOnWarning>false</maven.compiler.failOnWarning>
         <enforcer.skip>true</enforcer.skip>
         <spotless.check.skip>true</spotless.check.skip>
@@ -808,7 +808,7 @@
       <properties>
         <playground.phase>none</playground.phase>
         <maven.test.skip>true</maven.test.skip>
-        <!-- A JDK younger than this project may warn of what nobody here has seen. -->
+        <!-- A newer JDK may have new warnings. -->
         <maven.compiler.failOnWarning>false</maven.compiler.failOnWarning>
         <enforcer.skip>true</enforcer.skip>
         <spotless.check.skip>true</spotless.check.skip>
@@ -828,7 +828,7 @@
       <properties>
         <playground.phase>none</playground.phase>
         <skipTests>true</skipTests>
-        <!-- A JDK younger than this project may warn of what nobody here has seen. -->
+        <!-- A newer JDK may have new warnings. -->
         <maven.compiler.failOnWarning>false</maven.compiler.failOnWarning>
         <enforcer.skip>true</enforcer.skip>
         <spotless.check.skip>true</spotless.check.skip>

@@ -15,7 +15,7 @@
   <description>How fast it is, against what the disk and the network allow and against others.</description>
 
   <properties>
-    <!-- A program for whoever works on the library; nobody depends on it. -->
+    <!-- A tool for contributors; not published. -->
     <maven.install.skip>true</maven.install.skip>
     <maven.deploy.skip>true</maven.deploy.skip>
   </properties>
@@ -107,7 +107,7 @@
                 <filter>
                   <artifact>*:*</artifact>
                   <excludes>
-                    <!-- One jar of many modules is no module, and their signatures no longer hold. -->
+                    <!-- A shaded jar is not a module, and shading invalidates signatures. -->
                     <exclude>module-info.class</exclude>
                     <exclude>META-INF/versions/*/module-info.class</exclude>
                     <exclude>META-INF/MANIFEST.MF</exclude>
@@ -128,12 +128,12 @@
 
   <profiles>
     <profile>
-      <!-- mvn -Ppeers: the adapters of other libraries, which weigh nothing on any other build. -->
+      <!-- mvn -Ppeers: the adapters of other libraries, which other builds do not include. -->
       <id>peers</id>
       <properties>
-        <!-- What others depend on is not ours to make converge. -->
+        <!-- Dependencies of the other libraries need not converge. -->
         <enforcer.skip>true</enforcer.skip>
-        <!-- Or the list of adapters stays where a build without them finds it. -->
+        <!-- Otherwise a later build without the adapters finds a stale list of them. -->
         <build.directory.name>target/peers</build.directory.name>
         <aeron.version>1.51.0</aeron.version>
         <jgroups-raft.version>1.1.4.Final</jgroups-raft.version>
@@ -206,7 +206,7 @@
       <!-- mvn -Pjmh: the parts one by one, in target/jmh.jar. -->
       <id>jmh</id>
       <properties>
-        <!-- What JMH generates is not ours to make tidy. -->
+        <!-- Warnings in code that JMH generates cannot be fixed here. -->
         <maven.compiler.failOnWarning>false</maven.compiler.failOnWarning>
       </properties>
       <dependencies>
@@ -275,7 +275,7 @@
                     <filter>
                       <artifact>*:*</artifact>
                       <excludes>
-                        <!-- One jar of many modules is no module, and their signatures no longer hold. -->
+                        <!-- A shaded jar is not a module, and shading invalidates signatures. -->
                         <exclude>module-info.class</exclude>
                         <exclude>META-INF/versions/*/module-info.class</exclude>
                         <exclude>META-INF/MANIFEST.MF</exclude>

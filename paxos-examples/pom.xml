@@ -122,7 +122,7 @@
                 <filter>
                   <artifact>*:*</artifact>
                   <excludes>
-                    <!-- One jar of many modules is no module, and their signatures no longer hold. -->
+                    <!-- A shaded jar is not a module, and shading invalidates signatures. -->
                     <exclude>module-info.class</exclude>
                     <exclude>META-INF/versions/*/module-info.class</exclude>
                     <exclude>META-INF/MANIFEST.MF</exclude>
@@ -143,7 +143,7 @@
 
   <profiles>
     <profile>
-      <!-- mvn -Pdemo, from the root: builds everything, then tells the story. -->
+      <!-- mvn -Pdemo, from the root: builds everything, then runs the demo. -->
       <id>demo</id>
       <properties>
         <demo.stay>false</demo.stay>

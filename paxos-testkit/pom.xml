@@ -34,14 +34,14 @@
       <groupId>io.github.multipaxos</groupId>
       <artifactId>paxos-transport-netty</artifactId>
     </dependency>
-    <!-- Only the conformance suites need it, and who runs them has JUnit already, in a version of
+    <!-- Only the conformance suites need it, and their users have JUnit already, in a version of
          their own. The in-memory parts and the checker work without. -->
     <dependency>
       <groupId>org.junit.jupiter</groupId>
       <artifactId>junit-jupiter-api</artifactId>
       <optional>true</optional>
     </dependency>
-    <!-- Histories in files, and the command that checks them. Who uses neither needs neither. -->
+    <!-- Histories in files, and the command that checks them. Not needed otherwise. -->
     <dependency>
       <groupId>com.fasterxml.jackson.core</groupId>
       <artifactId>jackson-core</artifactId>

@@ -49,10 +49,7 @@ public final class MembershipEdit {
         });
   }
 
-  /**
-   * Applies the edits of a caller to the current members, and returns the members that the caller
-   * wants.
-   */
+  /** Applies a caller's edits to the current members, and returns the target membership. */
   static WantedMembers wanted(ClusterConfiguration now, Consumer<MembershipEdit> change) {
     MembershipEdit edit = new MembershipEdit(now);
     change.accept(edit);

@@ -13,7 +13,7 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The change of the members that a caller waits for, if any. Repeats the request until the members
+ * Tracks the pending membership change of a caller, if any. Repeats the request until the members
  * have changed, because messages may be lost and leaders may be replaced; a repeated request has no
  * effect (rule M8).
  *

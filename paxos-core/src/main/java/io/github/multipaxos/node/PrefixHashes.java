@@ -97,7 +97,7 @@ final class PrefixHashes {
     return read;
   }
 
-  /** Returns the slots whose hashes are kept after {@code newest}, in ascending order. */
+  /** Returns the slots whose hashes are kept when {@code newest} is the last slot, ascending. */
   private static SortedSet<Long> slotsKept(long newest) {
     SortedSet<Long> slots = new TreeSet<>();
     for (int level = 0; level < LEVELS; level++) {

@@ -45,7 +45,7 @@ final class UserCode {
     return callbacks;
   }
 
-  /** Returns the activity of the application while it writes a snapshot. */
+  /** Returns the activity that tracks how long the application takes to write a snapshot. */
   Activity snapshots() {
     return snapshots;
   }

@@ -107,7 +107,8 @@ final class DivergenceDetector {
    * Checks, in each tick of a leader, whether the reachable voters can still show which of the
    * differing states is correct. While a voter is reachable that has not reported its hash, the
    * leader continues. Otherwise it stops, because its own state may lack acknowledged commands, and
-   * reads would return wrong results. Reports a difference once, unless a majority decides soon.
+   * reads would return wrong results. Reports the difference once if it is still unresolved after
+   * half of {@code mostUndecidableTicks}.
    *
    * @param isHeard returns whether a voter is reachable
    */

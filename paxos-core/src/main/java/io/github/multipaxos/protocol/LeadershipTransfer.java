@@ -12,7 +12,7 @@ import java.util.TreeSet;
 /**
  * Transfers the leadership of one ballot to another member (rule E5), and selects that member
  * unless the caller names it. The leader proposes no new commands until the target leads or the
- * attempt is given up.
+ * transfer is aborted.
  */
 final class LeadershipTransfer {
 

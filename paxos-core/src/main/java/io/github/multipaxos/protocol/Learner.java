@@ -286,8 +286,8 @@ final class Learner {
   }
 
   /**
-   * Returns the decrees that have joined the prefix since the last call, in slot order. Decrees
-   * that only the log has are not in the list; for them, creates {@link StorageTask.Resume} tasks.
+   * Returns the decrees that have joined the prefix since the last call, in slot order. Omits
+   * decrees that are only in the log, and creates {@link StorageTask.Resume} tasks for them.
    */
   List<Effects.Chosen> takeChosen() {
     resumed.forEach(outbox::task);

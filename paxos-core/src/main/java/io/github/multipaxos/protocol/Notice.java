@@ -169,7 +169,7 @@ public interface Notice {
   }
 
   /**
-   * The leader gives up a leadership transfer, and continues to lead.
+   * The leader aborts a leadership transfer and continues to lead.
    *
    * @param ballot the ballot it leads in
    * @param target the node that did not become the leader; {@link NodeId#NOBODY} if no member was

@@ -34,7 +34,7 @@ final class SnapshotFetch {
   private final NodeId self;
   private NodeId source = NodeId.NOBODY;
 
-  /** The snapshot of which the first {@link #offset} bytes are stored, also between transfers. */
+  /** The snapshot being fetched. Its first {@link #offset} bytes are kept across retries. */
   private SnapshotId snapshot;
 
   private long offset;

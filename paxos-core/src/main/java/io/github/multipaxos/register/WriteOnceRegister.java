@@ -43,8 +43,8 @@ public final class WriteOnceRegister<V> implements AutoCloseable {
   public static final int KEY_BYTES_LIMIT = 1 << 10;
 
   /**
-   * The maximum size of an encoded value: 64 KiB. Store larger data elsewhere, and decide on its
-   * name.
+   * The maximum size of an encoded value: 64 KiB. Store larger data elsewhere, and put a reference
+   * to it into the register.
    */
   public static final int VALUE_BYTES_LIMIT = 64 << 10;
 

@@ -183,9 +183,9 @@ public interface Transport extends AutoCloseable {
     void disconnected(NodeId peer, String reason);
 
     /**
-     * Handles the confirmation that {@code peer} has durably stored this node's data directory and
-     * boot, and has never met another directory under this node's id. Called before {@link
-     * #connected}, possibly several times.
+     * Handles the confirmation that {@code peer} has durably recorded the identity and boot count
+     * of this node's data directory, and has never seen another directory under this node's id.
+     * Called before {@link #connected}, possibly several times.
      */
     void confirmed(NodeId peer);
 

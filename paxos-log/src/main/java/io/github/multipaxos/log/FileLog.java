@@ -56,7 +56,7 @@ public final class FileLog implements DurableLog {
   }
 
   /**
-   * Returns a log with other implementations of files and threads, for simulations.
+   * Returns a log that uses the given storage and scheduler, for simulations.
    *
    * @param scheduler runs the writes and background tasks of this log, and of no other
    * @param randomNumbers the source of random numbers for new directories and for each opening

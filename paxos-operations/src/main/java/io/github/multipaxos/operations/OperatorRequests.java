@@ -74,7 +74,7 @@ final class OperatorRequests {
         .thenAccept(outcome -> answerLater(exchange, outcome));
   }
 
-  /** What became of a request: the HTTP status, and a sentence. */
+  /** The result of a request: an HTTP status and a message. */
   private record Outcome(int code, String text) {}
 
   private Optional<HttpAnswer> refusal(HttpExchange exchange) {

@@ -1,5 +1,5 @@
 /**
- * What operators need of a running node: a status page, probes, and metrics.
+ * Serves the status page, health probes and metrics of a running node.
  *
  * <p>The data is read from {@link io.github.multipaxos.PaxosNode#status()} when a client asks for
  * it. Read {@link io.github.multipaxos.operations.OperationsServer} first.

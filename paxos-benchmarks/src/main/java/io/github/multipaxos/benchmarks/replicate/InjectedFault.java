@@ -27,12 +27,12 @@ enum InjectedFault {
     return condition;
   }
 
-  /** Tells whether the fault affects a follower. */
+  /** Returns whether the fault affects a follower. */
   boolean slowsFollower() {
     return this == FOLLOWER_BEHIND || this == FOLLOWER_STOPPED;
   }
 
-  /** Tells whether the fault is supported on an operating system. Suspending needs SIGSTOP. */
+  /** Returns whether the fault is supported on an operating system. Suspending needs SIGSTOP. */
   boolean isPossibleOn(String operatingSystem) {
     String name = operatingSystem.toLowerCase(Locale.ROOT);
     return !slowsFollower() || name.startsWith("linux") || name.startsWith("mac");

@@ -3,7 +3,7 @@ package io.github.multipaxos.benchmarks.system;
 /** A replica of a measured system that runs in this process. */
 public interface ReplicaAdapter extends AutoCloseable {
 
-  /** Tells whether the replica is the leader and accepts proposals. Polled until one is. */
+  /** Returns whether the replica is the leader and accepts proposals. Polled until one is. */
   boolean leads();
 
   /** Creates a driver for operations at this replica. At most one driver is in use at a time. */

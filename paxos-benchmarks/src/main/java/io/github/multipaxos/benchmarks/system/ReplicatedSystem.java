@@ -24,22 +24,22 @@ public interface ReplicatedSystem {
     return List.of();
   }
 
-  /** Tells whether the system elects a new leader after a leader failure. */
+  /** Returns whether the system elects a new leader after a leader failure. */
   default boolean elects() {
     return true;
   }
 
-  /** Tells whether a follower can catch up without data kept in the memory of other replicas. */
+  /** Returns whether a follower can catch up without data kept in the memory of other replicas. */
   default boolean catchesUp() {
     return true;
   }
 
-  /** Tells whether followers accept operations and forward them to the leader. */
+  /** Returns whether followers accept operations and forward them to the leader. */
   default boolean forwards() {
     return true;
   }
 
-  /** Tells whether the system has linearizable reads that are not written to the log. */
+  /** Returns whether the system has linearizable reads that are not written to the log. */
   default boolean reads() {
     return true;
   }

@@ -13,7 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** How the server logs: threads that serve clients must not wait for whoever reads the log. */
+/** How the server logs: threads that serve clients must not wait for the reader of the log. */
 class LoggingTest {
 
   @Test

@@ -138,7 +138,7 @@ final class Endpoint {
     return lines.isEmpty() ? "" : lines.get(0);
   }
 
-  /** Returns the answer to a question, whatever its status. */
+  /** Returns the response to a query, regardless of its HTTP status. */
   HttpResponse<String> get(String path) throws Failure, IOException, InterruptedException {
     HttpRequest request = request(path).timeout(TIMEOUT).build();
     HttpClient connection = client();
@@ -152,7 +152,7 @@ final class Endpoint {
   }
 
   /**
-   * Has the node do something, and waits until it has done it.
+   * Requests an operation from the node, and waits until it completes.
    *
    * @param waiting is called from time to time while the node works
    */

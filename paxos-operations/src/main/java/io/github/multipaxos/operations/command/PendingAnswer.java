@@ -32,7 +32,7 @@ record PendingAnswer<T>(CompletableFuture<HttpResponse<T>> answer) {
     }
   }
 
-  /** A node that cannot be reached any more may have done what it was asked for. */
+  /** A node that became unreachable may still have executed the request. */
   private static void look(Endpoint.Progress waiting)
       throws Failure, IOException, InterruptedException {
     try {

@@ -46,7 +46,7 @@ public interface TransportIdentityConformance extends TransportFixture {
     return PeerProbe.start(this, members, self, memory);
   }
 
-  /** "Has durably stored this node's data directory … Called before connected." */
+  /** "Has durably recorded … this node's data directory … Called before connected." */
   @Test
   default void reportsThatPeersHaveConfirmedItsDirectory() throws Exception {
     Members members = newMembers(2);

@@ -192,7 +192,7 @@ final class FaultInjector<C, R> {
     }
   }
 
-  /** Replaces the disk of a node, if the cluster can go on without that node. */
+  /** Replaces the disk of a node, if the cluster can continue without that node. */
   private void replaceDisk(SimulatedNode<C, R> node, Consumer<DiskReplacement<C, R>> replacing) {
     boolean doMembersChange = world.faults().has(Fault.MEMBERSHIP_CHANGE);
     if (!doMembersChange || members.mayBreakDown(node)) {

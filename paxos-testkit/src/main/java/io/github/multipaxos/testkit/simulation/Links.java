@@ -16,7 +16,7 @@ public interface Links {
 
   /**
    * Sends data, and returns how long it takes until the link has carried it and everything before
-   * it, in nanoseconds; 0 if the link has no limit. The delay is added to this.
+   * it, in nanoseconds; 0 if the link has no limit. The result does not include the link's delay.
    */
   long transmitNanos(NodeId from, NodeId to, long bytes);
 

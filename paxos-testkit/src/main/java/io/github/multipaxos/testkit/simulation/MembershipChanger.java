@@ -103,8 +103,8 @@ final class MembershipChanger<C, R> {
   }
 
   /**
-   * Returns whether the cluster can go on without this voter until it is replaced: at least three
-   * nodes vote, and no other one loses anything.
+   * Returns whether the cluster can continue without this voter until it is replaced: at least
+   * three nodes vote, and no other one loses anything.
    */
   boolean mayBreakDown(SimulatedNode<C, R> node) {
     return broken == null
@@ -210,7 +210,7 @@ final class MembershipChanger<C, R> {
 
   /**
    * Draws the votes of the members, and the quorums. If a machine may break down or lose data, all
-   * have one vote and majorities are quorums, so that the others can go on.
+   * have one vote and majorities are quorums, so that the others can continue.
    */
   private WantedMembers withQuorums(SortedMap<NodeId, ConfiguredMember> wanted) {
     if (random.chance(0.3)) {
@@ -244,8 +244,8 @@ final class MembershipChanger<C, R> {
   }
 
   /**
-   * Returns the members, if enough of them have a state machine to go on after any one machine has
-   * broken down.
+   * Returns the members, if enough of them have a state machine to continue after any one machine
+   * has failed.
    */
   private SortedMap<NodeId, ConfiguredMember> requireReplicas(
       SortedMap<NodeId, ConfiguredMember> wanted) {

@@ -14,7 +14,7 @@ record Padding(int commandBytes, int snapshotBytes) {
   /** Leaves the sizes unchanged. */
   static final Padding NONE = new Padding(0, 0);
 
-  /** What the application's own commands may take of {@link PaxosConfig#maxCommandBytes}. */
+  /** The part of {@link PaxosConfig#maxCommandBytes} reserved for the application's commands. */
   private static final int APPLICATION_BYTES = 512;
 
   private static final int MOST_COMMAND_BYTES = 64 << 10;
@@ -42,8 +42,8 @@ record Padding(int commandBytes, int snapshotBytes) {
   }
 
   /**
-   * Returns what is added to the command with that number: always the same, mostly little, and
-   * sometimes nearly the maximum.
+   * Returns the padding of a command, in bytes. It depends only on the number, is usually small,
+   * and is sometimes close to the maximum.
    */
   int bytesOf(long number) {
     double fraction = new RandomSource(number).fraction();

@@ -42,7 +42,7 @@ record Plan<C, R>(
       Reads<C, R> reads) {}
 
   /**
-   * What clients read without proposing it.
+   * The reads of clients, which do not go through the log.
    *
    * @param command draws a command that changes nothing, and names what is read
    * @param peek answers such a command from a state machine

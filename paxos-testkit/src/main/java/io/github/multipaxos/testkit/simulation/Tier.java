@@ -1,6 +1,9 @@
 package io.github.multipaxos.testkit.simulation;
 
-/** What simulated nodes run on. The nodes themselves are real on each tier. */
+/**
+ * The storage and network implementations that simulated nodes use. The nodes themselves are real
+ * on each tier.
+ */
 public enum Tier {
   /**
    * A model of a disk, and a network that carries messages without encoding them. Fast, for most

@@ -24,8 +24,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Records which nodes may vote, according to the disks: which nodes have durably met each other,
  * which were admitted, and which had their disk replaced. Invariant I14: the other nodes send
- * nothing that counts towards a quorum. A node that is no first member is admitted by the stop sign
- * that makes it a voter.
+ * nothing that counts towards a quorum. A node that is not an initial member is admitted by the
+ * stop sign that makes it a voter.
  */
 final class VotingRights {
 
@@ -36,8 +36,8 @@ final class VotingRights {
   private final SortedSet<NodeId> forgetful = new TreeSet<>();
 
   /**
-   * What nodes have durably noted about each other: by the node that was met, then by the node
-   * whose disk has the note.
+   * The durable peer records, indexed by the recorded node, then by the node that stores the
+   * record.
    */
   private final SortedMap<NodeId, SortedMap<NodeId, KnownPeer>> known = new TreeMap<>();
 

@@ -27,7 +27,7 @@ final class World<C, R> {
    */
   private static final long MEMBERS_SALT = 0x6D656D62657273L;
 
-  /** Does the same for the releases of the nodes. */
+  /** Separates the random numbers for the releases of the nodes from all others of the seed. */
   private static final long RELEASES_SALT = 0x72656C6561736573L;
 
   private final Plan<C, R> plan;

@@ -76,7 +76,7 @@ final class BrokenLogs {
     return reversed;
   }
 
-  /** Has a memory of peers that is none of the log's. */
+  /** Returns a log that uses the given peer memory instead of its own. */
   static DurableLog knowing(DurableLog log, PeerMemory peers) {
     return new ForwardingLog(log) {
       @Override
@@ -86,7 +86,7 @@ final class BrokenLogs {
     };
   }
 
-  /** Vouches for whom it has met, and shows nobody. */
+  /** Reports each peer record as durable, but never returns one. */
   static PeerMemory shyPeers() {
     return new PeerMemory() {
       @Override

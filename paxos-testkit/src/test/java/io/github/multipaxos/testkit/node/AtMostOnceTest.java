@@ -9,7 +9,7 @@ import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Rules C4 and C6. What a leader that died had been given, the next one is given too. */
+/** Rules C4 and C6. Commands sent to a leader that died are retried at the next leader. */
 class AtMostOnceTest {
 
   /** How far a command comes before its leader dies. */

@@ -15,7 +15,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A node may be closed by the very threads that its end has to wait for. */
+/** A node may be closed from the threads that its shutdown waits for. */
 class CallbackTest {
 
   /** Has the action run on one of the node's own threads. */

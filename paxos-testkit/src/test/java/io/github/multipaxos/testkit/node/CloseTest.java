@@ -22,9 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/**
- * A node that is closed leaves in good order: what can be finished is, and the rest is answered.
- */
+/** Graceful shutdown: a node completes the operations that it can, and fails the others. */
 class CloseTest {
 
   private static final Duration LONG = Duration.ofSeconds(50);

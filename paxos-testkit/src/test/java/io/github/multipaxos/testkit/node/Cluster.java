@@ -63,9 +63,9 @@ final class Cluster<M extends StateMachine<String, String>> implements AutoClose
   }
 
   /**
-   * A cluster in which {@link #LEADER} leads for as long as the test runs, whatever the threads of
-   * this process are held up by: node 1 campaigns soon and hands over, and the others bear minutes
-   * of silence. Not started yet.
+   * A cluster in which {@link #LEADER} leads for as long as the test runs, even if threads of this
+   * process stall: node 1 campaigns early and transfers leadership, and the others have election
+   * timeouts of minutes. Not started yet.
    */
   static Cluster<Journal> steady(int size) {
     Cluster<Journal> cluster = quick(size);
@@ -99,7 +99,7 @@ final class Cluster<M extends StateMachine<String, String>> implements AutoClose
     return this;
   }
 
-  /** Has the leader of the moment hand over until that node leads. */
+  /** Requests leadership transfers until that node leads. */
   void makeLead(int id) {
     while (!seat(id).leads()) {
       Answer.of(awaitLeader().node().transferLeadership(NodeId.of(id)));
@@ -137,7 +137,7 @@ final class Cluster<M extends StateMachine<String, String>> implements AutoClose
     }
   }
 
-  // Who there is
+  // Members
 
   String name() {
     return name;

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Rules D5 and L11, on real files and real sockets: records rot while nobody looks. */
+/** Rules D5 and L11, on real files and real sockets: records are silently corrupted. */
 class DamagedFilesTest {
 
   private static final int COMMANDS = 20;

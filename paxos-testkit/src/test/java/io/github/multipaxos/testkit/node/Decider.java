@@ -58,13 +58,13 @@ final class Decider {
     }
   }
 
-  /** Waits until so many more keys are decided. */
+  /** Waits until the given number of additional keys is decided. */
   void awaitMore(int keys) {
     int before = decided.size();
     decided.await(keys + " more keys by " + name, all -> all.size() >= before + keys);
   }
 
-  /** Ends, and returns what it was told of each key. May be called again. */
+  /** Stops, and returns the value received for each key. May be called again. */
   SortedMap<String, String> end() {
     clock.shutdown();
     try {

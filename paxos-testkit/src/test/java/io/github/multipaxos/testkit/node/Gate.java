@@ -3,7 +3,7 @@ package io.github.multipaxos.testkit.node;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 
-/** Holds up whoever comes, until the test opens it. */
+/** Blocks every calling thread until the test opens it. */
 final class Gate {
 
   private final CountDownLatch reached = new CountDownLatch(1);

@@ -7,7 +7,7 @@ import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.testkit.memory.MemoryNetwork.SentMessage;
 import org.junit.jupiter.api.Test;
 
-/** Rule D5, of damage that is come across while a node runs. */
+/** Rule D5, for damage that is detected while a node runs. */
 class HealingTest {
 
   private final SpyLog[] log = new SpyLog[1];

@@ -21,7 +21,7 @@ import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.Test;
 
-/** What a listener is told, and what it can do to the node: nothing. */
+/** A listener receives the events of a node, and cannot harm the node. */
 class ListenerTest {
 
   @Test

@@ -65,7 +65,7 @@ final class Load {
             });
   }
 
-  /** Waits until so many more commands have succeeded. */
+  /** Waits until the given number of additional commands has succeeded. */
   void awaitSuccesses(int more) {
     int before = ended.size();
     ended.await(

@@ -25,7 +25,7 @@ final class Logs {
     }
   }
 
-  /** Returns the log that the node has open in this life. */
+  /** Returns the log that the node has open since its last start. */
   SpyLog of(Seat<Journal> seat) {
     return logs.get(seat.id());
   }
@@ -37,9 +37,9 @@ final class Logs {
   }
 
   /**
-   * Takes two snapshots on each of these nodes, something being written before and in between, and
-   * waits until their logs have let go of what lies below the first. That has all that was written
-   * until now, on each of them; the second is the same on all.
+   * Takes two snapshots on each of these nodes, with writes before and in between, and waits until
+   * their logs are compacted up to the first. On each node, the first snapshot covers all earlier
+   * writes; the second is the same on all nodes.
    */
   void compact(List<Seat<Journal>> seats) {
     String before = cluster.seat(1).write();

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What callers hear when there is nobody, or nobody any more, to do what they ask. */
+/** The outcomes that callers receive when there is no quorum. */
 class NoQuorumTest {
 
   private static final Duration SHORT = Duration.ofMillis(500);

@@ -13,7 +13,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.assertj.core.api.Condition;
 import org.junit.jupiter.api.Test;
 
-/** What is too much is refused at once, and forgotten once it is over. */
+/** An overloaded node rejects operations at once, and recovers when the overload ends. */
 class OverloadTest {
 
   @Test

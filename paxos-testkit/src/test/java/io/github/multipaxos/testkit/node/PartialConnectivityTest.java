@@ -16,8 +16,8 @@ import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
 /**
- * Links between healthy nodes that stay broken. Whoever is connected to a majority, over however
- * many others, must be served: after five seconds, and then within one.
+ * Links between healthy nodes that stay broken. A node that is connected to a majority, through any
+ * number of relays, must be served: after five seconds, and then within one.
  *
  * <p>Five nodes have 45,960 topologies in which links may work in one direction only. The build
  * tries one of {@code -Dtopologies.each} of them (100), beginning with {@code -Dtopologies.first}

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.github.multipaxos.RejectedException;
 import org.junit.jupiter.api.Test;
 
-/** A node whose log runs short of something takes commands again as soon as the log can go on. */
+/** A node accepts commands again as soon as a resource shortage of its log ends. */
 class ShortageTest {
 
   private static final Answer STORAGE = new Answer.Rejected(RejectedException.Reason.STORAGE);

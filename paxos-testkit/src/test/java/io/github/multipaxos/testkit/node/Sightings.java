@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.function.Predicate;
 
 /**
- * What a test has seen so far, in order, and a way to wait for more without asking again and again.
+ * Records observations in order, and lets a test wait for more without polling.
  *
  * @param <T> what is seen
  */

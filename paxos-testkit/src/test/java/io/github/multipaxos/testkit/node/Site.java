@@ -21,7 +21,7 @@ import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** One member with real files and real sockets, and what can become of its directory. */
+/** One member with real files and real sockets, and faults for its data directory. */
 final class Site implements AutoCloseable {
 
   private static final FileLogOptions LOG = FileLogOptions.DEFAULT.withSegmentBytes(1 << 20);
@@ -56,7 +56,7 @@ final class Site implements AutoCloseable {
     return new Site(others, id.value(), directory);
   }
 
-  /** Starts a node. Its state machine and what is heard of it begin anew. */
+  /** Starts a node. It gets a new state machine and an empty list of events. */
   Site start() throws IOException {
     Journal fresh = new Journal(id);
     journal = fresh;

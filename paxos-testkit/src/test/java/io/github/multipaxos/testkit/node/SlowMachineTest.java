@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
-/** A state machine that is far too slow costs its own node time, and nobody anything else. */
+/** A very slow state machine delays only its own node. */
 class SlowMachineTest {
 
   private static final long QUEUE_BYTES = 16 << 10;

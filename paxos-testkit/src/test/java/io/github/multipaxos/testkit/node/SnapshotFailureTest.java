@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** What a node does when a snapshot fails: without one it goes on, with half of one it does not. */
+/** A node continues without a snapshot, but stops if one was only partly restored. */
 class SnapshotFailureTest {
 
   private static final Answer STORAGE = new Answer.Rejected(RejectedException.Reason.STORAGE);

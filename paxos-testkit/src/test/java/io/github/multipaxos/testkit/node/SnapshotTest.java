@@ -10,7 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Nodes that take snapshots, let go of their logs, and start from both. */
+/** Nodes that take snapshots, compact their logs, and start from both. */
 class SnapshotTest {
 
   private static List<String> write(Seat<Journal> seat, int count) {

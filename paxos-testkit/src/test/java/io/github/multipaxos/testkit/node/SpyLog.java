@@ -12,9 +12,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
 
-/**
- * A log that tells what is read back from it, and does what a test wants before it does its own.
- */
+/** A log that records reads, and runs the hooks of a test before its own operations. */
 final class SpyLog extends ForwardingLog {
 
   /** Decrees read back, and by which thread. */
@@ -59,12 +57,12 @@ final class SpyLog extends ForwardingLog {
     return readBacks;
   }
 
-  /** The failures that the node has been told of. */
+  /** The failures that were reported to the node. */
   Sightings<String> failures() {
     return failures;
   }
 
-  /** Up to which slots the log was told to let go. */
+  /** The slots through which compaction was requested. */
   Sightings<Long> compactions() {
     return compactions;
   }

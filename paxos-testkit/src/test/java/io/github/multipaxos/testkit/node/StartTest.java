@@ -31,7 +31,7 @@ import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-/** How a node begins, or does not, and what it tells of itself. */
+/** Successful and failed starts of a node, and the status that it reports. */
 class StartTest {
 
   private final MemoryDisk disk = new MemoryDisk();

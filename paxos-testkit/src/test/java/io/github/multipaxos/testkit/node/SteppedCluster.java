@@ -26,7 +26,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
- * Nodes 1 to n in one thread, which a test gives their time. Everything else takes none, so the
+ * Nodes 1 to n in one thread, on a clock that the test advances. Nothing else takes time, so the
  * same calls always lead to the same run.
  */
 final class SteppedCluster {

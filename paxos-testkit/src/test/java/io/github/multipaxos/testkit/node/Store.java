@@ -14,7 +14,7 @@ import java.util.TreeMap;
 
 /**
  * A key-value store that does what the checker's model says, so that only replication can be at
- * fault. A command is three words: what to do, a key, and what with.
+ * fault. A command is three words: operation, key and argument.
  */
 final class Store implements StateMachine<String, String> {
 

@@ -3,7 +3,7 @@ package io.github.multipaxos.testkit.node;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** Looks at the threads of this process from outside, where there is nobody who could tell. */
+/** Inspects the threads of this process, for states that no API reports. */
 final class Threads {
 
   private Threads() {}

@@ -7,7 +7,7 @@ import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
-/** Leadership that is handed over on request. */
+/** Leadership transfer on request. */
 class TransferTest {
 
   /** Nothing but a pause of this very process could bring that about. */
@@ -102,7 +102,7 @@ class TransferTest {
   void isRefusedOnceTheNodeIsClosed() {
     try (Cluster<Journal> cluster = Cluster.steady(3).startLed()) {
       Seat<Journal> leader = cluster.seat(Cluster.LEADER);
-      cluster.isolate(leader.id()); // so that it cannot hand over
+      cluster.isolate(leader.id()); // so that it cannot transfer leadership
       leader.node().close();
 
       CompletableFuture<Void> refused = leader.node().transferLeadership(NodeId.of(3));

@@ -23,7 +23,7 @@ import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** A key has one value, for whoever asks, wherever and whenever. */
+/** A key has one value, for every client, on every node and at all times. */
 class WriteOnceRegisterTest {
 
   private static final Duration SHORT = Duration.ofMillis(100);

@@ -4,7 +4,7 @@
  * <p>Nothing here may depend on speed. Where a test needs one leader for as long as it runs it
  * takes a {@linkplain io.github.multipaxos.testkit.node.Cluster#steady steady} cluster; where
  * leaders must change it takes a {@linkplain io.github.multipaxos.testkit.node.Cluster#quick quick}
- * one, and reckons with changes it did not ask for. Read {@code Cluster} first.
+ * one, and tolerates additional leader changes. Read {@code Cluster} first.
  */
 @NullMarked
 package io.github.multipaxos.testkit.node;

@@ -48,7 +48,7 @@ final class TracedCluster {
     voters.forEach(id -> nodes.put(id, new TracedReplica(id, membership, trace, this::send)));
   }
 
-  /** Runs until the trace is full, or for so many moments. */
+  /** Runs until the trace is full, or for the given number of moments. */
   Trace run(int moments) {
     for (int i = 0; i < moments && !trace.isFull(); i++) {
       moment();

@@ -28,7 +28,7 @@ final class Dialler implements Connection.Handler {
 
   private static final Logger LOG = AsyncLogger.of(Dialler.class);
 
-  /** What Netty writes before the message of the operating system. */
+  /** The prefix that Netty adds to an error message of the operating system. */
   private static final Pattern NATIVE_PREFIX =
       Pattern.compile("^\\w+\\(\\.\\.\\) failed with error\\(-?\\d+\\): ");
 

@@ -53,7 +53,7 @@ final class ClientTls implements AutoCloseable {
     return context;
   }
 
-  /** Says that nothing follows, as TLS requires before the end of a connection. */
+  /** Sends {@code close_notify}, as TLS requires before the end of a connection. */
   static void finish(Channel channel, Runnable then) {
     SslHandler handler = channel.pipeline().get(SslHandler.class);
     if (handler == null) {

@@ -275,7 +275,7 @@ final class ConnectionHandler extends SimpleChannelInboundHandler<Request> {
   }
 
   /**
-   * Tells whether to read more requests. Reading stops at the limits and resumes at half of them,
+   * Returns whether to read more requests. Reading stops at the limits and resumes at half of them,
    * to avoid frequent changes.
    */
   private boolean hasRoom(Channel channel) {

@@ -53,7 +53,9 @@ final class FailureReplies {
             + " ms, while the request waited for earlier requests of the same connection");
   }
 
-  /** Tells whether the request only reads. Its outcome is never unknown, whatever its batch did. */
+  /**
+   * Returns whether the request only reads. Its outcome is never unknown, whatever its batch did.
+   */
   private static boolean isQuery(RequestAction action) {
     return action instanceof RequestAction.DescribeServer
         || action instanceof RequestAction.DescribeMembers

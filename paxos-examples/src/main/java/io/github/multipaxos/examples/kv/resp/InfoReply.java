@@ -85,7 +85,7 @@ record InfoReply(int port, long startNanos) {
     return lines;
   }
 
-  /** Returns whether this node votes, learns, joins or leaves; {@code none} if it is no member. */
+  /** Returns whether this node votes, learns, joins or leaves; {@code none} for a non-member. */
   private static String membership(NodeStatus status) {
     ConfiguredMember self = status.members().members().get(status.identity().node());
     return self == null ? "none" : self.kind().name().toLowerCase(Locale.ROOT);

@@ -30,7 +30,7 @@ final class OpenTransaction {
     this.maxBytes = maxBytes;
   }
 
-  /** Tells whether commands are queued instead of executed. */
+  /** Returns whether commands are queued instead of executed. */
   boolean isOpen() {
     return isOpen;
   }

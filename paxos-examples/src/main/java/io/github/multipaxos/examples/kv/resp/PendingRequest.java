@@ -58,7 +58,7 @@ final class PendingRequest {
     replyBytes = reply.bytes();
   }
 
-  /** Tells whether the server closes the connection after this reply. */
+  /** Returns whether the server closes the connection after this reply. */
   boolean closesConnection() {
     return action instanceof RequestAction.ReplyAndClose;
   }

@@ -26,7 +26,7 @@ final class ReplyWriter {
     unwritten.push(List.of(reply).iterator());
   }
 
-  /** Tells whether the last reply has been written completely. */
+  /** Returns whether the last reply has been written completely. */
   boolean isIdle() {
     return unwritten.isEmpty();
   }

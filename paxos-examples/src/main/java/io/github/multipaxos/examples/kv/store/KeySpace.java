@@ -94,7 +94,7 @@ final class KeySpace {
   }
 
   /**
-   * Tells whether a key was set or removed after the given version. May return true for a missing
+   * Returns whether a key was set or removed after the given version. May return true for a missing
    * key that has never existed.
    */
   boolean hasChanged(Blob key, long version) {

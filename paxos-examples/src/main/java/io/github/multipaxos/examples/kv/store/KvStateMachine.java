@@ -68,7 +68,7 @@ public final class KvStateMachine implements StateMachine<KvCommand, Reply> {
     return timeMillis;
   }
 
-  /** Tells whether any key has an expiry. Thread-safe. */
+  /** Returns whether any key has an expiry. Thread-safe. */
   public boolean hasExpiringKeys() {
     return earliestExpiryMillis != Entry.NEVER;
   }

@@ -72,7 +72,7 @@ class HandshakeTest {
     return outcome(Handshake.answering(local, known), hello);
   }
 
-  /** As a connection does: whoever is admitted is remembered before anything else. */
+  /** As a connection does: an admitted peer is recorded before anything else. */
   private static HandshakeResult outcome(Handshake handshake, Hello hello)
       throws MalformedFrameException {
     HandshakeResult outcome = handshake.receive(hello);
