@@ -213,6 +213,6 @@ class ProtobufComparisonTest {
     assertThat(few.decode(body(most))).isEqualTo(new Frame.MessageFrame(most));
     assertThatThrownBy(() -> few.decode(body(accept(64 - 3, 0))))
         .isInstanceOf(MalformedFrameException.class)
-        .hasMessageContaining("parts");
+        .hasMessageContaining("submessages");
   }
 }
