@@ -2,6 +2,7 @@ package io.github.multipaxos.transport.netty.tls;
 
 import java.io.IOException;
 import java.time.Duration;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import javax.net.ssl.SSLContext;
 
@@ -15,9 +16,10 @@ public final class RotatingContext implements Supplier<SSLContext> {
   private static final long PERIOD_NANOS = Duration.ofSeconds(10).toNanos();
 
   private final RotatingCredentials credentials;
+  private final LongSupplier nanos;
   private Credentials used;
   private SSLContext context;
-  private long lastNanos = System.nanoTime();
+  private long lastNanos;
 
   /**
    * Reads the files for the first time.
@@ -26,6 +28,12 @@ public final class RotatingContext implements Supplier<SSLContext> {
    * @throws IOException if a file cannot be read
    */
   public RotatingContext(PemFiles files) throws IOException {
+    this(files, System::nanoTime);
+  }
+
+  RotatingContext(PemFiles files, LongSupplier nanos) throws IOException {
+    this.nanos = nanos;
+    this.lastNanos = nanos.getAsLong();
     this.credentials = RotatingCredentials.read(files);
     this.used = credentials.current();
     this.context = used.context();
@@ -33,8 +41,11 @@ public final class RotatingContext implements Supplier<SSLContext> {
 
   @Override
   public synchronized SSLContext get() {
-    long now = System.nanoTime();
+    long now = nanos.getAsLong();
     if (now - lastNanos >= PERIOD_NANOS) {
+      if (now - lastNanos >= 2 * PERIOD_NANOS) {
+        credentials.reload(); // new files take two readings, and the old ones may have expired
+      }
       lastNanos = now;
       credentials.reload();
       use(credentials.current());

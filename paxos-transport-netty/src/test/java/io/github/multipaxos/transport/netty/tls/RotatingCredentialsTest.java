@@ -13,6 +13,8 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
+import javax.net.ssl.SSLContext;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -192,5 +194,18 @@ class RotatingCredentialsTest {
   @Test
   void saysHowLongTheCertificateIsValid() {
     assertThat(credentials.validity()).isBetween(Duration.ofDays(29), Duration.ofDays(30));
+  }
+
+  @Test
+  void givesTheFirstConnectionAfterAnIdleTimeTheNewCertificate() throws Exception {
+    AtomicLong nanos = new AtomicLong();
+    RotatingContext context = new RotatingContext(files, nanos::get);
+    SSLContext before = context.get();
+    AUTHORITY.write(directory, AUTHORITY.issue("orders", 1));
+    assertThat(context.get()).isSameAs(before);
+
+    nanos.set(Duration.ofMinutes(1).toNanos());
+
+    assertThat(context.get()).isNotSameAs(before);
   }
 }
