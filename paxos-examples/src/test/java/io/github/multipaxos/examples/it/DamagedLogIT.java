@@ -32,7 +32,9 @@ class DamagedLogIT {
   @Test
   void repairsADifferentSegmentOnEachOfThreeNodes() throws IOException {
     Random random = new Random(3);
-    try (KvCluster cluster = KvCluster.start(3, directory, "--segment-size", "1MiB");
+    try (KvCluster cluster =
+            KvCluster.start(3, directory, "--segment-size", "1MiB", "--status-port", "0");
+        LivenessProbe probe = LivenessProbe.start(cluster);
         KvWorkload workload = KvWorkload.start(cluster, CLIENTS)) {
       fill(cluster.awaitLeader());
       CrashIT.awaitProgress(workload, 200);
@@ -51,6 +53,7 @@ class DamagedLogIT {
 
       CrashIT.awaitProgress(workload, 200);
       CrashIT.verify(cluster, workload);
+      probe.verify();
       for (KvProcess node : cluster.nodes()) {
         assertThat(node.logged("has lost records"))
             .as("log of node %s about its corrupt segment", node.id())

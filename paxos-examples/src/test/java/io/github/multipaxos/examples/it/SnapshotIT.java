@@ -29,7 +29,9 @@ class SnapshotIT {
   @Test
   void survivesCrashesWhileTakingSnapshots() {
     Random random = new Random(1);
-    try (KvCluster cluster = KvCluster.start(3, directory, "--snapshot-every", OFTEN);
+    try (KvCluster cluster =
+            KvCluster.start(3, directory, "--snapshot-every", OFTEN, "--status-port", "0");
+        LivenessProbe probe = LivenessProbe.start(cluster);
         KvWorkload workload = KvWorkload.start(cluster, CLIENTS)) {
       for (int round = 0; round < ROUNDS; round++) {
         CrashIT.awaitProgress(workload, 200 + random.nextInt(400));
@@ -41,6 +43,7 @@ class SnapshotIT {
 
       assertThat(snapshotSlot(cluster.node(1))).isPositive();
       CrashIT.verify(cluster, workload);
+      probe.verify();
       System.out.println(ROUNDS + " killed while snapshots are taken: " + workload);
     }
   }
@@ -48,7 +51,9 @@ class SnapshotIT {
   @Test
   void survivesCrashesWhileFetchingAndInstallingASnapshot() {
     Random random = new Random(2);
-    try (KvCluster cluster = KvCluster.start(3, directory, "--snapshot-every", OFTEN);
+    try (KvCluster cluster =
+            KvCluster.start(3, directory, "--snapshot-every", OFTEN, "--status-port", "0");
+        LivenessProbe probe = LivenessProbe.start(cluster);
         KvWorkload workload = KvWorkload.start(cluster, CLIENTS)) {
       fill(cluster.awaitLeader(), 300, 64);
       for (int round = 0; round < ROUNDS; round++) {
@@ -63,6 +68,7 @@ class SnapshotIT {
       CrashIT.awaitProgress(workload, 300);
 
       CrashIT.verify(cluster, workload);
+      probe.verify();
       System.out.println(ROUNDS + " killed while a snapshot is fetched: " + workload);
     }
   }
@@ -70,7 +76,9 @@ class SnapshotIT {
   /** The node misses ten times the log that the other nodes keep. */
   @Test
   void catchesUpUnderLoadInAtMostTwoTransfersAndKeepsTheDiskBounded() {
-    try (KvCluster cluster = KvCluster.start(3, directory, "--snapshot-every", "1MiB");
+    try (KvCluster cluster =
+            KvCluster.start(3, directory, "--snapshot-every", "1MiB", "--status-port", "0");
+        LivenessProbe probe = LivenessProbe.start(cluster);
         KvWorkload workload = KvWorkload.start(cluster, CLIENTS)) {
       KvProcess leader = cluster.awaitLeader();
       KvProcess lagging =
@@ -84,6 +92,7 @@ class SnapshotIT {
           .until(() -> snapshotSlot(lagging) > 0);
       CrashIT.awaitProgress(workload, 300);
       CrashIT.verify(cluster, workload);
+      probe.verify();
 
       assertThat(lagging.logged("installs snapshot")).isBetween(1L, 2L);
       assertThat(diskBytes(leader)).isLessThan(24L << 20);
