@@ -45,6 +45,16 @@ final class AccessControl {
         && MessageDigest.isEqual(bytes(sent), bytes(password.get()));
   }
 
+  /** Returns what a request lacks that is not allowed. */
+  String requirement(HttpExchange exchange) {
+    if (exchange instanceof HttpsExchange) {
+      return (password.isPresent() ? "the password or " : "") + "a client certificate is required";
+    }
+    return password.isPresent()
+        ? "the password is required"
+        : "without a password, this page is served only under the name localhost";
+  }
+
   /** Returns whether the client has shown a certificate. The connection has verified it. */
   private static boolean hasCertificate(HttpsExchange exchange) {
     try {

@@ -3,8 +3,11 @@ package io.github.multipaxos.operations;
 import io.github.multipaxos.MembershipPreview;
 import io.github.multipaxos.NodeStatus;
 import io.github.multipaxos.PeerStatus;
+import io.github.multipaxos.model.ClusterConfiguration;
+import io.github.multipaxos.model.ConfiguredMember;
 import io.github.multipaxos.model.ConfiguredMember.Kind;
 import io.github.multipaxos.model.NodeId;
+import io.github.multipaxos.model.Versions;
 import java.util.List;
 import java.util.Locale;
 import java.util.SortedSet;
@@ -35,7 +38,7 @@ final class MembersText {
               add(
                   text,
                   node,
-                  member.isWitness() ? "witness" : member.kind().name().toLowerCase(Locale.ROOT),
+                  kind(member),
                   peer == null ? "this node" : connection(peer),
                   votes ? member.settings().weight() : "-",
                   votes ? member.settings().priority() : "-",
@@ -45,6 +48,17 @@ final class MembersText {
     text.append(problems.isEmpty() ? "" : "\n");
     problems.forEach(it -> text.append(it).append('\n'));
     return text.toString();
+  }
+
+  /** Returns the kind of a member in one word. */
+  static String kind(ConfiguredMember member) {
+    return member.isWitness() ? "witness" : member.kind().name().toLowerCase(Locale.ROOT);
+  }
+
+  /** Returns the versions that the cluster uses. */
+  static String versions(ClusterConfiguration members) {
+    Versions used = members.versions();
+    return "level " + used.level() + " and command version " + used.commands();
   }
 
   /** Returns in one word whether a member is connected. */

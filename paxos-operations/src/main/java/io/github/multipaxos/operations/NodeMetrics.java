@@ -66,6 +66,11 @@ public final class NodeMetrics implements AutoCloseable {
     return metrics;
   }
 
+  /** Returns the tags that name the node. */
+  Tags tags() {
+    return tags;
+  }
+
   private void addHealth() {
     gauge("paxos.live", "1 if the node processes events", it -> oneIf(it.health().isLive()));
     gauge(

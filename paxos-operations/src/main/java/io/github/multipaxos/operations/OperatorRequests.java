@@ -80,10 +80,7 @@ final class OperatorRequests {
   private Optional<HttpAnswer> refusal(HttpExchange exchange) {
     Headers request = exchange.getRequestHeaders();
     if (!access.isAllowed(exchange)) {
-      return Optional.of(
-          text(
-              401,
-              "a password, a certificate, or the name localhost is required to change anything"));
+      return Optional.of(text(401, access.requirement(exchange)));
     }
     if (!isEnabled) {
       return Optional.of(
@@ -109,7 +106,12 @@ final class OperatorRequests {
       return switch (path) {
         case "/members" ->
             node.changeMembers(MembershipWords.parse(words))
-                .thenApply(now -> "the members are " + now.members().keySet());
+                .thenApply(
+                    now ->
+                        "the members are "
+                            + now.members().keySet()
+                            + ", with "
+                            + MembersText.versions(now));
         case "/members/preview" ->
             CompletableFuture.completedFuture(
                 MembersText.preview(node.previewMembers(MembershipWords.parse(words))));

@@ -16,7 +16,7 @@ final class PrometheusMetrics implements AutoCloseable {
 
   PrometheusMetrics(PaxosNode<?, ?> node, Optional<Path> data) {
     metrics = NodeMetrics.bind(node, registry);
-    data.ifPresent(it -> new DiskSpaceMetrics(it.toFile()).bindTo(registry));
+    data.ifPresent(it -> new DiskSpaceMetrics(it.toFile(), metrics.tags()).bindTo(registry));
   }
 
   String scrape() {

@@ -81,8 +81,7 @@ final class RequestHandler implements HttpHandler {
     }
     if (!isAllowed) {
       exchange.getResponseHeaders().set("WWW-Authenticate", "Basic realm=\"paxos\"");
-      return new HttpAnswer(
-          401, TEXT, "a password, a certificate, or the name localhost is required\n");
+      return new HttpAnswer(401, TEXT, access.requirement(exchange) + "\n");
     }
     HttpAnswer file = files.get(path);
     if (file != null) {

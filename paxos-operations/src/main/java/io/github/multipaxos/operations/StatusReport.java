@@ -58,6 +58,9 @@ final class StatusReport {
     report.put("members", members(status));
     report.put("versions", versions(status.members().versions()));
     report.put("upgradeWaitsFor", status.delayingUpgrade().stream().map(NodeId::value).toList());
+    status
+        .certificateValidity()
+        .ifPresent(it -> report.put("certificateValidSeconds", it.toSeconds()));
     disk.ifPresent(it -> report.put("disk", disk(it)));
     report.put("events", history.newestFirst().stream().map(StatusReport::event).toList());
     return Json.of(report);
@@ -116,6 +119,7 @@ final class StatusReport {
       peer.problem().ifPresent(it -> member.put("problem", problem(it)));
       peer.behind().ifPresent(it -> member.put("behind", it));
     }
+    member.put("witness", configured.isWitness());
     Versions supported = status.supported().get(node);
     if (supported != null) {
       member.put("supports", versions(supported));

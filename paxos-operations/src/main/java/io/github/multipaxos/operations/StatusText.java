@@ -5,6 +5,7 @@ import io.github.multipaxos.NodeStatus;
 import io.github.multipaxos.PeerStatus;
 import io.github.multipaxos.model.ConfiguredMember;
 import io.github.multipaxos.model.NodeId;
+import java.time.Duration;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
@@ -53,6 +54,8 @@ final class StatusText {
         status.appliedSlot(),
         status.snapshotSlot(),
         status.pendingOperations());
+    add(text, "the cluster uses %s\n", MembersText.versions(status.members()));
+    status.certificateValidity().ifPresent(it -> add(text, "certificate: %s\n", validity(it)));
     text.append(newestFirst.isEmpty() ? "" : "\nlast events (UTC):\n");
     for (EventHistory.Entry event : newestFirst.stream().limit(EVENTS).toList()) {
       String times = event.count() > 1 ? " (" + event.count() + " times)" : "";
@@ -61,10 +64,16 @@ final class StatusText {
     return text.toString();
   }
 
+  private static String validity(Duration left) {
+    return left.isNegative()
+        ? "expired"
+        : "expires in " + left.toDays() + " days, " + left.toHoursPart() + " hours";
+  }
+
   private static void addMember(
       StringBuilder text, NodeId node, ConfiguredMember member, NodeStatus status) {
     boolean isLeader = status.leader().equals(Optional.of(node));
-    String role = isLeader ? "leader" : member.kind().name().toLowerCase(Locale.ROOT);
+    String role = isLeader ? "leader" : MembersText.kind(member);
     PeerStatus peer = status.peers().get(node);
     if (peer == null) {
       String behind = String.valueOf(status.knownSlot() - status.appliedSlot());

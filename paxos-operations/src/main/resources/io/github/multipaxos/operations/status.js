@@ -95,7 +95,8 @@ function members(status) {
     const isLeader = member.node === status.leader;
     const node = element('td', [
       `${member.node}`, element('span', member.self ? 'this node' : member.address, 'address')]);
-    const role = element('td', isLeader ? 'leader' : member.kind, isLeader ? 'leader' : '');
+    const kind = member.witness ? 'witness' : member.kind;
+    const role = element('td', isLeader ? 'leader' : kind, isLeader ? 'leader' : '');
     const connection = element('td', connectionOf(member), member.connected ? '' : 'down');
     const behind = element('td', member.behind === undefined ? '–' : number.format(member.behind),
       'number');
@@ -130,6 +131,10 @@ function facts(status) {
   if (status.disk) {
     shown.push(['Data directory', `${bytes(status.disk.usedBytes)}`]);
     shown.push(['Free disk space', bytes(status.disk.freeBytes)]);
+  }
+  const valid = status.certificateValidSeconds;
+  if (valid !== undefined) {
+    shown.push(['Certificate', valid < 0 ? 'expired' : `${plural(Math.floor(valid / 86400), 'day')} left`]);
   }
   byId('facts').replaceChildren(...shown.map(([name, value]) =>
     element('div', [element('dt', name), element('dd', value)])));

@@ -23,6 +23,7 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
@@ -107,6 +108,7 @@ class MachineMetricsTest {
       NodeMetrics.bind(node, registry);
 
       assertThat(value("paxos.certificate.valid")).isEqualTo(Duration.ofDays(9).toSeconds());
+      assertThat(StatusText.of(node.status(), List.of())).contains("expires in 9 days");
     }
   }
 

@@ -183,4 +183,22 @@ class NodeMetricsTest {
       assertThat(Files.readString(Path.of("../docs/operations.md"))).contains(names);
     }
   }
+
+  @Test
+  void countsFailedQueriesAndUnknownOutcomes() {
+    try (MemoryCluster<Total, Long, Long> cluster = Total.cluster(3)) {
+      PaxosNode<Long, Long> node = leaderOf(cluster);
+      NodeMetrics.bind(node, registry);
+
+      node.read(Consistency.LOCAL, () -> List.of().get(0));
+      awaitValue(1, "paxos.reads", "outcome", "failed", "reason", "exception");
+
+      cluster.network().loseIf(sent -> sent.message() instanceof Message.Accepted);
+      node.propose(1L);
+      awaitValue(1, "paxos.proposals", "outcome", "unknown", "reason", "deadline");
+
+      cluster.network().loseIf(sent -> true);
+      awaitValue(0, "paxos.leading");
+    }
+  }
 }

@@ -294,4 +294,15 @@ class OperationsServerTest {
     assertThat(new OperationsOptions(everywhere, Optional.of(PASSWORD)).toString())
         .doesNotContain(PASSWORD);
   }
+
+  @Test
+  void showsTheDiskOfTheNodeInItsMetrics(@TempDir Path data) throws Exception {
+    try (OperationsServer server = serve(OperationsOptions.onPort(0).withData(data))) {
+      String tags = "{cluster=\"memory\",node=\"1\",path=\"" + data + "\"} ";
+
+      assertThat(get(server, "metrics").body())
+          .contains("disk_free_bytes" + tags)
+          .contains("disk_total_bytes" + tags + (double) data.toFile().getTotalSpace());
+    }
+  }
 }

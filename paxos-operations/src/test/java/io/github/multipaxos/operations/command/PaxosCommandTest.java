@@ -76,7 +76,8 @@ class PaxosCommandTest {
     assertThat(terminal.ask(node, "members", "replace", 3, 4, cluster.addressOf(4)))
         .as(terminal.err())
         .isZero();
-    assertThat(terminal.out()).isEqualTo("the members are [1, 2, 4]\n");
+    assertThat(terminal.out())
+        .isEqualTo("the members are [1, 2, 4], with level 1 and command version 1\n");
     assertThat(terminal.ask(node, "members")).isZero();
     assertThat(terminal.out())
         .startsWith("NODE  KIND     CONNECTION ")
@@ -127,7 +128,8 @@ class PaxosCommandTest {
   void upgradesTheCluster() {
     assertThat(terminal.ask(node, "members", "upgrade")).as(terminal.err()).isZero();
 
-    assertThat(terminal.out()).isEqualTo("the members are [1, 2, 3]\n");
+    assertThat(terminal.out())
+        .isEqualTo("the members are [1, 2, 3], with level 2 and command version 1\n");
   }
 
   @ParameterizedTest
