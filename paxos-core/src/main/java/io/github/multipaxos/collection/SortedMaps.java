@@ -19,19 +19,19 @@ public final class SortedMaps {
     return readOnly(new TreeMap<>(map));
   }
 
-  /** Returns an unmodifiable view, which shows later changes of the map. */
+  /** Returns an unmodifiable view, which reflects later changes to the map. */
   public static <K, V> SortedMap<K, V> readOnly(SortedMap<K, V> map) {
     return new ReadOnlySortedMap<>(map);
   }
 
-  /** Removes all keys up to the given one, which is removed too. */
+  /** Removes all keys less than or equal to {@code last}. */
   public static void removeThrough(NavigableMap<Long, ?> map, long last) {
     while (!map.isEmpty() && map.firstKey() <= last) {
       map.pollFirstEntry();
     }
   }
 
-  /** Removes all keys above the given one, which stays. */
+  /** Removes all keys greater than {@code last}. */
   public static void removeAbove(NavigableMap<Long, ?> map, long last) {
     while (!map.isEmpty() && map.lastKey() > last) {
       map.pollLastEntry();

@@ -28,7 +28,9 @@ public record Decrees(
     this(firstSlot, decrees, chosenThrough, firstRetained, PrefixHash.NONE);
   }
 
-  /** Creates a response of a node whose log still has every slot, without a hash of the prefix. */
+  /**
+   * Creates a response from a node whose log still has every slot, without a hash of the prefix.
+   */
   public Decrees(long firstSlot, List<Decree> decrees, long chosenThrough) {
     this(firstSlot, decrees, chosenThrough, 1);
   }

@@ -7,7 +7,7 @@ import io.github.multipaxos.model.CommandId;
  * change.
  *
  * @param request the id of the request
- * @param reason why, for the operator; at most {@value #MAX_REASON} characters
+ * @param reason an explanation for the operator; at most {@value #MAX_REASON} characters
  */
 public record MembershipRefused(CommandId request, String reason) implements Message.Membership {
 

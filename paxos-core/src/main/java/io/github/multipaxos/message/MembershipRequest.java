@@ -3,10 +3,10 @@ package io.github.multipaxos.message;
 import io.github.multipaxos.model.ClusterConfiguration;
 
 /**
- * Asks the leader to change the members. Valid only in one epoch, so a repeated request has no
+ * Asks the leader for a membership change. Valid only in one epoch, so a repeated request has no
  * effect (rule M8).
  *
- * @param next the wanted configuration of the next epoch. The request is valid only in the epoch
+ * @param next the requested configuration of the next epoch. The request is valid only in the epoch
  *     before {@code next.epoch()}, and has the id {@code next.request()}
  */
 public record MembershipRequest(ClusterConfiguration next) implements Message.Membership {

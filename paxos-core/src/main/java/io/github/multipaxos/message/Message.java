@@ -23,16 +23,14 @@ public sealed interface Message {
 
   /**
    * A message that asserts durable state: the records created with it are synced before it is sent
-   * (rule D1). It is a separate type so that the compiler prevents sending one too early.
+   * (rule D1). It is a separate type so that an attempt to send one too early can be detected.
    */
   sealed interface Vow extends Message permits Prepare, Promise, Accepted {}
 
   /** A message about links, handled below the protocol (rule K1). */
   sealed interface Routing extends Message permits Reachability, Relayed, Introduction {}
 
-  /**
-   * A message about operations of clients: forwarded commands and read indexes (rules C2 and R1).
-   */
+  /** A message about client operations: forwarded commands and read indexes (rules C2 and R1). */
   sealed interface Client extends Message
       permits Forward, Refused, ReadIndexRequest, ReadIndexResponse {}
 
@@ -73,8 +71,8 @@ public sealed interface Message {
    * time after a restart (rule P1).
    *
    * @param ballot the ballot, owned by the sender
-   * @param firstSlot the first slot above the sender's chosen prefix. The promise covers this slot
-   *     and all later ones
+   * @param firstSlot the first slot above the sender's chosen prefix, or the start of the next page
+   *     requested. The promise covers this slot and all later ones
    * @param released the ballot of the leader that transferred its leadership to the sender, and no
    *     longer holds a lease in that ballot (rule R7); {@link Ballot#NONE} if there was no
    *     leadership transfer
@@ -106,7 +104,7 @@ public sealed interface Message {
    *     (rule A8)
    * @param votes the sender's latest votes in these slots above {@code chosenThrough}, in slot
    *     order. A slot without a vote is absent
-   * @param clockMillis the sender's wall clock, in milliseconds since the epoch (rule T1)
+   * @param clockMillis the sender's wall clock, in milliseconds since the Unix epoch (rule T1)
    */
   record Promise(
       Ballot ballot,
@@ -185,14 +183,14 @@ public sealed interface Message {
   record Chosen(Ballot ballot, long through) implements Message {}
 
   /**
-   * Heartbeat of the leader. Prevents elections, and confirms linearizable reads by its round (rule
-   * R2).
+   * Heartbeat of the leader. Suppresses elections, and starts a round that confirms leadership for
+   * linearizable reads (rule R2).
    *
    * @param ballot the leader's ballot
    * @param round the number of the confirmation round in this ballot, from 1
    * @param barrierSlot the slot of the leader's first no-op. Lower slots may have been chosen in
    *     earlier ballots, so the leader knows the whole chosen prefix only when this slot is chosen
-   *     (rule C4); 0 while the leader is still recovering
+   *     (rule C4)
    * @param chosenThrough the leader's chosen prefix, as in {@link Chosen}
    * @param agreed the state hash on which a majority of the replicas agrees (rule L10)
    */
@@ -214,7 +212,7 @@ public sealed interface Message {
    * @param guardMillis the lease guard, in milliseconds of the sender's clock: for this time the
    *     sender promises no higher ballot to any other node (rule R5); 0 without leases
    * @param state the sender's latest state hash (rule L10)
-   * @param clockMillis the sender's wall clock, in milliseconds since the epoch (rule T1)
+   * @param clockMillis the sender's wall clock, in milliseconds since the Unix epoch (rule T1)
    */
   record HeartbeatAck(
       Ballot ballot,

@@ -5,7 +5,8 @@ import io.github.multipaxos.model.CommandId;
 import java.util.List;
 
 /**
- * Tells the origin of forwarded commands that they were not proposed.
+ * Tells the origin of forwarded commands that they were refused. The reason says whether an earlier
+ * copy may have been proposed.
  *
  * @param ballot the ballot of the {@link Forward}
  * @param ids the ids of the rejected commands

@@ -7,9 +7,9 @@ import io.github.multipaxos.model.NodeId;
  * K2).
  *
  * @param from the sender of {@code message}
- * @param process the number of the sender's process (rule K3)
+ * @param process the random id of the sender's process (rule K3)
  * @param to the receiver of {@code message}
- * @param hops how many more links the message may pass after this one
+ * @param hops how many more links the message may traverse after this one
  * @param message the relayed message, which is never a {@code Relayed} itself
  */
 public record Relayed(NodeId from, long process, NodeId to, int hops, Message message)

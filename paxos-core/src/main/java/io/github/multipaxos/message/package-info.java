@@ -3,7 +3,7 @@
  *
  * <p>Read {@link io.github.multipaxos.message.Message}: first the four messages of Paxos (prepare,
  * promise, accept, accepted), then those that make it efficient (chosen, heartbeat). The messages
- * for clients, for nodes that lag behind, for links and for members have files of their own.
+ * for clients, catch-up, routing and membership have files of their own.
  */
 @NullMarked
 package io.github.multipaxos.message;

@@ -2,7 +2,7 @@ package io.github.multipaxos.model;
 
 /**
  * The reason why a data directory lacks promises or votes that its node has made. A node with such
- * a directory must not take part under its old id again (rule N3).
+ * a directory must not rejoin under its old id (rule N3).
  */
 public enum Amnesia {
   /**
@@ -17,8 +17,8 @@ public enum Amnesia {
   /** The directory is a copy of one that another process has opened. */
   COPIED_DIRECTORY,
   /**
-   * The directory diverged from the state that a peer has recorded: it is an old copy that was
-   * opened again after it had been made.
+   * The directory diverged from the state that a peer has recorded: it is an old copy that has
+   * since been opened separately.
    */
   DIVERGED_DIRECTORY,
   /**
@@ -36,7 +36,7 @@ public enum Amnesia {
    * Returns a message for the operator that says what happened and what to do.
    *
    * @param judge the node that detected the problem
-   * @param met the entry that this node has for the peer
+   * @param met the entry that {@code judge} has for the peer
    * @param shown the identity that the peer has now
    */
   public String explain(NodeId judge, KnownPeer met, Identity shown) {

@@ -9,8 +9,8 @@ package io.github.multipaxos.model;
  * The epoch is the high part of the round, as in ZooKeeper's transaction ids, so every comparison
  * and every format takes it into account.
  *
- * @param round the epoch, and below it the number of the attempt in that epoch, in {@value
- *     #ATTEMPT_BITS} bits; 0 only in {@link #NONE}
+ * @param round the epoch in the high bits, and the attempt number within that epoch in the low
+ *     {@value #ATTEMPT_BITS} bits; 0 only in {@link #NONE}
  * @param node the node that may propose in this ballot
  */
 public record Ballot(long round, NodeId node) implements Comparable<Ballot> {
@@ -41,7 +41,7 @@ public record Ballot(long round, NodeId node) implements Comparable<Ballot> {
     return round >>> ATTEMPT_BITS;
   }
 
-  /** Returns the lowest ballot of {@code owner} in this epoch that is higher than this one. */
+  /** Returns the ballot of {@code owner} in the next round of this epoch. */
   public Ballot next(NodeId owner) {
     Ballot next = new Ballot(Math.addExact(round, 1), owner);
     if (next.epoch() != epoch()) {
@@ -67,8 +67,8 @@ public record Ballot(long round, NodeId node) implements Comparable<Ballot> {
   }
 
   /**
-   * Returns {@code attempt.node}, the format of logs, scenarios and messages; with {@code epoch:}
-   * before it after the first epoch.
+   * Returns {@code attempt.node}, the format of logs, scenarios and messages. After the first
+   * epoch, it is prefixed with {@code epoch:}.
    */
   @Override
   public String toString() {

@@ -5,15 +5,15 @@ import java.util.List;
 import java.util.OptionalLong;
 
 /**
- * The boot history of a data directory: how often it has been opened, and by which processes (rule
- * N1). A directory and its copy have the same history up to the copy, and different ones from then
- * on.
+ * The boot history of a data directory: how many times it has been opened, and by which processes
+ * (rule N1). A directory and its copy have the same history until the copy is made, and diverge
+ * from then on.
  *
  * <p>Every peer receives the history, so its size is limited: the processes of the last {@value
  * #MOST} boots are remembered.
  *
- * @param boot how often the directory has been opened
- * @param processes the random numbers of the processes that opened it, the latest first; at most
+ * @param boot how many times the directory has been opened
+ * @param processes the random ids of the processes that opened it, the latest first; at most
  *     {@value #MOST}
  */
 public record Boots(long boot, List<Long> processes) {
@@ -51,12 +51,12 @@ public record Boots(long boot, List<Long> processes) {
     return new Boots(Math.addExact(boot, 1), more);
   }
 
-  /** Returns the process number of the latest boot. The history must not be empty. */
+  /** Returns the process id of the latest boot. The history must not be empty. */
   public long process() {
     return processes.get(0);
   }
 
-  /** Returns the process number of a boot; empty if the history no longer contains that boot. */
+  /** Returns the process id of a boot; empty if the history no longer contains that boot. */
   public OptionalLong processOf(long ofBoot) {
     boolean isKnown = ofBoot <= boot && ofBoot > boot - processes.size();
     return isKnown ? OptionalLong.of(processes.get((int) (boot - ofBoot))) : OptionalLong.empty();

@@ -21,10 +21,10 @@ import java.util.function.ToLongFunction;
  *
  * @param epoch the number of the epoch, from 0
  * @param lastId the highest id that a member has ever had. No id is used twice, because votes under
- *     it would be taken for those of the earlier member
+ *     it would be mistaken for those of the earlier member
  * @param members the members, by id
  * @param quorums the quorum sizes in epochs without joining and leaving members. In other epochs, a
- *     majority of the present votes is a quorum
+ *     majority of the current voters' total weight is a quorum
  * @param request the request that led to this configuration; {@link #NO_REQUEST} for the first one
  * @param versions the versions that the cluster uses; all members support them
  */
@@ -42,7 +42,7 @@ public record ClusterConfiguration(
   /** The highest epoch number that fits into a {@link Ballot}. */
   public static final long LAST_EPOCH = Long.MAX_VALUE >>> Ballot.ATTEMPT_BITS;
 
-  /** The request of the first configuration, which no one has requested. */
+  /** The placeholder request id of a configuration that no client requested. */
   public static final CommandId NO_REQUEST = new CommandId(NodeId.NOBODY, 0, 0);
 
   /** No configuration yet: the members with which the node was started apply. */
@@ -149,9 +149,9 @@ public record ClusterConfiguration(
   }
 
   /**
-   * Returns the configuration of the next epoch in a change to the wanted members. If the change
-   * adds voters, they are {@link Kind#JOINING} in that epoch, and voters that are to be removed are
-   * {@link Kind#LEAVING} until the new ones have caught up.
+   * Returns the configuration of the next epoch in a change to the requested membership. If the
+   * change adds voters, they are {@link Kind#JOINING} in that epoch, and voters that are to be
+   * removed are {@link Kind#LEAVING} until the new ones have caught up.
    *
    * @param wanted the members when the change is complete
    * @param by the id of the request
@@ -201,9 +201,9 @@ public record ClusterConfiguration(
   }
 
   /**
-   * Returns a wanted member as it is at the beginning of the next epoch: a voter stays a voter with
-   * the same data directory, and a new voter is {@link Kind#JOINING}. If the directory of a voter
-   * is not recorded yet, because it is one of the first members, the one in the request is
+   * Returns a requested member's entry at the beginning of the next epoch: a voter stays a voter
+   * with the same data directory, and a new voter is {@link Kind#JOINING}. If the directory of a
+   * voter is not recorded yet, because it is one of the initial members, the one in the request is
    * recorded.
    */
   private ConfiguredMember beginning(NodeId node, ConfiguredMember wanted) {
@@ -279,7 +279,7 @@ public record ClusterConfiguration(
   }
 
   /**
-   * Returns the members for which an upgrade waits, because other members support newer versions.
+   * Returns the members that block an upgrade, because other members support newer versions.
    *
    * @param supported the versions that each member is known to support. A member without an entry
    *     counts as supporting only the versions that the cluster uses
@@ -298,10 +298,10 @@ public record ClusterConfiguration(
   }
 
   /**
-   * Returns the configuration with which a cluster continues that has permanently lost its quorum:
-   * a new member votes alone.
+   * Returns the configuration for recovery from a permanent loss of quorum: a new member is the
+   * only voter.
    *
-   * @param next a number above those of all epochs of the cluster
+   * @param next an epoch number higher than any that the cluster has used
    * @param node an id that no member has had before
    * @param incarnation the incarnation of its data directory
    */
@@ -319,7 +319,8 @@ public record ClusterConfiguration(
   /**
    * Decodes the encoded form that {@link #toBytes} returns.
    *
-   * @throws IllegalArgumentException if the bytes are no configuration, or one of a later release
+   * @throws IllegalArgumentException if the bytes are not a valid configuration, or use the format
+   *     of a later release
    */
   public static ClusterConfiguration of(Bytes encoded) {
     return ConfigurationFormat.decode(encoded);

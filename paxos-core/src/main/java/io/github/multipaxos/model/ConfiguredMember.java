@@ -19,7 +19,7 @@ public record ConfiguredMember(
 
   /** Whether a member votes. */
   public enum Kind {
-    /** Votes, also in the next epoch. */
+    /** Votes now, and remains a voter after any change in progress. */
     VOTER(true),
     /** Learns and applies everything, but does not vote: a read replica. */
     LEARNER(false),
@@ -34,7 +34,7 @@ public record ConfiguredMember(
       this.votes = votes;
     }
 
-    /** Returns whether such a member votes now. */
+    /** Returns whether a member of this kind votes now. */
     public boolean votes() {
       return votes;
     }
@@ -53,7 +53,7 @@ public record ConfiguredMember(
     this(kind, address, incarnation, VoterSettings.DEFAULT);
   }
 
-  /** Checks the length of the address, and that a learner has no settings of a voter. */
+  /** Checks the length of the address, and that a learner has no voter settings. */
   public ConfiguredMember {
     if (kind == Kind.LEARNER && !settings.equals(VoterSettings.DEFAULT)) {
       throw new IllegalArgumentException("a learner does not vote, so it cannot have " + settings);
@@ -64,18 +64,18 @@ public record ConfiguredMember(
     }
   }
 
-  /** Returns a copy of another kind. */
+  /** Returns a copy with the given kind. */
   public ConfiguredMember as(Kind other) {
     return new ConfiguredMember(
         other, address, incarnation, other == Kind.LEARNER ? VoterSettings.DEFAULT : settings);
   }
 
-  /** Returns a copy with another address. */
+  /** Returns a copy with the given address. */
   public ConfiguredMember at(String other) {
     return new ConfiguredMember(kind, other, incarnation, settings);
   }
 
-  /** Returns a copy that votes with this data directory. */
+  /** Returns a copy that is a voter with the given data directory incarnation. */
   public ConfiguredMember votingWith(long directory) {
     return new ConfiguredMember(Kind.VOTER, address, directory, settings);
   }

@@ -22,7 +22,7 @@ public sealed interface Decree permits Decree.CommandBatch, Decree.Noop, Decree.
      * Copies the list and checks that it is not empty.
      *
      * @param clockMillis the time that a quorum of wall clocks had reached when the leader created
-     *     the batch, in milliseconds since the epoch (rule T1)
+     *     the batch, in milliseconds since the Unix epoch (rule T1)
      * @param elapsedMillis the minimum by which the batch advances the replicated clock, in
      *     milliseconds: the time since the leader created the previous batch (rule T2)
      * @param commands at least one command, in the order in which they are applied
@@ -42,7 +42,8 @@ public sealed interface Decree permits Decree.CommandBatch, Decree.Noop, Decree.
     }
 
     /**
-     * Returns the time that a quorum of wall clocks had reached, in milliseconds since the epoch.
+     * Returns the time that a quorum of wall clocks had reached, in milliseconds since the Unix
+     * epoch.
      */
     public long clockMillis() {
       return clockMillis;
@@ -106,7 +107,7 @@ public sealed interface Decree permits Decree.CommandBatch, Decree.Noop, Decree.
 
   /**
    * The last decree of an epoch. Contains the members of the next epoch, which vote from the next
-   * slot on (rule M2). Stop signs are those of "Stoppable Paxos" (Lamport, Malkhi and Zhou, 2008).
+   * slot on (rule M2). Stop signs come from "Stoppable Paxos" (Lamport, Malkhi and Zhou, 2008).
    *
    * @param next the configuration of the next epoch
    * @param successor the member that campaigns at once in the next epoch, so that the cluster is

@@ -8,8 +8,8 @@ import java.util.TreeSet;
 
 /**
  * The set of voting members, with a number that counts its changes. Every data directory records
- * its epoch (rule N6). Quorums of two different sets of voters may not intersect, so a node that is
- * started with other voters could choose a second decree for a slot.
+ * its epoch (rule N6). Quorums of two different sets of voters need not intersect, so a node that
+ * is started with a different set of voters could choose a second decree for a slot.
  *
  * @param number the number of changes since the cluster was created
  * @param voters the ids of the voting members; their addresses are not part of the epoch

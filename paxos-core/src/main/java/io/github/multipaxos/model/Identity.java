@@ -6,7 +6,7 @@ package io.github.multipaxos.model;
  * @param cluster the cluster that the directory belongs to
  * @param node the member that the directory belongs to
  * @param incarnation a random number drawn when the directory was created. If a lost directory is
- *     created again, it has another incarnation and lacks the promises of the first
+ *     created again, it has a different incarnation and lacks the promises of the first
  * @param boots the boot history of the directory. In a backup or a copy, the boot count is lower
  *     than peers have seen, or the processes differ
  * @param opened the last position of the log when it was opened for this boot
@@ -24,7 +24,7 @@ public record Identity(
     return new Identity(cluster, node, incarnation, boots, position);
   }
 
-  /** Returns how often the directory has been opened, from 1. */
+  /** Returns how many times the directory has been opened, from 1. */
   public long boot() {
     return boots.boot();
   }

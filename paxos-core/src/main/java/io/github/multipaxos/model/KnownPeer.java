@@ -9,7 +9,7 @@ import java.util.OptionalLong;
  * @param node the id of the peer
  * @param incarnation the incarnation of the peer's data directory
  * @param boot the highest boot count seen from the peer
- * @param process the random number of the process that had this boot count
+ * @param process the random id of the process that had this boot count
  * @param reached the position up to which the peer's log was known to be durable at that time
  */
 public record KnownPeer(
@@ -21,7 +21,7 @@ public record KnownPeer(
         shown.node(), shown.incarnation(), shown.boot(), shown.boots().process(), shown.opened());
   }
 
-  /** Returns a copy with another position of the peer's log. */
+  /** Returns a copy with the given log position. */
   public KnownPeer reaching(LogPosition position) {
     return new KnownPeer(node, incarnation, boot, process, position);
   }
@@ -43,7 +43,7 @@ public record KnownPeer(
    * directory of its own, and one of them is a copy. A copy that has been opened often enough has a
    * higher boot count than this entry, but its boot history does not contain the process of this
    * entry. If that boot is older than the history, the check cannot tell: a healthy node that
-   * restarted as often without meeting this node looks the same.
+   * restarted that many times without connecting to this node looks the same.
    */
   public Optional<Amnesia> amnesiaOf(Identity shown) {
     if (shown.incarnation() != incarnation) {

@@ -29,7 +29,7 @@ public record Membership(
     this(voters, quorums, SortedSets.empty(), SortedMaps.empty());
   }
 
-  /** Copies the sets and checks that the quorum sizes fit the votes. */
+  /** Copies the sets and checks that the quorum sizes match the voters' total weight. */
   public Membership {
     voters = SortedSets.copyOf(voters);
     learners = SortedSets.copyOf(learners);
@@ -124,7 +124,7 @@ public record Membership(
   }
 
   /**
-   * Returns how many of the running voters may fail, whichever they are, while the others
+   * Returns how many of the running voters may fail, in the worst case, while the others
    * {@linkplain #canServe can serve}; -1 if the running voters cannot serve now.
    */
   public int spareFailures(Set<NodeId> running) {

@@ -4,8 +4,8 @@ package io.github.multipaxos.model;
  * The quorum sizes, in votes. Paxos requires only that every prepare quorum shares a voter with
  * every accept quorum ("Flexible Paxos", Howard, Malkhi and Spiegelman, 2016).
  *
- * @param votes the votes of all voters together
- * @param prepare how many votes must promise before a candidate leads
+ * @param votes the total weight of all voters
+ * @param prepare the total weight of the promises that a candidate needs to become the leader
  * @param accept how many votes in one ballot make a decree chosen, and how many must confirm that
  *     there is no leader in a higher ballot
  */

@@ -9,7 +9,7 @@ public enum Role {
   /** Proposes, after a quorum has promised its ballot. */
   LEADER,
   /**
-   * Takes no part any more, because the node was closed or has failed. Only {@code NodeStatus}
+   * No longer participates, because the node was closed or has failed. Only {@code NodeStatus}
    * shows this role.
    */
   STOPPED

@@ -16,12 +16,12 @@ public final class SequenceSet {
   private long topFirst = 0;
 
   private long topThrough = -1;
-  private boolean isTopStale; // the map has an older end of the highest range
+  private boolean isTopStale; // topThrough has not been written to the map yet
 
   /** Creates an empty set. */
   public SequenceSet() {}
 
-  /** Creates a set from ranges, each from its key to its value, both included. */
+  /** Creates a set from ranges, each from its key to its value, inclusive. */
   public SequenceSet(SortedMap<Long, Long> ranges) {
     throughByFirst.putAll(ranges);
     lookUp();
@@ -91,7 +91,7 @@ public final class SequenceSet {
     return throughByFirst.size();
   }
 
-  /** Returns a view of the ranges in order, each from its key to its value, both included. */
+  /** Returns a view of the ranges in order, each from its key to its value, inclusive. */
   public SortedMap<Long, Long> ranges() {
     settle();
     return SortedMaps.readOnly(throughByFirst);

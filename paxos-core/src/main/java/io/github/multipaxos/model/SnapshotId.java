@@ -1,8 +1,8 @@
 package io.github.multipaxos.model;
 
 /**
- * The id of a snapshot. Snapshots with equal slot, length and checksum contain the same bytes, on
- * whichever node they are.
+ * The id of a snapshot. Snapshots with equal slot, length and checksum contain the same bytes on
+ * every node.
  *
  * @param slot the last slot that the snapshot contains; 0 only in {@link #NONE}
  * @param bytes the length in bytes

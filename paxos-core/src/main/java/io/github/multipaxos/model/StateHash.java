@@ -8,8 +8,8 @@ package io.github.multipaxos.model;
  *
  * @param slot the slot; 0 in {@link #NONE}
  * @param basis identifies which of these parts the hash covers, the version of the state machine's
- *     digest, and the version in which this library hashes results. Hashes with different bases
- *     cannot be compared
+ *     digest, and the version of this library's result hashing. Hashes with different bases cannot
+ *     be compared
  * @param hash the hash
  */
 public record StateHash(long slot, long basis, long hash) {

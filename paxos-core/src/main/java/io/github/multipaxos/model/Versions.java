@@ -8,8 +8,8 @@ import java.util.Optional;
  * ClusterConfiguration} contains the versions in use, so they are the same on every node at the
  * same slot.
  *
- * @param level the level of the library, from 1. New kinds of decrees, records and snapshots are
- *     written only from their level on
+ * @param level the feature level of the library, from 1. New kinds of decrees, records and
+ *     snapshots are written only once the cluster has reached the level that introduced them
  * @param commands the version of the application's commands, from 1; {@link #ANY_COMMANDS} on a
  *     node that has no state machine
  */

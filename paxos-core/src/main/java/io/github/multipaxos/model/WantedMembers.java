@@ -4,7 +4,7 @@ import io.github.multipaxos.collection.SortedMaps;
 import java.util.SortedMap;
 
 /**
- * The members that a cluster is to have, and their quorums.
+ * The target of a membership change: the members and their quorum sizes.
  *
  * @param members the members, each a voter or a learner
  * @param quorums the quorum sizes, in votes
@@ -19,12 +19,12 @@ public record WantedMembers(
     members = SortedMaps.copyOf(members);
   }
 
-  /** Creates wanted members, without an upgrade of the cluster. */
+  /** Creates a target membership without a cluster upgrade. */
   public WantedMembers(SortedMap<NodeId, ConfiguredMember> members, Quorums quorums) {
     this(members, quorums, false);
   }
 
-  /** Creates wanted members with majority quorums, without an upgrade of the cluster. */
+  /** Creates a target membership with majority quorums and no cluster upgrade. */
   public WantedMembers(SortedMap<NodeId, ConfiguredMember> members) {
     this(members, ClusterConfiguration.majority(members));
   }

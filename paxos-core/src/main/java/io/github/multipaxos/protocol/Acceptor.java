@@ -15,9 +15,9 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Promises ballots and votes for decrees, and remembers both: the safety of the protocol depends on
- * this memory. Promises and votes are vows, so they wait for the disk. Changes of role or leader do
- * not affect them.
+ * Promises ballots and votes for decrees, and persists both: the safety of the protocol depends on
+ * this state. Promises and votes are vows, so they are sent only once they are durable. Changes of
+ * role or leader do not affect them.
  *
  * <p>Votes at or below the chosen prefix are kept on disk only: no candidate may propose there
  * (rule P5). Above the prefix, the log has the decrees that {@link Votes} does not hold in memory.
@@ -25,8 +25,7 @@ import org.jspecify.annotations.Nullable;
 final class Acceptor {
 
   /**
-   * The largest difference between a ballot's round and the promised round that is accepted.
-   * Correct nodes increase the round by 1.
+   * How far a ballot's round may exceed the promised round. Correct nodes increase the round by 1.
    */
   static final long ROUND_LEAP_LIMIT = 1L << 32;
 
@@ -77,7 +76,7 @@ final class Acceptor {
   }
 
   /**
-   * Returns whether a correct node can be using this ballot, or whether its round is too far above
+   * Returns whether a correct node could be using this ballot: false if its round is too far above
    * the promised round (rule A6).
    */
   boolean isPlausible(Ballot ballot) {
@@ -103,8 +102,8 @@ final class Acceptor {
    * Sends one page of the promise (rules A4 and A9). The page contains the votes from the requested
    * slot on. It ends at its size limit, or before the first vote whose decree is not in memory. If
    * the decree of the very first vote is not in memory, the page is sent after the decree has been
-   * read from the log. The candidate requests the next page when it has received this one, so a
-   * promise of any size takes no more space on the network than one page.
+   * read from the log. The candidate requests the next page when it has received this one, so only
+   * one page is in flight at a time, however large the promise is.
    */
   private void promise(NodeId to, Prepare prepare, long chosenThrough, long firstRetained) {
     long firstSlot = Math.max(prepare.firstSlot(), chosenThrough + 1);
@@ -209,9 +208,9 @@ final class Acceptor {
   }
 
   /**
-   * Votes for a decree unless a higher ballot than that of the decree has been promised (rule A2).
+   * Votes for a decree unless a higher ballot has been promised (rule A2).
    *
-   * @param isChosen whether the slot is known to be chosen, so that the log already has its decree
+   * @param isChosen whether the slot is known to be chosen, in which case no vote is recorded
    */
   void onAccept(NodeId from, Accept accept, boolean isChosen) {
     Ballot ballot = accept.ballot();
@@ -237,7 +236,7 @@ final class Acceptor {
   }
 
   private void vote(long slot, Vote vote) {
-    promised = vote.ballot(); // the vote's record carries the ballot, so no Promised record is due
+    promised = vote.ballot(); // the vote's record carries the ballot, so no Promised is needed
     outbox.persist(new LogRecord.Voted(slot, vote));
     votes.put(slot, vote);
   }

@@ -4,8 +4,8 @@ import io.github.multipaxos.model.NodeId;
 import java.util.SortedSet;
 
 /**
- * The leader does not upgrade the cluster yet, because some members support only older versions
- * than others (rule M11).
+ * The leader postpones the cluster upgrade, because some members do not support the newer versions
+ * (rule M11).
  *
  * @param older the members that run an older release or do not answer
  */

@@ -111,7 +111,8 @@ final class BallotRuns {
   }
 
   /**
-   * Visits the runs within this range of slots, in slot order. Slots without a ballot cost no time.
+   * Visits the runs within this range of slots, in slot order. Slots without a ballot are skipped
+   * in one lookup.
    */
   void forEach(long firstSlot, long throughSlot, Visitor visitor) {
     long slot = firstFrom(firstSlot);
@@ -123,7 +124,7 @@ final class BallotRuns {
     }
   }
 
-  /** Visits only the runs of one ballot, otherwise like {@link #forEach}. */
+  /** Like {@link #forEach}, but visits only the runs of the given ballot. */
   void forEachOf(Ballot ballot, long firstSlot, long throughSlot, Visitor visitor) {
     forEach(
         firstSlot,

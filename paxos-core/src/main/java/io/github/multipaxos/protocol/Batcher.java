@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Packs waiting commands into batches. A batch for a slot contains commands of this node's clients
- * and commands forwarded by other nodes; the two sources take turns at being first. A batch for a
+ * and commands forwarded by other nodes; the two sources take turns going first. A batch for a
  * {@code Forward} contains only commands of this node's clients. The batcher never waits for more
  * commands: batches grow while the window is full.
  */
@@ -33,7 +33,7 @@ final class Batcher {
     this.windowBytes = config.limits().windowBytes();
   }
 
-  /** Returns the commands for this leader's next slot; empty if none wait. */
+  /** Returns the commands for this leader's next slot; empty if none are queued. */
   List<Command> forSlot(Ballot ballot, long tick) {
     Batch batch = new Batch();
     isForwardedFirst = !isForwardedFirst;
@@ -49,7 +49,7 @@ final class Batcher {
 
   /**
    * Returns the commands for the next {@code Forward} to the leader of {@code ballot}. Empty if no
-   * commands wait, or if the commands in flight to leaders already fill the window, in bytes. The
+   * commands are queued, or if the commands in flight have reached the window's byte limit. The
    * network drops messages that exceed its capacity, and a retransmission costs far more time than
    * waiting here.
    */

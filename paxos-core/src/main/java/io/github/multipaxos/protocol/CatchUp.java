@@ -33,8 +33,8 @@ final class CatchUp {
   private NodeId source = NodeId.NOBODY;
 
   /**
-   * The peer that sends its snapshot, and the last slot of this node's chosen prefix when the
-   * transfer began.
+   * The source of the snapshot transfer. {@code givenFrom} is the last slot of this node's chosen
+   * prefix when the transfer began.
    */
   private NodeId giver = NodeId.NOBODY;
 
@@ -49,7 +49,7 @@ final class CatchUp {
   /**
    * Creates an instance for a node that has just started.
    *
-   * @param settledThrough the last slot known to be chosen, with all slots below it
+   * @param settledThrough the slot up to which all slots are known to be chosen
    */
   CatchUp(Outbox outbox, ReplicaConfig config, SnapshotFetch snapshots, long settledThrough) {
     this.outbox = outbox;
@@ -61,7 +61,7 @@ final class CatchUp {
     begin(config.membership());
   }
 
-  /** Replaces the peers from which decrees are fetched by the members of a new epoch. */
+  /** Switches to fetching from the members of a new epoch. */
   void begin(Membership membership) {
     peers.clear();
     peers.addAll(membership.all());
@@ -101,7 +101,7 @@ final class CatchUp {
   }
 
   /**
-   * Asks one peer after another for the next decree. Needed only while no leader is known, because
+   * Polls the peers round-robin for the next decree. Needed only while no leader is known, because
    * a leader announces its chosen prefix.
    */
   void probe(boolean isLeaderKnown, long chosenThrough, long tick) {
@@ -117,7 +117,7 @@ final class CatchUp {
   /**
    * Handles a peer's response to a fetch. If the response has extended the prefix, the same peer
    * gets the next request in this step. Otherwise the next peer gets the request; when all peers
-   * have been asked, this waits for the retransmission timeout.
+   * have been asked, the next request waits for the retransmission timeout.
    *
    * @param hasHelped whether the response has extended the prefix
    */
@@ -134,8 +134,7 @@ final class CatchUp {
   }
 
   /**
-   * Sends the request to the next peer, because the log of this peer no longer contains the
-   * requested slot.
+   * Switches to the next peer, because the log of this peer no longer contains the requested slot.
    */
   void onLacking(NodeId peer) {
     isAsking = false;
@@ -212,7 +211,7 @@ final class CatchUp {
     source = peers.isEmpty() ? NodeId.NOBODY : peers.get(next % peers.size());
   }
 
-  /** Returns the last slot that this node or a peer knows to be chosen, with all slots below it. */
+  /** Returns the last slot of the longest chosen prefix known locally or reported by a peer. */
   long wantedThrough() {
     return wantedThrough;
   }

@@ -55,8 +55,8 @@ final class ChosenAhead {
   }
 
   /**
-   * Returns the last of the consecutive slots, beginning with this one, whose decrees are only in
-   * the log; 0 if the decree of this slot is not.
+   * Returns the end of the run of slots that starts at {@code slot} and whose decrees are only on
+   * disk; 0 if {@code slot} is not in such a run.
    */
   long inLogThrough(long slot) {
     return inLog.contains(slot) ? inLog.throughOf(slot) : 0;

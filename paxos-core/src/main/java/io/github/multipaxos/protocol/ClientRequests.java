@@ -40,7 +40,7 @@ final class ClientRequests {
   }
 
   /**
-   * Accepts a read. If leases are disabled, a read that allows a lease is handled as a linearizable
+   * Queues a read. If leases are disabled, a read that allows a lease is handled as a linearizable
    * read.
    */
   void onRead(Event.Read asked, long tick) {
@@ -100,8 +100,8 @@ final class ClientRequests {
   }
 
   /**
-   * Runs the reads whose index the prefix has reached, and proposes commands again when the barrier
-   * of a new leader is chosen (rules R3 and C4).
+   * Runs the reads whose index the prefix has reached, and retries pending commands once the
+   * barrier of a new leader is chosen (rules R3 and C4).
    */
   void onPrefix(long chosenThrough, Ballot leader, long barrierSlot) {
     reads.release(chosenThrough);
@@ -116,7 +116,7 @@ final class ClientRequests {
   /**
    * Proposes waiting commands in this leader's next slots, as far as its window allows.
    *
-   * @param clocks adds the time to each batch
+   * @param clocks timestamps each batch
    */
   void propose(Leadership leadership, VoterClocks clocks, long chosenThrough, long tick) {
     while (leadership.hasRoom(chosenThrough)) {

@@ -70,7 +70,7 @@ final class CurrentEpoch {
   }
 
   /**
-   * Handles a message from an epoch that this node has not reached yet. Keeps a prepare until the
+   * Handles a message from an epoch that this node has not reached yet. Buffers a prepare until the
    * node reaches that epoch, so that the candidate need not send it again.
    *
    * @param ballot the highest ballot that the message names
@@ -90,7 +90,7 @@ final class CurrentEpoch {
     return isSuccessor && !latest.isAbove(Ballot.beginning(configuration.epoch()));
   }
 
-  /** Removes and returns the prepare that was kept, if it belongs to this epoch. */
+  /** Removes and returns the buffered prepare, if this node has reached its epoch. */
   Optional<Prepare> takeEarly() {
     Prepare kept = early;
     if (kept == null || isBefore(kept.ballot())) {
@@ -104,7 +104,7 @@ final class CurrentEpoch {
    * Returns whether this node can stop asking peers for decrees: it is not a member, and has learnt
    * a decree of the epoch. If it was removed, it has seen that the others continue without it; if
    * it is to be added, the leader will contact it. While other members join, this node continues to
-   * ask, because one of its clients may wait for the end of that change.
+   * ask, because one of its clients may be waiting for the membership change to complete.
    */
   boolean isLeft(long chosenThrough) {
     return !membership.all().contains(self)

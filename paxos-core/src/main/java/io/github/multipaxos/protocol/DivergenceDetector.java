@@ -12,11 +12,12 @@ import java.util.function.Predicate;
 
 /**
  * Compares the hashes of the replicas' states, slot by slot (rule L10). The leader collects the
- * hashes of all followers, and sends all nodes the hash that a majority has. A node with another
- * hash on the same basis stops, even if it is the leader. Witnesses have no state and are not
- * counted. If the hashes differ and too few nodes are connected for a majority, the leader reports
- * the difference; it stops if no other reachable voter could decide which state is correct. Only
- * the hashes of the latest slots are kept; a lagging node is compared when it has caught up.
+ * hashes of all followers, and broadcasts the majority's hash. A node whose hash {@linkplain
+ * StateHash#contradicts contradicts} the majority's stops, even if it is the leader. Witnesses have
+ * no state and are not counted. If the hashes differ and too few nodes are connected for a
+ * majority, the leader reports the divergence, and stops if no other reachable voter can break the
+ * tie. Only the hashes of the latest slots are kept; a lagging node is compared when it has caught
+ * up.
  */
 final class DivergenceDetector {
 
@@ -31,18 +32,15 @@ final class DivergenceDetector {
   private StateHash newest = StateHash.NONE;
   private StateHash agreed = StateHash.NONE;
 
-  /** The latest hashes that differ while no majority of the replicas has the same hash. */
+  /** The latest conflicting hashes that no majority has resolved yet. */
   private SortedMap<NodeId, StateHash> undecided = SortedMaps.empty();
 
-  /**
-   * The last tick in which no such difference existed, and whether the present difference was
-   * reported.
-   */
+  /** The last tick without an unresolved divergence. */
   private long undecidedTick;
 
   private boolean isReported;
 
-  /** The last tick in which a voter was reachable whose hash could still produce a majority. */
+  /** The last tick in which a reachable voter could still break the tie. */
   private long undecidableTick;
 
   DivergenceDetector(ReplicaConfig config, Outbox outbox) {
@@ -104,11 +102,10 @@ final class DivergenceDetector {
   }
 
   /**
-   * Checks, in each tick of a leader, whether the reachable voters can still show which of the
-   * differing states is correct. While a voter is reachable that has not reported its hash, the
-   * leader continues. Otherwise it stops, because its own state may lack acknowledged commands, and
-   * reads would return wrong results. Reports the difference once if it is still unresolved after
-   * half of {@code mostUndecidableTicks}.
+   * Stops the leader if a divergence cannot be resolved. Called on every tick. The leader continues
+   * as long as a reachable replica has yet to report its hash. Otherwise it stops after two
+   * election timeouts, because its own state may lack acknowledged commands, and reads would return
+   * wrong results. A divergence that lasts for one election timeout is reported once.
    *
    * @param isHeard returns whether a voter is reachable
    */

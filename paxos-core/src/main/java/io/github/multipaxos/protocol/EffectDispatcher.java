@@ -14,8 +14,8 @@ import org.jspecify.annotations.Nullable;
  *   <li>Messages are sent at once: they assert nothing durable. Only a watermark for which no node
  *       is waiting may be delayed ({@code DeferredWatermarks}).
  *   <li>If peers are waiting for the vows of the step, its records are appended to the log.
- *   <li>Storage tasks begin in their order, so that a snapshot is installed before the state
- *       machine resumes from the log after it (rule L7).
+ *   <li>Storage tasks start in order, so that a snapshot is installed before the state machine
+ *       resumes from the log after it (rule L7).
  *   <li>Chosen decrees are applied, and clients get their answers.
  *   <li>Decrees are read from the log for peers.
  *   <li>If no peer was waiting, the records are appended now: this may wait for the disk.
@@ -37,7 +37,7 @@ public final class EffectDispatcher {
   private long chosenThrough;
 
   /**
-   * Creates a dispatcher for a replica that has not made a step yet.
+   * Creates a dispatcher for a replica that has not run a step yet.
    *
    * @param recovered the state with which the replica was created
    */
@@ -72,7 +72,7 @@ public final class EffectDispatcher {
   /**
    * Carries out the effects of the latest step of the replica.
    *
-   * @param tick the tick in which the step was made
+   * @param tick the tick in which the step ran
    */
   public void dispatch(Effects effects, long tick) {
     send(watermarks == null ? effects.messages() : watermarks.pass(effects, tick));

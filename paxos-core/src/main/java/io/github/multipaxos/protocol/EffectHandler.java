@@ -4,19 +4,22 @@ import io.github.multipaxos.message.Message;
 import io.github.multipaxos.model.NodeId;
 
 /**
- * Carries out single effects: the disk, the network, the state machine and the clients of a node.
- * An {@link EffectDispatcher} decides on their order.
+ * Carries out individual effects on the disk, the network, the state machine and the clients of a
+ * node. An {@link EffectDispatcher} decides on their order.
  *
- * <p>Only {@link #append} may wait for the disk. The methods that a {@link LogWrite} calls run on a
+ * <p>Only {@link #append} may block on disk I/O. The methods that a {@link LogWrite} calls run on a
  * thread of the log, possibly while the dispatcher calls others: {@link #onDurable}, {@link #send},
  * {@link #flush}, {@link #receive}, {@link #readVotes} and {@link #perform}.
  */
 public interface EffectHandler {
 
-  /** Sends a message to another node. The message may be lost, and may wait for {@link #flush}. */
+  /**
+   * Sends a message to another node. The message may be lost, and may be buffered until {@link
+   * #flush}.
+   */
   void send(NodeId to, Message message);
 
-  /** Sends the messages that are still waiting. Called after the last of several messages. */
+  /** Sends any buffered messages. Called after each batch of {@link #send} calls. */
   default void flush() {}
 
   /** Passes a vow that this node sends to itself back to the replica, in a later step. */
@@ -35,7 +38,7 @@ public interface EffectHandler {
    */
   void onDurable(LogWrite write);
 
-  /** Starts a task for snapshots or for the log. Tasks must begin in the order of the calls. */
+  /** Starts a snapshot or log task. Tasks must begin in the order of the calls. */
   void perform(StorageTask task);
 
   /**
@@ -50,7 +53,7 @@ public interface EffectHandler {
    */
   void settle(Effects effects);
 
-  /** Reads decrees from the log, as far as they may be read, and sends them to a peer. */
+  /** Reads decrees from the log, up to the durable chosen prefix, and sends them to a peer. */
   void readBack(Effects.ReadBack request);
 
   /** Reads votes from the log and returns them to the replica as an {@link Event.VotesRead}. */

@@ -58,8 +58,8 @@ public record Effects(
    * A read that a leader runs under its lease (rule R8).
    *
    * @param read the read
-   * @param endTick the first tick without the lease; if it has begun when the query has run, the
-   *     read must be repeated
+   * @param endTick the tick at which the lease expires; if the query finishes in this tick or
+   *     later, the read must be retried
    */
   public record LeasedRead(long read, long endTick) {}
 
@@ -70,8 +70,7 @@ public record Effects(
    * @param to the peer
    * @param firstSlot the first slot to read
    * @param throughSlot the last slot to read, not above the chosen prefix (rule L6); less than
-   *     {@code firstSlot} if the log has none of the decrees, so that the response only reports
-   *     this
+   *     {@code firstSlot} if the log has none of the decrees, in which case the response is empty
    * @param chosenThrough this node's chosen prefix, for the answer
    * @param firstRetained the first slot that this node's log has, for the answer
    */

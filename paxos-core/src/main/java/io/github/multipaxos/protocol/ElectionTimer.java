@@ -9,7 +9,7 @@ import io.github.multipaxos.model.NodeId;
  */
 final class ElectionTimer {
 
-  /** How often failed attempts can double the random part of the time until the next campaign. */
+  /** The maximum number of times that backoff doubles the election timeout's jitter. */
   private static final int BACKOFF_DOUBLINGS = 3;
 
   private final int electionTicks;
@@ -44,8 +44,8 @@ final class ElectionTimer {
   }
 
   /**
-   * Records a message from the leader of that ballot. Returns whether this node followed another
-   * leader, or none, before.
+   * Records a message from the leader of that ballot. Returns whether the leader's ballot has
+   * changed.
    */
   boolean onLeader(Ballot ballot, long tick) {
     boolean isNew = !ballot.equals(leader);
@@ -79,7 +79,7 @@ final class ElectionTimer {
 
   /**
    * Records that this node has promised the ballot of another node, and gives that candidate time
-   * to lead.
+   * to win the election.
    *
    * @param firstSlot the first slot for which the candidate requested votes. If it is higher than
    *     in the previous request, the candidate is making progress
@@ -107,7 +107,7 @@ final class ElectionTimer {
 
   /**
    * Stops following the leader, and does not campaign for at least an election timeout, so that
-   * another candidate has time to lead.
+   * another candidate has time to win.
    */
   void loseLeader(long tick) {
     forgetLeader();
@@ -139,18 +139,15 @@ final class ElectionTimer {
     return tick >= campaignTick;
   }
 
-  /**
-   * Doubles the random part of the time until the next campaign, because an attempt has failed
-   * (rule E3).
-   */
+  /** Doubles the election timeout's jitter after a failed attempt (rule E3). */
   void backOff(long tick) {
     failures = Math.min(failures + 1, BACKOFF_DOUBLINGS);
     waitAnew(tick);
   }
 
   /**
-   * Campaigns again soon, because this node was the leader and no other node will campaign for a
-   * while (rule E3).
+   * Schedules an early campaign, because this node was the leader and no other node will campaign
+   * for a while (rule E3).
    */
   void campaignSoon(long tick) {
     campaignTick = tick + 1 + jitter.below(Math.max(1, electionTicks / 4));

@@ -104,8 +104,9 @@ final class Elections {
   }
 
   /**
-   * Steps down if a node has promised a higher ballot (rule P10). A leader campaigns again soon,
-   * because no other node does; a candidate waits longer, because another node does.
+   * Steps down if a node has promised a higher ballot (rule P10). A deposed leader retries soon,
+   * because no other node is likely to be campaigning; a candidate backs off, because it has a
+   * rival.
    */
   void onNack(Message.Nack nack) {
     boolean hasLed = proposer.leadership().isPresent();
@@ -155,8 +156,8 @@ final class Elections {
   }
 
   /**
-   * Handles a promise that this node has given (rules P10 and E2). The candidate gets time to lead,
-   * and more time for each further page of the promise that it requests.
+   * Handles a promise that this node has given (rules P10 and E2). The candidate gets time to win
+   * the election, and more time for each further page of the promise that it requests.
    */
   void onPromised(Ballot promised, Message.Prepare prepare) {
     yieldTo(promised);
@@ -168,8 +169,8 @@ final class Elections {
   }
 
   /**
-   * Returns whether leases allow this node to promise a prepare (rule R5). A prepare of the ballot
-   * that is already promised is always answered again.
+   * Returns whether leases allow this node to answer a prepare with a promise (rule R5). A prepare
+   * of the ballot that is already promised is always answered again.
    */
   boolean mayPromise(NodeId from, Message.Prepare prepare, Ballot promised) {
     long tick = clock.tick();
@@ -190,7 +191,7 @@ final class Elections {
             ballot, heartbeat.round(), chosenThrough, guardMillis, state, clock.wallMillis()));
   }
 
-  /** Stops leading or campaigning, and following. */
+  /** Stops leading or campaigning. A former leader also refuses queued forwarded commands. */
   void stepDown(String reason) {
     boolean hasLed = proposer.leadership().isPresent();
     proposer.stepDown(reason);
@@ -319,8 +320,8 @@ final class Elections {
   }
 
   /**
-   * Starts to lead if a quorum has promised and this node has learnt every decree that it must know
-   * first. Returns whether it has just started to lead.
+   * Becomes the leader if a quorum has promised and this node has learnt every decree that it must
+   * know first. Returns whether it became the leader.
    */
   boolean leadIfPromised(long chosenThrough) {
     if (!proposer.leadIfPromised(chosenThrough, clock.tick())) {

@@ -8,7 +8,7 @@ import io.github.multipaxos.model.NodeId;
 /**
  * The components of a replica whose state ends with the epoch: the leadership, the campaign, and
  * the reports of the voters. They are created again for each epoch, so no state of an earlier epoch
- * can affect the next. The promise, the log and the requests of clients stay when an epoch ends.
+ * can affect the next. The promise, the log and client requests outlive the epoch.
  *
  * @param clock the time
  * @param clocks the wall clocks of the voters
@@ -42,8 +42,8 @@ record EpochRoles(
   }
 
   /**
-   * Handles a message of an election (phase 1, the pre-vote before it, or a refusal), or a report
-   * of a member to this leader.
+   * Handles an election message (pre-vote, phase 1, nack or {@code TimeoutNow}), or a member's
+   * version report.
    */
   void receive(NodeId from, Message message, Acceptor acceptor, RetainedLog log) {
     if (message instanceof Message.PreVoteRequest request) {

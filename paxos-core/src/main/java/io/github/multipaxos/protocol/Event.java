@@ -13,7 +13,7 @@ import io.github.multipaxos.model.Vote;
 import java.util.List;
 import java.util.SortedSet;
 
-/** An input of the replica. */
+/** An input to the replica. */
 public sealed interface Event {
 
   /**
@@ -54,7 +54,7 @@ public sealed interface Event {
 
   /** A client of this node requests a read. */
   sealed interface Read extends Event {
-    /** Returns the id of the read, which is unique. If the read is repeated, it has the same id. */
+    /** Returns the id of the read, which is unique. A retry keeps the same id. */
     long read();
 
     /** Returns the tick in which the read times out. */
@@ -128,7 +128,8 @@ public sealed interface Event {
   record SnapshotTaken(long slot, long compactThrough) implements Event {}
 
   /**
-   * The log of a witness has grown so far that it needs a newer snapshot from its peers (rule L14).
+   * The log of a witness is due for compaction, which requires a newer snapshot from a peer (rule
+   * L14).
    *
    * @param newestSlot the slot of the newest snapshot on this node; 0 if there is none
    */
@@ -140,7 +141,8 @@ public sealed interface Event {
    * @param snapshot the snapshot to which the part belongs
    * @param bytes how many bytes of the snapshot are stored so far; once all are, the snapshot has
    *     been verified and is durable
-   * @param isFailed whether the disk or the checksum failed, so that none of the snapshot is stored
+   * @param isFailed whether a disk error or checksum mismatch caused the whole snapshot to be
+   *     discarded
    * @param configuration the members after the snapshot's slot, if it is complete
    */
   record PartKept(
@@ -153,8 +155,8 @@ public sealed interface Event {
   }
 
   /**
-   * A client of this node requests other members (rule M8). The node repeats the event until the
-   * members have changed or the request is refused.
+   * A client of this node requests a membership change (rule M8). The node repeats the event until
+   * the members have changed or the request is refused.
    *
    * @param request the request
    */

@@ -37,7 +37,7 @@ final class ForwardedCommands {
   private boolean isLeading;
   private long bytes;
 
-  /** A node, and the boot in which it has created commands. */
+  /** The node and boot from which a command originates. */
   private record Origin(NodeId node, long boot) implements Comparable<Origin> {
     @Override
     public int compareTo(Origin other) {

@@ -4,10 +4,10 @@ import io.github.multipaxos.collection.SortedMaps;
 import java.util.TreeMap;
 
 /**
- * Tracks the maximum age of this node's chosen prefix (rule R9). A read index is determined by the
- * leader after this node has sent the request. It therefore covers every result that any client had
- * received when the request was sent. If the chosen prefix has reached the index, the prefix is at
- * most as old as the request. Only the clock of this node is used.
+ * Tracks an upper bound on the staleness of this node's chosen prefix (rule R9). A read index is
+ * determined by the leader after this node has sent the request. It therefore covers every result
+ * that any client had received when the request was sent. If the chosen prefix has reached the
+ * index, the prefix is at most as old as the request. Only the clock of this node is used.
  */
 final class Freshness {
 

@@ -19,7 +19,7 @@ final class LeaderPlacement {
 
   /**
    * How long a leader may lack links with a quorum before it steps down, in election timeouts. This
-   * is needed if the transfer fails, because the proposed decrees cannot be chosen.
+   * is needed because a transfer cannot complete while the decrees in flight cannot be chosen.
    */
   private static final int STEP_DOWN_TIMEOUTS = 6;
 
@@ -43,8 +43,8 @@ final class LeaderPlacement {
   }
 
   /**
-   * Restarts the measurement, because this node has just started to lead. Returns the members that
-   * should not lead.
+   * Resets the isolation timer when this node becomes the leader. Returns the members that should
+   * not lead.
    */
   SortedSet<NodeId> onLeads(long tick) {
     restart(tick);
@@ -67,8 +67,7 @@ final class LeaderPlacement {
   }
 
   /**
-   * Returns whether leadership should be transferred now; true only once for each loss of the
-   * links.
+   * Returns whether leadership should be transferred now; true only once per period of isolation.
    */
   boolean shouldTransfer(long tick) {
     boolean should = !hasTransferred && isIsolatedFor(TRANSFER_TIMEOUTS, tick);

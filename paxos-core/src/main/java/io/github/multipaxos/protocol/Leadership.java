@@ -66,10 +66,10 @@ final class Leadership implements Proposing {
   }
 
   /**
-   * Proposes again the decrees that may have been chosen, a no-op in each gap below them, and then
-   * this leader's barrier (rules P3, P4 and P8). If the last of these decrees is a stop sign,
-   * nothing may follow it (rule M3). The barrier is then the slot after the stop sign, which is
-   * never chosen in this ballot.
+   * Re-proposes the decrees that may have been chosen, fills the gaps below them with no-ops, and
+   * then proposes this leader's barrier (rules P3, P4 and P8). If the last of these decrees is a
+   * stop sign, nothing may follow it (rule M3). The barrier is then the slot after the stop sign,
+   * which is never chosen in this ballot.
    */
   void recover(SortedMap<Long, Vote> votes, long tick) {
     long firstSlot = nextSlot;
@@ -196,7 +196,7 @@ final class Leadership implements Proposing {
     }
   }
 
-  /** Handles a request to change the members: accepts or refuses it (rule M8). */
+  /** Accepts or refuses a membership change request (rule M8). */
   void onMembershipRequest(NodeId from, MembershipRequest request, long tick) {
     change.onRequest(from, request, tick);
   }
@@ -220,8 +220,8 @@ final class Leadership implements Proposing {
   }
 
   /**
-   * Retransmits unanswered accepts, sends a heartbeat if one is due, and gives up a leadership
-   * transfer that has taken too long.
+   * Retransmits unanswered accepts, sends a heartbeat if one is due, and aborts a leadership
+   * transfer that has timed out.
    */
   void onTick(long chosenThrough, long tick) {
     for (OpenSlots.Resend resend :
@@ -240,7 +240,7 @@ final class Leadership implements Proposing {
     }
   }
 
-  /** Answers the reads that a quorum has confirmed, and begins a round for those that wait. */
+  /** Answers the reads that a quorum has confirmed, and begins a round for those still waiting. */
   void confirmReads(long chosenThrough, long tick) {
     if (chosenThrough >= barrierSlot) {
       rounds.onBarrierChosen(chosenThrough);
@@ -254,7 +254,8 @@ final class Leadership implements Proposing {
 
   /**
    * Announces the chosen prefix at the end of a step, if it has grown and no other message of the
-   * step contains it. Also asks the target of a leadership transfer to campaign, when it is time.
+   * step contains it. Also asks the target of a leadership transfer to campaign once no slot is
+   * open.
    */
   void announce(long chosenThrough, long tick) {
     long through = counted(chosenThrough);
@@ -269,7 +270,7 @@ final class Leadership implements Proposing {
     return transfer;
   }
 
-  /** Returns how many chosen slots each peer lacks that has answered within an election timeout. */
+  /** Returns the lag, in slots, of each peer that responded within the last election timeout. */
   SortedMap<NodeId, Long> behind(long tick) {
     SortedMap<NodeId, Long> behind = new TreeMap<>();
     for (NodeId member : members) {
@@ -281,7 +282,7 @@ final class Leadership implements Proposing {
     return behind;
   }
 
-  /** Returns how many chosen slots each peer lacks, and which versions each member supports. */
+  /** Returns each peer's lag and each member's supported versions. */
   ReplicationProgress progress(long knownThrough, long tick) {
     return new ReplicationProgress(knownThrough, behind(tick), change.upgrade().supported(tick));
   }

@@ -32,7 +32,7 @@ final class LeadershipTransfer {
     this.peers = peers;
   }
 
-  /** Sets which members have no links with a quorum. None of them is selected as a target. */
+  /** Sets which members have no links with a quorum. Target selection avoids these members. */
   void onLinks(SortedSet<NodeId> isolated) {
     this.isolated = isolated;
   }
@@ -46,7 +46,7 @@ final class LeadershipTransfer {
    * leader until the target had caught up. Keeps the leadership if no other member can lead.
    *
    * @param wanted the target; {@link NodeId#NOBODY} for the member with the longest chosen prefix
-   * @param absent members that are not selected
+   * @param absent members to exclude if no target is named
    */
   void start(NodeId wanted, Set<NodeId> absent, long tick) {
     boolean isNamed = !wanted.equals(NodeId.NOBODY);
@@ -127,7 +127,7 @@ final class LeadershipTransfer {
     return peers.behind(node) > config.limits().mostSlotsBehind();
   }
 
-  /** Gives up a transfer that has taken too long. */
+  /** Aborts the transfer if it has timed out. */
   void onTick(long tick) {
     if (isUnderWay() && tick >= endTick) {
       outbox.notice(new Notice.KeepsLeading(ballot, target));

@@ -12,8 +12,9 @@ import java.util.List;
 
 /**
  * Tracks which decrees are chosen: a prefix without gaps (the commit index of Raft), which is
- * delivered to the state machine in slot order, and single decrees above it (rule L2). If only the
- * log has the decrees, the learner delivers their slot numbers instead (rules L11 and A9).
+ * delivered to the state machine in slot order, and individual decrees above it (rule L2). For
+ * decrees that are only on disk, the learner delivers their slot numbers instead (rules L11 and
+ * A9).
  */
 final class Learner {
 
@@ -66,9 +67,9 @@ final class Learner {
   }
 
   /**
-   * Returns the last slot that is known to be chosen together with all slots below it. It is above
-   * {@link #chosenThrough} only if this node has lost a snapshot or records: the node then knows
-   * that the slots are chosen, but not their decrees (rules L7 and L11).
+   * Returns the slot up to which all slots are known to be chosen. It is above {@link
+   * #chosenThrough} only if this node has lost a snapshot or records: the node then knows that the
+   * slots are chosen, but not their decrees (rules L7 and L11).
    */
   long settledThrough() {
     return Math.max(settledThrough, chosenThrough);
@@ -143,8 +144,8 @@ final class Learner {
   }
 
   /**
-   * Marks slots as chosen whose decrees only the log has. This node voted for these decrees in
-   * {@code ballot} (rule A9).
+   * Marks slots as chosen without loading their decrees from the log. This node voted for these
+   * decrees in {@code ballot} (rule A9).
    */
   private void learnInLog(long firstSlot, long throughSlot, Ballot ballot) {
     chosenBallots.add(ballot, throughSlot);
@@ -183,7 +184,7 @@ final class Learner {
 
   /**
    * Learns a decree from a peer's log. Records it even if this node voted for it (rule L4), because
-   * the vote may have been cast in another ballot than the one in which the decree was chosen (rule
+   * the vote may have been cast in a ballot other than the one in which the decree was chosen (rule
    * L12).
    */
   void learnFromPeer(long slot, Decree decree) {
@@ -221,8 +222,8 @@ final class Learner {
   }
 
   /**
-   * Extends the prefix by decrees that only the log has, after the gap below them was closed (rule
-   * L11).
+   * Extends the prefix over decrees that are already on disk, once the gap below them is filled
+   * (rule L11).
    */
   private boolean resume() {
     long first = chosenThrough + 1;
@@ -301,9 +302,9 @@ final class Learner {
   }
 
   /**
-   * Records the chosen prefix, so that this node knows it after a restart. The record is written
-   * together with other records, which costs nothing, or alone if the prefix has not grown for a
-   * heartbeat interval.
+   * Records the chosen prefix, so that this node knows it after a restart. The record is
+   * piggybacked on other records, which needs no extra sync, or written alone if the prefix has not
+   * grown for a heartbeat interval.
    */
   void mark(long tick) {
     if (chosenThrough > seenThrough) {

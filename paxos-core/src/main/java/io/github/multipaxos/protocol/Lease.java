@@ -4,10 +4,10 @@ import io.github.multipaxos.collection.SortedMaps;
 import java.util.TreeMap;
 
 /**
- * Tracks until when a leader can be sure that no other node leads (rule R4). The lease begins when
- * the leader has <em>sent</em> a round that an accept quorum has acknowledged and guards. The time
- * at which the answers arrive does not matter, because each follower's guard began after the round
- * was sent.
+ * Tracks the leader lease: the period in which a leader can be sure that no other node leads (rule
+ * R4). The lease begins at the <em>send</em> time of a heartbeat round that an accept quorum has
+ * acknowledged and guards. The time at which the answers arrive does not matter, because each
+ * follower's guard began after the round was sent.
  */
 final class Lease {
 
@@ -66,9 +66,9 @@ final class Lease {
   }
 
   /**
-   * Ends the lease permanently, before another node is asked to campaign, because that node ignores
-   * all lease guards (rule R7). The request may arrive at any time, so there is no further lease in
-   * this ballot.
+   * Ends the lease permanently, before another node is asked to campaign, because that node's
+   * prepare overrides the guards of this lease (rule R7). The request may arrive at any time, so
+   * there is no further lease in this ballot.
    */
   void surrender() {
     isSurrendered = true;

@@ -4,9 +4,9 @@ import io.github.multipaxos.model.Ballot;
 import io.github.multipaxos.model.NodeId;
 
 /**
- * Protects the lease of a leader whose round this node has acknowledged: for the time of a lease,
- * this node promises no ballot to any other node, including itself (rule R5). The duration is taken
- * from this node's own configuration, not from the leader.
+ * Protects the lease of a leader whose heartbeat this node has acknowledged: for one lease
+ * duration, this node promises no ballot to any other node, including itself (rule R5). The
+ * duration is taken from this node's own configuration, not from the leader.
  */
 final class LeaseGuard {
 
@@ -19,7 +19,7 @@ final class LeaseGuard {
   /**
    * Creates the guard of a node that has just started. Before it was restarted, the node may have
    * acknowledged the heartbeat of any leader, and it has no record of that. It therefore refuses
-   * all candidates for the time of a lease.
+   * all candidates for one lease duration.
    */
   LeaseGuard(ReplicaConfig config) {
     boolean isAlone = config.membership().voters().size() == 1;
@@ -29,9 +29,9 @@ final class LeaseGuard {
   }
 
   /**
-   * Guards the leader of that ballot, whose round is about to be acknowledged, and returns for how
-   * many milliseconds. Returns 0 for a leader of a lower ballot than the guarded one: that leader
-   * has been replaced and holds no lease, and the guard does not change.
+   * Starts or renews the guard for the leader whose heartbeat is about to be acknowledged, and
+   * returns the guard's duration in milliseconds. Returns 0 for a leader of a lower ballot than the
+   * guarded one: that leader has been replaced and holds no lease, and the guard does not change.
    */
   long onLeader(Ballot leader, long tick) {
     if (!leader.isBelow(guarded)) {
@@ -41,7 +41,7 @@ final class LeaseGuard {
     return leader.equals(guarded) ? terms.millis() : 0;
   }
 
-  /** Guards the candidate of a promised ballot like a leader. */
+  /** Starts the guard for the candidate of a promised ballot, as if it were already the leader. */
   void onPromised(Ballot promised, long tick) {
     if (promised.isAbove(guarded)) {
       guarded = promised;
@@ -53,8 +53,8 @@ final class LeaseGuard {
    * Returns whether a candidate must be refused although its ballot is high enough.
    *
    * @param released the ballot of a leader that has given up its lease and asked the candidate to
-   *     campaign. All leases of lower ballots have ended too. The guard of a restarted node stays,
-   *     because it may protect a leader of a higher ballot
+   *     campaign. All leases of lower ballots have ended too. The guard of a restarted node still
+   *     applies, because it may protect a leader of a higher ballot
    */
   boolean refuses(NodeId candidate, Ballot released, long tick) {
     if (tick < bootEndTick) {

@@ -61,7 +61,7 @@ public interface MachineNotice extends Notice {
   }
 
   /**
-   * Replicas have different states, and no majority has reported its state yet, so no node can know
+   * Replicas have different states, and no majority agrees on one state yet, so no node can know
    * which state is correct (rule L10).
    *
    * @param hashes the hash of each node that has reported one, all for the same slot

@@ -13,12 +13,12 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Changes the members on behalf of a leader: checks requests, waits until joining members have
- * caught up, and decides when to propose the stop sign that ends the epoch (rules M3 and M8).
+ * Runs membership changes on the leader: checks requests, waits until joining members have caught
+ * up, and decides when to propose the stop sign that ends the epoch (rules M3 and M8).
  */
 final class MembershipChange {
 
-  /** For how many heartbeat intervals joining members must keep up before they may vote. */
+  /** How many heartbeat intervals joining members must keep up before they may vote. */
   private static final int STEADY_HEARTBEATS = 3;
 
   private final ReplicaConfig config;
@@ -31,7 +31,7 @@ final class MembershipChange {
   private boolean isWaitTold;
   private long behindTick;
 
-  /** A request that waits for proof that its voters are ready. */
+  /** A request that is pending until enough of its voters are known to be ready. */
   private record Asked(NodeId from, ClusterConfiguration next, long tick) {}
 
   MembershipChange(
@@ -59,19 +59,19 @@ final class MembershipChange {
   }
 
   /**
-   * Handles a request. A valid request waits until {@link #onTick} has proof that a majority of the
-   * new voters is running and has caught up. Otherwise, a voter that has just failed could leave
-   * the cluster without a quorum permanently, and a voter that lags could leave it without a leader
-   * for a while.
+   * Handles a request. A valid request waits until {@link #onTick} finds that enough of the new
+   * voters are running and caught up to elect a leader and choose decrees. Otherwise, a voter that
+   * has just failed could leave the cluster without a quorum permanently, and a voter that lags
+   * could leave it without a leader for a while.
    *
-   * <p>A request for an earlier epoch gets no answer: the requesting node lags, and will learn from
-   * the log whether its request has ended that epoch.
+   * <p>A request whose target epoch has already ended gets no answer: the requesting node lags, and
+   * will learn from the log whether its request took effect.
    */
   void onRequest(NodeId from, MembershipRequest request, long tick) {
     ClusterConfiguration next = request.next();
     long now = epoch.configuration().epoch();
     if (next.request().equals(epoch.configuration().request()) || isStopping || asked != null) {
-      return; // carried out, or to be repeated after the change that is under way
+      return; // already done, or the sender retries after the change in progress
     }
     if (next.epoch() == now + 1) {
       asked = new Asked(from, next, tick);
@@ -104,7 +104,7 @@ final class MembershipChange {
     if (!epoch.configuration().isChanging()) {
       return upgrade
           .due(tick)
-          .filter(next -> missing(next, answeredTick).isEmpty()) // an upgrade can wait for all
+          .filter(next -> missing(next, answeredTick).isEmpty()) // wait for all voters
           .map(next -> sign(next, tick));
     }
     if (!epoch.configuration().all(Kind.JOINING).stream()

@@ -66,8 +66,8 @@ final class MessageCheck {
   }
 
   /**
-   * Returns the highest ballot that the sender has promised, if the message contains it; otherwise
-   * {@link Ballot#NONE}.
+   * Returns the ballot that the sender uses or reports as promised, if the message has one;
+   * otherwise {@link Ballot#NONE}.
    */
   static Ballot promisedBySender(Message message) {
     Ballot owned = ballotOfSender(message);

@@ -65,8 +65,8 @@ public interface Notice {
   }
 
   /**
-   * The node has learnt the decrees that its log had lost, and continues with those that the log
-   * holds after them (rule L11).
+   * The node has fetched the decrees that were missing from its log, and resumes applying the later
+   * ones from the log (rule L11).
    *
    * @param firstSlot the first slot that is taken from the log
    * @param throughSlot the last slot that is taken from the log
@@ -159,7 +159,7 @@ public interface Notice {
    * The leader begins to transfer leadership (rule E5).
    *
    * @param ballot the ballot it leads in
-   * @param target the node that is to lead
+   * @param target the intended new leader
    */
   record TransfersLeadership(Ballot ballot, NodeId target) implements Notice {
     @Override
@@ -251,10 +251,10 @@ public interface Notice {
   }
 
   /**
-   * The leader has refused a request of this node to change the members.
+   * The leader has refused this node's membership change request.
    *
    * @param request the id of the request
-   * @param reason why
+   * @param reason the reason, as text for operators
    */
   record MembershipRefused(CommandId request, String reason) implements Notice {
     @Override

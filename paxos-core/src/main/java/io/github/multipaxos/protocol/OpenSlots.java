@@ -36,15 +36,14 @@ final class OpenSlots {
   /**
    * Creates an empty set of slots.
    *
-   * @param maxSentBytes the size of the decrees that may be sent and not chosen at the same time,
-   *     exceeded by at most one decree
+   * @param maxSentBytes the limit on bytes in flight; may be exceeded by at most one decree
    */
   OpenSlots(Membership membership, long maxSentBytes) {
     this.membership = membership;
     this.maxSentBytes = maxSentBytes;
   }
 
-  /** A slot in flight: its one decree, its voters in this ballot, and how often it was sent. */
+  /** A slot in flight: its decree, its voters in this ballot, and its retransmission timer. */
   private static final class OpenSlot {
     private final Decree decree;
     private final Set<NodeId> voters = new TreeSet<>();
@@ -77,7 +76,7 @@ final class OpenSlots {
   /**
    * Opens a slot, which happens only once in a ballot (rule P6). Returns whether its decree is to
    * be sent now. Otherwise {@link #due} returns it later: a new leader may have far more decrees to
-   * propose again than the log and the network take at once.
+   * re-propose than the log and the network can handle at once.
    */
   boolean open(long slot, Decree decree, long tick) {
     OpenSlot open = new OpenSlot(decree);

@@ -1,9 +1,6 @@
 package io.github.multipaxos.protocol;
 
-/**
- * The outcome of a proposal that failed, because this node has not learnt that it was chosen (rule
- * C1).
- */
+/** The outcome of a proposal that ended without this node learning that it was chosen (rule C1). */
 public sealed interface Outcome {
 
   /** Returns the sequence of the proposal. */
@@ -18,11 +15,11 @@ public sealed interface Outcome {
   record Rejected(long sequence, Reason reason) implements Outcome {
     /** Why a command was not proposed. */
     public enum Reason {
-      /** Too many commands wait at the leader. */
+      /** The leader's queue is full. */
       OVERLOADED,
       /** The deadline passed while the command waited for a leader or for a slot. */
       DEADLINE,
-      /** The node closes. */
+      /** The node is shutting down. */
       STOPPED
     }
   }
@@ -39,11 +36,11 @@ public sealed interface Outcome {
       /** The deadline passed after the command was proposed or forwarded. */
       DEADLINE,
       /**
-       * The leader that had the command was replaced, and the new leader refused it because too
-       * many commands wait there.
+       * The leader that had the command was replaced, and the new leader refused it because its
+       * queue is full.
        */
       LEADER_CHANGED,
-      /** The node closes. */
+      /** The node is shutting down. */
       STOPPED
     }
   }

@@ -7,8 +7,8 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * Tracks, on a leader, for each member: when it last answered, the latest round that it confirmed,
- * and how far its chosen prefix reaches.
+ * Tracks the leader's view of each member: when it last answered, the latest round that it
+ * confirmed, and how far its chosen prefix reaches.
  */
 final class PeerProgress {
 
@@ -58,16 +58,16 @@ final class PeerProgress {
     }
   }
 
-  /**
-   * Returns how many chosen slots the member lacked when it last answered; 0 if it has not
-   * answered.
-   */
+  /** Returns the member's lag, in slots, as of its last response; 0 if it has not responded. */
   long behind(NodeId node) {
     Peer peer = peers.get(node);
     return peer == null ? 0 : peer.behind;
   }
 
-  /** Records that a voter guards a round for at least the duration of a lease (rule R5). */
+  /**
+   * Records that a voter acknowledged a round with a guard that lasts at least as long as the lease
+   * (rule R5).
+   */
   void onGuarded(NodeId from, long round) {
     Peer peer = peers.get(from);
     if (peer != null) {
@@ -127,7 +127,10 @@ final class PeerProgress {
     return membership.isAcceptQuorum(confirmed);
   }
 
-  /** Returns whether an accept quorum guards the round or a later one (rule R4). */
+  /**
+   * Returns whether an accept quorum acknowledged this round, or a later one, with a lease guard
+   * (rule R4).
+   */
   boolean isGuarded(long round) {
     Set<NodeId> guards = new TreeSet<>();
     for (var entry : peers.entrySet()) {
@@ -149,7 +152,7 @@ final class PeerProgress {
     return furthestOf(candidates, tick, withinTicks);
   }
 
-  /** Returns the same as {@link #furthest}, but only among these candidates. */
+  /** Like {@link #furthest}, but considers only the given candidates. */
   NodeId furthestOf(Set<NodeId> candidates, long tick, int withinTicks) {
     NodeId furthest = NodeId.NOBODY;
     long through = -1;

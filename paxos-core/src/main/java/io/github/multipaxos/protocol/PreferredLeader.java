@@ -21,10 +21,7 @@ final class PreferredLeader {
    */
   private static final int MOST_TIMEOUTS = 3 << 10;
 
-  /**
-   * A leadership that has lasted this many times longer than the last waiting time counts as
-   * stable.
-   */
+  /** The backoff resets after this many backoff periods without a transfer. */
   private static final int STABLE_WAITS = 4;
 
   private final Membership membership;
@@ -44,7 +41,7 @@ final class PreferredLeader {
     this.waitTicks = leastTicks;
   }
 
-  /** Restarts the measurement, because this node has just started to lead. */
+  /** Resets the readiness timer when this node becomes the leader. */
   void onLeads() {
     candidate = NodeId.NOBODY;
   }
@@ -57,7 +54,7 @@ final class PreferredLeader {
    */
   NodeId due(Predicate<NodeId> isReady, long tick) {
     if (membership.settings().isEmpty()) {
-      return NodeId.NOBODY; // all are equal
+      return NodeId.NOBODY; // all priorities are equal
     }
     NodeId best = best(isReady);
     if (!best.equals(candidate)) {

@@ -66,7 +66,7 @@ final class Preparation implements Proposing {
 
   /**
    * Adds a page of a promise (rule P2). A promise counts once, in exactly this ballot, and only
-   * when all its pages have arrived. Each page with new content extends the attempt.
+   * when all its pages have arrived. Each page with new content extends the campaign's deadline.
    *
    * @return whether the voter has more pages and should be asked for the next one now
    */
@@ -106,8 +106,8 @@ final class Preparation implements Proposing {
   }
 
   /**
-   * Returns whether a prepare quorum has promised, and also for each slot in which some voters have
-   * lost their votes (rule A8).
+   * Returns whether a prepare quorum has promised for every slot. A promise does not count for a
+   * slot in which its sender may have lost a vote (rule A8).
    *
    * @param prefix the last slot of the candidate's own chosen prefix, which may have grown
    *     meanwhile
@@ -141,10 +141,7 @@ final class Preparation implements Proposing {
     return chosenThrough;
   }
 
-  /**
-   * Returns true when called for the first time, so that it is reported only once that this
-   * candidate waits for decrees.
-   */
+  /** Returns true on the first call only, so that {@link Notice.AwaitsDecrees} is emitted once. */
   boolean shouldTellAwaiting() {
     boolean should = !isAwaitingTold;
     isAwaitingTold = true;

@@ -6,7 +6,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * Collects the pages of one acceptor's promise until they leave out no slot (rule P2).
+ * Collects the pages of one acceptor's promise until they cover every slot (rule P2).
  *
  * <p>The votes in a page stay up to date: after the promise the acceptor no longer votes in a lower
  * ballot, and the candidate has not proposed anything yet. Pages can therefore be combined in any

@@ -32,8 +32,8 @@ final class PromiseQuorum {
   }
 
   /**
-   * Returns the first slot above {@code chosenThrough} in which so many acceptors have lost their
-   * votes that the others are not a prepare quorum; 0 if there is none (rule A8).
+   * Returns the first slot above {@code chosenThrough} for which the acceptors with intact votes do
+   * not form a prepare quorum; 0 if there is none (rule A8).
    */
   long firstUnknown(long chosenThrough) {
     for (long slot = chosenThrough + 1; slot <= faultyThrough; slot++) {

@@ -18,12 +18,12 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Holds the commands that this node's own clients have proposed, until they are chosen or given up.
+ * Holds the commands that this node's own clients have proposed, until they are chosen or fail.
  *
- * <p>A command waits here until it is given to a leader. If that leader is replaced, the command is
- * given to the next one under the same id: if both copies are chosen, the second is not applied
- * (rule C6). The outcome is therefore certain only if this node has learnt that the command is
- * chosen, or if no leader can have proposed it (rules C1 and C3).
+ * <p>A command waits here until it is submitted to a leader. If that leader is replaced, the
+ * command is resubmitted to the next one under the same id: if both copies are chosen, the second
+ * is not applied (rule C6). The outcome is therefore certain only if this node has learnt that the
+ * command is chosen, or if no leader can have proposed it (rules C1 and C3).
  */
 final class Proposals {
 
@@ -37,19 +37,19 @@ final class Proposals {
   private final Deque<Pending> waiting = new ArrayDeque<>();
 
   /**
-   * Commands that were given to a leader and must be given to another, by sequence. They are sent
-   * before those in {@link #waiting}.
+   * Commands to resubmit after a leader change, by sequence. They are sent before those in {@link
+   * #waiting}.
    */
   private final SortedMap<Long, Pending> again = new TreeMap<>();
 
   private long earliestDeadline = Long.MAX_VALUE;
 
-  /** The earliest tick in which a command that was given to a leader may be overdue. */
+  /** The earliest tick in which a command in flight may be due for retransmission. */
   private long overdueTick = Long.MAX_VALUE;
 
   /**
-   * The newest command that was forwarded again, and the tick in which it had been forwarded
-   * before.
+   * The newest retransmitted command, which serves as a loss probe. {@code probeTick} is the tick
+   * of its previous transmission.
    */
   private @Nullable Pending probe;
 
@@ -112,8 +112,8 @@ final class Proposals {
   }
 
   /**
-   * Removes the command that {@link #peekWaiting} has returned, and marks it as given to the leader
-   * of {@code ballot}.
+   * Removes the command that {@link #peekWaiting} has returned, and marks it as submitted to the
+   * leader of {@code ballot}.
    */
   Command give(Ballot ballot, long tick) {
     Pending pending = again.isEmpty() ? waiting.remove() : again.remove(again.firstKey());
@@ -125,8 +125,8 @@ final class Proposals {
   }
 
   /**
-   * Returns the size of the commands that were given to a leader and are not known to be chosen, in
-   * bytes.
+   * Returns the size of the commands that were submitted to a leader and are not known to be
+   * chosen, in bytes.
    */
   long givenBytes() {
     return givenBytes;
@@ -215,10 +215,10 @@ final class Proposals {
   }
 
   /**
-   * Queues the commands that were given to earlier leaders, for the leader of {@code ballot} (rule
-   * C4). Called when the barrier of that leader is chosen and this node has seen all decrees up to
-   * it. If the new leader had recovered such a command from an earlier ballot, this node would have
-   * seen it in one of those decrees.
+   * Requeues the commands submitted to earlier leaders, to retry them with the leader of {@code
+   * ballot} (rule C4). Called when the barrier of that leader is chosen and this node has seen all
+   * decrees up to it. If the new leader had recovered such a command from an earlier ballot, this
+   * node would have seen it in one of those decrees.
    */
   void onRecovered(Ballot ballot) {
     for (Pending pending : bySequence.values()) {
@@ -229,21 +229,21 @@ final class Proposals {
     }
   }
 
-  /** Answers the commands whose deadline has passed (rule C5). */
+  /** Fails the commands whose deadline has passed (rule C5). */
   void expire(long tick) {
     if (tick < earliestDeadline) {
       return;
     }
     settleAll(
         pending -> pending.deadlineTick <= tick, Rejected.Reason.DEADLINE, Unknown.Reason.DEADLINE);
-    waiting.removeIf(pending -> pending.isAnswered); // no leader may come for a long time
+    waiting.removeIf(pending -> pending.isAnswered); // only drained while there is a leader
     earliestDeadline = Long.MAX_VALUE;
     for (Pending pending : bySequence.values()) {
       earliestDeadline = Math.min(earliestDeadline, pending.deadlineTick);
     }
   }
 
-  /** Answers all commands, because the node is closing. */
+  /** Fails all commands, because the node is closing. */
   void close() {
     settleAll(pending -> true, Rejected.Reason.STOPPED, Unknown.Reason.STOPPED);
     waiting.clear();
@@ -262,10 +262,10 @@ final class Proposals {
    * Returns commands to be forwarded again to the leader of {@code ballot}, in batches of about
    * {@code batchBytes}. The leader ignores copies of commands that have arrived (rule C2).
    *
-   * <p>A command that has waited for a retransmission interval may still wait at the leader, or may
-   * have been lost. Only the newest batch of such commands is therefore forwarded again. The leader
-   * handles commands in the order in which they arrive, so as soon as that batch is chosen, all
-   * earlier commands that are still unanswered were lost, and are forwarded at once.
+   * <p>A command that has waited for a retransmission interval may still be queued at the leader,
+   * or may have been lost. Only the newest batch of such commands is therefore forwarded again. The
+   * leader handles commands in the order in which they arrive, so as soon as that batch is chosen,
+   * all earlier commands that are still unanswered count as lost, and are forwarded at once.
    */
   List<List<Command>> overdue(Ballot ballot, long tick, long batchBytes) {
     boolean areLost = lostThroughTick != NOTHING_LOST;
@@ -292,8 +292,8 @@ final class Proposals {
   }
 
   /**
-   * Returns the commands that were given to the leader of that ballot up to that tick, in batches,
-   * and finds out when the next one will be overdue.
+   * Returns the commands submitted in {@code ballot} up to {@code throughTick}, in batches. Updates
+   * {@link #overdueTick} for the later ones.
    */
   private List<List<Pending>> givenThrough(long throughTick, Ballot ballot, long batchBytes) {
     List<List<Pending>> batches = new ArrayList<>();

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Tries to become the leader, and proposes while it leads. It is always in one of four states. This
- * class changes from one state to another; the classes of the states do the work.
+ * class handles the transitions; the state classes do the work.
  */
 final class Proposer {
 
@@ -74,8 +74,8 @@ final class Proposer {
   }
 
   /**
-   * Starts a pre-vote, which uses up no ballot (rule E1). Does nothing while this node may not vote
-   * (rule N4).
+   * Starts a pre-vote, which does not consume a ballot (rule E1). Does nothing while this node may
+   * not vote (rule N4).
    */
   void askForPreVotes(Ballot promised, long tick) {
     if (!votingRight.mayCampaign(promised)) {
@@ -190,8 +190,8 @@ final class Proposer {
   }
 
   /**
-   * Starts to lead if a quorum has promised and no chosen decrees have to be learnt first. Returns
-   * whether it does.
+   * Becomes the leader if a quorum has promised and no chosen decrees have to be learnt first.
+   * Returns whether it became the leader.
    */
   boolean leadIfPromised(long chosenThrough, long tick) {
     if (!(state instanceof Preparation preparation)
@@ -223,9 +223,7 @@ final class Proposer {
     leadership().ifPresent(it -> it.onMembershipRequest(from, ask, tick));
   }
 
-  /**
-   * Returns the lease under which this node may read its own prefix now, if it holds one (rule R8).
-   */
+  /** Returns the lease, if this node holds one and may serve reads locally (rule R8). */
   Optional<Lease> lease(long chosenThrough, long tick) {
     return leadership().filter(it -> it.isLeased(chosenThrough, tick)).map(Leadership::lease);
   }
@@ -239,8 +237,8 @@ final class Proposer {
   }
 
   /**
-   * Returns whether a refusal ends this node's leadership or campaign (rule P10): it must be for
-   * this node's own ballot and name a higher one.
+   * Returns whether a nack ends this node's leadership or campaign (rule P10): it must be for this
+   * node's own ballot and name a higher one.
    */
   boolean isDeposedBy(Nack nack) {
     onBallotSeen(nack.promised());
@@ -283,7 +281,7 @@ final class Proposer {
     }
   }
 
-  /** Returns whether an attempt to lead has timed out. */
+  /** Returns whether the pre-vote or phase 1 has timed out. */
   boolean hasFailed(long tick) {
     return (state instanceof PreVote preVote && preVote.isOver(tick))
         || (state instanceof Preparation preparation && preparation.isOver(tick));

@@ -69,8 +69,8 @@ final class ReadRounds {
   }
 
   /**
-   * Begins a round and returns its number. The round serves all waiting requests, unless earlier
-   * requests still wait for the confirmation of theirs.
+   * Begins a round and returns its number. The round serves all waiting requests, unless a round
+   * for earlier requests is still in flight.
    */
   long beginRound() {
     round++;
@@ -82,7 +82,9 @@ final class ReadRounds {
     return round;
   }
 
-  /** Answers the requests in flight if their round is confirmed. Returns whether it is. */
+  /**
+   * Answers the requests in flight if their round is confirmed. Returns whether any were answered.
+   */
   boolean answerConfirmed(PeerProgress peers) {
     if (underway.isEmpty() || !peers.isConfirmed(underwayRound)) {
       return false;

@@ -10,11 +10,11 @@ import java.util.TreeMap;
 
 /**
  * Holds the reads of this node's own clients until they may run. One instance handles the reads
- * that may use a lease, another one those that may not.
+ * that may use a lease, and a second one handles the rest.
  *
  * <p>All waiting reads request a read index from the leader in one message, and run when the chosen
- * prefix has reached it. A read changes nothing, so an unanswered request is simply repeated, to
- * the same leader or to the next one.
+ * prefix has reached it. A read changes nothing, so an unanswered request is simply retried, with
+ * the same leader or the next one.
  */
 final class Reads {
 

@@ -43,7 +43,7 @@ public final class RecoveredState {
   private boolean isSnapshotAhead;
   private PartialSnapshot fetched = PartialSnapshot.NONE;
 
-  /** Creates an empty state without a limit for the memory of votes. */
+  /** Creates an empty state with no memory limit for votes. */
   public RecoveredState() {
     this(Long.MAX_VALUE);
   }
@@ -137,8 +137,8 @@ public final class RecoveredState {
   }
 
   /**
-   * Limits the loss that {@link #lose} has recorded to the ballots and slots that the lost records
-   * can have contained (rule D6).
+   * Narrows the loss recorded by {@link #lose} to the ballots and slots that the lost records could
+   * have contained (rule D6).
    */
   private void reach(LogRecord.Reached reached) {
     raise(reached.promised());
@@ -158,7 +158,7 @@ public final class RecoveredState {
     isAdmitted = false;
   }
 
-  /** Lets the node vote, because the members of the epoch include it with its present directory. */
+  /** Lets the node vote, because the configuration lists it with its current data directory. */
   public void admit() {
     isAdmitted = true;
   }
@@ -262,8 +262,8 @@ public final class RecoveredState {
   }
 
   /**
-   * Returns the members after {@link #chosenThrough}, from the snapshot and the stop signs after
-   * it; empty if there are none, so that the node is in the first epoch.
+   * Returns the configuration in effect after {@link #chosenThrough}, from the snapshot and the
+   * stop signs after it; empty if there are none, so that the node is in the first epoch.
    */
   public Optional<ClusterConfiguration> configuration() {
     return stopSigns
@@ -290,8 +290,8 @@ public final class RecoveredState {
   }
 
   /**
-   * Returns the last slot that is known to be chosen together with all slots below it. It is above
-   * {@link #chosenThrough} only if snapshots or records were lost.
+   * Returns the slot up to which all slots are known to be chosen. It is above {@link
+   * #chosenThrough} only if snapshots or records were lost.
    */
   public long settledThrough() {
     return settledThrough;
@@ -327,7 +327,7 @@ public final class RecoveredState {
 
   /**
    * Returns a copy of all latest votes above {@link #settledThrough}, including those whose decrees
-   * only the log has.
+   * are only on disk.
    */
   Votes latestVotes() {
     return votes.copy();

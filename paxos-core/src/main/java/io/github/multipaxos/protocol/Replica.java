@@ -45,7 +45,7 @@ public final class Replica {
     this.votingRight = new VotingRight(epoch, recovered.isAdmitted());
     this.acceptor = new Acceptor(outbox, clock, recovered, config.limits().pageBytes());
     this.learner = new Learner(config, outbox, recovered);
-    acceptor.enter(epoch.configuration().epoch()); // the record of that may be lost
+    acceptor.enter(epoch.configuration().epoch()); // the epoch's promise may have been lost
     this.clients = new ClientRequests(config, outbox);
     this.roles = beginEpoch();
     this.retainedLog =
@@ -114,7 +114,7 @@ public final class Replica {
     }
   }
 
-  /** Sends a request to the leader. If there is none, the node repeats the request later. */
+  /** Sends a request to the leader. If there is none, the node retries later. */
   private void requestMembers(MembershipRequest request) {
     if (!leader().equals(Ballot.NONE)) {
       outbox.send(leader().node(), request);
@@ -138,13 +138,13 @@ public final class Replica {
     leadership().ifPresent(it -> it.end(end.slot(), clock.tick()));
     roles.elections().stepDown("epoch ended");
     epoch.enter(end.sign(), end.slot() + 1);
-    learner.markAgain(); // before the promise: a crash may keep the first of these records only
+    learner.markAgain(); // before the promise: only the first record may survive a crash
     acceptor.enter(epoch.configuration().epoch());
     roles = beginEpoch();
     retainedLog.begin(epoch.membership(), roles.elections());
     outbox.notice(new Notice.EntersEpoch(epoch.configuration(), end.slot() + 1));
     epoch
-        .takeEarly() // another node campaigns already
+        .takeEarly() // another node is already campaigning
         .ifPresentOrElse(early -> receive(early.ballot().node(), early), this::succeed);
     return true;
   }
@@ -326,7 +326,7 @@ public final class Replica {
     return retainedLog.fetchedBytes();
   }
 
-  /** Returns the first tick in which this node no longer holds its lease; 0 if it holds none. */
+  /** Returns the tick at which this leader's latest lease expires or expired; 0 if it has none. */
   public long leaseEndTick() {
     return leadership().map(it -> Math.max(0, it.lease().endTick())).orElse(0L);
   }

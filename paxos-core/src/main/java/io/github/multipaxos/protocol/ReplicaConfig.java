@@ -9,7 +9,8 @@ import io.github.multipaxos.model.NodeId;
  * @param self the node on which the replica runs
  * @param boot the boot count of that node's data directory; distinguishes requests of this boot
  *     from those of earlier ones
- * @param membership the members of the first epoch, or of the current one within the replica
+ * @param membership the members of the first epoch; the replica passes its components a copy with
+ *     the current members
  * @param timing the intervals and timeouts
  * @param limits the limits on proposals, messages and queues
  * @param seed the seed for random election timeouts; differs between nodes
@@ -35,12 +36,12 @@ public record ReplicaConfig(
     this(self, boot, membership, timing, limits, seed, UpgradeTerms.NONE);
   }
 
-  /** Returns a copy with other members. */
+  /** Returns a copy with the given members. */
   ReplicaConfig withMembership(Membership members) {
     return new ReplicaConfig(self, boot, members, timing, limits, seed, upgrades);
   }
 
-  /** Returns a copy with other {@link UpgradeTerms}. */
+  /** Returns a copy with the given {@link UpgradeTerms}. */
   ReplicaConfig withUpgrades(UpgradeTerms terms) {
     return new ReplicaConfig(self, boot, membership, timing, limits, seed, terms);
   }

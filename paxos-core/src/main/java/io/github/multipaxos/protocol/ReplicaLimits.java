@@ -18,7 +18,10 @@ public record ReplicaLimits(
     long backlogBytes,
     long transferBytesPerTick) {
 
-  /** The size of the largest command that any configuration allows, in bytes. */
+  /**
+   * The cap on a promise page: the size of the largest command that any configuration allows, in
+   * bytes.
+   */
   private static final long MOST_PAGE_BYTES = 8L << 20;
 
   /** Checks that all values are valid. */
@@ -42,8 +45,8 @@ public record ReplicaLimits(
   }
 
   /**
-   * Returns how many slots a member may lack and still count as up to date: four windows. Under
-   * full load, a healthy follower's answer to a heartbeat is a few windows of slots old.
+   * Returns how many slots a member may lag and still count as up to date: four windows. Under full
+   * load, a healthy follower's answer to a heartbeat lags the leader by a few windows.
    */
   long mostSlotsBehind() {
     return 4L * windowSlots;

@@ -5,9 +5,9 @@ package io.github.multipaxos.protocol;
  * report.
  *
  * @param heartbeatTicks the interval between two heartbeats of a leader
- * @param electionTicks the election timeout: how long a follower waits without a leader before it
- *     campaigns, at least; also how long a leader continues without hearing from a quorum
- * @param retransmitTicks how long an unanswered message waits before it is sent again
+ * @param electionTicks the election timeout: the minimum time that a follower waits without a
+ *     leader before it campaigns; also how long a leader continues without hearing from a quorum
+ * @param retransmitTicks the timeout after which an unanswered message is retransmitted
  * @param lease the duration of leases, or {@link LeaseTerms#OFF}
  */
 public record ReplicaTiming(

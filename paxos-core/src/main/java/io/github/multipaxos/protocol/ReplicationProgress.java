@@ -6,11 +6,11 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * How many chosen slots a node knows, and how many of them its peers lack.
+ * A node's replication progress and, on a leader, the lag of its peers.
  *
  * @param knownThrough the last slot that the node knows to be chosen, even if it lacks the decree
- * @param behind if the node leads: how many chosen slots each peer lacked at its last answer. Does
- *     not contain peers that have not answered within the last election timeout
+ * @param behind if the node leads: each peer's lag, in slots, as of its last response. Does not
+ *     contain peers that have not answered within the last election timeout
  * @param supported if the node leads: the versions that each member supports, including the node
  *     itself
  */

@@ -30,9 +30,7 @@ final class RetainedLog {
   private Elections elections; // of the current epoch
   private long firstRetained;
 
-  /**
-   * The slot above which this witness needs a snapshot; {@link Long#MAX_VALUE} if it needs none.
-   */
+  /** A witness needs a snapshot newer than this slot; {@link Long#MAX_VALUE} if none is needed. */
   private long dueAbove = Long.MAX_VALUE;
 
   RetainedLog(
@@ -68,7 +66,7 @@ final class RetainedLog {
     catchUp.onLaterEpoch(peer, learner.chosenThrough());
   }
 
-  /** Handles a message if it is part of a catch-up, and returns whether it is. */
+  /** Handles a catch-up message. Returns false for any other message. */
   boolean receive(NodeId from, Message message) {
     if (message instanceof Fetch fetch) {
       onFetch(from, fetch);
@@ -119,7 +117,7 @@ final class RetainedLog {
       if (!learner.knows(slot)) {
         elections.onChosenElsewhere(slot, decree);
       }
-      if (slot <= learner.chosenThrough() + 1) { // others answer a request from before a restart
+      if (slot <= learner.chosenThrough() + 1) { // higher slots were requested before a restart
         learner.learnFromPeer(slot, decree);
       }
       slot++;
@@ -167,7 +165,7 @@ final class RetainedLog {
     }
   }
 
-  /** Fetches a snapshot that is newer than that slot, from a member with a state (rule L14). */
+  /** Schedules fetching a snapshot newer than {@code newestSlot} from the leader (rule L14). */
   void onSnapshotDue(long newestSlot) {
     dueAbove = newestSlot;
   }
@@ -184,7 +182,7 @@ final class RetainedLog {
       firstRetained = throughSlot + 1;
       outbox.notice(new Notice.Compacts(throughSlot));
       outbox.persist(new LogRecord.Compacted(throughSlot));
-      acceptor.promiseAgain(); // after that record: the log keeps later ones
+      acceptor.promiseAgain(); // must follow the Compacted record to survive compaction
       learner.markAgain();
       outbox.task(new StorageTask.Compact(throughSlot));
     }
@@ -212,8 +210,8 @@ final class RetainedLog {
   }
 
   /**
-   * Returns whether this node lacks more decrees than can be in flight. As a candidate it would
-   * have to learn them before it could lead (rule E3).
+   * Returns whether this node lags by more than one window of slots. As a candidate it would have
+   * to catch up before it could lead (rule E3).
    */
   boolean isFarBehind() {
     return catchUp.wantedThrough() - learner.chosenThrough() > windowSlots;

@@ -10,8 +10,8 @@ import org.jspecify.annotations.Nullable;
  * Maps sequences to values, for sequences that are added in increasing order and removed in about
  * the same order.
  *
- * <p>The low bits of a sequence determine its place in an array, so consecutive sequences are
- * neighbours. If an old entry still occupies the place, the new one goes into a separate map. An
+ * <p>The low bits of a sequence determine its index in an array, so consecutive sequences are
+ * adjacent. If an old entry still occupies that index, the new one goes into an overflow map. An
  * entry in the array needs no allocation, which matters at hundreds of thousands of proposals per
  * second.
  *
@@ -26,7 +26,7 @@ final class SequenceMap<V> {
   private final SortedMap<Long, V> aside = new TreeMap<>();
   private int placed;
 
-  /** Adds a value under a sequence that has none. */
+  /** Adds a value for a sequence that is not in the map yet. */
   void add(long sequence, V value) {
     if (placed == values.length / 2) {
       grow();
@@ -75,7 +75,7 @@ final class SequenceMap<V> {
     sequences = new long[2 * oldSequences.length];
     values = new @Nullable Object[2 * oldValues.length];
     for (int i = 0; i < oldValues.length; i++) {
-      if (oldValues[i] != null) { // distinct places stay distinct when the size doubles
+      if (oldValues[i] != null) { // distinct indexes stay distinct when the size doubles
         int place = place(oldSequences[i]);
         sequences[place] = oldSequences[i];
         values[place] = oldValues[i];

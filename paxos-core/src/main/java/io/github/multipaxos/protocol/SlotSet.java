@@ -93,7 +93,7 @@ final class SlotSet {
     return range == null ? 0 : Math.min(slot, range.getValue());
   }
 
-  /** Returns the last slot of the range that this slot of the set is in. */
+  /** Returns the last slot of the range that contains the given slot. */
   long throughOf(long slot) {
     Map.Entry<Long, Long> range = throughByFirst.floorEntry(slot);
     return range == null ? slot : Math.max(slot, range.getValue());

@@ -7,11 +7,11 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Detects that this leader's own disk slows the cluster down (rule E6). Observes one slot at a
- * time, and compares the time until this node's own vote is durable with the time until a quorum of
- * other nodes has voted. Leadership is transferred only if the own disk is much slower many times
- * in a row, and only to a voter that is much faster, so that leadership does not move back and
- * forth.
+ * Detects that this leader's own disk slows the cluster down (rule E6). Samples one slot at a time,
+ * and compares the time until this node's own vote is durable with the time until a quorum of other
+ * nodes has voted. Leadership is transferred only if the local disk hangs or is much slower in many
+ * consecutive samples, and only to a voter that is much faster, so that leadership does not move
+ * back and forth.
  */
 final class SlowDiskDetector {
 
@@ -33,7 +33,7 @@ final class SlowDiskDetector {
     this.hangTicks = config.timing().electionTicks();
   }
 
-  /** Starts to observe a proposed slot, unless another one is being observed. */
+  /** Starts timing a proposed slot, unless another one is being timed. */
   void onProposed(long proposed, long tick) {
     if (slot == 0) {
       slot = proposed;
@@ -62,8 +62,9 @@ final class SlowDiskDetector {
   }
 
   /**
-   * Ends the observation of a slot if this node's own vote has not arrived within an election
-   * timeout: the disk then counts as slow. Returns the same as {@link #onVote}.
+   * Ends the sample if this node's own vote has not arrived within an election timeout. The disk
+   * counts as hung if a quorum of other nodes voted much sooner. Returns the same as {@link
+   * #onVote}.
    */
   List<NodeId> onTick(long tick) {
     if (slot != 0 && tick - sinceTick >= hangTicks) {
@@ -80,7 +81,7 @@ final class SlowDiskDetector {
     slot = 0;
     if (isHung || slowRounds >= ROUNDS) {
       slowRounds = 0;
-      boolean canElect = membership.isPrepareQuorum(voted); // without a promise from this disk
+      boolean canElect = membership.isPrepareQuorum(voted); // without this node's promise
       return canElect ? List.copyOf(voted) : List.of();
     }
     return List.of();

@@ -10,20 +10,20 @@ import java.util.TreeSet;
 
 /**
  * Fetches a snapshot from a peer, part by part (rule L9). Requests one part at a time, after the
- * previous one has been stored, and a limited number of bytes per tick, so that memory, network and
- * disk are never overloaded.
+ * previous one has been stored, and limits the bytes per tick, so that memory, network and disk are
+ * never overloaded.
  *
  * <p>If the transfer is interrupted, because this node or the peer is restarted, the next one
  * continues with the same snapshot if any peer still has it. Otherwise a large snapshot would never
- * arrive where restarts are more frequent than complete transfers. If a peer that may have this
- * snapshot does not answer, this node waits for the peer, but no longer than it would take to fetch
- * the stored bytes again.
+ * arrive if nodes restart before a transfer can complete. If a peer that may have this snapshot
+ * does not answer, this node waits for the peer, but no longer than it would take to fetch the
+ * stored bytes again.
  */
 final class SnapshotFetch {
 
   /**
-   * The number of unanswered requests in a row after which the transfer from a peer ends. Also the
-   * number of retransmission intervals before the next fetch if a part could not be stored.
+   * The number of unanswered requests in a row after which the transfer is aborted. Also the number
+   * of retransmission intervals before the next fetch if a part could not be stored.
    */
   private static final int MAX_UNANSWERED = 8;
 
@@ -75,7 +75,9 @@ final class SnapshotFetch {
     this.offset = fetched.bytes();
   }
 
-  /** Sets the members of a new epoch. Only they are expected to have the rest of a snapshot. */
+  /**
+   * Sets the members of a new epoch. Only its voters are expected to have the rest of a snapshot.
+   */
   void begin(Membership membership) {
     peers.clear();
     peers.addAll(membership.voters());
@@ -91,7 +93,7 @@ final class SnapshotFetch {
    * peer's newest snapshot. Does nothing if a fetch is in progress or has just failed.
    */
   void begin(NodeId peer, long tick) {
-    isInBackground = false; // also if one is in progress
+    isInBackground = false; // even if a fetch is already in progress
     if (!isUnderway() && tick >= notBeforeTick) {
       source = peer;
       hasBegun = false;
@@ -103,8 +105,8 @@ final class SnapshotFetch {
   }
 
   /**
-   * Works like {@link #begin}, for a witness that needs the snapshot only to compact its log. The
-   * witness continues to fetch decrees during the transfer.
+   * Like {@link #begin}, for a witness that needs the snapshot only to compact its log. The witness
+   * continues to fetch decrees during the transfer.
    */
   void beginInBackground(NodeId peer, long tick) {
     if (!isUnderway() && tick >= notBeforeTick) {
@@ -122,9 +124,9 @@ final class SnapshotFetch {
   }
 
   /**
-   * Handles a part of a snapshot, and requests that it is stored. If the part belongs to another
-   * snapshot than the requested one, the sender no longer has the requested snapshot. This node
-   * then fetches the other snapshot, unless another peer may still have the requested one.
+   * Handles a part of a snapshot, and requests that it be stored. If the part belongs to a snapshot
+   * other than the requested one, the sender no longer has the requested snapshot. This node then
+   * fetches the other snapshot, unless another peer may still have the requested one.
    *
    * @param knownThrough snapshots up to this slot contain nothing that this node needs
    */
@@ -133,7 +135,7 @@ final class SnapshotFetch {
       return;
     }
     if (snapshot.slot() <= knownThrough) {
-      forget(); // this node has caught up with it in another way
+      forget(); // this node has already caught up past the snapshot
     }
     boolean isSame = part.snapshot().equals(snapshot);
     if (!isSame) {
@@ -145,7 +147,7 @@ final class SnapshotFetch {
       return;
     }
     if (part.offset() != (isSame ? offset : 0)) {
-      return; // a late copy
+      return; // a stale duplicate
     }
     if (!isSame && isWorthWaiting(tick)) {
       notBeforeTick =
@@ -182,7 +184,8 @@ final class SnapshotFetch {
    * Handles the result of storing a part. Returns whether the snapshot is complete.
    *
    * @param bytes how many bytes of the snapshot are stored
-   * @param isFailed whether the disk or the checksum failed, so that none of the snapshot is stored
+   * @param isFailed whether a disk error or checksum mismatch caused the whole snapshot to be
+   *     discarded
    */
   boolean onKept(SnapshotId kept, long bytes, boolean isFailed, long tick) {
     if (!isKeeping || !kept.equals(snapshot)) {
@@ -210,8 +213,7 @@ final class SnapshotFetch {
   }
 
   /**
-   * Requests the next part if the budget allows it, and repeats a request that was not answered in
-   * time.
+   * Requests the next part if the rate limit allows it, and retries a request that has timed out.
    */
   void pursue(long tick) {
     if (!isUnderway() || isKeeping) {

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class StopSigns {
 
-  /** The stop signs in the latest records of their slots. */
+  /** The stop signs found in the log, by slot. Only the latest record of a slot counts. */
   private final TreeMap<Long, StopSign> inLog;
 
   private @Nullable EpochEnd end;
@@ -35,12 +35,12 @@ final class StopSigns {
     this.inLog = inLog;
   }
 
-  /** Returns a copy with the signs up to this slot. */
+  /** Returns a copy with the stop signs up to this slot. */
   StopSigns copyThrough(long slot) {
     return new StopSigns(new TreeMap<>(inLog.headMap(slot, true)));
   }
 
-  /** Records the decree in the latest record of a slot. */
+  /** Handles a replayed log record, which supersedes earlier records of its slot. */
   void onRecord(long slot, Decree decree) {
     if (decree instanceof StopSign sign) {
       inLog.put(slot, sign);
@@ -64,7 +64,7 @@ final class StopSigns {
     }
   }
 
-  /** Records that slots have joined the prefix whose decrees are only in the log. */
+  /** Records that the prefix was extended over slots whose decrees are only on disk. */
   void onResumed(long firstSlot, long throughSlot) {
     inLog.subMap(firstSlot, throughSlot + 1).forEach(this::onChosen);
   }
@@ -74,7 +74,7 @@ final class StopSigns {
     end = new EpochEnd(slot, new StopSign(configuration, NodeId.NOBODY));
   }
 
-  /** Removes and returns the last end of an epoch that has joined the prefix, or null. */
+  /** Removes and returns the latest epoch boundary that the chosen prefix has reached, or null. */
   @Nullable EpochEnd takeEnd() {
     EpochEnd taken = end;
     end = null;

@@ -5,9 +5,9 @@ import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.model.SnapshotId;
 
 /**
- * A task for snapshots or for the log that a step requests. It does not run on the protocol thread.
- * The tasks of a step must begin in their order: the state machine must restore a snapshot before
- * it applies decrees from the log after it (rule L7).
+ * A snapshot or log task that a step requests. It does not run on the protocol thread. The tasks of
+ * a step must start in order: the state machine must restore a snapshot before it applies decrees
+ * from the log after it (rule L7).
  */
 public sealed interface StorageTask {
 
@@ -30,7 +30,7 @@ public sealed interface StorageTask {
   record Keep(SnapshotId snapshot, long offset, Bytes part) implements StorageTask {}
 
   /**
-   * Replaces the state machine's state by that of a fetched snapshot, unless the state is already
+   * Replaces the state machine's state with that of a fetched snapshot, unless the state is already
    * newer. No decree at or below the slot of the snapshot is passed to the state machine after
    * that.
    *
@@ -39,8 +39,8 @@ public sealed interface StorageTask {
   record Install(SnapshotId snapshot) implements StorageTask {}
 
   /**
-   * Lets a fetched snapshot replace the log before it. The snapshot is not ahead of the chosen
-   * prefix. Only a witness fetches such snapshots (rule L14).
+   * Adopts a fetched snapshot, so that the log can be compacted up to its slot. The snapshot is not
+   * ahead of the chosen prefix. Only a witness fetches such snapshots (rule L14).
    *
    * @param snapshot the snapshot, complete and durable
    */
@@ -55,8 +55,8 @@ public sealed interface StorageTask {
 
   /**
    * Applies decrees that are read from the log, after all earlier decrees. They joined the prefix
-   * without being in {@link Effects#chosen}, because only the log holds them: they follow a gap
-   * that is now closed (rule L11), or did not fit in the memory for votes (rule A9).
+   * without being in {@link Effects#chosen}, because they are only on disk: they follow a gap that
+   * is now closed (rule L11), or exceeded the memory limit for votes (rule A9).
    *
    * @param firstSlot the slot of the first decree
    * @param throughSlot the slot of the last decree

@@ -5,9 +5,9 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 
 /**
- * Reports the members for which a leader waits before it upgrades the cluster (rule M11). Reports
- * the same members only once, and not before the upgrade delay has passed: in a rolling upgrade,
- * some members always run an older release for a while.
+ * Reports the members that block a cluster upgrade (rule M11). Reports the same members only once,
+ * and not before the upgrade delay has passed: in a rolling upgrade, some members always run an
+ * older release for a while.
  */
 final class UpgradeDelays {
 
@@ -22,7 +22,7 @@ final class UpgradeDelays {
     this.outbox = outbox;
   }
 
-  /** Records for which members an upgrade waits now. */
+  /** Records which members currently block the upgrade. */
   void onTick(SortedSet<NodeId> now, long tick) {
     if (!now.equals(members)) {
       members = now;

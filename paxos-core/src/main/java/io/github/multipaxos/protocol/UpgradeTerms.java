@@ -6,8 +6,8 @@ import io.github.multipaxos.model.Versions;
  * The versions that this node supports, and when it upgrades the cluster if it leads (rule M11).
  *
  * @param supported the newest versions that this node supports
- * @param delayTicks for how long all members must have supported newer versions before the leader
- *     upgrades the cluster, in ticks; 0 if only operators upgrade it
+ * @param delayTicks how long all members must have supported newer versions before the leader
+ *     upgrades the cluster, in ticks; 0 disables automatic upgrades
  */
 public record UpgradeTerms(Versions supported, long delayTicks) {
 

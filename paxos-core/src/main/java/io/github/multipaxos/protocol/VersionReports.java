@@ -8,7 +8,7 @@ import io.github.multipaxos.model.Versions;
 
 /**
  * Reports the versions that this node supports to the leader, as long as they are newer than those
- * that the cluster uses (rule M11). Repeats the report from time to time, because it expires on the
+ * that the cluster uses (rule M11). Repeats the report periodically, because it expires on the
  * leader: the node could have been restarted with an older release.
  */
 final class VersionReports {

@@ -11,9 +11,9 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * Decides for a leader when to upgrade the cluster to newer versions: when all members have
- * supported them for some time (rule M11). A member that does not answer may be running an older
- * release, and therefore counts as supporting only the versions in use.
+ * Decides when the leader upgrades the cluster to newer versions: when all members have supported
+ * them for some time (rule M11). A member that does not answer may be running an older release, and
+ * therefore counts as supporting only the versions in use.
  */
 final class VersionUpgrade {
 
@@ -88,7 +88,7 @@ final class VersionUpgrade {
     return isDue ? Optional.of(epoch.configuration().upgraded(common)) : Optional.empty();
   }
 
-  /** Returns the members of a wanted configuration that do not support its versions. */
+  /** Returns the members of a requested configuration that do not support its versions. */
   SortedSet<NodeId> tooOld(ClusterConfiguration next, long tick) {
     SortedSet<NodeId> tooOld = new TreeSet<>();
     if (!next.versions().equals(used())) {

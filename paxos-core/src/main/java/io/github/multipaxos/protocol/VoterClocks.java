@@ -11,10 +11,10 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * Compares the wall clocks of the voters, and adds the time to the batches that this node proposes
- * as leader (rules T1 and T2).
+ * Compares the wall clocks of the voters, and timestamps the batches that this node proposes as
+ * leader (rules T1 and T2).
  *
- * <p>The latest reading of each peer's clock is stored as its difference from this node's monotonic
+ * <p>The latest reading of each peer's clock is stored as an offset from this node's monotonic
  * clock. The estimate therefore advances with time, and a change of this node's wall clock does not
  * affect it. Because of the latency of messages, a peer's clock may appear to be behind, but never
  * ahead.
@@ -22,8 +22,9 @@ import java.util.TreeSet;
 final class VoterClocks {
 
   /**
-   * The largest clock difference that is not reported, in milliseconds. It is far above the latency
-   * of messages within an election timeout, and above the error of synchronised clocks.
+   * The clock skew that is tolerated without a warning, in milliseconds. It is far above normal
+   * message latency, which is below an election timeout, and above the error of synchronised
+   * clocks.
    */
   static final long TOLERATED_MILLIS = 5_000;
 
@@ -62,21 +63,21 @@ final class VoterClocks {
     return readings[readings.length - config.membership().quorums().prepare()];
   }
 
-  /** Adds a reading once for each vote of the node, and returns the new count. */
+  /** Adds a reading as many times as the node's weight, and returns the new count. */
   private int add(long millis, NodeId node, long[] readings, int count) {
     int end = count + config.membership().settings(node).weight();
     Arrays.fill(readings, count, end, millis);
     return end;
   }
 
-  /** Begins to count elapsed time, because this node leads from now on. */
+  /** Starts measuring elapsed time when this node becomes the leader. */
   void lead() {
     stampedMillis = slowMillis();
   }
 
   /**
-   * Creates a batch with the time of a quorum and the time elapsed since the previous batch (rules
-   * T1 and T2). Every batch must be proposed, in the order of creation.
+   * Creates a batch stamped with {@link #quorumMillis} and the time elapsed since the previous
+   * batch (rules T1 and T2). Every batch must be proposed, in the order of creation.
    */
   CommandBatch batch(List<Command> commands) {
     long now = slowMillis();
@@ -86,7 +87,7 @@ final class VoterClocks {
   }
 
   /**
-   * Returns the monotonic time at a rate of 99 %, so that correct clocks can catch up with the
+   * Returns the monotonic time slowed by 1%, so that correct clocks can catch up with the
    * replicated clock (rule T2).
    */
   private long slowMillis() {

@@ -90,7 +90,7 @@ final class Votes {
     }
   }
 
-  /** Removes the votes of earlier epochs, whose slots are decided (rule M6). */
+  /** Removes the votes of earlier epochs, which are void above the stop sign (rule M6). */
   void removeBefore(long epoch) {
     held.values().removeIf(vote -> vote.ballot().epoch() < epoch);
     heldBytes = held.values().stream().mapToLong(Vote::bytes).sum();
@@ -119,7 +119,7 @@ final class Votes {
     return SortedMaps.readOnly(held);
   }
 
-  /** Returns the ballots of the votes whose decrees only the log has. */
+  /** Returns the ballots of the votes whose decrees are only on disk. */
   BallotRuns inLog() {
     return inLog;
   }

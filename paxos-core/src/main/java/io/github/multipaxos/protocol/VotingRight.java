@@ -33,8 +33,9 @@ final class VotingRight {
   }
 
   /**
-   * Returns whether this node may campaign. A witness never may. Nor may a node that has promised a
-   * ballot of a later epoch than its prefix has reached, which happens if it has lost records.
+   * Returns whether this node may campaign. A witness never campaigns. Neither does a node that has
+   * promised a ballot of a later epoch than its prefix has reached, which happens if it has lost
+   * records.
    */
   boolean mayCampaign(Ballot promised) {
     return isGranted && epoch.mayLead() && !epoch.isBefore(promised);
@@ -46,10 +47,10 @@ final class VotingRight {
   }
 
   /**
-   * Returns the message that the node may process instead of the received one. If the node may
-   * vote, this is the received message; otherwise it is only the watermark in the received message,
-   * or empty if the message is a pure request. A heartbeat is a request too, because its
-   * acknowledgement asserts that no higher ballot was promised (rule R2).
+   * Filters a received message. A node that may vote gets the message unchanged. For other nodes, a
+   * request that needs voting rights is reduced to its watermark, or dropped if it has none. For a
+   * voter that is not yet admitted, this includes heartbeats, because an acknowledgement asserts
+   * that no higher ballot was promised (rule R2).
    */
   Optional<Message> heard(Message message) {
     if (isGranted && epoch.isVoter()) {

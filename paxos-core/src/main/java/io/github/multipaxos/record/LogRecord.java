@@ -39,8 +39,8 @@ public sealed interface LogRecord {
   }
 
   /**
-   * A chosen decree for which this node did not vote in the ballot that chose it (rule L4). It
-   * replaces any earlier vote in that slot.
+   * A chosen decree that this node fetched from a peer, or did not vote for in the ballot that
+   * chose it (rule L4). It replaces any earlier vote in that slot.
    *
    * @param slot the slot, from 1
    * @param decree the chosen decree
@@ -95,7 +95,7 @@ public sealed interface LogRecord {
   }
 
   /**
-   * A summary of all earlier records, which limits what damaged ones may have contained (rule D6).
+   * A summary of all earlier records, which bounds what damaged ones may have contained (rule D6).
    * The log creates these records itself; a node never appends one.
    *
    * @param promised the highest ballot in any earlier record
@@ -145,11 +145,11 @@ public sealed interface LogRecord {
   }
 
   /**
-   * Marks the place of durable records that are missing (rule D5). Never written to the log: when
-   * the log is opened, it passes this record to the node in place of the missing ones. A {@link
-   * Reached} follows before the log is open.
+   * Marks the position of durable records that are missing (rule D5). Never written to the log:
+   * when the log is opened, it passes this record to the node in place of the missing ones. A
+   * {@link Reached} record follows before replay ends.
    *
-   * @param place the place of the missing records: file and offset
+   * @param place the location of the missing records: file and offset
    */
   record Lost(String place) implements LogRecord {
     @Override
