@@ -1,5 +1,5 @@
 /** A durable log in segmented, checksummed files. */
-@SuppressWarnings("module") // the others are compiled later
+@SuppressWarnings("module") // the targets of the qualified exports are compiled later
 module io.github.multipaxos.log {
   requires transitive io.github.multipaxos.core;
   requires jdk.unsupported; // com.sun.nio.file: direct I/O

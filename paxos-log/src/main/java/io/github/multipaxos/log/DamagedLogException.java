@@ -35,7 +35,7 @@ public final class DamagedLogException extends IOException {
   }
 
   /**
-   * Creates an exception with other advice.
+   * Creates an exception with custom advice.
    *
    * @param remedy what the operator should do after {@code paxos log verify}
    */
@@ -74,7 +74,7 @@ public final class DamagedLogException extends IOException {
    * Creates an exception for data that the operating system cannot read. The data itself may be
    * intact.
    *
-   * @param what the data, as in "the segment header"
+   * @param what a description of the data, such as "the segment header"
    */
   public static DamagedLogException unreadable(
       String file, long offset, String what, IOException cause) {

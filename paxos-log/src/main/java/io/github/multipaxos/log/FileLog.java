@@ -58,7 +58,8 @@ public final class FileLog implements DurableLog {
   /**
    * Returns a log that uses the given storage and scheduler, for simulations.
    *
-   * @param scheduler runs the writes and background tasks of this log, and of no other
+   * @param scheduler runs the writes and background tasks of this log; must not be shared with
+   *     another log
    * @param randomNumbers the source of random numbers for new directories and for each opening
    */
   public static FileLog in(

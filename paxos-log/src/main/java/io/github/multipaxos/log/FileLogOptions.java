@@ -6,22 +6,22 @@ import io.github.multipaxos.log.format.LogFormat;
  * The settings of a {@link FileLog}. Immutable; the {@code with…} methods return changed copies.
  *
  * @param segmentBytes the length of a segment file. The disk space is allocated in advance. With
- *     larger segments, the log changes to a new file less often, and uses more disk space. At least
- *     8 blocks, at most 1 GiB, a multiple of {@code blockBytes}
+ *     larger segments, the log rolls over to a new file less often, and uses more disk space. At
+ *     least 8 blocks, at most 1 GiB, a multiple of {@code blockBytes}
  * @param blockBytes the size of a block. The data of each sync begins at a multiple of this, so
  *     that a durable block is never overwritten. Must be at least the physical sector size of the
  *     disk; larger blocks waste space when syncs are small. A power of two from 512 to 65,536
  * @param durability when an append counts as durable
  * @param unwrittenBytes how many bytes may wait to be written before {@link FileLog#append} blocks
- *     its caller (back-pressure). A larger value tolerates longer pauses of the disk, and uses more
- *     memory during them
+ *     its caller (back-pressure). A larger value tolerates longer disk stalls, and uses more memory
+ *     during them
  */
 public record FileLogOptions(
     long segmentBytes, int blockBytes, Durability durability, long unwrittenBytes) {
 
   /**
-   * The default settings: segments of 64 MiB, blocks of 4 KiB, a sync for every append, at most 64
-   * MiB waiting to be written.
+   * The default settings: segments of 64 MiB, blocks of 4 KiB, appends synced before they are
+   * acknowledged, at most 64 MiB waiting to be written.
    */
   public static final FileLogOptions DEFAULT =
       new FileLogOptions(64L << 20, 4096, Durability.FSYNC, 64L << 20);
@@ -33,7 +33,7 @@ public record FileLogOptions(
   /**
    * Creates options.
    *
-   * @throws IllegalArgumentException if a value is out of its bounds
+   * @throws IllegalArgumentException if a value is out of range
    */
   public FileLogOptions {
     require(
@@ -56,22 +56,22 @@ public record FileLogOptions(
     }
   }
 
-  /** Returns these options with another segment length. */
+  /** Returns these options with the given segment size. */
   public FileLogOptions withSegmentBytes(long bytes) {
     return new FileLogOptions(bytes, blockBytes, durability, unwrittenBytes);
   }
 
-  /** Returns these options with another block length. */
+  /** Returns these options with the given block size. */
   public FileLogOptions withBlockBytes(int bytes) {
     return new FileLogOptions(segmentBytes, bytes, durability, unwrittenBytes);
   }
 
-  /** Returns these options with another durability. */
+  /** Returns these options with the given durability. */
   public FileLogOptions withDurability(Durability other) {
     return new FileLogOptions(segmentBytes, blockBytes, other, unwrittenBytes);
   }
 
-  /** Returns these options with another limit for unwritten bytes. */
+  /** Returns these options with the given limit on unwritten bytes. */
   public FileLogOptions withUnwrittenBytes(long bytes) {
     return new FileLogOptions(segmentBytes, blockBytes, durability, bytes);
   }

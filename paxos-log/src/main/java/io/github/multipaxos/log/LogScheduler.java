@@ -3,7 +3,7 @@ package io.github.multipaxos.log;
 import java.time.Duration;
 
 /**
- * Runs the writes and background tasks of a log. In production they run on threads of their own. A
+ * Runs the writes and background tasks of a log. In production they run on dedicated threads. A
  * simulator runs them on its only thread, at times that it chooses, and can therefore repeat a run
  * exactly.
  *
@@ -13,9 +13,9 @@ import java.time.Duration;
 public interface LogScheduler {
 
   /**
-   * Starts to run the log's writes. Called once, when the log is open.
+   * Starts running the log's writes. Called once, when the log is open.
    *
-   * @param name the name for threads
+   * @param name the base name of the log's threads
    */
   void start(String name, Work work);
 
@@ -32,7 +32,10 @@ public interface LogScheduler {
     wake();
   }
 
-  /** Runs a task soon, in parallel to writes. The task may take long; no write waits for it. */
+  /**
+   * Runs a task in the background, concurrently with writes. The task may be slow, so the scheduler
+   * must not queue writes behind it.
+   */
   void runInBackground(Runnable task);
 
   /**
@@ -42,8 +45,8 @@ public interface LogScheduler {
   void schedule(Duration delay, Runnable task);
 
   /**
-   * Pauses a background task, so that writes have the disk to themselves. Returns at once when the
-   * scheduler stops, and in schedulers in which tasks take no time.
+   * Pauses a background task, so that writes have the disk to themselves. Returns at once if the
+   * scheduler is stopping, or if it is simulated and tasks take no time.
    */
   default void pause(Duration duration) {}
 
@@ -60,7 +63,8 @@ public interface LogScheduler {
     boolean writePending();
 
     /**
-     * Called when nothing was appended for a while. Small maintenance writes then delay no append.
+     * Called when nothing has been appended for a while, so that small maintenance writes can run
+     * without delaying an append.
      */
     void onIdle();
   }

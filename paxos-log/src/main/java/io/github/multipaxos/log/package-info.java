@@ -2,34 +2,34 @@
  * A durable, segmented and checksummed write-ahead log in files, with group commit.
  *
  * <p>Applications use {@link io.github.multipaxos.log.FileLog} and {@link
- * io.github.multipaxos.log.FileLogOptions}. Everything else is in packages that applications cannot
- * use. Each package may use only those above it:
+ * io.github.multipaxos.log.FileLogOptions}. Everything else is in internal packages. Each package
+ * may use only those above it:
  *
  * <dl>
  *   <dt>{@code file}
  *   <dd>the file system operations that the log needs
  *   <dt>{@code format}
- *   <dd>file names, and what all file formats share
+ *   <dd>file names, and definitions shared by all file formats
  *   <dt>this package, except for {@code FileLog}
- *   <dd>settings, exceptions, and the interface to threads
+ *   <dd>settings, exceptions, and the scheduler interface
  *   <dt>{@code identity}
- *   <dd>to which node the log belongs, and which peers the node knows
+ *   <dd>the node that owns the log, and its known peers
  *   <dt>{@code snapshot}
- *   <dd>snapshots next to the log
+ *   <dd>snapshot files
  *   <dt>{@code record}
- *   <dd>records as bytes
+ *   <dd>record encoding
  *   <dt>{@code segment}
  *   <dd>segment files, and which slots they contain
  *   <dt>{@code frame}
  *   <dd>frames: records that were synced together, with checksums and sector stamps
  *   <dt>{@code recovery}
- *   <dd>what happens when a log is opened; distinguishes a torn write from damage
+ *   <dd>replays the log when it is opened; distinguishes a torn write from damage
  *   <dt>{@code engine}
  *   <dd>the open log: appends, reading back, compaction
  *   <dt>{@code inspect}
  *   <dd>reads logs that may be damaged or in use
  *   <dt>{@code tool}
- *   <dd>the command line tool for that
+ *   <dd>command line tools to inspect a log, and to recover or restore a cluster
  * </dl>
  *
  * <p>Three rules hold throughout. Durable records are never truncated or changed. A block of a file

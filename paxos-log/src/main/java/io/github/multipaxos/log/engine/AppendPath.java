@@ -22,15 +22,15 @@ final class AppendPath {
   }
 
   /**
-   * Starts to write appends.
+   * Starts writing appends.
    *
-   * @param name the name for threads
+   * @param name the base name of the log's threads
    */
   void start(String name) {
     scheduler.start(name, commit);
   }
 
-  /** Sets the receiver of the syncs. Called before the first append. */
+  /** Sets the listener that is notified of each sync. Called before the first append. */
   void reportSyncs(SyncListener listener) {
     commit.reportSyncs(listener);
   }
@@ -49,7 +49,7 @@ final class AppendPath {
     }
   }
 
-  /** Returns whether records wait for a segment that cannot be created yet. */
+  /** Returns whether records are waiting for a segment that cannot be created yet. */
   boolean isStalled() {
     return commit.isStalled();
   }

@@ -6,15 +6,12 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 
-/**
- * Queues appended records until they are durable, within a budget of bytes. Safe for several
- * threads.
- */
+/** Queues appended records until they are durable, up to a size limit. Thread-safe. */
 final class AppendQueue {
 
   private final long budgetBytes;
   private final Deque<Append> waiting = new ArrayDeque<>();
-  private long heldBytes; // of the waiting appends and of those being written
+  private long heldBytes; // total size of queued and in-flight appends
   private boolean closed;
 
   AppendQueue(long budgetBytes) {
@@ -31,9 +28,9 @@ final class AppendQueue {
   record Append(List<LogRecord> records, long bytes, Runnable whenDurable) {}
 
   /**
-   * Adds an append to the end of the queue. Blocks while the budget is full; an append larger than
-   * the whole budget is accepted when nothing else is in flight. Returns false, and adds nothing,
-   * if the queue is closed.
+   * Adds an append to the end of the queue. Blocks while the budget is exhausted; an append larger
+   * than the whole budget is accepted when nothing else is in flight. Returns false, and adds
+   * nothing, if the queue is closed.
    */
   synchronized boolean add(List<LogRecord> records, Runnable whenDurable) {
     long bytes = 0;

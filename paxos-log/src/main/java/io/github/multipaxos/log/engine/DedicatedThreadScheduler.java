@@ -13,16 +13,17 @@ import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs the log's writes on one thread of their own, and each background task on another.
+ * Runs the log's writes on a dedicated thread, and each background task on a new thread.
  *
  * <p>{@link #writeNow} writes on the calling thread instead, if no other write is running and
- * recent writes were fast. That saves a change of threads per append.
+ * recent writes were fast. That saves a context switch per append.
  */
 final class DedicatedThreadScheduler implements LogScheduler {
 
   /**
-   * Writes on the calling thread stop when they take longer than this. It is far less than the
-   * heartbeat interval, since such a write can delay heartbeats.
+   * The time limit for a write on the calling thread; a slower write suspends inline writes for a
+   * while. The limit is far below the heartbeat interval, because an inline write can delay
+   * heartbeats.
    */
   private static final long SLOW_WRITE_NANOS = 5_000_000;
 

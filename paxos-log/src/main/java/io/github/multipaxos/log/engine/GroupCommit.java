@@ -31,11 +31,11 @@ final class GroupCommit implements LogScheduler.Work {
 
   private static final long MAX_GROUP_BYTES = 4L << 20;
 
-  /** The advice after an I/O error. */
+  /** The advice appended to the message of an I/O error. */
   private static final String UNCERTAIN =
       "; it is now uncertain which records are on the disk: check the disk, then restart the node";
 
-  /** The advice after any other error, which does not concern the disk. */
+  /** The advice appended to the message of an error that is unrelated to the disk. */
   private static final String DEFECT =
       "; restart the node, and report this with the stack trace in the log";
 
@@ -88,7 +88,8 @@ final class GroupCommit implements LogScheduler.Work {
   }
 
   /**
-   * Returns whether records wait for a segment that cannot be created yet. Called by any thread.
+   * Returns whether records are waiting for a segment that cannot be created yet. Called by any
+   * thread.
    */
   boolean isStalled() {
     return !stalled.isEmpty();
@@ -136,7 +137,7 @@ final class GroupCommit implements LogScheduler.Work {
     }
   }
 
-  /** Sets the receiver of the syncs. Called before the first append. */
+  /** Sets the listener that is notified of each sync. Called before the first append. */
   void reportSyncs(SyncListener listener) {
     syncListener = listener;
   }
@@ -166,7 +167,7 @@ final class GroupCommit implements LogScheduler.Work {
     for (int i = from; i < before && !hasFailed; i++) {
       try {
         group.get(i).whenDurable().run();
-      } catch (UncheckedIOException e) { // a task of the log that writes the peers file
+      } catch (UncheckedIOException e) { // thrown by a task that writes the peers file
         fail(describe(e.getCause()), e.getCause());
       } catch (RuntimeException | Error e) {
         fail("a callback for durable records threw " + e + DEFECT, e);
@@ -175,9 +176,9 @@ final class GroupCommit implements LogScheduler.Work {
   }
 
   /**
-   * Writes a fence when the log becomes idle: frames without records that state that everything
-   * before them is durable. If the last records are damaged later, recovery can therefore
-   * distinguish the damage from a torn write.
+   * Writes a fence when the log becomes idle. A fence is a pair of empty frames, which record that
+   * everything before them is durable. If the last records are damaged later, recovery can
+   * therefore distinguish the damage from a torn write.
    */
   @Override
   public void onIdle() {

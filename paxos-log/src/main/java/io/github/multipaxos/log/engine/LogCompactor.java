@@ -54,10 +54,10 @@ final class LogCompactor {
   /**
    * Removes the segments that are not needed for slots above {@code throughSlot} (rule L8).
    *
-   * <p>The identity file is updated first. If the process crashes after that, the next opening
-   * deletes the remaining segments. Removed segments are kept for reuse, or deleted. The number
-   * kept is at most the number that this compaction removes, plus one, so that the directory never
-   * becomes larger than its largest log.
+   * <p>The identity file is updated first. If the process crashes after that, the remaining
+   * segments are deleted when the log is next opened. Removed segments are kept for reuse, or
+   * deleted. The reserve is limited to one segment more than this compaction removes, so that the
+   * directory does not grow beyond the peak size of the log.
    *
    * @throws ShortageException if some files could not be deleted; the next compaction deletes them
    */
@@ -90,7 +90,8 @@ final class LogCompactor {
   }
 
   /**
-   * Returns the segments before {@code firstSegment}, oldest first, so that no crash leaves a gap.
+   * Returns the segments before {@code firstSegment}, oldest first, so that a crash during their
+   * removal cannot leave a gap.
    */
   private static List<Long> before(long firstSegment, StorageDirectory directory)
       throws IOException {

@@ -75,7 +75,10 @@ final class LogOpening {
     }
   }
 
-  /** Locks the directory, deletes unfinished files, and returns the names of the others. */
+  /**
+   * Locks the directory, deletes unfinished files, and returns the file names found before the
+   * deletion.
+   */
   private List<String> acquireDirectory() throws IOException {
     directory.create();
     DataDirectoryFiles.refuseForeignFiles(directory); // before creating the lock file in it
@@ -86,13 +89,14 @@ final class LogOpening {
         directory.delete(name);
       }
     }
-    directory.force(); // also for the names found, which may not be durable
+    directory.force(); // the existing directory entries may not be durable yet either
     return names;
   }
 
   /**
-   * Opens the peers file, and creates it if it is missing. A directory of an earlier release has no
-   * such file; its node waits again until its peers have confirmed the directory before it votes.
+   * Opens the peers file, and creates it if it is missing. A directory created by an earlier
+   * release has no peers file; the node then does not vote until its peers have confirmed the
+   * directory again.
    */
   private PeersFile openPeers(IdentityFile identity) throws IOException {
     if (!directory.list().contains(LogFormat.PEERS)) {
@@ -129,7 +133,7 @@ final class LogOpening {
   }
 
   /**
-   * Increases the boot count, and writes a fence, which states that all recovered records are
+   * Increments the boot count, and writes a fence, which states that all recovered records are
    * durable.
    */
   private AppendPath openAppends(

@@ -26,7 +26,7 @@ import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 
 /**
- * A log that is open: passes each call to the component concerned, and closes them all.
+ * An open log. Delegates each call to one of its components, and is responsible for closing them.
  *
  * <p>One thread appends; any thread may call the other methods.
  */
@@ -84,7 +84,7 @@ public final class OpenLog implements Closeable {
       LogScheduler scheduler,
       LongSupplier randomNumbers) {
 
-    /** Returns the setup for a log on disk, with threads of its own. */
+    /** Returns the setup for a log on disk, with dedicated threads. */
     public static Setup onDisk(Path directory, FileLogOptions options) {
       return new Setup(
           new DiskDirectory(directory),
@@ -117,17 +117,17 @@ public final class OpenLog implements Closeable {
     return identity;
   }
 
-  /** Returns the store of the data directories that this node has seen of its peers. */
+  /** Returns the store that records the data directory of each known peer. */
   public PeerMemory peers() {
     return peers;
   }
 
-  /** Returns the snapshots next to the log. */
+  /** Returns the store for the snapshots in the log's directory. */
   public SnapshotStore snapshots() {
     return snapshots;
   }
 
-  /** Sets the receiver of the syncs. Called before the first append. */
+  /** Sets the listener that is notified of each sync. Called before the first append. */
   public void reportSyncs(SyncListener listener) {
     appends.reportSyncs(listener);
   }
@@ -142,7 +142,7 @@ public final class OpenLog implements Closeable {
     appends.appendNow(records, whenDurable);
   }
 
-  /** Returns whether records wait for a segment that cannot be created yet. */
+  /** Returns whether records are waiting for a segment that cannot be created yet. */
   public boolean isStalled() {
     return appends.isStalled();
   }
@@ -182,7 +182,7 @@ public final class OpenLog implements Closeable {
           new IOException(
               "the last records were not written, because the next segment could not be created"));
     }
-    synchronized (this) { // not during a compaction
+    synchronized (this) { // waits for a running compaction
       isReleased = true;
       closeAll(resources, failure);
     }

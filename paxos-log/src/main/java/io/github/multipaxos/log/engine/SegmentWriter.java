@@ -16,8 +16,8 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 
 /**
- * Writes batches to the end of the log, and tracks up to which position the log is durable. Used by
- * one thread at a time.
+ * Writes batches to the end of the log, and tracks the position up to which the log is durable.
+ * Used by one thread at a time.
  */
 final class SegmentWriter implements Closeable {
 
@@ -32,9 +32,9 @@ final class SegmentWriter implements Closeable {
   private boolean isReserveRequested;
 
   /**
-   * Continues a log at its end.
+   * Creates a writer that appends to a recovered log.
    *
-   * @param found the log so far; everything in it is durable
+   * @param found the recovered log; everything in it is durable
    * @param requestReserve called when an eighth of the segment is full, to prepare the next segment
    *     in time
    */

@@ -35,16 +35,16 @@ import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads decrees or votes from the log. Used for one call. Opens the segment files itself instead of
- * using the open files of the log: Java closes a file if a thread is interrupted while it reads
- * from it, and the log must be able to continue writing.
+ * Reads decrees or votes from the log. Each instance serves a single read. Opens the segment files
+ * itself instead of using the open files of the log: Java closes a file if a thread is interrupted
+ * while it reads from it, and the log must be able to continue writing.
  *
  * @param <T> the type that is read: decrees or votes
  */
 final class SlotReader<T> {
 
   private static final int MOST_STRETCHES = 16;
-  private static final int WINDOW_SLOTS = 256; // looked up in the index at once
+  private static final int WINDOW_SLOTS = 256; // slots per index lookup
 
   private final StorageDirectory directory;
   private final LogOwner owner;
@@ -56,8 +56,8 @@ final class SlotReader<T> {
   private Map<Long, T> latestFound = Map.of();
 
   /**
-   * Puts the decree or vote in a record into the map, in place of those from earlier records of the
-   * same slot. Ignores records of other kinds.
+   * Adds a record's decree or vote to the map, replacing any earlier entry for the slot. Ignores
+   * records of other kinds.
    */
   @FunctionalInterface
   private interface Collector<T> {
@@ -77,7 +77,10 @@ final class SlotReader<T> {
     this.size = size;
   }
 
-  /** Returns a reader that finds, for each slot, the decree of the latest vote or learnt decree. */
+  /**
+   * Returns a reader that finds, for each slot, the decree that was most recently voted for or
+   * learnt.
+   */
   static SlotReader<Decree> ofDecrees(StorageDirectory directory, LogOwner owner, SlotIndex index) {
     return new SlotReader<>(directory, owner, index, SlotReader::collectDecree, Decree::bytes);
   }
@@ -148,7 +151,7 @@ final class SlotReader<T> {
     if (known == null) {
       known = load(extent);
     }
-    stretches.put(extent, known); // the last one used goes last
+    stretches.put(extent, known); // LRU order: most recently used last
     if (stretches.size() > MOST_STRETCHES) {
       stretches.remove(stretches.keySet().iterator().next());
     }
@@ -166,7 +169,7 @@ final class SlotReader<T> {
 
   /**
    * Opens a segment file. If it exists but cannot be opened, this is reported as a shortage, not as
-   * damage: the process may have too few file descriptors.
+   * damage: the process may have run out of file descriptors.
    */
   private StorageFile open(String name, String path) throws IOException {
     try {

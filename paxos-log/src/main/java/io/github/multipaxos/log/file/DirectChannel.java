@@ -75,7 +75,7 @@ final class DirectChannel implements Closeable {
       }
       channel = FileChannel.open(name.path(), options);
       ByteBuffer block = ByteBuffer.allocateDirect(2 * blockBytes).alignedSlice(blockBytes);
-      channel.read(block.limit(blockBytes), 0); // some file systems reject direct I/O only now
+      channel.read(block.limit(blockBytes), 0); // some file systems fail only on first use
       opened = name.isCurrent() ? new DirectChannel(channel, blockBytes) : null;
     } catch (IOException | UnsupportedOperationException e) {
       LOG.debug(

@@ -6,7 +6,7 @@ import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes to one file with direct I/O, if the file system supports it. Opens the channel with the
+ * Writes to one file with direct I/O, if the file system supports it. Opens the channel on the
  * first write.
  */
 final class DirectIo implements Closeable {
@@ -17,10 +17,10 @@ final class DirectIo implements Closeable {
   private @Nullable DirectChannel channel;
 
   /**
-   * Creates an object without opening the file.
+   * Creates a writer without opening the file.
    *
-   * @param isDurable whether each write is durable when it returns; otherwise it is after the next
-   *     sync
+   * @param isDurable whether each write is durable when it returns; otherwise it becomes durable
+   *     with the next sync
    */
   DirectIo(FileKey name, boolean isDurable) {
     this.name = name;

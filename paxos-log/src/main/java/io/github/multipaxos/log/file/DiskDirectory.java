@@ -34,12 +34,12 @@ public final class DiskDirectory implements StorageDirectory {
   private final Path directory;
 
   /**
-   * The open directory, for syncing the names of files. It stays open as long as the lock is held,
-   * so that a sync needs no free file descriptor.
+   * The channel used to sync the directory. It stays open as long as the lock is held, so that a
+   * sync needs no free file descriptor.
    */
   private volatile @Nullable FileChannel channelOfDirectory;
 
-  /** Creates an object for a directory, which need not exist yet. */
+  /** Creates a handle for a directory, which need not exist yet. */
   public DiskDirectory(Path directory) {
     this.directory = directory.toAbsolutePath().normalize();
   }
@@ -117,7 +117,7 @@ public final class DiskDirectory implements StorageDirectory {
 
   private static void force(Path directory) throws IOException {
     if (WINDOWS) {
-      return; // directories cannot be opened there; NTFS journals file names
+      return; // Windows cannot open a directory; NTFS journals directory entries
     }
     try (FileChannel channel = FileChannel.open(directory, READ)) {
       channel.force(true);

@@ -83,7 +83,7 @@ final class DiskFile implements StorageFile {
     }
   }
 
-  /** Adds the path to an error of the operating system, whose message does not contain it. */
+  /** Adds the file's path to an operating system error, whose message lacks it. */
   private IOException withPath(IOException e) {
     if (e.getClass() != IOException.class) {
       return e; // such as ClosedChannelException

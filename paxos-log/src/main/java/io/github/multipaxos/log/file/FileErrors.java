@@ -6,7 +6,7 @@ import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.FileSystemException;
 import java.nio.file.NoSuchFileException;
 
-/** Formats the reason of file errors, for messages that already contain the path. */
+/** Extracts the reason from a file error, for messages that already contain the path. */
 public final class FileErrors {
 
   private FileErrors() {}

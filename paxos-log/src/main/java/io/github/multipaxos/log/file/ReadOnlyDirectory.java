@@ -16,7 +16,7 @@ public final class ReadOnlyDirectory implements StorageDirectory {
 
   private final Path directory;
 
-  /** Creates an object for a directory, which must exist. */
+  /** Creates a read-only handle for a directory, which must exist. */
   public ReadOnlyDirectory(Path directory) {
     this.directory = directory.toAbsolutePath().normalize();
   }

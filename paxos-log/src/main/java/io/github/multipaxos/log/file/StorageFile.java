@@ -33,9 +33,9 @@ public interface StorageFile extends Closeable {
   }
 
   /**
-   * Extends the file to {@code bytes} with zeros that occupy disk space. They are durable after the
-   * next {@link #force}. Most of them may be written to the disk before that, so that this sync is
-   * short.
+   * Extends the file to {@code bytes} by writing zeros, so that the file is not sparse. The zeros
+   * are durable after the next {@link #force}. Most of them may be written to the disk before that,
+   * so that this sync is short.
    */
   void allocate(long bytes) throws IOException;
 

@@ -54,8 +54,8 @@ public final class DataDirectoryFiles {
   }
 
   /**
-   * Returns whether the file may be in the directory of a new log. Mounted volumes and desktops
-   * create hidden files.
+   * Returns whether the file is ignored when checking that the directory for a new log is empty.
+   * Mounted volumes and desktops create hidden files.
    */
   private static boolean isIgnored(String name) {
     return name.startsWith(".") || SYSTEM_FILES.contains(name);

@@ -18,13 +18,10 @@ public final class LogFormat {
   /** The name of the lock file, whose content does not matter. */
   public static final String LOCK = "lock";
 
-  /** The name of the identity file, which contains the node to which the log belongs. */
+  /** The name of the identity file, which identifies the node that owns the log. */
   public static final String IDENTITY = "identity";
 
-  /**
-   * The name of the peers file, which contains the data directories that the node has seen of its
-   * peers.
-   */
+  /** The name of the peers file, which records the data directory of each known peer. */
   public static final String PEERS = "peers";
 
   /** The suffix of unfinished files, which are deleted when the log is opened. */

@@ -7,7 +7,7 @@ import java.util.zip.CRC32C;
 
 /**
  * The node and data directory to which a log belongs. It is part of every checksum, so that a block
- * of another log, or of an earlier log on the same disk, is never accepted as one of this log.
+ * of another log, or of an earlier log on the same disk, is never mistaken for a block of this log.
  *
  * @param incarnation a random number drawn when the data directory was created
  */

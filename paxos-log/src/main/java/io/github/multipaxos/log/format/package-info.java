@@ -1,5 +1,5 @@
 /**
- * What all files of a log have in common: their names, the sector size, the owner that is part of
+ * Definitions shared by all files of a log: their names, the sector size, the owner that is part of
  * every checksum, and the messages about unsupported or missing files.
  *
  * <p>Read {@link io.github.multipaxos.log.format.LogFormat} first.

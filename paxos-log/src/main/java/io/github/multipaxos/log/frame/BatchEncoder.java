@@ -22,8 +22,7 @@ import java.util.List;
  *
  * <p>First, records are added. When the position of the batch in the log is known, the batch is
  * {@linkplain #seal sealed} for that position. A frame ends when it is as long as an extent of the
- * {@link SlotIndex}, so reading a slot never reads more than an extent, or than a single large
- * record.
+ * {@link SlotIndex}, so reading a slot never reads more than one extent or one oversized record.
  */
 public final class BatchEncoder {
 
@@ -47,8 +46,7 @@ public final class BatchEncoder {
   /**
    * Creates an encoder.
    *
-   * @param mark the highest ballot and slots of all records written before the first one to be
-   *     added
+   * @param mark the high-water mark of the records already in the log
    */
   public BatchEncoder(LogOwner owner, int blockBytes, HighWaterMark mark) {
     this.owner = owner;
@@ -98,7 +96,7 @@ public final class BatchEncoder {
     return compacts;
   }
 
-  /** Returns the highest slot of a fetched snapshot that the batch records; 0 if there is none. */
+  /** Returns the highest slot of the batch's {@link Installed} records; 0 if there is none. */
   public long installedSlot() {
     return installedSlot;
   }

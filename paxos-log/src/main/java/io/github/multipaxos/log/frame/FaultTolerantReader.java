@@ -50,8 +50,8 @@ public final class FaultTolerantReader {
   }
 
   /**
-   * Returns whether the sector at {@code offset} is readable and has not been written since the
-   * file became this segment.
+   * Returns whether the sector at {@code offset} is readable and has not been written since this
+   * segment was allocated.
    */
   public boolean isUnwritten(long offset) {
     return Boolean.TRUE.equals(read(() -> reader.isUnwritten(offset)));

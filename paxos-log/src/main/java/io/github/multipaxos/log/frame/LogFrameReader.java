@@ -34,7 +34,7 @@ public final class LogFrameReader {
   public enum Condition {
     /** The frame has correct checksums. */
     INTACT,
-    /** The first sector has not been written since the file became this segment. */
+    /** The first sector has not been written since this segment was allocated. */
     UNWRITTEN,
     /** The header is intact, but some of the other sectors were never written. */
     INCOMPLETE,
@@ -109,8 +109,8 @@ public final class LogFrameReader {
   }
 
   /**
-   * Returns whether the sector at {@code offset} has not been written since the file became this
-   * segment.
+   * Returns whether the sector at {@code offset} has not been written since this segment was
+   * allocated.
    */
   boolean isUnwritten(long offset) throws IOException {
     return UnwrittenSectors.isUnwritten(

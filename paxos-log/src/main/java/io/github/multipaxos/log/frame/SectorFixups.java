@@ -16,7 +16,7 @@ final class SectorFixups {
 
   private static final int SECTOR = LogFormat.SECTOR_BYTES;
   private static final int WORD = SectorStamps.STAMP_BYTES;
-  private static final int WORDS_IN_SECTOR = SECTOR / WORD - 1; // one is the stamp
+  private static final int WORDS_IN_SECTOR = SECTOR / WORD - 1; // excluding the stamp
 
   private SectorFixups() {}
 

@@ -6,9 +6,8 @@ import java.util.zip.CRC32C;
 
 /**
  * Computes the sector stamps and checksums of one segment. They are correct only for data that was
- * written at the same offset of this segment. Data from other offsets, from other logs, and from
- * the time when the same file was an earlier segment is therefore recognized. Used by one thread at
- * a time.
+ * written at the same offset of this segment. Data from other offsets, from other logs, and from a
+ * previous use of a recycled file is therefore detected. Used by one thread at a time.
  */
 final class SectorStamps {
 
@@ -24,7 +23,7 @@ final class SectorStamps {
   private final CRC32C crc = new CRC32C();
   private final ByteBuffer salt = ByteBuffer.allocate(SALT_BYTES);
   private final long key;
-  private long earlier; // the segment number of the last earlier stamp checked
+  private long earlier; // the segment number for which earlierKey is cached
   private long earlierKey;
 
   SectorStamps(LogOwner owner, long segment) {
@@ -63,8 +62,8 @@ final class SectorStamps {
   }
 
   /**
-   * Returns the part of the stamps that depends on the segment, in the upper half. The lower half
-   * is free for the offset.
+   * Returns the part of the stamps that depends on the segment, in the upper 32 bits. The lower 32
+   * bits are free for the offset.
    */
   private long keyOf(long number) {
     salt(number, 0);
@@ -82,13 +81,13 @@ final class SectorStamps {
   }
 
   /**
-   * Returns whether {@code stamp} was written at {@code offset} when the file was an earlier
-   * segment.
+   * Returns whether {@code stamp} was written at {@code offset} for an earlier segment, before the
+   * file was recycled.
    */
   boolean isEarlier(long stamp, long offset) {
     long age =
         segment - (stamp >>> Integer.SIZE)
-            & NUMBER_MASK; // stamps contain the lower half of the number
+            & NUMBER_MASK; // stamps hold the low 32 bits of the number
     long number = segment - age;
     if (age == 0 || number < 1) {
       return false;

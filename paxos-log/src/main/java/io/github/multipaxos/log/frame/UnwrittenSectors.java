@@ -4,8 +4,8 @@ import io.github.multipaxos.log.format.LogFormat;
 import java.nio.ByteBuffer;
 
 /**
- * Detects sectors that have not been written since their file became the current segment. They
- * still contain zeros, or data from the time when the file was an earlier segment.
+ * Detects sectors that have not been written since their segment was allocated. They still contain
+ * zeros or, in a recycled file, stale data of an earlier segment.
  */
 final class UnwrittenSectors {
 

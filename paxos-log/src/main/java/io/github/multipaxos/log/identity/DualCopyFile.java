@@ -32,7 +32,7 @@ public final class DualCopyFile<C extends DualCopyFile.Copy> implements Closeabl
 
   /** One copy of the content. */
   public interface Copy {
-    /** Returns the number of changes so far. The copy with the higher number is valid. */
+    /** Returns the number of changes so far. The copy with the higher number is current. */
     long generation();
 
     /** Returns the encoded copy. @throws IOException if it is longer than the space for a copy */
@@ -183,13 +183,13 @@ public final class DualCopyFile<C extends DualCopyFile.Copy> implements Closeabl
     return path;
   }
 
-  /** Returns the valid content. */
+  /** Returns the current content, ignoring unsynced writes. */
   C newest() {
     return newest;
   }
 
   /**
-   * Writes and syncs both copies, first the older one. If one copy is damaged later, nothing is
+   * Writes and syncs both copies, the older one first. If one copy is damaged later, nothing is
    * lost.
    */
   void write(C copy) throws IOException {
@@ -203,8 +203,8 @@ public final class DualCopyFile<C extends DualCopyFile.Copy> implements Closeabl
   }
 
   /**
-   * Writes the content again that was read when the file was opened, so that it is certainly
-   * durable (rule D3). The newer copy may never have been synced. The older copy has been, so it is
+   * Rewrites the content that was read when the file was opened, to make sure that it is durable
+   * (rule D3). The newer copy may never have been synced. The older copy has been synced, so it is
    * overwritten last.
    */
   void rewrite() throws IOException {

@@ -9,9 +9,8 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
- * Stores the data directories that the node has seen of its peers in a {@link PeersFile}. Safe for
- * several threads. The log's own thread writes the file between its batches, so that no caller
- * waits for the disk.
+ * Records the data directory of each known peer in a {@link PeersFile}. Thread-safe. The log's own
+ * thread writes the file between its batches, so that no caller waits for the disk.
  */
 public final class FilePeerMemory implements PeerMemory {
 
@@ -20,7 +19,7 @@ public final class FilePeerMemory implements PeerMemory {
   private PeersCopy latest;
 
   /**
-   * Creates a memory with the content of the file.
+   * Creates a store that is initialized from the file.
    *
    * @param logThread runs tasks on the log's thread, in order. If a task throws an exception, the
    *     log stops
@@ -76,8 +75,8 @@ public final class FilePeerMemory implements PeerMemory {
   }
 
   /**
-   * Writes {@code copy} on the log's thread. Tasks run in order, so a copy that a later one has
-   * already replaced is skipped.
+   * Writes {@code copy} on the log's thread. Tasks run in order, and the write is skipped if this
+   * generation or a later one is already durable.
    */
   private void write(PeersCopy copy, Runnable whenDurable) {
     logThread.accept(

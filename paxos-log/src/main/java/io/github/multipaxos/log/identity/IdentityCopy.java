@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param owner the node and data directory to which the log belongs
  * @param epoch the epoch of the log, with its voting members
- * @param generation the number of changes so far; the copy with the higher number is valid
+ * @param generation the number of changes so far; the copy with the higher number is current
  * @param boots how often the log was opened, and by which processes
  * @param firstSegment the oldest segment that must exist
  * @param lastSegment the newest segment that must exist; 0 before the first one is created
@@ -44,8 +44,8 @@ public record IdentityCopy(
   static final int MAX_BYTES = HEADER_BYTES + MAX_WORDS * Long.BYTES;
 
   /**
-   * The distance between the copies, in bytes: so large that no disk writes both copies in one
-   * operation.
+   * The distance between the copies, in bytes. It is large enough that no disk writes both copies
+   * in one operation.
    */
   static final int DISTANCE_BYTES = 1 << 14;
 

@@ -16,7 +16,7 @@ import java.util.function.LongSupplier;
 
 /**
  * Stores the node to which the log belongs, the boot history, and the range of segments that must
- * exist. Safe for several threads.
+ * exist. Thread-safe.
  */
 public final class IdentityFile implements Closeable {
 
@@ -139,7 +139,7 @@ public final class IdentityFile implements Closeable {
   }
 
   /**
-   * Increases the boot count durably, and records the process that it belongs to (rule N1).
+   * Increments the boot count durably, and records the process number of this boot (rule N1).
    *
    * <p>The process sends no message before both copies contain its boot. If it crashes before that,
    * no other node has seen this boot count, so the next process may use it again or skip it.

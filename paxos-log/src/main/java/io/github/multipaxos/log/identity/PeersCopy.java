@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * One of the two copies in the peers file.
  *
  * @param incarnation the incarnation of the data directory to which the file belongs
- * @param generation the number of changes so far; the copy with the higher number is valid
+ * @param generation the number of changes so far; the copy with the higher number is current
  * @param isAdmitted whether every other member has confirmed this data directory
  * @param isRejected whether a peer has permanently rejected this data directory
  * @param met the data directories of the peers

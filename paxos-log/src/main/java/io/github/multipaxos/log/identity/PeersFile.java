@@ -7,8 +7,8 @@ import java.io.Closeable;
 import java.io.IOException;
 
 /**
- * Stores which data directories the node has seen under the ids of its peers, and whether the peers
- * have confirmed its own directory.
+ * Stores the data directory known for each peer id, and whether the peers have confirmed this
+ * node's own directory.
  */
 public final class PeersFile implements Closeable {
 
@@ -57,7 +57,7 @@ public final class PeersFile implements Closeable {
     }
   }
 
-  /** Returns the valid content. */
+  /** Returns the current content, ignoring unsynced writes. */
   PeersCopy newest() {
     return copies.newest();
   }

@@ -1,7 +1,7 @@
 /**
- * The two small files next to the segments: {@code identity} contains the node to which the log
- * belongs and the range of segments that must exist; {@code peers} contains the data directories
- * that the node has seen of its peers.
+ * The two small files next to the segments: {@code identity} records the node that owns the log and
+ * the range of segments that must exist; {@code peers} records the data directory of each known
+ * peer.
  *
  * <p>Both have two copies that are written one after the other, so that one is intact at any time.
  *

@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Reads both copies of a {@link DualCopyFile} for {@link LogInspection}, reports damaged ones, and
- * returns the valid one.
+ * returns the newest intact one.
  *
  * @param <C> the type of a copy
  */
@@ -33,7 +33,7 @@ final class DualCopyInspection<C extends DualCopyFile.Copy> {
     this.visitor = visitor;
   }
 
-  /** Returns the valid copy with the higher generation; null if both are damaged. */
+  /** Returns the intact copy with the higher generation; null if both are damaged. */
   @Nullable C inspect() throws IOException {
     try (StorageFile file = directory.openFile(layout.name())) {
       return newest(inspect(file, 0), inspect(file, 1));

@@ -10,7 +10,7 @@ import java.nio.file.Path;
  * @param kind the kind of problem
  * @param file the path of the file
  * @param offset the offset in the file; {@link #WHOLE_FILE} if the problem concerns the whole file
- * @param bytes the number of bytes concerned; 0 if the problem concerns the whole file
+ * @param bytes the number of bytes affected; 0 if the problem concerns the whole file
  * @param problem what is wrong
  * @param advice what the operator should do next
  * @param mayLoseRecords whether records of the log may be lost
@@ -71,7 +71,9 @@ public record LogFinding(
     return new LogFinding(kind, file, offset, bytes, problem, other, mayLoseRecords);
   }
 
-  /** Returns this finding for a damaged frame that contained no records. */
+  /**
+   * Returns a copy of this finding that reports no data loss, for a damaged frame without records.
+   */
   LogFinding ofEmptyFrame() {
     return new LogFinding(kind, file, offset, bytes, problem, EMPTY_FRAME, false);
   }

@@ -62,7 +62,7 @@ public final class LogInspection {
         visitor.peers(new TreeSet<>(peers.met().keySet()));
       }
     }
-    // Listed after the identity was read: a segment that is created meanwhile is then not missing.
+    // List after reading the identity, or a segment created in between would appear to be missing.
     List<Long> numbers = DataDirectoryFiles.segmentsIn(directory.list());
     LogOwner owner = identity == null ? ownerOf(numbers) : identity.owner();
     if (owner != null) {
@@ -106,7 +106,7 @@ public final class LogInspection {
    */
   public void walkSnapshots(LogVisitor visitor) throws IOException {
     checkIsLog();
-    LogVisitor quiet = new LogVisitor() {}; // walk reports problems of the identity
+    LogVisitor quiet = new LogVisitor() {}; // walk() reports identity file problems
     IdentityCopy identity = inspectIdentity(quiet);
     ClusterId cluster = identity == null ? null : identity.owner().cluster();
     new SnapshotInspection(directory, cluster, visitor).walk();
@@ -133,7 +133,7 @@ public final class LogInspection {
     reportMissing(expected, lastKnown, Advice.RESTORE, visitor);
   }
 
-  /** Reports missing segments. A node repairs its log only if the last segment is there. */
+  /** Reports missing segments. A node can repair its log only if the last segment exists. */
   private void reportMissing(long first, long through, String advice, LogVisitor visitor) {
     if (first > through) {
       return;

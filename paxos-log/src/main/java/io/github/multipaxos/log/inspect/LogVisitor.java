@@ -14,7 +14,7 @@ public interface LogVisitor {
 
   /**
    * Called once, before any segment, with the node to which the log belongs. Not called if no
-   * intact file contains it.
+   * intact file identifies the node.
    *
    * @param identity the identity. If the identity file is lost, it comes from the header of a
    *     segment, and its boot count is 0
@@ -22,11 +22,15 @@ public interface LogVisitor {
   default void identity(Identity identity) {}
 
   /**
-   * Called once with the epoch and the voters in the identity file. Not called if they are lost.
+   * Called once with the epoch and the voters in the identity file. Not called if the file is
+   * missing or has no readable copy.
    */
   default void epoch(Epoch epoch) {}
 
-  /** Called once with the peers in the peers file. Not called if they are lost. */
+  /**
+   * Called once with the peers in the peers file. Not called if the file is missing or has no
+   * readable copy.
+   */
   default void peers(SortedSet<NodeId> met) {}
 
   /**

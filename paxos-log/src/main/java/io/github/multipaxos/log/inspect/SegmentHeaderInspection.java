@@ -23,10 +23,11 @@ final class SegmentHeaderInspection {
   }
 
   /**
-   * The header with which the frames are read. Its segment length is that of the existing file,
-   * which may be too short.
+   * The header with which the frames are read. Its segment length is capped at the size of the
+   * file, which may have been truncated.
    *
-   * @param header the header of the segment, or a header with assumed values if that one is damaged
+   * @param header the header of the segment, or a header with assumed values if the stored header
+   *     is damaged
    * @param isOwn whether the header was read from the segment
    * @param cut the finding to report after the frames if the file is too short; else null
    */

@@ -15,12 +15,12 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Inspects one segment for {@link LogInspection}: passes its intact frames to the visitor, reports
- * damage, and continues at the next intact frame. Like the recovery, it distinguishes damage from a
+ * damage, and continues at the next intact frame. Like recovery, it distinguishes damage from a
  * torn write with a {@link TornTailDetector}.
  */
 final class SegmentInspection {
 
-  /** Stands for a sequence number that is not known. */
+  /** The sentinel for an unknown sequence number. */
   static final long UNKNOWN = -1;
 
   private static final int MAX_REREADS = 5; // of a frame that a running node may be writing
@@ -40,8 +40,8 @@ final class SegmentInspection {
   /**
    * Creates an inspection that begins at the first frame.
    *
-   * @param segment the segment; the length in its header is that of the file, which may be too
-   *     short
+   * @param segment the segment; the length in its header is capped at the size of the file, which
+   *     may have been truncated
    */
   SegmentInspection(Segment segment, Context context, LogVisitor visitor) {
     this.segment = segment;
@@ -140,7 +140,10 @@ final class SegmentInspection {
     return true;
   }
 
-  /** Reads the frame again, since a frame that is just being written looks damaged for a moment. */
+  /**
+   * Rereads the frame and returns whether it is now intact. A frame can look damaged while it is
+   * being written.
+   */
   private boolean becomesIntact(int attempts) {
     for (int attempt = 0; attempt < attempts; attempt++) {
       if (attempt > 0) {
@@ -154,7 +157,7 @@ final class SegmentInspection {
     return false;
   }
 
-  /** Continues after a damaged frame, and returns what is wrong with it. */
+  /** Skips a damaged frame, and returns a finding that describes it. */
   private LogFinding skipDamaged(Frame frame) {
     FrameHeader found = frame.header();
     String problem = describe(frame);
@@ -192,7 +195,7 @@ final class SegmentInspection {
         : "no intact frame is there";
   }
 
-  /** Names the frames that are missing between the last one and the one at the current offset. */
+  /** Describes the frames that are missing between the last frame read and the current offset. */
   private String lostFrames() {
     SegmentHeader next = context.next();
     FrameHeader following = at < limit ? reader.header(at) : null;
@@ -212,7 +215,7 @@ final class SegmentInspection {
     return first == through ? "frame " + first : "frames " + first + " to " + through;
   }
 
-  /** Checks that the frames end where the next segment states that this one ends. */
+  /** Checks that the frames end at the offset recorded in the next segment's header. */
   void checkEnd() {
     SegmentHeader next = context.next();
     if (next == null) {

@@ -14,7 +14,10 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
-/** Inspects the snapshots next to a log for {@link LogInspection}, and verifies their checksums. */
+/**
+ * Inspects the snapshots in a log's directory for {@link LogInspection}, and verifies their
+ * checksums.
+ */
 final class SnapshotInspection {
 
   private static final String REPLACEABLE =

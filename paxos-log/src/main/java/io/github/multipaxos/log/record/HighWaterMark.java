@@ -9,8 +9,8 @@ import java.nio.ByteBuffer;
 
 /**
  * Tracks the highest ballot and the highest slots of all records so far. Each frame begins with
- * these values. If earlier records are damaged, they limit the ballots and slots that the damaged
- * records can have contained (rule D6).
+ * these values. If earlier records are damaged, these values are an upper bound on the ballots and
+ * slots that the damaged records can have contained (rule D6).
  */
 public final class HighWaterMark {
 
@@ -19,7 +19,7 @@ public final class HighWaterMark {
 
   private Reached reached = Reached.NOTHING;
 
-  /** Includes a record. */
+  /** Advances the mark to cover a record. */
   public void add(LogRecord record) {
     reached = reached.with(record);
   }

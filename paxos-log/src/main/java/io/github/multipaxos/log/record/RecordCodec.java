@@ -18,7 +18,7 @@ import java.nio.ByteBuffer;
  * codes from 7 on are reserved for new kinds of records.
  *
  * <p>Decoding is safe for any bytes: the result is a record or a {@link MalformedRecordException},
- * and the decoder never allocates more memory than the number of bytes justifies.
+ * and the decoder allocates memory only in proportion to the size of the input.
  */
 public final class RecordCodec {
 
@@ -54,7 +54,7 @@ public final class RecordCodec {
     return SLOT_BYTES;
   }
 
-  /** Writes a record to the position of {@code to}, which must have space for it. */
+  /** Writes a record at the current position of {@code to}, which must have space for it. */
   public static void write(LogRecord record, ByteBuffer to) {
     int start = to.position();
     to.putInt(0);

@@ -1,5 +1,5 @@
 /**
- * Log records as bytes.
+ * Encodes and decodes log records.
  *
  * <p>Decoding is safe for any bytes: the result is a record or an exception, and each length is
  * checked before memory is allocated. The type code of a record is never reused for another type.

@@ -46,9 +46,9 @@ public final class LogRecovery {
   private final Set<String> names = new TreeSet<>();
 
   /**
-   * Creates a recovery.
+   * Prepares the recovery of a log.
    *
-   * @param identity the identity of the log, which states the segments that must exist
+   * @param identity the identity of the log, which lists the segments that must exist
    * @param allocator allocates a new segment if the log cannot continue in its last one
    * @param records receives the records, in order
    */
@@ -156,9 +156,9 @@ public final class LogRecovery {
   }
 
   /**
-   * Replays a segment other than the last. The header of the next segment contains the end of this
-   * segment. Every frame before that end was durable, so a frame that is not intact is lost (rule
-   * D5).
+   * Replays a segment other than the last. The header of the next segment records the end offset of
+   * this segment. Every frame before that end was durable, so a frame that is not intact is lost
+   * (rule D5).
    *
    * @param next the header of the next segment; null if it is damaged. In this case, everything
    *     after the last intact frame of this segment is lost too
@@ -190,10 +190,7 @@ public final class LogRecovery {
     }
   }
 
-  /**
-   * Checks that the frames end at the offset that the next segment states as the end of this
-   * segment.
-   */
+  /** Checks that the frames end at the offset recorded in the next segment's header. */
   private static void checkEnd(
       SegmentScan scan, TornTailDetector detector, DamagedLogException damage)
       throws DamagedLogException {
@@ -261,9 +258,10 @@ public final class LogRecovery {
   }
 
   /**
-   * Writes the frames that may never have been synced again, with the same bytes, and syncs them. A
-   * sync alone is not enough: after a failed sync, the operating system may treat pages as clean
-   * that never reached the disk. Unreadable sectors are skipped; they have been reported as lost.
+   * Rewrites and syncs the frames that may never have been synced, without changing their bytes. A
+   * sync alone is not enough: after a failed sync, the operating system may mark pages as clean
+   * although they never reached the disk. Unreadable sectors are skipped; they have been reported
+   * as lost.
    */
   private static void rewrite(Segment last, SegmentScan scan) throws IOException {
     long end = scan.end();
@@ -276,7 +274,7 @@ public final class LogRecovery {
         if (!scan.isDamaged()) {
           throw e;
         }
-        at -= step == WINDOW_BYTES ? LogFormat.SECTOR_BYTES : 0; // again, sector by sector
+        at -= step == WINDOW_BYTES ? LogFormat.SECTOR_BYTES : 0; // retry sector by sector
         step = LogFormat.SECTOR_BYTES;
         continue;
       }

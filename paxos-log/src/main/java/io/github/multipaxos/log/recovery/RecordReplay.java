@@ -14,8 +14,8 @@ import org.slf4j.Logger;
 
 /**
  * Passes the recovered records to the node, and reports where records were lost (rules D5 and D6).
- * The high-water mark at the beginning of a frame is passed on only after a loss, because it limits
- * the ballots and slots that the lost records can have contained.
+ * The high-water mark at the beginning of a frame is passed on only after a loss, because it is an
+ * upper bound on the ballots and slots that the lost records can have contained.
  */
 final class RecordReplay {
 
@@ -80,7 +80,9 @@ final class RecordReplay {
     }
   }
 
-  /** Returns the high-water mark of all records, with which the log continues. */
+  /**
+   * Returns the high-water mark of all replayed records, which is the initial mark for new appends.
+   */
   HighWaterMark mark() {
     return mark;
   }

@@ -153,7 +153,7 @@ final class SegmentScan {
         damage.problem());
   }
 
-  /** Records that the records at the current position are lost. */
+  /** Reports the loss of the records at the current position. */
   void reportLoss(DamagedLogException damage) {
     isDamaged = true;
     replay.reportLoss(segment.number(), damage);
@@ -184,7 +184,7 @@ final class SegmentScan {
     return nextSequence;
   }
 
-  /** Returns whether the data right before the current position is lost. */
+  /** Returns whether an unknown number of frames was lost just before the current position. */
   boolean isAfterLoss() {
     return isAfterLoss;
   }

@@ -16,14 +16,14 @@ import org.jspecify.annotations.Nullable;
  * decides where the log continues after such a position, and whether frames are missing at the end
  * of a segment. Both recovery and inspection use this class for all of these decisions.
  *
- * <p>Four facts decide:
+ * <p>The decisions rest on four facts:
  *
  * <ul>
- *   <li>The header of the next segment contains the end of this segment. Everything before that end
- *       was durable.
+ *   <li>The header of the next segment records the end offset of this segment. Everything before
+ *       that end was durable.
  *   <li>If the watermark of a later frame lies beyond a position, the position was durable.
- *   <li>If a sector of a batch has not been written since the file became this segment, the batch
- *       was never synced. Such a sector still contains zeros or data of an earlier segment.
+ *   <li>If a sector of a batch has not been written since this segment was allocated, the batch was
+ *       never synced. Such a sector still contains zeros or data of an earlier segment.
  *   <li>A disk writes a sector completely or not at all. A sector that contains neither its old
  *       content nor the written data is therefore damaged.
  * </ul>
@@ -64,7 +64,9 @@ public final class TornTailDetector {
     DAMAGED
   }
 
-  /** The result of comparing the end of the frames with the end that the next segment states. */
+  /**
+   * The result of comparing the end of the frames with the end offset in the next segment's header.
+   */
   public enum End {
     /** The frames end at the stated offset, or no intact header states the end. */
     AS_STATED,
@@ -80,13 +82,13 @@ public final class TornTailDetector {
   /**
    * A summary of the sectors of a segment after the first damaged frame.
    *
-   * @param writtenEnd nothing after this offset has been written since the file became this segment
+   * @param writtenEnd nothing after this offset has been written since this segment was allocated
    * @param witness the frame header with the highest watermark; null if there is no intact header
    * @param witnessOffset the offset of that frame
    */
   private record Tail(long writtenEnd, @Nullable FrameHeader witness, long witnessOffset) {}
 
-  /** Returns the offset before which all frames of the segment are. */
+  /** Returns the exclusive upper bound on the offsets of the segment's frames. */
   public long limit() {
     long bytes = segment.header().segmentBytes();
     return next == null ? bytes : Math.min(bytes, next.previousEnd());
@@ -105,7 +107,7 @@ public final class TornTailDetector {
   /**
    * Returns the offset at which reading continues after a damaged frame: the end of the frame if
    * its header is intact, and otherwise the next intact header. Frames begin at block boundaries,
-   * so they can be found. The result is not below {@link #limit} if there are no more frames.
+   * so they can be found. The result is at least {@link #limit} if there are no more frames.
    */
   public long resumeAfter(Frame bad) {
     int blockBytes = segment.header().blockBytes();
@@ -121,7 +123,7 @@ public final class TornTailDetector {
   }
 
   /**
-   * Compares the end of the frames with the end that the next segment states.
+   * Compares the end of the frames with the end offset in the next segment's header.
    *
    * @param end the offset after the last frame
    * @param nextSequence the sequence number after that of the last frame
@@ -154,7 +156,7 @@ public final class TornTailDetector {
         && header.watermark().equals(before.at());
   }
 
-  /** Returns whether a later frame or the next segment states that {@code at} was durable. */
+  /** Returns whether a later frame or the next segment proves that {@code at} was durable. */
   public boolean wasDurable(SegmentOffset at) {
     if (next != null) {
       return true;
@@ -184,7 +186,7 @@ public final class TornTailDetector {
         : "it was written completely";
   }
 
-  /** Discards the stored summary of the segment, so that the next call reads the file again. */
+  /** Discards the cached summary of the segment, so that the next call reads the file again. */
   public void invalidate() {
     tail = null;
   }

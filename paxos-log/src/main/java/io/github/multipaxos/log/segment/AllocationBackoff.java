@@ -4,9 +4,9 @@ import io.github.multipaxos.spi.DurableLog.FailureListener;
 import java.time.Duration;
 
 /**
- * Computes the delay between attempts to prepare a segment, and reports a shortage and its end. One
- * thread at a time calls {@link #onFailed} and {@link #onPrepared}; any thread may call {@link
- * #isActive}.
+ * Computes the delay between attempts to prepare a segment, and reports when a shortage, such as a
+ * full disk, begins and ends. One thread at a time calls {@link #onFailed} and {@link #onPrepared};
+ * any thread may call {@link #isActive}.
  */
 final class AllocationBackoff {
 
@@ -27,7 +27,7 @@ final class AllocationBackoff {
 
   /**
    * Records a failed attempt and returns the delay before the next one. Reports the first failure,
-   * and repeats the report when the maximum delay is reached, because the node may have become the
+   * and every failure once the delay has reached its maximum, because the node may have become the
    * leader meanwhile (rule E6).
    */
   Duration onFailed(String reason) {

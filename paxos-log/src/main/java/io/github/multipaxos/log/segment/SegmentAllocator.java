@@ -22,8 +22,9 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 
 /**
- * Allocates segments. Segments that a compaction removed are kept in reserve and reused with their
- * old content: their space is already allocated, so that a later sync flushes data and no metadata.
+ * Allocates segments. Segments that a compaction removed are kept in reserve and reused without
+ * being zeroed: their space is already allocated, so that a later sync flushes data and no
+ * metadata.
  *
  * <p>If there is no such segment, a file of zeros is prepared in the background, so that neither
  * the time to write it nor a full disk delays an append. After a failure (a shortage) the allocator
@@ -46,12 +47,12 @@ public final class SegmentAllocator {
   private final Condition allocated = lock.newCondition();
   private final Deque<Reserve> reserves = new ArrayDeque<>(); // guarded by lock
   private final Set<Long> damaged = new HashSet<>(); // guarded by lock
-  private long awaitedBytes; // of the segment that the log waits for; guarded by lock
+  private long awaitedBytes; // size of the segment the log is waiting for; guarded by lock
   private boolean isAllocating; // guarded by lock
   private boolean closed; // guarded by lock
   private final AtomicLong fills = new AtomicLong();
 
-  /** A file that can become a segment. */
+  /** A preallocated or recycled file that is ready to become a segment. */
   private record Reserve(String name, StorageFile file, long bytes) {}
 
   /**
@@ -160,7 +161,7 @@ public final class SegmentAllocator {
     try {
       isAllocating = false;
       allocated.signalAll();
-      wakeIfAwaited(); // it may have started to wait after the reserve was added
+      wakeIfAwaited(); // the log may have started waiting after the reserve was added
     } finally {
       lock.unlock();
     }
@@ -185,7 +186,7 @@ public final class SegmentAllocator {
 
   /**
    * Creates a file of zeros. Each file gets a unique name, because the previous file may still have
-   * its name while it becomes a segment.
+   * its temporary name while it is being turned into a segment.
    */
   private Reserve fill(long bytes) throws ShortageException {
     String name = "next-" + fills.incrementAndGet() + LogFormat.UNFINISHED;
@@ -204,15 +205,16 @@ public final class SegmentAllocator {
   }
 
   /**
-   * Sets the number of bytes of the current segment that are in use. A reserve is filled at the
-   * same rate.
+   * Sets the number of bytes of the current segment that are in use. This value paces the
+   * zero-filling of the next segment.
    */
   public void setUsedBytes(long bytes) {
     filler.setUsedBytes(bytes);
   }
 
   /**
-   * Excludes a damaged segment from reuse: a bad sector in it would look like damage to later data.
+   * Excludes a damaged segment from reuse: a bad sector in it would make newly written data appear
+   * damaged.
    */
   public void markDamaged(long segment) {
     lock.lock();
@@ -232,7 +234,7 @@ public final class SegmentAllocator {
   public void recycle(long segment, int limit) throws IOException {
     String name = LogFormat.segmentName(segment);
     if (!isReusable(segment, Math.min(limit, MAX_RESERVES)) || !hasUsualLength(name)) {
-      // without the lock, because this may be slow while the log needs a segment
+      // outside the lock: a slow deletion must not block the allocation of a segment
       directory.delete(name);
       return;
     }
@@ -265,7 +267,8 @@ public final class SegmentAllocator {
   }
 
   /**
-   * Creates a segment durably, from the oldest reserve if that has the right length.
+   * Creates a segment durably, from the oldest reserve of the right length, or from a new file if
+   * there is none.
    *
    * <p>The header is durable before the file gets its name, and the name before anything else is
    * written to the file. All other content of the file was therefore written under an earlier

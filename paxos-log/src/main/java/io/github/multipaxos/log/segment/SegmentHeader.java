@@ -18,7 +18,7 @@ import java.util.zip.CRC32C;
  * @param segmentBytes the length of the segment
  * @param blockBytes the size of a block; frames begin at multiples of this size
  * @param previousEnd the offset at which the previous segment ends: everything before it is
- *     durable, and everything after it does not belong to the log
+ *     durable, and nothing after it belongs to the log
  * @param firstSequence the sequence number of the first frame
  */
 public record SegmentHeader(
@@ -115,15 +115,12 @@ public record SegmentHeader(
     return new SegmentHeader(owner, segment, segmentBytes, blockBytes, previousEnd, firstSequence);
   }
 
-  /** Returns this header with another segment length. */
+  /** Returns this header with the given segment length. */
   public SegmentHeader withSegmentBytes(long bytes) {
     return new SegmentHeader(owner, segment, bytes, blockBytes, previousEnd, firstSequence);
   }
 
-  /**
-   * Returns a sentence about the end of the previous segment, as this header states it, for
-   * messages.
-   */
+  /** Describes where the previous segment ends according to this header, for error messages. */
   public String previousEndStatement() {
     return "segment " + segment + " states that the log was durable up to offset " + previousEnd;
   }

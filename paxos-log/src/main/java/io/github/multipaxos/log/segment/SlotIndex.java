@@ -69,7 +69,7 @@ public final class SlotIndex {
     return segments.get(at);
   }
 
-  /** Keeps a segment and all later ones, whatever slots they contain. */
+  /** Protects a segment and all later ones from compaction, regardless of their slots. */
   public synchronized void keepFrom(long segment) {
     keptFrom = segment;
   }
@@ -144,7 +144,7 @@ public final class SlotIndex {
         return 0;
       }
       if (firstSlot <= all.first() && all.last() <= throughSlot) {
-        return bytes; // the common case of a segment in the middle
+        return bytes; // common case: the range covers the whole segment
       }
       long some = 0;
       for (Stretch stretch : stretches) {

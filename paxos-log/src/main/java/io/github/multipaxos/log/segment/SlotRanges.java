@@ -1,9 +1,9 @@
 package io.github.multipaxos.log.segment;
 
 /**
- * A compact set of slots that consists of up to four ranges. When more are needed, the smallest gap
- * between two ranges is filled. The set may then contain slots that were never added, but it never
- * lacks one that was.
+ * A compact set of slots that consists of up to four ranges. When more are needed, the two closest
+ * ranges are merged. The set may then contain slots that were never added, but it always contains
+ * every slot that was added.
  */
 public final class SlotRanges {
 

@@ -8,18 +8,16 @@ import java.time.Duration;
 import java.util.concurrent.CancellationException;
 
 /**
- * Creates files full of zeros for new segments. Writes them in small pieces, and no faster than the
- * log fills its current segment, so that they hardly delay the syncs of the log.
+ * Creates zero-filled files for new segments. Writes in small chunks, and pauses between them while
+ * it is ahead of the log, to minimize the effect on the log's sync latency.
  */
 final class ZeroFiller {
 
-  /**
-   * The size of one piece in bytes. A write of the log may have to wait until one piece is written.
-   */
+  /** The chunk size in bytes. A log write may have to wait for the write of one chunk. */
   static final int STEP_BYTES = 1 << 16;
 
   /**
-   * The pause between two pieces while filling is ahead of schedule. A segment of the default
+   * The pause between two chunks while filling is ahead of schedule. A segment of the default
    * length then takes about ten seconds to fill.
    */
   private static final Duration PAUSE = Duration.ofMillis(10);
@@ -45,7 +43,7 @@ final class ZeroFiller {
     usedBytes = bytes;
   }
 
-  /** Turns pauses off while the log waits for the file. */
+  /** Sets whether the log is waiting for the file, in which case filling is not throttled. */
   void setUrgent(boolean isUrgent) {
     this.isUrgent = isUrgent;
   }
@@ -56,7 +54,7 @@ final class ZeroFiller {
   }
 
   /**
-   * Creates a file full of zeros and returns it open. Deletes it again after a failure.
+   * Creates a zero-filled file and returns it open. Deletes the file on failure.
    *
    * @throws CancellationException if this filler was closed
    */

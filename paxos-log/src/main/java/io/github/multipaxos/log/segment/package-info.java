@@ -2,8 +2,8 @@
  * The segment files of a log: their headers, their allocation and reuse, and which slots they
  * contain.
  *
- * <p>A segment has all its space before it gets its name, so that a full disk is noticed before a
- * record needs the space.
+ * <p>A segment is fully preallocated before it gets its final name, so that a full disk is noticed
+ * before a record needs the space.
  *
  * <p>Read {@link io.github.multipaxos.log.segment.SegmentHeader} first, then {@link
  * io.github.multipaxos.log.segment.SegmentAllocator}. {@link

@@ -26,7 +26,7 @@ import org.slf4j.Logger;
 
 /**
  * Stores snapshots as files in the directory of the log. Each is written under a temporary name,
- * synced, and then renamed, so every file with a final name is complete. Safe for several threads.
+ * synced, and then renamed, so every file with a final name is complete. Thread-safe.
  */
 public final class FileSnapshotStore implements SnapshotStore {
 
@@ -62,7 +62,7 @@ public final class FileSnapshotStore implements SnapshotStore {
     try (StorageFile file = openFile(name)) {
       bytes = SnapshotHeader.readBytes(file);
     } catch (ShortageException e) {
-      throw e; // a node that starts without it would consider its state lost
+      throw e; // without this snapshot, the node would consider its state lost
     } catch (IOException e) { // not deleted: the disk may be able to read it later
       LOG.warn("skips unreadable snapshot file={}", directory.pathOf(name), e);
       return;
@@ -100,7 +100,7 @@ public final class FileSnapshotStore implements SnapshotStore {
   public Draft begin(long slot) throws IOException {
     String name = LogFormat.snapshotName(slot) + LogFormat.UNFINISHED;
     if (directory.list().contains(name)) {
-      directory.delete(name); // an earlier snapshot that failed and could not be deleted
+      directory.delete(name); // left over from a failed attempt
     }
     return new FileDraft(slot, directory.createFile(name));
   }
@@ -114,7 +114,7 @@ public final class FileSnapshotStore implements SnapshotStore {
 
   /**
    * Opens an existing file. A failure is reported as a shortage, not as damage: the process may
-   * have too few file descriptors.
+   * have run out of file descriptors.
    */
   private StorageFile openFile(String name) throws IOException {
     try {

@@ -18,9 +18,9 @@ import org.slf4j.Logger;
 /**
  * Stores a snapshot that is being fetched from a peer, part by part.
  *
- * <p>The file gets its header with the first part and grows from front to back, so its length is
- * the progress of the transfer, also after a restart. A power cut can leave wrong bytes in it; the
- * checksum of the complete snapshot detects them.
+ * <p>The header is written with the first part, and parts are appended in order, so the file length
+ * shows the progress of the transfer, even after a restart. A power cut can leave corrupt bytes in
+ * the file; the checksum of the complete snapshot detects them.
  */
 final class IncomingSnapshot {
 
@@ -48,14 +48,14 @@ final class IncomingSnapshot {
     }
   }
 
-  /** Resumes the transfer whose parts are in that file; returns false if they are unusable. */
+  /** Resumes the transfer whose parts are in the given file; returns false if they are unusable. */
   private boolean resume(String name) throws IOException {
     ByteBuffer head;
     long length;
     try (StorageFile file = directory.openFile(name)) {
       head = SnapshotHeader.readBytes(file);
       length = file.size() - SnapshotHeader.BYTES;
-    } catch (IOException e) { // not a reason to refuse the start: a peer has the parts
+    } catch (IOException e) { // need not fail startup: the parts can be fetched again
       LOG.warn("drops parts of a snapshot that it cannot read file={}", directory.pathOf(name), e);
       return false;
     }
@@ -78,8 +78,8 @@ final class IncomingSnapshot {
   }
 
   /**
-   * Appends a part if it continues the bytes received so far. Starts again if it belongs to another
-   * snapshot. Returns how many bytes have been received.
+   * Appends a part if it directly follows the bytes received so far. Restarts the transfer if the
+   * part belongs to another snapshot. Returns how many bytes have been received.
    */
   long add(SnapshotId to, long offset, Bytes part) throws IOException {
     if (!to.equals(snapshot)) {
@@ -131,8 +131,8 @@ final class IncomingSnapshot {
   /**
    * Syncs the complete snapshot, ends the transfer, and returns the name of the file.
    *
-   * <p>Deletes the file if the sync fails: the operating system may then treat pages as clean that
-   * never reached the disk, so no later sync of this file can be trusted.
+   * <p>Deletes the file if the sync fails: the operating system may then mark pages as clean
+   * although they never reached the disk, so no later sync of this file can be trusted.
    */
   String finish() throws IOException {
     String name = name(snapshot);

@@ -11,16 +11,13 @@ import picocli.CommandLine;
  */
 public final class FileCommands {
 
-  /** The exit code for wrong arguments. */
+  /** The exit code for invalid arguments. */
   public static final int USAGE = 64;
 
   /** The exit code if a file or directory does not exist, or cannot be read or written. */
   public static final int NO_FILE = 66;
 
-  /**
-   * The exit code for a defect of the command itself, which differs from the exit codes of all
-   * results.
-   */
+  /** The exit code for a bug in the command itself. No regular result uses this code. */
   public static final int INTERNAL_ERROR = 70;
 
   private FileCommands() {}

@@ -9,8 +9,8 @@ import java.util.Deque;
 import java.util.function.Consumer;
 
 /**
- * Passes on findings with the slots that may be concerned. A finding is held back until the next
- * record with a slot: the damaged data cannot be read, so the slots are estimated from its
+ * Annotates each finding with the slots that may be affected. A finding is held back until the next
+ * record with a decree: the damaged data cannot be read, so the slots are estimated from its
  * neighbours.
  */
 final class FindingLocator implements LogVisitor {

@@ -26,14 +26,17 @@ final class JsonOption {
     return isGiven;
   }
 
-  /** Prints an object in one line, if the option is given. */
+  /** Prints an object as one line of JSON if {@code --json} is set. */
   void print(PrintWriter out, Map<String, Object> object) {
     if (isGiven) {
       out.println(writer.apply(object));
     }
   }
 
-  /** Prints text for people, unless the option is given. What follows may take long. */
+  /**
+   * Prints human-readable text unless {@code --json} is set. Flushes the output, because the next
+   * step may be slow.
+   */
   void printText(PrintWriter out, String text) {
     if (!isGiven) {
       out.print(text);

@@ -7,7 +7,7 @@ import java.util.Locale;
 import java.util.Map;
 
 /**
- * A finding between two records with slots.
+ * A finding, with the slots of the nearest decrees before and after it.
  *
  * @param finding the finding
  * @param slotBefore the slot of the last record before it; 0 if there is none
@@ -37,7 +37,7 @@ record LocatedFinding(LogFinding finding, long slotBefore, long slotAfter) {
         : between;
   }
 
-  /** Returns the finding for scripts. */
+  /** Returns the finding for JSON output. */
   Map<String, Object> data() {
     Map<String, Object> data = data(finding);
     data.put("next", finding.advice());
@@ -50,7 +50,7 @@ record LocatedFinding(LogFinding finding, long slotBefore, long slotAfter) {
     return data;
   }
 
-  /** Returns the kind, place and description of a finding for scripts. */
+  /** Returns the kind, location and description of a finding for JSON output. */
   static Map<String, Object> data(LogFinding finding) {
     Map<String, Object> data = new LinkedHashMap<>();
     data.put("finding", finding.kind().name().toLowerCase(Locale.ROOT));

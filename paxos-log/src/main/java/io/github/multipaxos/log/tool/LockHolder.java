@@ -13,7 +13,7 @@ import java.util.regex.Pattern;
  * moment.
  *
  * @param isKnown whether this system has such a list
- * @param process the id of the process that holds the lock, as in the list
+ * @param process the id of the process that holds the lock, as it appears in the list
  */
 record LockHolder(boolean isKnown, Optional<String> process) {
 

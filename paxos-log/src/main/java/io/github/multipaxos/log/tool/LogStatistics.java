@@ -19,7 +19,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** Counts the content of a log. */
+/** Collects statistics about the content of a log. */
 final class LogStatistics implements LogVisitor {
 
   static final int DAMAGED = 1;
@@ -98,7 +98,7 @@ final class LogStatistics implements LogVisitor {
     }
   }
 
-  /** Returns a finding if no snapshot replaces the slots that were compacted. */
+  /** Returns a finding if no snapshot covers the slots that were compacted. */
   Optional<LogFinding> missingSnapshot() {
     if (compactedThrough <= snapshots.newestSlot()) {
       return Optional.empty();
@@ -191,7 +191,7 @@ final class LogStatistics implements LogVisitor {
     return lines.toString();
   }
 
-  /** Returns all statistics for scripts. */
+  /** Returns all statistics for JSON output. */
   Map<String, Object> data() {
     Map<String, Object> data = new LinkedHashMap<>();
     data.put("intact", exitCode() == 0);

@@ -30,7 +30,7 @@ import java.util.stream.Stream;
 /**
  * Creates the data directory of the first member of a new cluster, which continues the history of
  * another one. The new cluster has another name, so no member of the old one can connect to it, and
- * its first member has an id that no node has had.
+ * its first member has an id that has never been used.
  *
  * <p>Everything is written to a temporary directory beside the target, which is renamed at the end.
  * If the process dies before that, the command can be repeated.
@@ -51,14 +51,14 @@ record NewCluster(ClusterId cluster, NodeId node, Path target) {
     target = target.toAbsolutePath().normalize();
   }
 
-  /** Returns what was created, for scripts. */
+  /** Returns the new directory, cluster name and node id for JSON output. */
   Map<String, Object> data() {
     return Map.of("directory", target.toString(), "cluster", cluster.name(), "node", node.value());
   }
 
   /** The history with which the new cluster begins. */
   interface History {
-    /** Writes the history to a new log, which need not be durable yet. */
+    /** Writes the history to a new log. The records need not be durable on return. */
     End writeTo(OpenLog log) throws IOException;
   }
 
@@ -66,8 +66,8 @@ record NewCluster(ClusterId cluster, NodeId node, Path target) {
    * The end of a history.
    *
    * @param slot the last slot
-   * @param members the members after it
-   * @param nextEpoch a number above those of all epochs of the old cluster
+   * @param members the configuration in effect after that slot
+   * @param nextEpoch an epoch number higher than every known epoch of the old cluster
    */
   record End(long slot, ClusterConfiguration members, long nextEpoch) {}
 
@@ -86,7 +86,7 @@ record NewCluster(ClusterId cluster, NodeId node, Path target) {
    * Writes the directory.
    *
    * @param origin the text that follows the date and the user in the file {@link #ORIGIN}
-   * @param warnings receives a sentence from time to time while the disk is full
+   * @param warnings receives periodic warnings while the disk is full
    * @throws IOException if the directory exists already, or cannot be written
    */
   void write(History history, String origin, Consumer<String> warnings) throws IOException {
@@ -157,7 +157,7 @@ record NewCluster(ClusterId cluster, NodeId node, Path target) {
     }
   }
 
-  /** Makes a file, or the names in a directory, durable. */
+  /** Syncs a file or a directory. */
   private static void sync(Path path) throws IOException {
     try (FileChannel channel = FileChannel.open(path, StandardOpenOption.READ)) {
       channel.force(true);

@@ -10,8 +10,8 @@ import java.util.regex.Pattern;
 
 /**
  * The descriptions of earlier recoveries of a cluster, from the data directories of its surviving
- * members. No earlier name of the cluster may be used again, because members from the time of that
- * name could then connect.
+ * members. No earlier name of the cluster may be used again, because old members that still use
+ * that name could then connect.
  */
 final class PastRecoveries {
 
@@ -34,7 +34,10 @@ final class PastRecoveries {
     return past;
   }
 
-  /** Returns whether the cluster has had that name, according to the descriptions. */
+  /**
+   * Returns whether the cluster has used the given name before, according to the recovery
+   * descriptions.
+   */
   boolean haveUsed(ClusterId name) {
     return records.stream()
         .flatMap(record -> NAME.matcher(record).results())

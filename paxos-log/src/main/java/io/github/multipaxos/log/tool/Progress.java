@@ -21,10 +21,10 @@ public final class Progress {
   private long lastNanos;
 
   /**
-   * Begins a task.
+   * Starts tracking a task.
    *
-   * @param done what has happened to the bytes that are counted, such as {@code received}
-   * @param totalBytes the size of the task; 0 if it is not known, so that nothing is reported
+   * @param done the verb that ends each progress line, such as {@code received}
+   * @param totalBytes the size of the task; 0 if it is unknown, in which case nothing is reported
    * @param out receives the lines; none if the task takes less than two seconds
    */
   public Progress(String done, long totalBytes, Consumer<String> out) {
@@ -39,7 +39,7 @@ public final class Progress {
     this.lastNanos = nanos.getAsLong();
   }
 
-  /** Counts a part of the task that is done. */
+  /** Adds {@code count} completed bytes, and reports progress if a report is due. */
   public void add(long count) {
     bytes += count;
     long now = nanos.getAsLong();
@@ -50,7 +50,7 @@ public final class Progress {
     }
   }
 
-  /** Returns a stream that counts what is written to another one. */
+  /** Wraps a stream so that the bytes written to it count as progress. */
   OutputStream count(OutputStream to) {
     return new FilterOutputStream(to) {
       @Override

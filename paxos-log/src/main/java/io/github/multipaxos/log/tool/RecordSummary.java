@@ -82,7 +82,7 @@ record RecordSummary(
   }
 
   /**
-   * Adds the record to data for scripts.
+   * Adds the record's fields to a map for JSON output.
    *
    * @param payload whether the bytes of commands are added, in hex
    */

@@ -18,7 +18,7 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** The subcommand that continues a cluster which has permanently lost its quorum. */
+/** The subcommand that recovers a cluster that has permanently lost its quorum. */
 @Command(
     mixinStandardHelpOptions = true,
     name = "recover",

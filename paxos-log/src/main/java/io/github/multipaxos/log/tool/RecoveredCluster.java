@@ -16,8 +16,8 @@ import java.util.function.Consumer;
  * Writes the history of a cluster that has lost its quorum to the log of a new one. The directories
  * of the old cluster are only read.
  *
- * @param history what is left
- * @param progress receives a line from time to time
+ * @param history the history merged from the surviving members
+ * @param progress receives periodic progress lines
  */
 record RecoveredCluster(SurvivingHistory history, Consumer<String> progress)
     implements NewCluster.History {

@@ -8,13 +8,14 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Describes what is left of a cluster that has lost its quorum, and what may be lost.
+ * Describes the surviving members of a cluster that has lost its quorum, and the data that may be
+ * lost.
  *
- * @param history what is left
+ * @param history the history merged from the surviving members
  */
 record RecoveryReport(SurvivingHistory history) {
 
-  /** Returns the report for people. */
+  /** Returns the report as human-readable text. */
   String text() {
     StringBuilder text = new StringBuilder();
     for (Survivor survivor : history.survivors()) {
@@ -70,7 +71,7 @@ record RecoveryReport(SurvivingHistory history) {
     text.append(TextFormat.field(what, value));
   }
 
-  /** Returns the report for scripts. */
+  /** Returns the report for JSON output. */
   Map<String, Object> data() {
     Map<String, Object> data = new LinkedHashMap<>();
     data.put("directories", history.survivors().stream().map(RecoveryReport::dataOf).toList());

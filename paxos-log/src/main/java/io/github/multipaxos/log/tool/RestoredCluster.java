@@ -24,35 +24,35 @@ import java.util.zip.CheckedInputStream;
 /**
  * Writes the state in a backup to the log of a new cluster, as its first snapshot.
  *
- * <p>The slots of the new cluster continue at the present time, in microseconds since 1970. This is
+ * <p>The new cluster's slot numbers start at the current time, in microseconds since 1970. This is
  * above every slot of the old cluster, even if that cluster continued after the backup, and above
  * every slot of an earlier attempt to restore the backup, because no cluster chooses a million
  * slots per second for long. Values that clients derive from slots are therefore never used twice:
- * the id of a session in the old cluster never becomes that of another client's session, and
- * fencing tokens only increase. If the clock is behind the slots in the backup, the clock of one of
- * the machines is wrong. The slots then continue so far above the backup that the old cluster
- * cannot have reached them.
+ * a session id of the old cluster is never assigned to another client, and fencing tokens only
+ * increase. If the clock is behind the slots in the backup, the clock of one of the machines is
+ * wrong. The slots then continue so far above the backup that the old cluster cannot have reached
+ * them.
  *
  * @param file the backup, which was verified
  * @param slot the slot of the first snapshot
- * @param progress receives a line from time to time
+ * @param progress receives periodic progress lines
  */
 record RestoredCluster(Path file, long slot, Consumer<String> progress)
     implements NewCluster.History {
 
   /**
-   * The distance to the slots of the backup if the clock is wrong: more slots than a cluster uses
-   * between a backup and its restoration.
+   * The number of slots to skip after the backup if the clock is wrong. It exceeds the number of
+   * slots that a cluster can use between a backup and its restore.
    */
   private static final long LEAP = 1L << 40;
 
-  /** Returns the slot at which a cluster continues that is restored now. */
+  /** Returns the slot of the first snapshot of a cluster that is restored at {@code now}. */
   static long slotAfter(Backup backup, Instant now) {
     long present = ChronoUnit.MICROS.between(Instant.EPOCH, now);
     return present > backup.slot() ? present : Math.addExact(backup.slot(), LEAP);
   }
 
-  /** Returns the id of the first member. No node has had it before. */
+  /** Returns the id of the first member. It is higher than every node id in the backup. */
   NodeId firstMember() throws IOException {
     try (InputStream in = new BufferedInputStream(Files.newInputStream(file))) {
       Backup.readHeader(in);
@@ -61,8 +61,8 @@ record RestoredCluster(Path file, long slot, Consumer<String> progress)
   }
 
   /**
-   * Writes the state, and verifies the backup again, because the disk may return other data than
-   * when the backup was first verified.
+   * Writes the state, and verifies the backup again, because the disk may return different data
+   * than when the backup was first verified.
    */
   @Override
   public NewCluster.End writeTo(OpenLog log) throws IOException {

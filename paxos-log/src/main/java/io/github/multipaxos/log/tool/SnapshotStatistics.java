@@ -71,7 +71,7 @@ final class SnapshotStatistics implements LogVisitor {
         + (found.isIntact() ? "" : found.isFetched() ? ", transfer will start again" : ", damaged");
   }
 
-  /** Returns the snapshots for scripts. */
+  /** Returns the snapshots for JSON output. */
   List<Map<String, Object>> data() {
     return Stream.concat(complete.stream(), partial.stream())
         .map(SnapshotStatistics::dataOf)

@@ -24,7 +24,7 @@ import java.util.stream.Stream;
  */
 final class SurvivingHistory {
 
-  /** Stands for the ballot of a decree that is known to be chosen. */
+  /** A sentinel ballot, higher than any real one, for decrees that are known to be chosen. */
   private static final Ballot CHOSEN = new Ballot(Long.MAX_VALUE, NodeId.of(Integer.MAX_VALUE));
 
   private final List<Survivor> survivors;
@@ -33,9 +33,10 @@ final class SurvivingHistory {
   private ClusterConfiguration members;
 
   /**
-   * Combines the survivors.
+   * Merges the histories of the survivors.
    *
-   * @throws IOException if they belong to different clusters, or two of them to one node
+   * @throws IOException if they belong to different clusters, or if two directories belong to the
+   *     same node
    */
   SurvivingHistory(List<Survivor> survivors) throws IOException {
     this.survivors = List.copyOf(survivors);
@@ -70,7 +71,10 @@ final class SurvivingHistory {
     }
   }
 
-  /** Returns the highest vote in each slot above the prefix. Votes of earlier epochs are void. */
+  /**
+   * Returns the highest-ballot vote in each slot above the chosen prefix. Votes of earlier epochs
+   * are void.
+   */
   private SortedMap<Long, Vote> votes() {
     SortedMap<Long, Vote> votes = new TreeMap<>();
     long first = base.state().chosenThrough() + 1;
@@ -113,7 +117,7 @@ final class SurvivingHistory {
       } else {
         adopted.put(slot, sign);
         members = sign.next();
-        removeVoid(votes.tailMap(slot + 1)); // leaves what is known to be chosen in later epochs
+        removeVoid(votes.tailMap(slot + 1)); // keeps decrees known to be chosen in later epochs
       }
     }
   }
@@ -132,7 +136,7 @@ final class SurvivingHistory {
     return base;
   }
 
-  /** Returns the decrees above that prefix, without gaps. */
+  /** Returns the decrees above the longest chosen prefix, without gaps. */
   SortedMap<Long, Decree> adopted() {
     return adopted;
   }
@@ -142,7 +146,7 @@ final class SurvivingHistory {
     return adopted.isEmpty() ? base.state().chosenThrough() : adopted.lastKey();
   }
 
-  /** Returns the members after the last slot. */
+  /** Returns the configuration in effect after the last slot. */
   ClusterConfiguration members() {
     return members;
   }
@@ -172,7 +176,10 @@ final class SurvivingHistory {
     return missing;
   }
 
-  /** Returns the id of the member with which the cluster continues. No node has had it before. */
+  /**
+   * Returns the id of the new cluster's first member. It is higher than every id that the survivors
+   * know.
+   */
   NodeId successor() {
     int highest = survivors.stream().mapToInt(Survivor::highestId).max().orElseThrow();
     return NodeId.of(Math.max(highest, members.lastId()) + 1);

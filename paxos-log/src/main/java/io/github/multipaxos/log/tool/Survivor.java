@@ -25,8 +25,8 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The data directory of a surviving member of a cluster that has lost its quorum. It is read like
- * at the start of the node, and never changed.
+ * The data directory of a surviving member of a cluster that has lost its quorum. The directory is
+ * replayed as at node startup, but never modified.
  */
 final class Survivor implements LogVisitor {
 
@@ -64,9 +64,10 @@ final class Survivor implements LogVisitor {
   }
 
   /**
-   * Checks that no process has opened a data directory.
+   * Checks that no process has the data directory open.
    *
-   * @throws IOException if one has, and the system has a list of locks
+   * @throws IOException if the directory is locked; this is detected only on systems with {@code
+   *     /proc/locks}
    */
   static void requireUnused(Path directory) throws IOException {
     LockHolder holder = LockHolder.of(directory.resolve("lock"), LOCKS);
@@ -162,7 +163,7 @@ final class Survivor implements LogVisitor {
     return state.snapshotSlot();
   }
 
-  /** Returns the size of its content; 0 if there is none. */
+  /** Returns the size of the newest intact snapshot's content; 0 if there is none. */
   long snapshotBytes() {
     return snapshot == null ? 0 : snapshot.snapshot().bytes();
   }
@@ -187,7 +188,7 @@ final class Survivor implements LogVisitor {
         .orElseGet(() -> ClusterConfiguration.first(Objects.requireNonNull(first).voters()));
   }
 
-  /** Returns the highest id of any node in this directory: members, and origins of commands. */
+  /** Returns the highest node id among past and present members, known peers and this node. */
   int highestId() {
     int met = peers.isEmpty() ? 0 : peers.last().value();
     return Math.max(Math.max(met, members().lastId()), identity().node().value());

@@ -22,7 +22,7 @@ final class TextFormat {
     return String.format("%-28s%s%n", name, value);
   }
 
-  /** Returns the kind, place and description of a finding, without the advice. */
+  /** Returns the kind, location and description of a finding, without the advice. */
   static String finding(LogFinding finding) {
     String kind =
         switch (finding.kind()) {

@@ -4,9 +4,9 @@ import java.time.Duration;
 import java.util.random.RandomGenerator;
 
 /**
- * Computes the pauses between attempts to connect: exponential backoff with jitter. The pause
- * doubles with each attempt, up to a limit, and is reduced by a random part. Without the random
- * part, nodes that lost their connections at the same time would all reconnect at the same time.
+ * Computes the delay between connection attempts: exponential backoff with jitter. The delay
+ * doubles with each attempt, up to a limit, and is reduced by a random amount. Without jitter,
+ * nodes that lost their connections at the same time would all reconnect at the same time.
  */
 final class Backoff {
 
@@ -22,19 +22,19 @@ final class Backoff {
     this.nextMillis = minMillis;
   }
 
-  /** Returns the next pause: between a half and the whole of the current step. */
+  /** Returns the next delay, chosen at random between 50% and 100% of the current backoff. */
   long nextMillis() {
     long pause = nextMillis;
     nextMillis = Math.min(maxMillis, 2 * pause);
     return pause - random.nextLong(pause / 2 + 1);
   }
 
-  /** Returns the longest pause. */
+  /** Returns the maximum delay. */
   long maxMillis() {
     return maxMillis;
   }
 
-  /** Starts again from the shortest pause. */
+  /** Resets the backoff to the minimum delay. */
   void reset() {
     nextMillis = minMillis;
   }

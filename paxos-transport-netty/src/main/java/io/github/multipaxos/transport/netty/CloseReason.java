@@ -20,11 +20,14 @@ record CloseReason(Kind kind, String sentence) {
     REFUSED,
     /** The peer refused this node. */
     REFUSED_BY_PEER,
-    /** The peer rejected this node's data directory permanently, because it lacks promises. */
+    /**
+     * The peer rejected this node permanently, because this node's data directory has lost promises
+     * or its release is too old.
+     */
     DIRECTORY_REJECTED,
     /**
-     * The peer refused this node, because this node knows another data directory under the peer's
-     * id.
+     * The peer refused this node, because this node has recorded a different data directory for the
+     * peer's id.
      */
     STRANGER,
     /** The handshake took too long. */

@@ -76,14 +76,14 @@ final class Connection extends ChannelInboundHandlerAdapter {
 
   private @Nullable Channel channel;
   private @Nullable Future<?> deadline;
-  private boolean isRecording; // until the identity of the peer is durable
+  private boolean isRecording; // the peer's identity must be persisted before admission
   private @Nullable Peer peer;
-  private TrafficCounter traffic = new TrafficCounter(); // that of the peer, once it is admitted
+  private TrafficCounter traffic = new TrafficCounter(); // replaced by the peer's on admission
   private @Nullable TlsSession tls;
   private @Nullable CloseReason closeReason;
   private long receivedNanos;
-  private long idleSinceNanos; // like receivedNanos, but does not count time without reading
-  private long frameNanos; // when the last frame was complete; does not count that time either
+  private long idleSinceNanos; // like receivedNanos, but reset while reads are paused
+  private long frameNanos; // when the last frame was completed; reset while reads are paused
   private long sentNanos;
 
   Connection(
@@ -326,13 +326,13 @@ final class Connection extends ChannelInboundHandlerAdapter {
 
   /** Stops or resumes reading from the socket. */
   void reading(boolean on) {
-    idleSinceNanos = frameNanos = nanos.getAsLong(); // time without reading is no silence
+    idleSinceNanos = frameNanos = nanos.getAsLong(); // a pause is not the peer's silence
     require(channel).config().setAutoRead(on);
   }
 
   /**
-   * Closes an encrypted connection that another connection replaces, without losing messages: ends
-   * the outgoing stream, and waits until the peer has read everything and closes the connection.
+   * Gracefully closes a TLS connection that is being replaced, without losing messages: shuts down
+   * the output, and lets the peer read the rest and close, within {@code silenceTimeout}.
    */
   void finish() {
     Channel open = require(channel);

@@ -26,7 +26,7 @@ final class Connections {
 
   private static final int BACKLOG = 128;
 
-  /** Limits how many bytes of messages are encoded before the socket can accept them. */
+  /** Limits the encoded bytes that are buffered while the socket is not writable. */
   private static final WriteBufferWaterMark WATER_MARK =
       new WriteBufferWaterMark(256 << 10, 512 << 10);
 
@@ -48,7 +48,7 @@ final class Connections {
     this.decoder = new FrameDecoder(options.maxFrameBytes());
   }
 
-  /** Encrypts all connections from now on. Called before the first one. */
+  /** Enables TLS. Must be called before the first connection is created. */
   void encrypt(TlsSockets sockets) {
     tls = sockets;
   }

@@ -28,7 +28,7 @@ final class Dialler implements Connection.Handler {
 
   private static final Logger LOG = AsyncLogger.of(Dialler.class);
 
-  /** The prefix that Netty adds to an error message of the operating system. */
+  /** The prefix that Netty adds to operating system error messages. */
   private static final Pattern NATIVE_PREFIX =
       Pattern.compile("^\\w+\\(\\.\\.\\) failed with error\\(-?\\d+\\): ");
 
@@ -38,12 +38,12 @@ final class Dialler implements Connection.Handler {
   private final Backoff backoff;
   private final RenewalTimer renewal = new RenewalTimer(new SplittableRandom());
   private final RateLimitedLog log;
-  private final String unreachable; // the kind of its log lines
+  private final String unreachable; // rate-limiting key for "cannot reach" log lines
 
   private Member member;
-  private @Nullable Member told; // where the peer itself says that it listens, if elsewhere
+  private @Nullable Member told; // the peer's advertised address, if not the configured one
   private @Nullable Connection connection;
-  private @Nullable Connection successor; // used when the connection has ended
+  private @Nullable Connection successor; // replaces the current connection once that has closed
   private boolean renewing;
   private @Nullable Future<?> retry;
   private @Nullable Future<?> backoffReset;
@@ -78,7 +78,7 @@ final class Dialler implements Connection.Handler {
     return member;
   }
 
-  /** Sets the address for the next connections. An open connection stays open. */
+  /** Sets the address for future connections. An open connection stays open. */
   void setMember(Member moved) {
     if (!moved.equals(member)) {
       member = moved;
@@ -87,15 +87,15 @@ final class Dialler implements Connection.Handler {
   }
 
   /**
-   * Sets the address on which the peer says that it listens. Every second attempt uses this
-   * address, because the configured address may be outdated. The handshake verifies the identity of
-   * the node that answers.
+   * Sets the peer's advertised address. Every second attempt uses this address, because the
+   * configured address may be outdated. The handshake verifies the identity of the node that
+   * answers.
    */
   void setToldAddress(Member address) {
     told = address.equals(member) ? null : address;
   }
 
-  /** Starts an attempt to connect, unless there is a connection. */
+  /** Starts a connection attempt, unless there is a connection. */
   void dial() {
     retry = null;
     if (!closed && connection == null) {
@@ -154,7 +154,7 @@ final class Dialler implements Connection.Handler {
 
   // ---- renewing
 
-  /** Returns whether the connection has reached the time at which it is renewed. */
+  /** Returns whether the connection is due for renewal. */
   boolean isRenewalDue(Instant now) {
     return connection != null && renewal.isDue(now);
   }
@@ -217,7 +217,7 @@ final class Dialler implements Connection.Handler {
     }
   }
 
-  /** Sends queued messages until the socket accepts no more, with one flush. */
+  /** Writes queued messages while the channel is writable, and then flushes once. */
   void drain() {
     Connection open = connection;
     if (open == null) {

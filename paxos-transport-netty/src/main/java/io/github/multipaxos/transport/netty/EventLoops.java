@@ -27,14 +27,14 @@ import org.slf4j.Logger;
 
 /**
  * The event loop of a transport, and the matching socket classes. Uses native epoll if its library
- * is on the class path, and the sockets of the JDK otherwise.
+ * is on the class path, and NIO otherwise.
  *
  * <p>One thread is enough for the few connections of a node, and makes locks unnecessary.
  *
  * @param threadName the name of the thread
  * @param loop the thread that owns all connections
  * @param server the class of the listening socket
- * @param client the class of the sockets that this node connects
+ * @param client the class of outbound sockets
  * @param onError receives each {@link Error} that a task throws
  */
 record EventLoops(
@@ -90,7 +90,7 @@ record EventLoops(
     return thread;
   }
 
-  /** Runs a task on the event loop. Returns false if the loop has ended. */
+  /** Runs a task on the event loop. Returns false if the loop has shut down. */
   boolean execute(Runnable task) {
     try {
       loop.execute(() -> run(task));
@@ -106,7 +106,7 @@ record EventLoops(
     return loop.schedule(() -> run(task), millis, TimeUnit.MILLISECONDS);
   }
 
-  /** Runs a task on the event loop again and again. */
+  /** Runs a task on the event loop periodically, with a fixed delay. */
   void repeat(long millis, Runnable task) {
     loop.scheduleWithFixedDelay(() -> run(task), millis, millis, TimeUnit.MILLISECONDS);
   }
@@ -126,7 +126,7 @@ record EventLoops(
     }
   }
 
-  /** Ends the event loop and waits for its thread, unless called on that thread. */
+  /** Shuts down the event loop and waits for its thread, unless called on that thread. */
   void close() {
     loop.shutdownGracefully(0, CLOSE_SECONDS, TimeUnit.SECONDS);
     if (loop.inEventLoop()) {

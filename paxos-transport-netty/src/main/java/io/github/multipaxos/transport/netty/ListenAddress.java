@@ -18,7 +18,8 @@ final class ListenAddress {
 
   /**
    * Returns {@code configured} if present. Otherwise returns the member's port on all interfaces,
-   * or on the loopback interface only if the member list has a loopback address for this node.
+   * or on just the loopback interface if this node's address in the member list is a loopback
+   * address.
    */
   static InetSocketAddress of(Member self, Optional<InetSocketAddress> configured) {
     if (configured.isPresent()) {
@@ -38,7 +39,7 @@ final class ListenAddress {
 
   /**
    * Returns whether peers connect to a loopback address. Does not resolve names, because this
-   * machine may resolve its own name to another address than its peers do.
+   * machine may resolve its own name to a different address than its peers do.
    */
   private static boolean isLoopback(String host) {
     byte[] literal = NetUtil.createByteArrayFromIpAddressString(host);

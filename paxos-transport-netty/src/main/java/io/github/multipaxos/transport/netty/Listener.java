@@ -32,7 +32,7 @@ final class Listener implements Connection.Handler {
   private final ReadGate gate;
   private final RateLimitedLog log;
   private final Set<Connection> unidentified = new LinkedHashSet<>();
-  private final Map<Connection, Connection> renewed = new HashMap<>(); // the earlier by the newer
+  private final Map<Connection, Connection> renewed = new HashMap<>(); // new connection to old one
   private boolean closed;
 
   Listener(PeerTable peers, Transport.Receiver receiver, ReadGate gate, RateLimitedLog log) {
@@ -125,7 +125,7 @@ final class Listener implements Connection.Handler {
 
   @Override
   public void writable(Connection connection) {
-    // No message waits for this connection: this node sends on the one that it opened.
+    // Nothing to send: this node sends messages only on outbound connections.
   }
 
   @Override

@@ -9,15 +9,15 @@ import java.util.Optional;
  * network.
  *
  * @param maxFrameBytes the size of the largest message that is sent or received
- * @param outboundBytes how many bytes of messages may wait for one peer
- * @param connectTimeout how long one attempt to connect may take
+ * @param outboundBytes how many bytes of messages may be queued for one peer
+ * @param connectTimeout how long a connection attempt may take
  * @param handshakeTimeout how long a new connection may take to complete its handshake
- * @param minReconnect the pause after the first failed attempt to connect
- * @param maxReconnect the longest pause between attempts; the pause doubles with each attempt
+ * @param minReconnect the delay after the first failed connection attempt
+ * @param maxReconnect the maximum delay between attempts; the delay doubles with each attempt
  * @param keepAlive how long a connection may be idle before it sends a keep-alive frame
  * @param silenceTimeout how long a peer may send nothing before its connection is closed
  * @param spin how long the event loop polls for work before it sleeps
- * @param listen the address to listen on; if empty, the port in the member list on all interfaces
+ * @param listen the address to listen on; if empty, the default described at {@link Builder#listen}
  * @param tls encrypts and authenticates connections; if empty, they are plain text
  * @param trustedNetwork whether plain-text connections may come from other machines
  */
@@ -115,7 +115,10 @@ public record NettyOptions(
     return new Builder();
   }
 
-  /** Collects settings. {@link #withTls} is added after {@link #build}. Not thread-safe. */
+  /**
+   * Builds the settings. To enable TLS, call {@link #withTls} on the result of {@link #build}. Not
+   * thread-safe.
+   */
   public static final class Builder {
     private int maxFrameBytes = 16 << 20;
     private long outboundBytes = 16L << 20;
@@ -141,7 +144,7 @@ public record NettyOptions(
     }
 
     /**
-     * Sets how many bytes of messages may wait for one peer. 16 MiB by default. With a higher
+     * Sets how many bytes of messages may be queued for one peer. 16 MiB by default. With a higher
      * value, a slow peer loses fewer messages, which the protocol would have to retransmit. A lower
      * value saves memory.
      */
@@ -151,7 +154,7 @@ public record NettyOptions(
     }
 
     /**
-     * Sets how long one attempt to connect may take. 2 s by default. A higher value tolerates a
+     * Sets how long a connection attempt may take. 2 s by default. A higher value tolerates a
      * slower network. With a lower value, the next address is tried sooner.
      */
     public Builder connectTimeout(Duration connectTimeout) {
@@ -169,7 +172,7 @@ public record NettyOptions(
     }
 
     /**
-     * Sets the pause after the first failed attempt to connect. 50 ms by default. A higher value
+     * Sets the delay after the first failed connection attempt. 50 ms by default. A higher value
      * causes fewer attempts while a peer is down. With a lower value, a peer that was down only
      * briefly is reconnected sooner.
      */
@@ -179,9 +182,9 @@ public record NettyOptions(
     }
 
     /**
-     * Sets the longest pause between attempts to connect. 2 s by default. A higher value causes
-     * less traffic while a peer is down. With a lower value, a peer that was down for long is
-     * reconnected sooner.
+     * Sets the maximum delay between connection attempts. 2 s by default. A higher value causes
+     * less traffic while a peer is down. With a lower value, a peer that was down for a long time
+     * is reconnected sooner.
      */
     public Builder maxReconnect(Duration maxReconnect) {
       this.maxReconnect = maxReconnect;
@@ -224,7 +227,7 @@ public record NettyOptions(
 
     /**
      * Sets the address to listen on for connections from the other members. By default the node
-     * listens on all interfaces, or on the loopback interface only if its own address in the member
+     * listens on all interfaces, or on just the loopback interface if its own address in the member
      * list is {@code localhost} or a loopback address. Choose the address of a private network if
      * the machine is also on a public one. Port 0 means the port in the member list.
      */

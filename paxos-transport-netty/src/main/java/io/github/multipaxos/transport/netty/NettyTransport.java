@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Sends and receives messages over TCP, in the format that {@code wire.proto} defines.
  *
- * <p>Its memory is bounded. Each peer takes at most {@link NettyOptions#outboundBytes} for queued
+ * <p>Memory use is bounded. Each peer takes at most {@link NettyOptions#outboundBytes} for queued
  * messages, as much again for encoded ones, and a few times {@link NettyOptions#maxFrameBytes} for
  * the frame that is being received. All connections without a completed handshake together take
  * less than a megabyte, or less than 20 megabytes with TLS.
@@ -80,8 +80,8 @@ public final class NettyTransport implements Transport {
   }
 
   /**
-   * Returns the frame of a message. A message for several peers is sent to them one after the
-   * other, and they share one frame.
+   * Returns the frame of a message. Consecutive sends of the same message, as in a broadcast, share
+   * one frame.
    */
   private SharedFrame frameOf(Message message) {
     SharedFrame last = latest;
@@ -113,7 +113,7 @@ public final class NettyTransport implements Transport {
     return started().certificateValidity();
   }
 
-  /** Returns the size of the exchanged frames, without the overhead of TLS and TCP. */
+  /** Returns the bytes sent to and received from a peer, excluding TLS and TCP overhead. */
   @Override
   public Traffic traffic(NodeId peer) {
     return started().traffic(peer);

@@ -96,7 +96,7 @@ final class Network {
     this.listener = new Listener(peers, receiver, gate, log);
   }
 
-  /** Returns the test in the settings that decides whether a certificate belongs to a node. */
+  /** Returns the configured predicate that decides whether a certificate belongs to a node. */
   private BiPredicate<X509Certificate, NodeId> isNamedBy(Tls settings, ClusterId cluster) {
     return (certificate, node) ->
         settings.names().test(certificate, new ClaimedNode(cluster, node, hostOf(node)));
@@ -156,7 +156,10 @@ final class Network {
     LOG.info("listening node={} address={}", self.id(), server.localAddress());
   }
 
-  /** Reads the certificates, or checks that the address is safe without them. */
+  /**
+   * Loads the certificates if TLS is configured; otherwise checks that plain text is allowed on
+   * this address.
+   */
   private void encrypt(InetSocketAddress address) throws IOException {
     if (options.tls().isPresent()) {
       Tls settings = options.tls().get();
@@ -184,7 +187,7 @@ final class Network {
     return Optional.ofNullable(tls).map(TlsSockets::validity);
   }
 
-  /** Returns how much was exchanged with a peer. */
+  /** Returns the bytes sent to and received from a peer. */
   Traffic traffic(NodeId node) {
     PeerState peer = peers.get(node);
     return peer == null ? Traffic.NONE : peer.link().traffic();
@@ -204,7 +207,7 @@ final class Network {
         });
   }
 
-  /** Replaces the members, as {@link Transport#setMembers} says. */
+  /** Updates the member list; see {@link Transport#setMembers}. */
   void setMembers(Members members) {
     loops.execute(
         () -> {
@@ -213,7 +216,7 @@ final class Network {
         });
   }
 
-  /** Queues a message if the receiver is a connected peer, and drops it otherwise. */
+  /** Queues a message if the destination is a connected peer, and drops it otherwise. */
   void send(NodeId to, SharedFrame message) {
     PeerState peer = peers.get(to);
     if (peer != null && peer.queue().offer(message)) {

@@ -102,9 +102,9 @@ final class PeerLink {
   }
 
   /**
-   * Reports that the peer rejects this node's data directory permanently. Called only for a
-   * connection that this node opened, because its address comes from the operator. On an accepted
-   * connection, the sender could be any program.
+   * Reports that the peer has permanently rejected this node's data directory or release. Called
+   * only for a connection that this node opened, because its address comes from the operator. On an
+   * accepted connection, the sender could be any program.
    */
   void rejected(String sentence) {
     receiver.rejected(node, sentence);
@@ -120,13 +120,15 @@ final class PeerLink {
     update(connection, reason.sentence());
   }
 
-  /** Returns whether either connection has received anything in the last {@code nanos}. */
+  /**
+   * Returns whether either connection has received anything in the last {@code nanos} nanoseconds.
+   */
   boolean hasReceivedWithin(long nanos) {
     return (dialled != null && dialled.hasReceivedWithin(nanos))
         || (accepted != null && accepted.hasReceivedWithin(nanos));
   }
 
-  /** Returns how much was exchanged with the peer. Called by any thread. */
+  /** Returns the bytes sent to and received from the peer. Called by any thread. */
   Traffic traffic() {
     return traffic.read();
   }
@@ -137,8 +139,8 @@ final class PeerLink {
   }
 
   /**
-   * Returns why the peer is not connected; empty if it is, or if no attempt has ended yet. Called
-   * by any thread.
+   * Returns why the peer is not connected; empty if it is connected, or if no connection attempt
+   * has completed yet. Called by any thread.
    */
   Optional<ConnectionProblem> problem() {
     return Optional.ofNullable(problem);
@@ -160,10 +162,10 @@ final class PeerLink {
   }
 
   /**
-   * Closes the connections of a peer that does not support what the cluster uses now (rule M11).
-   * When the peer connects again, it is refused and learns the reason. Otherwise it would stay
-   * connected, would never receive the messages that its protocol version does not have, and would
-   * wait for them for ever.
+   * Closes the connections of a peer that does not support the versions that the cluster now uses
+   * (rule M11). When the peer connects again, it is refused and learns the reason. Otherwise it
+   * would stay connected, would never receive the messages that its protocol version does not
+   * support, and would wait for them forever.
    */
   void requireSupport(Versions used) {
     for (Connection connection : Arrays.asList(dialled, accepted)) {

@@ -3,11 +3,11 @@ package io.github.multipaxos.transport.netty;
 import io.github.multipaxos.model.Member;
 
 /**
- * The objects that belong to one peer.
+ * The transport's state for one peer.
  *
  * @param queue the messages that wait to be sent to the peer
  * @param link the connections with the peer
- * @param dialler opens the connection on which this node sends, and sends the queue on it
+ * @param dialler opens the outbound connection, and drains the queue into it
  */
 record PeerState(SendQueue queue, PeerLink link, Dialler dialler) {
 

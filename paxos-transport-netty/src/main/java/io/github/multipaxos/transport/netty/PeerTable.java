@@ -19,13 +19,13 @@ import org.jspecify.annotations.Nullable;
  * removed. This node connects back, so that the guest can learn the current members, and removes
  * the guest from the table when it disconnects.
  *
- * <p>The event loop calls all methods, and any thread {@link #get}.
+ * <p>Any thread may call {@link #get}; the other methods are called by the event loop.
  */
 final class PeerTable {
 
   /**
-   * The maximum number of guests. A cluster never adds or removes so many members at a time, and 16
-   * guests use little memory.
+   * The maximum number of guests. A cluster never adds or removes that many members at a time, and
+   * 16 guests use little memory.
    */
   static final int MAX_GUESTS = 16;
 
@@ -37,7 +37,7 @@ final class PeerTable {
   /**
    * Creates a table of members.
    *
-   * @param factory creates the objects for a peer, without connecting to it
+   * @param factory creates the state for a peer, without connecting to it
    */
   PeerTable(NodeId self, Members members, Function<Member, PeerState> factory) {
     this.self = self;
@@ -65,7 +65,10 @@ final class PeerTable {
     return states.values();
   }
 
-  /** Connects to new members, and to new addresses. Former members become guests. */
+  /**
+   * Updates the member list, and connects to new members. Changed addresses apply to future
+   * connections. A former member remains as a guest while it is connected.
+   */
   void setMembers(Members next) {
     members = new TreeSet<>(next.ids());
     for (Member member : next.all()) {
@@ -87,8 +90,9 @@ final class PeerTable {
   }
 
   /**
-   * Returns the objects of a peer that has connected to this node; empty if the peer is not a
-   * member and cannot be a guest, because it has not sent its address or there are too many guests.
+   * Returns the state of a peer that has connected to this node, and adds an unknown peer as a
+   * guest. The result is empty if the peer is not a member and cannot be a guest, because it has
+   * not sent its address or there are too many guests.
    */
   Optional<PeerState> welcome(Peer peer) {
     Optional<Member> told = addressOf(peer);
@@ -109,7 +113,10 @@ final class PeerTable {
     }
   }
 
-  /** Handles the end of a connection that a peer had opened. */
+  /**
+   * Handles the close of an inbound connection: removes the peer if it is a guest and has no other
+   * inbound connection.
+   */
   void onGone(NodeId node) {
     PeerState state = states.get(node);
     if (state != null) {

@@ -42,16 +42,16 @@ final class RateLimitedLog {
   }
 
   /**
-   * Logs a condition that usually ends soon: the first time at level INFO, and as a warning if it
-   * still exists after an interval.
+   * Logs a condition that is usually transient: the first time at level INFO, and as a warning if
+   * it still exists after an interval.
    */
   void infoThenWarn(String kind, String line) {
     write(kinds.containsKey(kind) ? Level.WARN : Level.INFO, kind, line);
   }
 
   /**
-   * Ends a condition that {@link #infoThenWarn} has logged. When the condition occurs again, it is
-   * first logged at INFO again.
+   * Clears a condition that {@link #infoThenWarn} has logged, so that its next occurrence is logged
+   * at INFO again.
    */
   void reset(String kind) {
     kinds.remove(kind);

@@ -57,7 +57,7 @@ final class ReadGate {
     }
   }
 
-  /** Continues reading. Called by any thread. */
+  /** Resumes reading. Called by any thread. */
   void resume() {
     resumes.incrementAndGet();
     if (paused && opening.compareAndSet(false, true)) {

@@ -6,15 +6,14 @@ import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides when the connection to one peer is renewed, so that both nodes prove again who they are.
- * Connections may exist for longer than certificates are valid. Each connection is renewed once in
- * the last third of its certificate's lifetime, when the next certificate is usually installed
- * already. The exact time is random, so that a cluster does not renew all connections at the same
- * time.
+ * Decides when the connection to one peer is renewed, so that both nodes authenticate again. A
+ * connection could otherwise outlive its certificates. Each connection is renewed once in the last
+ * third of its certificate's lifetime, when the next certificate is usually installed already. The
+ * exact time is random, so that a cluster does not renew all connections at the same time.
  */
 final class RenewalTimer {
 
-  /** The pause after a renewal that failed. The old connection stays in use. */
+  /** The delay before a failed renewal is retried. The old connection stays in use. */
   static final Duration RETRY = Duration.ofMinutes(1);
 
   private final RandomGenerator random;
@@ -26,7 +25,7 @@ final class RenewalTimer {
   }
 
   /**
-   * Sets the time for a new connection.
+   * Schedules the renewal of a new connection.
    *
    * @param isRenewal whether the new connection replaces an earlier one. If both have the same
    *     certificates, the new connection is not renewed again
@@ -36,19 +35,22 @@ final class RenewalTimer {
     current = session;
   }
 
-  /** Returns a random time in the middle half of the remaining part of the last third. */
+  /**
+   * Returns a random time between 25% and 75% of the renewal window. The window is the last third
+   * of the certificate's lifetime, excluding any part that has already passed.
+   */
   private Instant time(TlsSession session, Instant now) {
     Instant from = session.lastThird().isBefore(now) ? now : session.lastThird();
     long remaining = Math.max(0, Duration.between(from, session.expires()).toMillis());
     return from.plusMillis((long) (remaining * random.nextDouble(0.25, 0.75)));
   }
 
-  /** Returns whether the connection is to be renewed now. */
+  /** Returns whether the connection is due for renewal. */
   boolean isDue(Instant now) {
     return due != null && !now.isBefore(due);
   }
 
-  /** Tries again after a pause. */
+  /** Schedules a retry after a failed renewal. */
   void failed(Instant now) {
     due = now.plus(RETRY);
   }

@@ -7,7 +7,7 @@ import java.util.Queue;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A bounded FIFO queue of the messages that wait for one peer. If the queue is full, new messages
+ * A bounded FIFO queue of the messages to be sent to one peer. If the queue is full, new messages
  * are dropped. Part of the capacity is reserved for messages without commands, so that heartbeats
  * and acknowledgements still fit when a slow peer has a backlog.
  *
@@ -33,7 +33,7 @@ final class SendQueue {
 
   /**
    * Queues a message, or drops it if the peer is not connected, if the queue is full, or if the
-   * peer's protocol version does not have this message.
+   * peer's protocol version does not support this message.
    */
   synchronized boolean offer(SharedFrame message) {
     if (!open || message.version() > version) {

@@ -34,7 +34,7 @@ final class SharedFrame {
     this.version = ProtocolVersion.of(message);
   }
 
-  /** Returns whether this contains the same object as {@code other}, not only an equal one. */
+  /** Returns whether this frame wraps {@code other}, compared by identity. */
   boolean isOf(Message other) {
     return message == other;
   }
@@ -44,7 +44,7 @@ final class SharedFrame {
     return bytes;
   }
 
-  /** Returns the first protocol version that has this message. */
+  /** Returns the oldest protocol version that supports this message. */
   int version() {
     return version;
   }
@@ -74,7 +74,8 @@ final class SharedFrame {
 
   /**
    * Returns the encoded message, which the caller must release, or null if its body has more than
-   * {@code maxBodyBytes}. Removes one reference in either case.
+   * {@code maxBodyBytes}. The size is checked only when the message is first encoded. Removes one
+   * reference in either case.
    */
   @Nullable ByteBuf take(ByteBufAllocator alloc, int maxBodyBytes) {
     ByteBuf whole = encoded;

@@ -7,8 +7,8 @@ import java.util.function.LongSupplier;
 
 /**
  * Makes an event loop poll for work for some time before it sleeps. While messages arrive
- * frequently, waking the thread would take longer than most waits. After each poll without a result
- * the thread yields the core to other threads.
+ * frequently, waking the thread would take longer than most waits. After each empty poll, the
+ * thread yields the CPU to other threads.
  *
  * <p>If polling finds no work, the loop skips polling the next time it has no work. After each
  * further unsuccessful attempt, the number of times that it skips polling doubles, up to {@link
@@ -23,7 +23,7 @@ final class SpinStrategy implements SelectStrategy {
   private final LongSupplier clock;
   private boolean isSpinning;
   private long sinceNanos;
-  private int penalty; // how many spins were skipped after the last one without a result
+  private int penalty; // number of spins to skip after the latest unsuccessful one
   private int skips; // how many spins are still to be skipped
 
   /**

@@ -12,17 +12,17 @@ import java.util.function.BiPredicate;
  * Encrypts the connections between members with TLS 1.3, and authenticates both ends by their
  * certificates. All members must use TLS, or none. Immutable.
  *
- * @param files the certificate, its private key, and the trusted authorities
+ * @param files the certificate, its private key, and the trusted CA certificates
  * @param names decides whether a certificate belongs to the node that a peer claims to be. Called
  *     by the event loop, so it must not block
- * @param reload how often the files are read again
+ * @param reload how often the files are reloaded
  */
 public record Tls(
     PemFiles files, BiPredicate<X509Certificate, ClaimedNode> names, Duration reload) {
 
   private static final Duration RELOAD = Duration.ofSeconds(10);
 
-  /** Checks the interval. */
+  /** Checks the reload interval. */
   public Tls {
     if (reload.toMillis() < 1) {
       throw new IllegalArgumentException("reload must be at least a millisecond, was " + reload);
@@ -31,12 +31,13 @@ public record Tls(
 
   /**
    * Returns settings for certificates in PEM files. They are read when the node starts, and every
-   * 10 seconds after that. New files are used for new connections when all of them fit together.
+   * 10 seconds after that. New files are used for new connections once the key, the certificate and
+   * the CA certificates match.
    *
    * @param certificateChain the certificate of this node, followed by intermediate certificates. It
    *     contains the URI {@code paxos://CLUSTER/NODE}, or the host of this node in the member list
    * @param privateKey the key of the certificate, in PKCS #8 format without a password
-   * @param authorities the certificates of the authorities that issue certificates for members
+   * @param authorities the certificates of the CAs that issue member certificates
    */
   public static Tls fromPem(Path certificateChain, Path privateKey, Path authorities) {
     PemFiles files = new PemFiles(certificateChain, privateKey, authorities);
@@ -44,13 +45,14 @@ public record Tls(
   }
 
   /**
-   * Returns these settings with another test that decides whether a certificate belongs to a node.
+   * Returns these settings with a custom predicate that decides whether a certificate belongs to a
+   * node.
    */
   public Tls withNames(BiPredicate<X509Certificate, ClaimedNode> names) {
     return new Tls(files, names, reload);
   }
 
-  /** Returns these settings with another interval at which the files are read. */
+  /** Returns these settings with the given reload interval. */
   public Tls withReload(Duration reload) {
     return new Tls(files, names, reload);
   }

@@ -14,7 +14,7 @@ final class TlsDetector extends ChannelInboundHandlerAdapter {
 
   /**
    * The first byte of every TLS connection. A plain-text connection begins with the length of a
-   * short frame, which has another first byte.
+   * short frame, which has a different first byte.
    */
   private static final int HANDSHAKE = 22;
 

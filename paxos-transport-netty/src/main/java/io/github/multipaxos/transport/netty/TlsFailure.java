@@ -9,14 +9,14 @@ import java.util.Optional;
 import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
 
-/** Explains the exceptions of TLS to operators. */
+/** Translates TLS exceptions into messages for operators. */
 final class TlsFailure {
 
   private static final String ALERT = "Received fatal alert: ";
 
   private TlsFailure() {}
 
-  /** Returns why a connection ends, if TLS is the cause. */
+  /** Returns the close reason for a TLS exception; empty for any other exception. */
   static Optional<CloseReason> explain(Throwable thrown) {
     Throwable cause = thrown instanceof DecoderException ? thrown.getCause() : thrown;
     if (!(cause instanceof SSLException)) {

@@ -32,12 +32,12 @@ record TlsSession(X509Certificate peer, X509Certificate own) {
     return (X509Certificate) chain[0];
   }
 
-  /** Returns when the first of the two certificates expires. */
+  /** Returns the earlier of the two certificates' expiry times. */
   Instant expires() {
     return firstToExpire().getNotAfter().toInstant();
   }
 
-  /** Returns the time at which the last third of that certificate's lifetime begins. */
+  /** Returns when the certificate that expires first enters the last third of its lifetime. */
   Instant lastThird() {
     Instant from = firstToExpire().getNotBefore().toInstant();
     return expires().minus(Duration.between(from, expires()).dividedBy(3));

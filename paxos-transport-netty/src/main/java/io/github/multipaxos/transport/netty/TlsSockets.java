@@ -19,7 +19,7 @@ import org.slf4j.Logger;
 
 /**
  * Encrypts the sockets of a transport. Threads of this class run the expensive steps of TLS
- * handshakes, for which the event loop must not wait, and reload the certificate files.
+ * handshakes, which must not block the event loop, and reload the certificate files.
  *
  * <p>The event loop calls {@link #dialled} and {@link #accepted}; all other methods may be called
  * by any thread.
@@ -36,7 +36,7 @@ final class TlsSockets implements AutoCloseable {
   private final ScheduledThreadPoolExecutor threads;
   private volatile Contexts contexts;
 
-  /** The TLS contexts for both directions that were created from the same credentials. */
+  /** The client and server TLS contexts for one set of credentials. */
   private record Contexts(Credentials credentials, SslContext client, SslContext server) {
 
     static Contexts of(Credentials credentials) throws SSLException {
@@ -48,7 +48,7 @@ final class TlsSockets implements AutoCloseable {
   }
 
   /**
-   * Reads the certificate files, and starts to read them again from time to time.
+   * Reads the certificate files, and schedules their periodic reload.
    *
    * @param isOwn returns whether a certificate belongs to this node
    */
@@ -84,19 +84,19 @@ final class TlsSockets implements AutoCloseable {
     return credentials.validity();
   }
 
-  /** Returns the handler of a socket that this node connects. */
+  /** Returns the TLS handler for an outbound connection. */
   SslHandler dialled(Channel channel) {
     return handler(contexts.client(), channel);
   }
 
-  /** Returns the handler of a socket that this node has accepted. */
+  /** Returns the TLS handler for an inbound connection. */
   SslHandler accepted(Channel channel) {
     return handler(contexts.server(), channel);
   }
 
   /**
    * Creates a handler without the address of the peer. The JDK then never resumes an earlier
-   * session, which would skip the check of certificates.
+   * session, which would skip certificate validation.
    */
   private SslHandler handler(SslContext context, Channel channel) {
     SslHandler handler = new BoundedSslHandler(context, channel, threads);

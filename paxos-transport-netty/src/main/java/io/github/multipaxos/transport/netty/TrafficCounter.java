@@ -10,7 +10,7 @@ final class TrafficCounter {
   private final AtomicLong received = new AtomicLong();
 
   void sent(int bytes) {
-    sent.lazySet(sent.get() + bytes); // one thread writes, so that no atomic addition is needed
+    sent.lazySet(sent.get() + bytes); // single writer, so no atomic add is needed
   }
 
   void received(int bytes) {

@@ -52,8 +52,9 @@ public final class Handshake {
 
   /**
    * Sets the certificate of the peer, which TLS has verified. Called before any frame is exchanged,
-   * if this node uses TLS. Returns a refusal if this node opened the connection to another node, or
-   * if the certificate has expired: TLS does not check that when a peer resumes an earlier session.
+   * if this node uses TLS. Returns a refusal if the certificate does not belong to the node that
+   * was dialled, or if it has expired: TLS does not check expiry when a peer resumes an earlier
+   * session.
    */
   public Optional<Refusal> authenticate(X509Certificate shown) {
     certificate = shown;
@@ -141,10 +142,9 @@ public final class Handshake {
 
   /**
    * Handles a refusal by the peer. If the peer rejects this node's data directory as a copy, this
-   * is recorded durably (rule N3). Otherwise the copy could be opened again and again, until its
-   * boot count reaches the boot count that the peer has recorded, and the peer would accept it. A
-   * refusal on a connection that this node accepted is not recorded, because any program may have
-   * sent it.
+   * is recorded durably (rule N3). Otherwise the copy could be reopened until its boot count
+   * reaches the boot count that the peer has recorded, and the peer would accept it. A refusal on a
+   * connection that this node accepted is not recorded, because any program may have sent it.
    */
   public void refusedByPeer(Refusal refusal) {
     if (target != null && refusal.reason().isCopy()) {
@@ -323,8 +323,8 @@ public final class Handshake {
   }
 
   /**
-   * Returns the message for a peer that has recorded another data directory under this node's id
-   * (rule N7).
+   * Returns the message for a peer that has recorded a different data directory under this node's
+   * id (rule N7).
    */
   private String stranger(Hello hello) {
     String caller = "node " + Integer.toUnsignedString(hello.from());
@@ -352,7 +352,7 @@ public final class Handshake {
         + "; check that all nodes are started with the same member list";
   }
 
-  /** Returns the message for a peer that was started with other members (rule N5). */
+  /** Returns the message for a peer that was started with a different member list (rule N5). */
   private String otherMembers(Hello hello) {
     return "node "
         + local.node()

@@ -37,7 +37,7 @@ public final class KnownPeers {
    * @param memory the durable entries about peers
    * @param isActive returns whether a connection with that node exists and has received something
    *     recently
-   * @param own runs callbacks of the disk on the thread that uses this object
+   * @param own runs the completion callbacks of disk writes on the thread that uses this object
    * @param position returns the position up to which this node's log is durable
    */
   public KnownPeers(
@@ -90,8 +90,8 @@ public final class KnownPeers {
   }
 
   /**
-   * Returns the refusal of a peer while another process is connected under its id. Not permanent:
-   * the old connection of a node that was restarted may still look alive.
+   * Returns the refusal of a peer while another process is connected under its id. The refusal is
+   * not permanent: the old connection of a node that was restarted may still look alive.
    */
   private static Refusal duplicate(NodeId node) {
     return new Refusal(

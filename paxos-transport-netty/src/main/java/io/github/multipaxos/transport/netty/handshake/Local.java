@@ -11,14 +11,14 @@ import java.util.function.BiPredicate;
 import java.util.function.Supplier;
 
 /**
- * The properties of this node that it states in every handshake.
+ * The identity and settings that this node uses in every handshake.
  *
  * @param identity the identity of this node
  * @param firstMembers returns the members with which every peer in the first epoch must have been
  *     started; see {@link io.github.multipaxos.spi.Transport.Receiver#firstMembers}
  * @param supported the newest versions that this node supports
  * @param used returns the versions that the cluster uses, which every peer must support
- * @param address {@code host:port}, where other nodes find this one
+ * @param address the advertised {@code host:port} of this node
  * @param maxFrameBytes the largest frame body that this node accepts
  * @param names returns whether a certificate belongs to a node; empty if this node does not use TLS
  */
@@ -32,7 +32,7 @@ public record Local(
     Optional<BiPredicate<X509Certificate, NodeId>> names) {
 
   /**
-   * Returns the newest protocol version that this node supports: that of its release. In a
+   * Returns the newest protocol version that this node supports, which depends on its release. In a
    * simulation, a node may imitate an earlier release.
    */
   int version() {

@@ -10,8 +10,7 @@ import io.github.multipaxos.model.Versions;
  * @param identity the member, its data directory and the boot history of that directory
  * @param version the protocol version that the connection uses
  * @param maxFrameBytes the largest frame body that both nodes accept
- * @param address {@code host:port}, the address on which the peer says that it listens; empty if it
- *     sends none
+ * @param address the advertised {@code host:port} of the peer; empty if it sends none
  * @param supported the newest versions that the peer supports
  */
 public record Peer(
@@ -22,7 +21,7 @@ public record Peer(
     return identity.node();
   }
 
-  /** Returns whether both connections lead to the same process. */
+  /** Returns whether this peer and {@code other} are the same process. */
   public boolean isSameProcess(Peer other) {
     return identity.equals(other.identity);
   }

@@ -19,8 +19,8 @@ import javax.net.ssl.SSLException;
 public final class BoundedSslHandler extends SslHandler {
 
   /**
-   * The maximum size of the data of one handshake in bytes. A handshake needs less: the JDK accepts
-   * messages of up to 32 KiB.
+   * The maximum number of bytes that a peer may send during the TLS handshake. A handshake needs
+   * less: the JDK accepts messages of up to 32 KiB.
    */
   static final int MAX_HANDSHAKE_BYTES = 128 << 10;
 
@@ -57,8 +57,8 @@ public final class BoundedSslHandler extends SslHandler {
   }
 
   /**
-   * Closes the connection at once if the TLS handshake is not complete. Otherwise first tells the
-   * peer that the session ends.
+   * Closes the connection at once if the TLS handshake is not complete. Otherwise first sends
+   * {@code close_notify}.
    */
   @Override
   public void close(ChannelHandlerContext context, ChannelPromise promise) throws Exception {

@@ -10,7 +10,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Decides by the names in a certificate to which nodes it belongs. Does not compare the addresses
+ * Matches a certificate to a node by its subject alternative names. Does not compare the addresses
  * of connections and does not resolve names, because both may be different behind proxies and in
  * containers.
  */
@@ -47,7 +47,7 @@ public final class CertificateNames {
             .anyMatch(name -> Arrays.equals(name, address));
   }
 
-  /** Returns the names that {@link #match} compares, as text for messages of limited length. */
+  /** Returns the names that {@link #match} compares, truncated for use in error messages. */
   public static String describe(X509Certificate certificate) {
     String names =
         Stream.of(URI, DNS, IP)

@@ -8,7 +8,7 @@ import java.util.Optional;
  * The node that a peer claims to be.
  *
  * @param cluster the cluster of both nodes
- * @param node the id that the peer has stated, or the one that this node wants to reach
+ * @param node the id that the peer claims, or the id that this node dialled
  * @param host the host of that node in the member list; empty if it is not a member
  */
 public record ClaimedNode(ClusterId cluster, NodeId node, Optional<String> host) {

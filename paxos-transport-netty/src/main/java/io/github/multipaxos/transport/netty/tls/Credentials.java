@@ -21,8 +21,8 @@ import javax.net.ssl.TrustManagerFactory;
 import javax.net.ssl.X509TrustManager;
 
 /**
- * A private key, its certificate, and the authorities whose certificates are accepted. {@link
- * #parse} checks that they belong together. Immutable.
+ * A private key, its certificate, and the trusted certificate authorities (CAs). {@link #parse}
+ * checks that they belong together. Immutable.
  */
 public final class Credentials {
 
@@ -37,10 +37,10 @@ public final class Credentials {
   }
 
   /**
-   * Parses the contents of files.
+   * Parses the contents of the PEM files.
    *
-   * @throws InvalidCredentialsException if a file is damaged, if the key is not the one of the
-   *     certificate, if no authority has issued the certificate, or if it is not valid at {@code
+   * @throws InvalidCredentialsException if a file is damaged, if the key does not match the
+   *     certificate, if no trusted CA has issued the certificate, or if it is not valid at {@code
    *     now}
    */
   static Credentials parse(PemFiles files, PemFiles.Contents contents, Instant now)
@@ -87,7 +87,7 @@ public final class Credentials {
             + " certificates are in the first";
   }
 
-  /** Returns whether a signature of the key can be verified with the certificate. */
+  /** Returns whether the private key matches the certificate, by signing and verifying a sample. */
   private static boolean isPair(PrivateKey key, X509Certificate certificate)
       throws GeneralSecurityException {
     String algorithm =
@@ -104,7 +104,7 @@ public final class Credentials {
     try {
       signature.initVerify(certificate.getPublicKey());
     } catch (InvalidKeyException e) {
-      return false; // a key of another algorithm
+      return false; // the key uses a different algorithm
     }
     signature.update(sample);
     return signature.verify(signed);
@@ -122,7 +122,7 @@ public final class Credentials {
     return trust;
   }
 
-  /** Checks the certificate as the peers will do, on both ends of a connection. */
+  /** Validates the chain as peers will, both as a server and as a client certificate. */
   private static void checkChain(
       List<X509Certificate> chain, TrustManagerFactory trust, Instant now)
       throws GeneralSecurityException {
@@ -142,9 +142,8 @@ public final class Credentials {
   }
 
   /**
-   * Returns a context of the JDK for servers and clients that authenticate each other with
-   * certificates of these authorities. Neither end compares names, because certificates may name
-   * nodes instead of hosts.
+   * Returns a JDK context for mutual TLS that trusts the configured CAs. Host name verification is
+   * disabled, because certificates may name nodes instead of hosts.
    */
   SSLContext context() {
     char[] none = {};
@@ -164,16 +163,16 @@ public final class Credentials {
   }
 
   /**
-   * Returns a builder for connections that are accepted with this certificate. To ask clients for a
-   * certificate of the authorities, set {@link SslContextBuilder#clientAuth}.
+   * Returns a builder for a server context that presents this certificate. To require client
+   * certificates, set {@link SslContextBuilder#clientAuth}.
    */
   public SslContextBuilder server() {
     return SslContextBuilder.forServer(key, chain).sslProvider(SslProvider.JDK).trustManager(trust);
   }
 
   /**
-   * Returns a builder for connections that are opened with this certificate. Host names are not
-   * compared, because the members of a cluster compare the names of nodes.
+   * Returns a builder for a client context that presents this certificate. Host name verification
+   * is disabled, because members check the certificate against the peer's node id instead.
    */
   public SslContextBuilder client() {
     return SslContextBuilder.forClient()

@@ -6,11 +6,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /**
- * The files with the certificate of a node, in PEM format.
+ * The PEM files that hold a node's TLS credentials.
  *
  * @param certificateChain the certificate, followed by intermediate certificates if there are any
  * @param privateKey the private key of the certificate: PKCS #8 without a password
- * @param authorities the certificates of all authorities whose certificates are accepted
+ * @param authorities the certificates of all trusted CAs
  */
 public record PemFiles(Path certificateChain, Path privateKey, Path authorities) {
 

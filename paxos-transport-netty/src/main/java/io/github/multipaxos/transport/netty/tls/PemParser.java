@@ -74,7 +74,7 @@ final class PemParser {
       try {
         return KeyFactory.getInstance(algorithm).generatePrivate(new PKCS8EncodedKeySpec(encoded));
       } catch (InvalidKeySpecException | NoSuchAlgorithmException e) {
-        last = e; // a key of another algorithm
+        last = e; // the key uses a different algorithm
       }
     }
     throw new InvalidCredentialsException(

@@ -8,8 +8,7 @@ import javax.net.ssl.SSLContext;
 
 /**
  * Supplies an {@link SSLContext} with the certificate of a node, for the HTTP endpoint of the node
- * and its clients. When a context is requested, reads the files again, at most every ten seconds.
- * Thread-safe.
+ * and its clients. Reloads the files on demand, at most once every ten seconds. Thread-safe.
  */
 public final class RotatingContext implements Supplier<SSLContext> {
 

@@ -11,13 +11,13 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 
 /**
- * Reads credentials from three files, and reloads them when the files are replaced. New contents
- * are used only together: two readings in a row must return the same contents, and these must be
+ * Reads credentials from three files, and reloads them when the files are replaced. The three files
+ * take effect atomically: two consecutive reads must return the same contents, and these must be
  * valid and belong together. Otherwise the previous credentials stay in use, and a warning says
  * why.
  *
- * <p>Thread-safe. The owner calls {@link #reload} from time to time, on a thread that may wait for
- * the disk.
+ * <p>Thread-safe. The owner calls {@link #reload} periodically, on a thread that may block on disk
+ * I/O.
  */
 public final class RotatingCredentials {
 
@@ -86,7 +86,10 @@ public final class RotatingCredentials {
     return Duration.between(clock.instant(), current.certificate().getNotAfter().toInstant());
   }
 
-  /** Reads the files again, and uses them if they have changed since and are complete. */
+  /**
+   * Reloads the files. Changed contents take effect once two consecutive reads agree and the
+   * contents are valid.
+   */
   public synchronized void reload() {
     try {
       PemFiles.Contents found = files.read();
@@ -113,7 +116,7 @@ public final class RotatingCredentials {
     }
   }
 
-  /** Logs a reason once, until it changes. */
+  /** Logs why a reload failed, unless the previous warning gave the same reason. */
   private void warn(String reason) {
     if (!Objects.equals(reason, warning)) {
       warning = reason;

@@ -1,7 +1,7 @@
 /**
- * Certificates: reads them from files, replaces them while they are in use, and decides which node
- * a certificate names. Applications can use {@link
- * io.github.multipaxos.transport.netty.tls.RotatingCredentials} for ports of their own.
+ * Loads certificates from files, rotates them at run time, and decides which node a certificate
+ * names. Applications can use {@link io.github.multipaxos.transport.netty.tls.RotatingCredentials}
+ * for their own endpoints.
  */
 @NullMarked
 package io.github.multipaxos.transport.netty.tls;

@@ -42,7 +42,7 @@ public final class EncodedFrame {
         out -> MessageEncoder.encode(out, message), MessageEncoder.expectedSubmessages(message));
   }
 
-  /** Returns the size of the body in bytes. The limits apply to this size. */
+  /** Returns the size of the body in bytes. Frame size limits apply to the body only. */
   public int bodyBytes() {
     return bodyBytes;
   }

@@ -6,7 +6,7 @@ import java.util.Arrays;
 /** Computes the encoded size of a message and of each of its submessages. */
 final class FieldMeasure implements FieldSink {
 
-  private int[] lengths; // for a submessage that has not ended: the offset at which it began
+  private int[] lengths; // holds the start offset while a submessage is still open
   private int submessages;
   private long bytes;
 

@@ -112,7 +112,7 @@ class FieldReader {
     return isNext(field, WireFormat.WIRETYPE_FIXED32) ? (int) littleEndian(Integer.BYTES) : 0;
   }
 
-  /** Returns a view of a {@code bytes} field, or no bytes if it is not the next field. */
+  /** Returns a view of a {@code bytes} field, or an empty value if it is not the next field. */
   Bytes bytes(int field) throws MalformedFrameException {
     if (!isNext(field, WireFormat.WIRETYPE_LENGTH_DELIMITED)) {
       return Bytes.EMPTY;
@@ -133,7 +133,7 @@ class FieldReader {
     }
   }
 
-  /** Reads a repeated number. Each number counts towards the limit for submessages. */
+  /** Reads a packed repeated varint field. Each number counts towards the limit for submessages. */
   long[] numbers(int field) throws MalformedFrameException {
     int end = packed(field);
     int count = 0;
@@ -200,8 +200,8 @@ class FieldReader {
   }
 
   /**
-   * Reads the tag of a field and returns true, if the field is the next one. The schema has no
-   * field number above 2047.
+   * Consumes the next tag and returns true if it matches the given field and wire type. The schema
+   * has no field number above 2047.
    */
   private boolean isNext(int field, int wireType) {
     int tag = field << 3 | wireType;
@@ -217,7 +217,7 @@ class FieldReader {
     return false;
   }
 
-  /** Reads a length, and returns the end of the content with that length. */
+  /** Reads a length prefix, and returns the offset at which the field's content ends. */
   private int end() throws MalformedFrameException {
     long length = varint();
     if (length < 0 || length > limit - at) {

@@ -5,7 +5,7 @@ import io.github.multipaxos.model.Bytes;
 import java.nio.ByteBuffer;
 
 /**
- * Writes a message in the format of protobuf, with the lengths that a {@link FieldMeasure} has
+ * Writes a message in the protobuf wire format, with the lengths that a {@link FieldMeasure} has
  * computed.
  */
 final class FieldWriter implements FieldSink {
@@ -77,7 +77,7 @@ final class FieldWriter implements FieldSink {
     varint(target, value);
   }
 
-  /** Writes a number in groups of seven bits, the lowest first. */
+  /** Writes a varint: groups of seven bits, least significant first. */
   static void varint(ByteBuffer target, long value) {
     long left = value;
     while ((left & ~0x7fL) != 0) {

@@ -109,7 +109,9 @@ public final class FrameDecoder {
         text(in, Wire.Refusal.SENTENCE_FIELD_NUMBER, MAX_SENTENCE_CHARS));
   }
 
-  /** Makes text from a peer safe for the log: replaces control characters and limits the length. */
+  /**
+   * Reads a string and sanitizes it for logging: replaces control characters and limits the length.
+   */
   private static String text(ValueReader in, int field, int maxChars)
       throws MalformedFrameException {
     String text = in.text(field);

@@ -56,14 +56,14 @@ final class FrameEncoder {
     out.number(field, Integer.toUnsignedLong(value));
   }
 
-  /** Returns the content of a repeated {@code uint32}. */
+  /** Returns the packed encoding of a repeated {@code uint32}. */
   private static Bytes uint32s(List<Integer> values) {
     ByteBuffer buffer = ByteBuffer.allocate(MAX_VARINT32_BYTES * values.size());
     values.forEach(value -> FieldWriter.varint(buffer, Integer.toUnsignedLong(value)));
     return Bytes.wrap(buffer.array(), 0, buffer.position());
   }
 
-  /** Returns the content of a repeated {@code fixed64}. */
+  /** Returns the packed encoding of a repeated {@code fixed64}. */
   private static Bytes fixed64s(List<Long> values) {
     ByteBuffer buffer = ByteBuffer.allocate(Long.BYTES * values.size());
     buffer.order(ByteOrder.LITTLE_ENDIAN);

@@ -6,7 +6,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Splits a stream of bytes into frame bodies. The bytes arrive in pieces of any size. Each byte is
- * copied once, into the array of the body, which the payloads in it share.
+ * copied once, into the body array; decoded payloads are views of that array.
  *
  * <p>The length has its own checksum, which is checked before the body is allocated. The checksum
  * of the body is checked before the body is returned. Not thread-safe.
@@ -32,12 +32,12 @@ public final class FrameReader {
     this.maxBodyBytes = maxBodyBytes;
   }
 
-  /** Changes the limit for the frames that have not begun to arrive. */
+  /** Sets the maximum body size for subsequent frames. */
   public void limit(int maxBodyBytes) {
     this.maxBodyBytes = maxBodyBytes;
   }
 
-  /** Returns whether a frame has arrived incompletely so far. */
+  /** Returns whether a frame has been partially received. */
   public boolean isMidFrame() {
     return header.position() > 0;
   }

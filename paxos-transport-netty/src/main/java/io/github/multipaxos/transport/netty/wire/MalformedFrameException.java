@@ -14,7 +14,7 @@ public final class MalformedFrameException extends IOException {
     super(message);
   }
 
-  /** Creates an exception for an error that has another cause. */
+  /** Creates an exception with an underlying cause. */
   public MalformedFrameException(String message, Throwable cause) {
     super(message, cause);
   }

@@ -35,7 +35,7 @@ final class MessageDecoder {
 
   private MessageDecoder() {}
 
-  /** Decodes the content of the field of a frame that contains a message. */
+  /** Decodes a message. {@code kind} is its field number in the frame. */
   static Message decode(int kind, ValueReader in) throws MalformedFrameException {
     return switch (kind) {
       case Wire.Frame.PRE_VOTE_REQUEST_FIELD_NUMBER -> preVoteRequest(in);

@@ -11,8 +11,8 @@ import io.github.multipaxos.model.Versions;
 
 /**
  * The versions of the wire format. Two nodes use the newest version that both support. A later
- * version only adds kinds of messages and values, so a message is encoded in the same way in each
- * version that has it.
+ * version only adds kinds of messages and values, so a message is encoded in the same way in every
+ * version that supports it.
  */
 public final class ProtocolVersion {
 
@@ -22,7 +22,9 @@ public final class ProtocolVersion {
   /** The oldest version that this release supports. */
   public static final int OLDEST = 1;
 
-  /** Adds {@link SupportedVersions}, and configurations of upgraded clusters. */
+  /**
+   * The version that added {@link SupportedVersions} and the configurations of upgraded clusters.
+   */
   private static final int UPGRADES = 2;
 
   private ProtocolVersion() {}

@@ -3,9 +3,9 @@ package io.github.multipaxos.transport.netty.wire;
 import io.github.multipaxos.transport.netty.proto.Wire;
 
 /**
- * Refuses a connection. The sender closes the connection afterwards.
+ * A frame that refuses a connection. The sender closes the connection afterwards.
  *
- * @param reason the reason, for programs
+ * @param reason the machine-readable reason
  * @param sentence the reason for an operator: what is wrong, and what to check
  */
 public record Refusal(Reason reason, String sentence) implements Frame {
@@ -46,20 +46,20 @@ public record Refusal(Reason reason, String sentence) implements Frame {
      */
     DIVERGED_DIRECTORY(Wire.Refusal.Reason.DIVERGED_DIRECTORY_VALUE),
     /**
-     * The connecting node knows another data directory under the id of the node that it reached:
-     * the address may lead to another cluster.
+     * The connecting node has recorded a different data directory for the node that it reached: the
+     * address may lead to another cluster.
      */
     STRANGER(Wire.Refusal.Reason.STRANGER_VALUE),
     /**
-     * The node's log was shorter when it was opened than its peer has recorded: the data directory
-     * is a copy that was made while the node was running.
+     * At startup, the node's log ended before the position that its peer has recorded: the data
+     * directory is a copy that was made while the node was running.
      */
     SHORTER_LOG(Wire.Refusal.Reason.SHORTER_LOG_VALUE),
     /** The certificate of the node does not name the node that it claims to be. */
     WRONG_CERTIFICATE(Wire.Refusal.Reason.WRONG_CERTIFICATE_VALUE),
     /** One of the nodes uses TLS, and the other does not. */
     ENCRYPTION_DIFFERS(Wire.Refusal.Reason.ENCRYPTION_DIFFERS_VALUE),
-    /** The node does not support the versions that the cluster uses since it was upgraded. */
+    /** The node does not support the versions that the cluster has used since it was upgraded. */
     TOO_OLD(Wire.Refusal.Reason.TOO_OLD_VALUE);
 
     private final int number;

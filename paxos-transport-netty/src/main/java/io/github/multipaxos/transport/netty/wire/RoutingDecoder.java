@@ -16,7 +16,7 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** Decodes messages about links, and relayed messages. */
+/** Decodes routing messages: reachability reports, introductions and relayed messages. */
 final class RoutingDecoder {
 
   private RoutingDecoder() {}
@@ -63,8 +63,8 @@ final class RoutingDecoder {
   }
 
   /**
-   * Decodes an introduction. The constructors of its values check them, for instance that there are
-   * not more processes than boots.
+   * Decodes an introduction. The constructors validate the decoded values, checking for instance
+   * that there are not more processes than boots.
    */
   private static Message introduction(ValueReader in) throws MalformedFrameException {
     ClusterId cluster = new ClusterId(in.text(Wire.Introduction.CLUSTER_FIELD_NUMBER));

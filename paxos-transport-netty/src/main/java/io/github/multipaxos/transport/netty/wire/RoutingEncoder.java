@@ -11,7 +11,7 @@ import io.github.multipaxos.transport.netty.proto.Wire;
 import java.util.SortedSet;
 import java.util.TreeSet;
 
-/** Encodes messages about links, and relayed messages. */
+/** Encodes routing messages: reachability reports, introductions and relayed messages. */
 final class RoutingEncoder {
 
   private RoutingEncoder() {}

@@ -9,7 +9,7 @@ import io.github.multipaxos.model.Vote;
 import io.github.multipaxos.transport.netty.proto.Wire;
 import java.util.List;
 
-/** Encodes the values that messages contain, each as one field of the message around it. */
+/** Encodes the values that messages contain, each as one field of the enclosing message. */
 final class ValueEncoder {
 
   private ValueEncoder() {}

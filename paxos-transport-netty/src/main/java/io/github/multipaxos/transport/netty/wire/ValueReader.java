@@ -86,7 +86,7 @@ final class ValueReader extends FieldReader {
     return new StateHash(slot(slotField), number(basisField), fixed64(hashField));
   }
 
-  /** Reads the position of a log, which is omitted if the log is empty. */
+  /** Reads a log position. Returns {@link LogPosition#NONE} if the field is absent. */
   LogPosition position(int field) throws MalformedFrameException {
     if (!isSubmessageNext(field)) {
       return LogPosition.NONE;
@@ -137,7 +137,7 @@ final class ValueReader extends FieldReader {
     return decree;
   }
 
-  /** Counts the decrees before it allocates the array, so that memory is limited by the frame. */
+  /** Reads repeated decrees. Counts them first, so that the frame size bounds the allocation. */
   List<Decree> decrees(int field) throws MalformedFrameException {
     Decree[] decrees = new Decree[count(field)];
     for (int i = 0; i < decrees.length; i++) {
@@ -146,7 +146,7 @@ final class ValueReader extends FieldReader {
     return List.of(decrees);
   }
 
-  /** Counts the commands before it allocates the array, so that memory is limited by the frame. */
+  /** Reads repeated commands. Counts them first, so that the frame size bounds the allocation. */
   List<Command> commands(int field) throws MalformedFrameException {
     Command[] commands = new Command[count(field)];
     for (int i = 0; i < commands.length; i++) {
