@@ -76,7 +76,7 @@ public final class SlotRanges {
 
   private void joinTouching() {
     for (int i = count - 2; i >= 0; i--) {
-      if (gapAfter(i) <= 0) {
+      while (i < count - 1 && gapAfter(i) <= 0) { // a new range may cover several others
         join(i);
       }
     }

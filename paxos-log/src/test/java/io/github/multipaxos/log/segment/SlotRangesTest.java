@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.Random;
 import java.util.TreeSet;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
 class SlotRangesTest {
@@ -49,8 +50,28 @@ class SlotRangesTest {
       ranges.addAll(part);
 
       assertThat(added).allMatch(ranges::contains);
+      assertThat(ranges.first()).isEqualTo(added.first());
+      assertThat(ranges.last()).isEqualTo(added.last());
       assertThat(ranges.contains(added.first() - 1)).isFalse();
       assertThat(ranges.contains(added.last() + 1)).isFalse();
     }
+  }
+
+  /** A node has voted in two slots, and then fetches the decrees of these and many others. */
+  @Test
+  void keepsASegmentWhoseLastFrameCoversSeveralEarlierOnes() {
+    SlotRanges votes = new SlotRanges();
+    votes.add(5);
+    votes.add(10);
+    SlotRanges fetched = new SlotRanges();
+    LongStream.rangeClosed(1, 100).forEach(fetched::add);
+    SlotIndex index = new SlotIndex();
+    index.add(new SegmentOffset(1, 4096), 512, votes);
+    index.add(new SegmentOffset(1, 4608), 512, fetched);
+    index.add(new SegmentOffset(2, 4096), 512, new SlotRanges());
+    index.keepFrom(2);
+
+    assertThat(index.firstNeeded(99)).isEqualTo(1);
+    assertThat(index.firstNeeded(100)).isEqualTo(2);
   }
 }
