@@ -108,7 +108,9 @@ public final class SegmentAllocator {
     } catch (RuntimeException | Error e) {
       listener.failed("cannot prepare the next segment of the log: " + e, e);
     } finally {
-      end();
+      if (!isDone) { // otherwise another thread may have begun the next preparation
+        end();
+      }
     }
   }
 
@@ -149,8 +151,11 @@ public final class SegmentAllocator {
   private boolean endUnlessAwaited() {
     lock.lock();
     try {
-      isAllocating = awaitedBytes > 0 && !hasReserve(awaitedBytes);
-      return !isAllocating;
+      if (awaitedBytes > 0 && !hasReserve(awaitedBytes)) {
+        return false;
+      }
+      end();
+      return true;
     } finally {
       lock.unlock();
     }
