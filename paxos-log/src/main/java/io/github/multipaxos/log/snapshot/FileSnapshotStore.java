@@ -153,7 +153,7 @@ public final class FileSnapshotStore implements SnapshotStore {
       return Optional.empty();
     }
     byte[] part = new byte[(int) Math.min(maxBytes, snapshot.bytes() - offset)];
-    try (StorageFile file = directory.openFile(LogFormat.snapshotName(snapshot.slot()))) {
+    try (StorageFile file = openFile(LogFormat.snapshotName(snapshot.slot()))) {
       int count = file.read(ByteBuffer.wrap(part), SnapshotHeader.BYTES + offset);
       return count == part.length ? Optional.of(Bytes.wrap(part)) : Optional.empty();
     }

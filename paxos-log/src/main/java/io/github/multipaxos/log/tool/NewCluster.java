@@ -2,6 +2,7 @@ package io.github.multipaxos.log.tool;
 
 import io.github.multipaxos.log.FileLogOptions;
 import io.github.multipaxos.log.engine.OpenLog;
+import io.github.multipaxos.log.file.DiskDirectory;
 import io.github.multipaxos.model.Ballot;
 import io.github.multipaxos.model.ClusterConfiguration;
 import io.github.multipaxos.model.ClusterId;
@@ -11,7 +12,6 @@ import io.github.multipaxos.record.LogRecord;
 import io.github.multipaxos.spi.DurableLog.FailureListener;
 import java.io.IOException;
 import java.net.InetAddress;
-import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -101,11 +101,14 @@ record NewCluster(ClusterId cluster, NodeId node, Path target) {
       log.append(beginning(end, log.identity().incarnation()), () -> durable.complete(null));
       await(durable);
     }
-    Files.writeString(unfinished.resolve(ORIGIN), author() + origin, StandardOpenOption.CREATE_NEW);
-    sync(unfinished.resolve(ORIGIN));
-    sync(unfinished);
+    Files.writeString(
+        unfinished.resolve(ORIGIN),
+        author() + origin,
+        StandardOpenOption.CREATE_NEW,
+        StandardOpenOption.SYNC);
+    new DiskDirectory(unfinished).force();
     Files.move(unfinished, target, StandardCopyOption.ATOMIC_MOVE);
-    sync(target.getParent());
+    new DiskDirectory(target.getParent()).force();
   }
 
   /**
@@ -158,12 +161,6 @@ record NewCluster(ClusterId cluster, NodeId node, Path target) {
   }
 
   /** Syncs a file or a directory. */
-  private static void sync(Path path) throws IOException {
-    try (FileChannel channel = FileChannel.open(path, StandardOpenOption.READ)) {
-      channel.force(true);
-    }
-  }
-
   private String author() {
     return TextFormat.field("created at", Instant.now().truncatedTo(ChronoUnit.SECONDS).toString())
         + TextFormat.field("by", System.getProperty("user.name") + " on " + host())
