@@ -27,6 +27,7 @@ final class SharedFrame {
   private final int version;
   private final AtomicInteger references = new AtomicInteger();
   private @Nullable ByteBuf encoded; // used by the event loop only
+  private long bodyBytes; // used by the event loop only
 
   SharedFrame(Message message) {
     this.message = message;
@@ -74,18 +75,18 @@ final class SharedFrame {
 
   /**
    * Returns the encoded message, which the caller must release, or null if its body has more than
-   * {@code maxBodyBytes}. The size is checked only when the message is first encoded. Removes one
-   * reference in either case.
+   * {@code maxBodyBytes}. Removes one reference in either case.
    */
   @Nullable ByteBuf take(ByteBufAllocator alloc, int maxBodyBytes) {
     ByteBuf whole = encoded;
     if (whole == null) {
       EncodedFrame frame = EncodedFrame.of(message);
-      if (frame.bodyBytes() > maxBodyBytes) {
-        release();
-        return null;
-      }
-      whole = encode(frame, alloc);
+      bodyBytes = frame.bodyBytes();
+      whole = bodyBytes > maxBodyBytes ? null : encode(frame, alloc);
+    }
+    if (whole == null || bodyBytes > maxBodyBytes) { // each peer has its own limit
+      release();
+      return null;
     }
     boolean last = references.decrementAndGet() == 0;
     encoded = last ? null : whole;

@@ -86,4 +86,14 @@ class SharedFrameTest {
     assertThat(new SharedFrame(message).isOf(message)).isTrue();
     assertThat(new SharedFrame(message).isOf(new ReadIndexRequest(1, 1))).isFalse();
   }
+
+  @Test
+  void keepsToTheLimitOfEachPeer() {
+    frame.retain();
+    frame.retain();
+    take(alloc).release();
+
+    assertThat(frame.take(alloc, 3)).isNull();
+    assertThat(usedBytes()).isZero();
+  }
 }
