@@ -23,10 +23,11 @@ final class TlsFailure {
       return Optional.empty();
     }
     String message = String.valueOf(cause.getMessage());
+    int alert = message.indexOf(ALERT); // newer JDKs write the name of the alert before it too
     return Optional.of(
-        message.startsWith(ALERT)
+        alert >= 0
             ? new CloseReason(
-                CloseReason.Kind.REFUSED_BY_PEER, alert(message.substring(ALERT.length())))
+                CloseReason.Kind.REFUSED_BY_PEER, alert(message.substring(alert + ALERT.length())))
             : new CloseReason(CloseReason.Kind.REFUSED, sentence(cause, message)));
   }
 
