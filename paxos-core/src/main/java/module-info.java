@@ -1,8 +1,8 @@
 /** An embeddable Multi-Paxos replicated state machine. */
-@SuppressWarnings("module") // the other modules are not there when this is compiled
+@SuppressWarnings("module") // the target modules of the exports are compiled later
 module io.github.multipaxos.core {
   requires org.slf4j;
-  requires static jdk.jfr; // without it, no events are recorded
+  requires static jdk.jfr; // optional: needed only for Flight Recorder events
   requires static org.jspecify;
 
   exports io.github.multipaxos;
@@ -25,7 +25,7 @@ module io.github.multipaxos.core {
   exports io.github.multipaxos.session.client;
   exports io.github.multipaxos.spi;
 
-  // The explorer of the test kit compares replicas by reflection over all their fields.
+  // The test kit's state-space explorer compares replicas by reflection over all their fields.
   opens io.github.multipaxos.protocol to
       io.github.multipaxos.testkit;
 }

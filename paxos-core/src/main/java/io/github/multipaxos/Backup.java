@@ -55,7 +55,7 @@ public record Backup(
       out.writeInt(checksum);
       out.writeInt(checksumOf(bytes.toByteArray()));
     } catch (IOException e) {
-      throw new UncheckedIOException(e); // not possible in memory
+      throw new UncheckedIOException(e); // an in-memory stream does not throw
     }
     return bytes.toByteArray();
   }
@@ -109,10 +109,10 @@ public record Backup(
   }
 
   /**
-   * Saves a backup to a new file. The file gets its name when it is complete, correct and durable;
-   * before that, the data is in a file with the extension {@code unfinished} beside it, which the
-   * next backup with the same name deletes if this process dies. Only the user of this process can
-   * read it. Closes neither stream nor node.
+   * Saves a backup to a new file. The data is written to a temporary file with the extension {@code
+   * unfinished} in the same directory, which is renamed once it is complete, verified and durable.
+   * If this process crashes, the next backup to the same path deletes the temporary file. Only the
+   * file's owner can read it. Does not close the stream.
    *
    * @param from a backup, from {@link PaxosNode#backup()} or from a network
    * @throws FileAlreadyExistsException if the file exists; it is not changed
@@ -130,7 +130,7 @@ public record Backup(
       force(target.getParent());
       return saved;
     } catch (FileAlreadyExistsException e) {
-      requireNew(target); // says what to do
+      requireNew(target); // throws with a more helpful message
       throw e;
     }
   }

@@ -5,11 +5,11 @@ import java.nio.charset.StandardCharsets;
 import java.util.function.Function;
 
 /**
- * Serializes commands. A command is encoded on the thread that proposes it and decoded where
- * commands are applied, so an implementation must be stateless or thread-safe.
+ * Serializes commands. A command is encoded on the thread that proposes it and decoded on the
+ * thread that applies it, so an implementation must be stateless or thread-safe.
  *
- * <p>The bytes are stored on disk and read by later versions of the application. Start a format of
- * your own with a version number.
+ * <p>The bytes are stored on disk and read by later versions of the application. If you define your
+ * own format, begin it with a version number.
  *
  * @param <T> the command type
  */

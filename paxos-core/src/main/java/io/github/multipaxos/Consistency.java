@@ -4,23 +4,22 @@ import java.time.Duration;
 import java.util.Objects;
 
 /**
- * Selects how up to date the state is that a read sees: {@link #LINEARIZABLE}, {@link #LEASE},
- * {@link #LOCAL} or {@link #atMostStale bounded staleness}.
+ * Selects the consistency level of a read: {@link #LINEARIZABLE}, {@link #LEASE}, {@link #LOCAL} or
+ * {@link #atMostStale bounded staleness}.
  */
 public sealed interface Consistency {
 
   /**
    * Linearizable read: sees every command whose result was returned to any client, on any node,
    * before the read began. Known as <em>read index</em> in Raft. Costs one round of messages to a
-   * quorum, shared by all reads that wait at the time, and no disk access. Does not depend on
-   * clocks.
+   * quorum, shared by all pending reads, and no disk access. Does not depend on clocks.
    */
   Consistency LINEARIZABLE = Level.LINEARIZABLE;
 
   /**
-   * Lease read: as {@link #LINEARIZABLE}, as long as no clock runs fast or slow by more than {@link
-   * PaxosConfig#clockDrift()}. Costs no messages on a leader that holds a lease, and one request to
-   * the leader on other nodes.
+   * Lease read: gives the same guarantee as {@link #LINEARIZABLE}, provided that no clock runs fast
+   * or slow by more than {@link PaxosConfig#clockDrift()}. Costs no messages on a leader that holds
+   * a lease, and one request to the leader on other nodes.
    *
    * <p>Falls back to a {@link #LINEARIZABLE} read if the leader holds no lease at the moment, or if
    * {@link PaxosConfig#leaseDuration()} is zero, which is the default. The query may then run a
@@ -29,14 +28,14 @@ public sealed interface Consistency {
   Consistency LEASE = Level.LEASE;
 
   /**
-   * Local read: sees what this replica has applied, which may be arbitrarily old. Costs no
+   * Local read: sees the current state of this replica, which may be arbitrarily stale. Costs no
    * messages.
    */
   Consistency LOCAL = Level.LOCAL;
 
   /**
    * Returns a consistency with bounded staleness: the read sees every command whose result was
-   * returned to any client, on any node, up to {@code age} before the read began. The age is
+   * returned to any client, on any node, at least {@code age} before the read began. The age is
    * measured by the clock of this node only.
    *
    * <p>Costs no messages while an earlier request to the leader still guarantees that bound;

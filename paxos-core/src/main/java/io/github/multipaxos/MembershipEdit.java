@@ -21,12 +21,12 @@ public final class MembershipEdit {
   private final SortedMap<NodeId, ConfiguredMember> members;
 
   /**
-   * The voters that an unfinished change removes, with their settings, which apply again if an edit
-   * adds the voter again.
+   * The voters that a change in progress is removing. Their settings are restored if an edit adds
+   * them back.
    */
   private final SortedMap<NodeId, ConfiguredMember> leaving = new TreeMap<>();
 
-  /** The wanted quorum sizes; null if a majority of the votes is to be a quorum. */
+  /** The requested quorum sizes; null for majority quorums. */
   private @Nullable Quorums sizes;
 
   private boolean isUpgrade;
@@ -62,12 +62,12 @@ public final class MembershipEdit {
   }
 
   /**
-   * Adds a voter, which must be running with {@link PaxosNode.Builder#joins}. It votes when it has
-   * caught up.
+   * Adds a voter, which must be running with {@link PaxosNode.Builder#joins}. It starts voting once
+   * it has caught up.
    *
-   * @param id an id that no member has had before; or that of a learner or a witness, which becomes
-   *     a voter with a state machine
-   * @param address {@code host:port}, where the other members find it
+   * @param id an id higher than that of any current or former member; or that of a learner or a
+   *     witness, which becomes a voter with a state machine
+   * @param address the {@code host:port} at which the other members reach it
    */
   public MembershipEdit add(int id, String address) {
     return vote(id, address, false);
@@ -77,8 +77,8 @@ public final class MembershipEdit {
    * Adds a learner: a member that applies everything and serves reads, but does not vote, so that
    * no write waits for it. If the id is that of a voter, this voter becomes a learner.
    *
-   * @param id an id that no member has had before, or that of a voter
-   * @param address {@code host:port}, where the other members find it
+   * @param id an id higher than that of any current or former member, or that of a voter
+   * @param address the {@code host:port} at which the other members reach it
    */
   public MembershipEdit addLearner(int id, String address) {
     members.put(NodeId.of(id), new ConfiguredMember(Kind.LEARNER, address, 0));
@@ -90,8 +90,8 @@ public final class MembershipEdit {
    * leads. It must have been started with {@link PaxosNode#witness}. If the id is that of a voter,
    * this voter becomes a witness; restart it with {@link PaxosNode#witness} after the change.
    *
-   * @param id an id that no member has had before, or that of another member
-   * @param address {@code host:port}, where the other members find it
+   * @param id an id higher than that of any current or former member, or that of another member
+   * @param address the {@code host:port} at which the other members reach it
    */
   public MembershipEdit addWitness(int id, String address) {
     return vote(id, address, true);
@@ -125,14 +125,14 @@ public final class MembershipEdit {
   }
 
   /**
-   * Replaces a member by a new one with another id, which must be running with {@link
-   * PaxosNode.Builder#joins}. The new member has the votes and the priority of the old member, and
-   * is a witness or a learner if the old member was one. The old member keeps its votes until the
-   * new member has caught up.
+   * Replaces a member with a new one that has a different id and must be running with {@link
+   * PaxosNode.Builder#joins}. The new member inherits the votes and the priority of the old member,
+   * and is a witness or a learner if the old member was one. The old member keeps its votes until
+   * the new member has caught up.
    *
    * @param oldId the member to remove
-   * @param newId an id that no member has had before
-   * @param address {@code host:port}, where the other members find the new one
+   * @param newId an id higher than that of any current or former member
+   * @param address the {@code host:port} at which the other members reach the new one
    * @throws IllegalArgumentException if there is no member {@code oldId}, or if both ids are the
    *     same
    */
@@ -195,9 +195,9 @@ public final class MembershipEdit {
   }
 
   /**
-   * Sets the quorum sizes, in votes. Their sum must exceed the votes of all voters. With a small
+   * Sets the quorum sizes, in votes. Their sum must exceed the total number of votes. With a small
    * accept quorum, writes are faster and continue with fewer running voters, but more voters must
-   * run to replace a failed leader. Without this call, a majority is a quorum for both.
+   * be up to replace a failed leader. Without this call, both quorums are majorities.
    *
    * <p>An acknowledged command is on the disks of an accept quorum, and perhaps on no other. With
    * {@code accept} = 1 that is a single disk. If this disk is lost, the latest commands are lost
@@ -226,7 +226,7 @@ public final class MembershipEdit {
    * Upgrades the cluster to the newest versions that the release and the state machine of the
    * requesting node support, without waiting for {@link PaxosConfig#upgradeDelay}. All members must
    * be running and support these versions too, so the same change cannot add members. Afterwards no
-   * member can go back to an older release.
+   * member can be rolled back to an older release.
    */
   public MembershipEdit upgrade() {
     isUpgrade = true;
@@ -234,7 +234,7 @@ public final class MembershipEdit {
   }
 
   /**
-   * Returns the wanted members and quorums.
+   * Returns the target members and quorums.
    *
    * @throws IllegalArgumentException if the quorums would not intersect, or are larger than the
    *     number of votes

@@ -11,13 +11,13 @@ import java.util.TreeSet;
 import java.util.function.Consumer;
 
 /**
- * The expected result of a change of the members; see {@link PaxosNode#previewMembers}.
+ * The expected result of a membership change; see {@link PaxosNode#previewMembers}.
  *
  * @param members the members when the change is complete
- * @param unreachable the voters after the change that are members already, and that this node
- *     cannot reach now
- * @param spareFailures how many voters may fail after the change, whichever they are, before the
- *     cluster stops; -1 if the cluster could not serve at all, so that the change would be refused
+ * @param unreachable the current members that would be voters after the change and that this node
+ *     cannot reach
+ * @param spareFailures how many voter failures the cluster would tolerate in the worst case after
+ *     the change; -1 if the cluster could not serve at all, so that the change would be refused
  */
 public record MembershipPreview(
     ClusterConfiguration members, SortedSet<NodeId> unreachable, int spareFailures) {
@@ -33,7 +33,7 @@ public record MembershipPreview(
     unreachable.removeIf(
         it ->
             it.equals(status.identity().node())
-                || !present.containsKey(it) // a new one, for which the change waits
+                || !present.containsKey(it) // a new member; the change waits for it
                 || status.connected().getOrDefault(it, false));
     SortedSet<NodeId> running = new TreeSet<>(last.membership().voters());
     running.removeAll(unreachable);

@@ -6,9 +6,9 @@ package io.github.multipaxos;
  *
  * @param slot the slot that was applied last, counted from 1; the commands of one batch share a
  *     slot
- * @param timeMillis the replicated clock, in milliseconds since the epoch. It follows the wall
- *     clocks of a majority of the nodes and never goes back. While one leader proposes, it advances
- *     at least as fast as real time, less 1 %. It does not advance between commands.
+ * @param timeMillis the replicated clock, in milliseconds since the Unix epoch. It follows the wall
+ *     clocks of a majority of the nodes and never goes back. Under a stable leader, it advances at
+ *     no less than 99 % of the rate of real time. It does not advance between commands.
  * @param commandVersion the version of commands that all replicas support, from 1; see {@link
  *     StateMachine#newestCommandVersion}
  */

@@ -43,11 +43,11 @@ public sealed interface NodeEvent {
   record MemberDisconnected(NodeId member, String reason) implements NodeEvent {}
 
   /**
-   * The members of the cluster changed, or this node learnt of a change that came earlier. A change
-   * that adds voters is reported twice: when they begin to catch up, and when they vote.
+   * The members of the cluster changed, or this node learnt of an earlier change. A change that
+   * adds voters is reported twice: when they begin to catch up, and when they start voting.
    *
-   * @param members the members now. If this node is not among them, it was removed, or has not been
-   *     added yet
+   * @param members the current members. If this node is not among them, it was removed, or has not
+   *     been added yet
    */
   record MembersChanged(ClusterConfiguration members) implements NodeEvent {}
 

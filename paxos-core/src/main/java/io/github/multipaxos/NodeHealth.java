@@ -11,11 +11,12 @@ import java.util.Locale;
 /**
  * The health of a node, for liveness and readiness probes and for operators.
  *
- * <p><b>Live</b> means that the process works by itself; restart a process that is not live. It
- * never depends on other nodes, because a restart cannot bring those back.
+ * <p><b>Live</b> means that the node is running and processing events; restart a process that is
+ * not live. Liveness never depends on other nodes, because restarting this node would not repair
+ * them.
  *
- * <p><b>Ready</b> means that the node knows a leader and is not far behind: operations of its
- * clients succeed.
+ * <p><b>Ready</b> means that the node knows a leader and is not far behind, so it can serve
+ * clients.
  *
  * @param isLive whether the node is running and processes events
  * @param isReady whether clients should use this node
@@ -28,8 +29,8 @@ public record NodeHealth(boolean isLive, boolean isReady, List<String> reasons) 
   public static final Duration MAX_SINCE_TURN = Duration.ofSeconds(30);
 
   /**
-   * A node that lacks more chosen slots than this is not ready. A busy cluster chooses a few
-   * thousand slots per second.
+   * A node whose state machine lags by more slots than this is not ready. A busy cluster chooses a
+   * few thousand slots per second.
    */
   public static final long MAX_SLOTS_BEHIND = 10_000;
 
@@ -104,14 +105,14 @@ public record NodeHealth(boolean isLive, boolean isReady, List<String> reasons) 
             : ". Start " + addresses(absent, status) + ", or restore the connection");
   }
 
-  /** Returns the nodes that may not run: none of those that refuse this one, or are refused. */
+  /** Returns the nodes that may be down. A refused connection shows that the peer is running. */
   private static List<NodeId> startable(Collection<NodeId> nodes, NodeStatus status) {
     return nodes.stream()
         .filter(node -> !status.peers().containsKey(node) || !status.peers().get(node).isRefused())
         .toList();
   }
 
-  /** A refused connection needs an operator even if the cluster can do without the member. */
+  /** Adds refused connections, which need an operator even if the cluster still has a quorum. */
   private static void addRefusals(NodeStatus status, List<String> reasons) {
     status
         .peers()

@@ -3,14 +3,14 @@ package io.github.multipaxos;
 /**
  * Receives the events of a node.
  *
- * <p>Events are delivered one at a time, on a thread of their own, in the order in which they
- * happened. If one step changes both, {@link NodeEvent.RoleChanged} comes before {@link
- * NodeEvent.LeaderChanged}. {@link NodeEvent.Stopped} comes last. The first events may arrive
- * before {@code start()} has returned.
+ * <p>Events are delivered one at a time, on a dedicated thread, in the order in which they
+ * happened. If one step changes both the role and the leader, {@link NodeEvent.RoleChanged} comes
+ * before {@link NodeEvent.LeaderChanged}. {@link NodeEvent.Stopped} comes last. The first events
+ * may arrive before {@code start()} has returned.
  *
  * <p>An exception thrown by a listener is logged, and the listener still receives the next event. A
- * listener that blocks delays only later events. At most 1,024 events wait; beyond that the oldest
- * are dropped, and their number is logged.
+ * listener that blocks delays only later events. At most 1,024 events are queued; beyond that the
+ * oldest are dropped, and their number is logged.
  */
 @FunctionalInterface
 public interface NodeListener {

@@ -18,8 +18,8 @@ import java.util.TreeSet;
 /**
  * A snapshot of the state of a node, for health checks and metrics.
  *
- * <p>Slots were current when the protocol thread last finished a step, some microseconds ago.
- * {@code appliedSlot} may be lower than {@code chosenSlot}, but never higher.
+ * <p>Slot numbers are as of the last step of the protocol thread. {@code appliedSlot} may be lower
+ * than {@code chosenSlot}, but never higher.
  *
  * @param identity the node's id, cluster and data directory
  * @param role the node's role
@@ -33,13 +33,13 @@ import java.util.TreeSet;
  * @param transfer the snapshot that this node is downloading from a peer; empty if there is none
  * @param pendingOperations the number of this node's proposals and reads that are in flight
  * @param pendingBytes the size of the commands in flight, in bytes
- * @param members the members of the cluster, as far as this node knows: who votes, and who joins or
- *     leaves. If this node is not among them, it was removed, or has not been added yet
+ * @param members the members of the cluster, as far as this node knows, including those that are
+ *     joining or leaving. If this node is not among them, it was removed, or has not been added yet
  * @param peers what this node knows about each other member
  * @param supported the versions that each member supports, including this node; empty if this node
  *     does not lead. For a member that does not answer, the versions that the cluster uses
  * @param awaited the members that have not yet confirmed this node's data directory. The node does
- *     not vote or lead before the set is empty
+ *     not vote or lead until the set is empty
  * @param sinceTurn the time since the node last processed events. A healthy node does this at least
  *     once per tick; a long time means that the disk or a callback blocks the protocol thread
  * @param shortage why the node rejects new commands, for instance because its disk is full; empty
@@ -85,16 +85,16 @@ public record NodeStatus(
   }
 
   /**
-   * Returns the members for which an upgrade of the cluster waits, because they run an older
-   * release than other members or do not answer. Only the leader knows them; empty on other nodes.
+   * Returns the members that block a cluster upgrade, because they run an older release than other
+   * members or do not answer. Only the leader knows them; empty on other nodes.
    */
   public SortedSet<NodeId> delayingUpgrade() {
     return members.delayingUpgrade(supported);
   }
 
   /**
-   * Returns how many more voters may fail before the cluster stops; -1 if it lacks a quorum. Counts
-   * the voters with which this node is connected, and this node if it votes.
+   * Returns how many more voters may fail without the cluster losing its quorum; -1 if it has no
+   * quorum now. Counts the voters with which this node is connected, and this node if it votes.
    */
   public int spareVoters() {
     Membership membership = members.membership();

@@ -6,8 +6,8 @@ import org.jspecify.annotations.Nullable;
  * Receives the durations that a node measures, in nanoseconds. {@code NodeMetrics} in {@code
  * paxos-operations} turns them into metrics.
  *
- * <p>The methods are called on the node's own threads, several at the same time and up to a million
- * times per second. They must return at once and must not throw.
+ * <p>The methods are called on the node's own threads, concurrently and up to a million times per
+ * second. They must return at once and must not throw.
  */
 public interface NodeTimings {
 
@@ -47,7 +47,7 @@ public interface NodeTimings {
   /**
    * Called when the state machine has applied a slot, or several slots while the node catches up.
    *
-   * @param nanos the time that the state machine took, without the time for which the slots waited
+   * @param nanos the time that the state machine took, excluding queueing time
    */
   void applied(long nanos);
 }

@@ -4,9 +4,9 @@ package io.github.multipaxos;
  * Thrown when the library cannot tell whether a command was applied: it may have been applied, it
  * may still be applied, or it may be lost.
  *
- * <p>If applying the command twice would do harm, find out before you retry, for instance by a
- * {@link Consistency#LINEARIZABLE} read of something that the command changes, or use a {@linkplain
- * io.github.multipaxos.session.client.Session session}.
+ * <p>If applying the command twice would do harm, check the outcome before you retry, for instance
+ * by a {@link Consistency#LINEARIZABLE} read of something that the command changes, or use a
+ * {@linkplain io.github.multipaxos.session.client.Session session}.
  */
 public final class OutcomeUnknownException extends PaxosException {
 
@@ -20,12 +20,12 @@ public final class OutcomeUnknownException extends PaxosException {
     LEADER_CHANGED,
     /**
      * The command was applied, but its result is not available: this node caught up from a
-     * snapshot, which contains the effect of the command and not its result.
+     * snapshot, which does not contain results, or the session no longer caches the result.
      */
     RESULT_LOST,
     /**
-     * A change of the members was requested, and they have changed since, or the leader has. They
-     * may have changed as requested.
+     * A membership change may or may not take effect: since the request, the membership or the
+     * leader has changed, a newer request has superseded it, or no leader was found.
      */
     MEMBERS_CHANGED,
     /** An earlier attempt may have been applied, and the session that recorded it has expired. */

@@ -16,28 +16,28 @@ import java.time.Duration;
  * @param closeTimeout how long {@link PaxosNode#close()} waits for operations in flight
  * @param windowSlots the maximum number of slots that a leader has in flight
  * @param windowBytes the maximum size of the decrees that a leader has in flight, in bytes
- * @param batchBytes the maximum size of a batch, which is the commands that share a slot, in bytes.
- *     A single larger command gets a slot of its own
+ * @param batchBytes the maximum size of a batch (the commands that share a slot), in bytes. A
+ *     single larger command gets a slot of its own
  * @param maxCommandBytes the maximum size of an encoded command, in bytes
  * @param maxPendingOperations the maximum number of this node's proposals and reads in flight;
  *     further ones are rejected as {@link RejectedException.Reason#OVERLOADED}
  * @param maxPendingBytes the maximum size of this node's commands in flight, in bytes
- * @param inboxBytes how many bytes of messages from peers may wait to be processed before the node
- *     stops reading from the network (back-pressure)
+ * @param inboxBytes how many bytes of messages from peers may be queued before the node stops
+ *     reading from the network (back-pressure)
  * @param applyQueueBytes how many bytes of chosen decrees wait in memory for the state machine; the
- *     others are read back from the log when their turn comes
+ *     others are read back from the log when they are needed
  * @param applyApart whether commands and queries always run on the apply thread. If false, they run
  *     on the protocol thread as long as recent calls were fast
  * @param snapshotBytes how many bytes the log may grow on disk after a snapshot before the node
  *     takes the next one and compacts the log; 0 to take snapshots only on request
  * @param transferBytesPerSecond the maximum rate at which the node downloads a snapshot from a peer
- * @param leaseDuration how long a node that acknowledges a heartbeat promises no higher ballot to
- *     other nodes, so that the leader can serve {@link Consistency#LEASE} reads alone. Zero, the
- *     default, disables leases. Must be the same on every node
+ * @param leaseDuration how long a node that acknowledges a heartbeat refuses to promise a higher
+ *     ballot to other nodes, so that the leader can serve {@link Consistency#LEASE} reads without
+ *     contacting a quorum. Zero, the default, disables leases. Must be the same on every node
  * @param clockDrift the maximum error of any node's clock rate while leases are used: 0.01 allows a
  *     clock to gain or lose one second in 100. Must be the same on every node
  * @param upgradeDelay for how long all members must have supported a newer version before the
- *     cluster uses it; no member can go back to an older release afterwards. Zero disables
+ *     cluster uses it; no member can be rolled back to an older release afterwards. Zero disables
  *     automatic upgrades; an operator then calls {@link MembershipEdit#upgrade}
  */
 public record PaxosConfig(
@@ -66,11 +66,11 @@ public record PaxosConfig(
   public static final int COMMAND_BYTES_LIMIT = 8 << 20;
 
   /**
-   * The upper bound of {@link #clockDrift}. With more, hardly any usable lease time would remain.
+   * The upper bound of {@link #clockDrift}. More drift would leave too little usable lease time.
    */
   private static final double DRIFT_LIMIT = 0.25;
 
-  /** Validates every value, also against the others. */
+  /** Validates each setting, and checks that the settings are consistent with each other. */
   public PaxosConfig {
     require(!tick.isNegative() && !tick.isZero(), "tick must be positive, was " + tick);
     require(
@@ -178,8 +178,8 @@ public record PaxosConfig(
     }
 
     /**
-     * Sets the heartbeat interval; default 100 ms. Higher: fewer messages when idle. Lower:
-     * followers detect a failed leader sooner.
+     * Sets the heartbeat interval; default 100 ms. Higher: fewer messages when idle. Lower: allows
+     * a shorter election timeout.
      */
     public Builder heartbeat(Duration heartbeat) {
       this.heartbeat = heartbeat;
@@ -277,8 +277,8 @@ public record PaxosConfig(
     }
 
     /**
-     * Sets the limit for received messages that wait; default 64 MiB. Higher: absorbs bursts from
-     * peers. Lower: uses less memory.
+     * Sets the size limit of the queue of received messages; default 64 MiB. Higher: absorbs bursts
+     * from peers. Lower: uses less memory.
      */
     public Builder inboxBytes(long inboxBytes) {
       this.inboxBytes = inboxBytes;
@@ -342,7 +342,7 @@ public record PaxosConfig(
 
     /**
      * Sets the delay of upgrades; default 5 minutes; zero disables automatic upgrades. Higher: more
-     * time to go back to the previous release. Lower: new features are available sooner.
+     * time to roll back to the previous release. Lower: new features are available sooner.
      */
     public Builder upgradeDelay(Duration upgradeDelay) {
       this.upgradeDelay = upgradeDelay;

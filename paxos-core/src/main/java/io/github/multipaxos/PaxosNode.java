@@ -62,7 +62,7 @@ public final class PaxosNode<C, R> implements AutoCloseable {
   /**
    * Returns a builder for a witness: a member that votes and keeps the log, but has no state
    * machine and never leads. It lets two data centres and a small third machine survive the loss of
-   * any one of them. The application implements nothing for it.
+   * any one of them. A witness needs no application code.
    *
    * <p>A witness rejects proposals and reads with {@link RejectedException.Reason#WITNESS}. It
    * needs as much disk space as the other members, because it also keeps their snapshots. Start it
@@ -92,8 +92,8 @@ public final class PaxosNode<C, R> implements AutoCloseable {
    * <p>The future fails with a {@link RejectedException} if the command was certainly not applied,
    * and with an {@link OutcomeUnknownException} if it may have been applied or may still be
    * applied. It fails with no other exception, and at the latest about 0.1 seconds after the
-   * timeout. An exception of the codec is thrown by this method itself. The library retries until
-   * the timeout, also with a new leader, and applies the command at most once.
+   * timeout. This method throws codec exceptions directly. The library retries until the timeout,
+   * across leader changes, and applies the command at most once.
    *
    * @param command the command; encoded before this method returns
    * @param timeout how long to wait for the result
@@ -137,10 +137,10 @@ public final class PaxosNode<C, R> implements AutoCloseable {
   /**
    * Transfers leadership from this node to another member. The future completes when this node has
    * learnt that {@code target} leads. Proposals made in the meantime wait. The future fails with a
-   * {@link RejectedException} if this node does not lead, if another transfer is in progress, if
-   * the target's log is too far behind, if too few voters answer to elect it, or if it did not
-   * become leader in time. It fails with an {@link IllegalArgumentException} if the target is not a
-   * member. Unless a third node has become the leader, this node continues to lead.
+   * {@link RejectedException} if this node does not lead, if a later transfer supersedes it, if the
+   * target's log is too far behind, if too few voters answer to elect it, or if it did not become
+   * leader in time. It fails with an {@link IllegalArgumentException} if the target is not eligible
+   * to lead. Unless a third node has become the leader, this node continues to lead.
    */
   public CompletableFuture<Void> transferLeadership(NodeId target) {
     return node.transferLeadership(target);
@@ -148,22 +148,22 @@ public final class PaxosNode<C, R> implements AutoCloseable {
 
   /**
    * Changes the members of the cluster. Works on every member. For example, {@code
-   * node.changeMembers(to -> to.replace(3, 4, "host-d:7001"))} replaces a dead member by a new one.
+   * node.changeMembers(to -> to.replace(3, 4, "host-d:7001"))} replaces member 3 with member 4.
    *
    * <p>The future completes when the new members hold everything that was chosen, so that removed
-   * members may be switched off. New members first catch up, which takes as long as sending them a
-   * snapshot; {@link #status} shows the progress. The cluster serves meanwhile, except for about
-   * two round trips when the voters change.
+   * members may be shut down. New members first catch up, which takes as long as sending them a
+   * snapshot; {@link #status} shows the progress. The cluster stays available, except for about two
+   * round trips when the voters change.
    *
    * <p>The future fails with a {@link RejectedException} if nothing was changed: because too few of
    * the new voters answer and have caught up, because another change came first, or because this
    * node is not a member. It fails with an {@link OutcomeUnknownException} if this node closes, or
    * cannot tell whether the members will change, for instance because it has found no leader for 60
    * election timeouts; in this case, check {@link #status} before you repeat the request. A change
-   * that waits for a new member can be replaced by another one.
+   * that waits for a new member can be superseded by another one.
    *
    * @param change edits the current members
-   * @throws IllegalArgumentException if the wanted members are invalid, for instance because no
+   * @throws IllegalArgumentException if the target members are invalid, for instance because no
    *     member would vote, or because an id was used before
    */
   public CompletableFuture<ClusterConfiguration> changeMembers(Consumer<MembershipEdit> change) {
@@ -171,12 +171,12 @@ public final class PaxosNode<C, R> implements AutoCloseable {
   }
 
   /**
-   * Returns the expected result of {@link #changeMembers} without changing anything: the next
-   * members, and how many failures they would survive. Assumes that new members are running. Never
+   * Returns the expected result of {@link #changeMembers} without changing anything: the resulting
+   * members, and how many failures they would tolerate. Assumes that new members are running. Never
    * blocks.
    *
    * @param change edits the current members
-   * @throws IllegalArgumentException if the wanted members are not possible
+   * @throws IllegalArgumentException if the target members are invalid
    */
   public MembershipPreview previewMembers(Consumer<MembershipEdit> change) {
     return MembershipPreview.of(status(), change);
@@ -200,7 +200,7 @@ public final class PaxosNode<C, R> implements AutoCloseable {
   /**
    * Takes a backup of the whole cluster, with every command whose result any client had received
    * before this call. Works on every node that can {@link #snapshot}, while there is a leader. The
-   * caller reads the stream at any speed, for instance with {@link Backup#save}, and closes it.
+   * caller may read the stream at any pace, such as with {@link Backup#save}, and must close it.
    */
   public CompletableFuture<InputStream> backup() {
     return node.backup();
@@ -286,7 +286,7 @@ public final class PaxosNode<C, R> implements AutoCloseable {
       this.codec = codec;
     }
 
-    /** Sets the id of this node. Required, and one of the members. */
+    /** Sets the id of this node. Required; the id must be in the member list. */
     public Builder<C, R> self(int id) {
       this.self = NodeId.of(id);
       return this;
@@ -316,9 +316,9 @@ public final class PaxosNode<C, R> implements AutoCloseable {
     }
 
     /**
-     * Starts the node as a new member of a cluster that exists. It learns everything, but does not
-     * vote before {@link PaxosNode#changeMembers} has added it. {@code members} must contain this
-     * node and some of the present members. Keep this call until the node has become a member;
+     * Starts the node as a new member of an existing cluster. It replicates the log, but does not
+     * vote until {@link PaxosNode#changeMembers} has added it. {@code members} must contain this
+     * node and some of the current members. Keep this call until the node has become a member;
      * afterwards it has no effect.
      */
     public Builder<C, R> joins() {

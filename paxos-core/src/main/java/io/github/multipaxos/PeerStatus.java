@@ -12,9 +12,9 @@ import java.util.OptionalLong;
  * @param address {@code host:port}; empty if this node does not know it
  * @param isConnected whether this node can exchange messages with the member
  * @param problem why the member is not connected; empty if it is, or if the reason is not known
- * @param behind how many chosen slots the member lacked at its last answer. Only a leader knows
- *     that, and only of members that have answered within the last election timeout
- * @param traffic how much this node has exchanged with the member since it was started
+ * @param behind the member's lag in chosen slots, as of its last response. Known only on the
+ *     leader, and only for members that have responded within the last election timeout
+ * @param traffic how much data this node has exchanged with the member since it was started
  */
 public record PeerStatus(
     String address,
@@ -24,8 +24,8 @@ public record PeerStatus(
     Traffic traffic) {
 
   /**
-   * Returns whether one of the two nodes refuses the other. The member runs, and a setting has to
-   * be corrected.
+   * Returns whether one of the two nodes refuses the connection. If so, the member is running, and
+   * an operator must correct the configuration.
    */
   public boolean isRefused() {
     return problem.filter(ConnectionProblem::isRefusal).isPresent();

@@ -29,7 +29,7 @@ public final class RejectedException extends PaxosException {
     STORAGE,
     /** Only the leader can do this, and the node is not the leader. */
     NOT_LEADING,
-    /** The target of a leadership transfer lacks too much of the log. Retry later. */
+    /** The target of a leadership transfer is too far behind. Retry later. */
     TARGET_BEHIND,
     /** Too few voters answer to elect another leader. Start the missing ones, then retry. */
     NO_QUORUM,
@@ -66,8 +66,8 @@ public final class RejectedException extends PaxosException {
   }
 
   /**
-   * Returns how long to wait before a retry; empty unless a retry is all that is needed. An earlier
-   * retry would only add load.
+   * Returns how long to wait before a retry; empty unless waiting is expected to resolve the
+   * problem. An earlier retry would only add load.
    */
   public Optional<Duration> retryAfter() {
     return Optional.ofNullable(retryAfter);

@@ -17,7 +17,7 @@ public interface Snapshot {
    *
    * <p>If you wrap {@code out} in a stream with a buffer, such as a {@code BufferedOutputStream} or
    * an {@code ObjectOutputStream}, flush that stream before you return. Bytes left in its buffer
-   * are missing from the snapshot, and the log that could replace them is removed.
+   * are missing from the snapshot, and cannot be recovered once the log has been compacted.
    *
    * @throws IOException if {@code out} throws it. The snapshot is then discarded, and nothing is
    *     lost

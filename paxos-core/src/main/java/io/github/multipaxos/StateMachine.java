@@ -17,11 +17,12 @@ import java.io.InputStream;
  *
  * <p><b>Divergence.</b> Replicas whose states differ are detected at run time. Every {@value
  * StateHash#EVERY_SLOTS} slots they compare a hash over the commands applied, the results of {@code
- * apply} and {@link #digest}. A replica that differs from the majority stops and names the slot.
+ * apply} and {@link #digest}. A replica that differs from the majority stops and reports the slot.
  * Without a {@code digest}, a difference is detected only when it shows in a result that has a
  * stable hash: null, a string, a boxed primitive, an enum, an array, or a record, list, set, map or
- * optional of these. Results of other types are ignored, as are the elements of a collection after
- * the first 16. If the results do not reflect the state, implement {@code digest}.
+ * optional of these. Results of other types are ignored. Only the first 16 elements of a list or an
+ * array are hashed, except for byte arrays; for a set or map with more than 16, only the size is
+ * hashed. If the results do not reflect the state, implement {@code digest}.
  *
  * @param <C> the command type, which a {@link Codec} serializes
  * @param <R> the result type; results are not serialized and need no codec
@@ -33,9 +34,9 @@ public interface StateMachine<C, R> {
    * propose} call, on the node where that call was made.
    *
    * <p>The result must depend only on the state, the command and {@code at}: no clock, no random
-   * numbers, no files, no iteration in hash order. Answer an invalid command with a result that
-   * says so, not with an exception. After an exception the state of the replica is unknown, so the
-   * node stops and names the slot; the same happens on every replica.
+   * numbers, no files, no iteration in hash order. For an invalid command, return an error result
+   * instead of throwing an exception. After an exception the state of the replica is unknown, so
+   * the node stops and reports the slot; the same happens on every replica.
    *
    * <p>The caller uses the result on another thread. Return a copy or an immutable value, never an
    * object that later commands change.
@@ -79,14 +80,14 @@ public interface StateMachine<C, R> {
    * Returns the newest version of the commands that this release of the application supports. The
    * first release has version 1. Must be constant while the node runs.
    *
-   * <p>Increase it in a release that adds a command, a field of a command, or another effect of an
-   * existing one. {@link PaxosNode#commandVersion} and {@link Moment#commandVersion} return the
+   * <p>Increase it in a release that adds a command or a field, or changes the effect of an
+   * existing command. {@link PaxosNode#commandVersion} and {@link Moment#commandVersion} return the
    * version that all members support. As long as they return the old version, propose no new
    * commands, apply the existing commands as before, and write snapshots that the previous release
-   * can restore: a node that still runs the previous release, or returns to it, may have to restore
-   * them. To choose the format of a snapshot, remember the {@code commandVersion} of the last call
-   * of {@code apply}. The cluster can then be upgraded node by node while it serves, and each node
-   * can go back to the previous release.
+   * can restore: a node that still runs the previous release, or is rolled back to it, may have to
+   * restore them. To choose the format of a snapshot, remember the {@code commandVersion} of the
+   * last call of {@code apply}. This allows a rolling upgrade without downtime, during which each
+   * node can be rolled back to the previous release.
    */
   default int newestCommandVersion() {
     return 1;
@@ -94,7 +95,7 @@ public interface StateMachine<C, R> {
 
   /**
    * Captures the state, so that the log before it can be compacted. Called between two slots and
-   * must return quickly: copy what is small, and share what is immutable.
+   * must return quickly: copy small structures, and share immutable ones.
    *
    * <p>Another thread writes the returned snapshot while {@code apply} continues. The snapshot must
    * contain the state as it is now, so it must use a copy and never the fields or collections that

@@ -16,17 +16,21 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * A new file that is written beside its place, under a temporary name, and gets its own name when
+ * Creates a file atomically: writes a temporary file in the target directory, and renames it when
  * it is complete.
  *
- * <p>A process that dies leaves its temporary file behind. The next one for the same place deletes
- * it. It recognizes the files of running processes by their locks, which end with the process.
+ * <p>A process that crashes leaves its temporary file behind, and the next write to the same target
+ * deletes it. Files that are still being written are protected by a file lock, which is released
+ * when the process exits.
  */
 final class UnfinishedFile implements Closeable {
 
   private static final String EXTENSION = ".unfinished";
 
-  /** The files of this process: opening and closing one of them would end its lock. */
+  /**
+   * The temporary files of this process. Cleanup skips them, because closing a second channel to a
+   * file would release its lock.
+   */
   private static final Set<Path> OWN = ConcurrentHashMap.newKeySet();
 
   private final Path target;
@@ -40,9 +44,9 @@ final class UnfinishedFile implements Closeable {
   }
 
   /**
-   * Creates a file that only the user of this process can read.
+   * Creates a temporary file that only its owner can read.
    *
-   * @param target the absolute path that the file will get
+   * @param target the absolute path of the finished file
    */
   static UnfinishedFile create(Path target) throws IOException {
     deleteLeftovers(target);
@@ -53,7 +57,10 @@ final class UnfinishedFile implements Closeable {
     return created.get();
   }
 
-  /** Returns empty if another process has taken the file for a leftover before it was locked. */
+  /**
+   * Creates and locks a temporary file. Returns empty if another process mistook it for a leftover
+   * before it was locked.
+   */
   private static Optional<UnfinishedFile> attempt(Path target) throws IOException {
     Path path = Files.createTempFile(target.getParent(), target.getFileName() + ".", EXTENSION);
     OWN.add(path);
@@ -91,14 +98,14 @@ final class UnfinishedFile implements Closeable {
         Files.deleteIfExists(file);
       }
     } catch (IOException e) {
-      return; // it belongs to another user, or is gone by now: no reason to take no backup
+      return; // another user's file, or already deleted: neither should fail the backup
     }
   }
 
   /**
    * Locks a file until the channel is closed.
    *
-   * @param otherwise the answer if the file system has no locks
+   * @param otherwise the value to return if the file system does not support locks
    * @return whether no other process has locked it
    */
   private static boolean isLockable(FileChannel channel, boolean otherwise) {
@@ -116,9 +123,9 @@ final class UnfinishedFile implements Closeable {
   }
 
   /**
-   * Makes the content durable, and gives the file its name.
+   * Makes the content durable, and publishes the file under its target name.
    *
-   * @throws FileAlreadyExistsException if another file has got that name meanwhile
+   * @throws FileAlreadyExistsException if the target has been created in the meantime
    */
   void finish() throws IOException {
     channel.force(true);
@@ -127,11 +134,11 @@ final class UnfinishedFile implements Closeable {
     } catch (FileAlreadyExistsException e) {
       throw e;
     } catch (FileSystemException | UnsupportedOperationException e) {
-      Files.move(path, target); // the file system has no links
+      Files.move(path, target); // the file system does not support hard links
     }
   }
 
-  /** Deletes the temporary name, and with it the file if it is not finished. */
+  /** Deletes the temporary file. A finished file remains under its target name. */
   @Override
   public void close() throws IOException {
     try (channel) {

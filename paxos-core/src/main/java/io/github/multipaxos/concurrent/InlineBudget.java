@@ -6,11 +6,11 @@ import java.util.function.LongSupplier;
  * Limits the time that a thread spends on the work of another thread. Doing such work inline saves
  * a context switch.
  *
- * <p>After a piece of work that took longer than the limit, the budget is empty for a while (a
- * pause), and the other thread does the work. Inline work therefore delays the first thread for a
- * small fraction of the time only. The pause grows with the square of the excess, so work that is
- * rarely but extremely slow delays the first thread about once in several hours. Used by one thread
- * at a time.
+ * <p>After a piece of work that took longer than the limit, inline work is paused for a while, and
+ * the other thread does the work. Inline work therefore delays the first thread for a small
+ * fraction of the time only. Far above the limit, the pause grows with the square of the work's
+ * duration, so work that is occasionally very slow delays the first thread about once in several
+ * hours. Used by one thread at a time.
  */
 public final class InlineBudget {
 
@@ -26,7 +26,7 @@ public final class InlineBudget {
   private boolean pauses;
 
   /**
-   * Creates a budget without a pause.
+   * Creates a budget that initially allows inline work.
    *
    * @param limitNanos work that takes longer than this is followed by a pause
    * @param nanos the current time, as {@link System#nanoTime} returns it
@@ -49,12 +49,12 @@ public final class InlineBudget {
     return nanos.getAsLong();
   }
 
-  /** Returns whether the work that began at that time has used up the limit. */
+  /** Returns whether the work that began at the given time has used up the limit. */
   public boolean isSpent(long began) {
     return nanos.getAsLong() - began > limitNanos;
   }
 
-  /** Ends the work that began at that time. */
+  /** Ends the work that began at the given time. */
   public void ended(long began) {
     long now = nanos.getAsLong();
     if (now - began > limitNanos) {

@@ -1,4 +1,7 @@
-/** Shares threads between pieces of work. Used by the modules of this library only. */
+/**
+ * Decides when a thread may run another thread's work inline. Used by the modules of this library
+ * only.
+ */
 @NullMarked
 package io.github.multipaxos.concurrent;
 

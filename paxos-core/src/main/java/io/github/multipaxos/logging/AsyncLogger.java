@@ -9,13 +9,13 @@ import org.slf4j.helpers.LegacyAbstractLogger;
 import org.slf4j.helpers.MessageFormatter;
 
 /**
- * A logger that never blocks its caller. An appender may block for ever, for instance on a pipe
- * that no process reads, and most threads of a node are needed to process proposals, so they must
- * not wait for it.
+ * A logger that never blocks its caller. An appender may block forever, for instance on a pipe that
+ * no process reads, and most threads of a node are needed to process proposals, so they must not
+ * wait for it.
  *
  * <p>The caller formats a message, and one thread that all loggers of the process share writes it.
- * At most 1,024 lines wait; beyond that the oldest are dropped, and a warning tells how many. All
- * code of the library logs through this class; the build checks this.
+ * At most 1,024 lines are queued; beyond that the oldest are dropped, and a warning reports how
+ * many. All code of the library logs through this class; the build checks this.
  */
 public final class AsyncLogger extends LegacyAbstractLogger {
 
@@ -42,8 +42,8 @@ public final class AsyncLogger extends LegacyAbstractLogger {
   }
 
   /**
-   * Waits, for at most {@code limit}, until the lines logged so far are written. For the last lines
-   * before a process ends.
+   * Waits, for at most {@code limit}, until the lines logged so far are written. Call this before
+   * the process exits, so that the last lines are not lost.
    */
   public static void flush(Duration limit) {
     SHARED.flush(limit);

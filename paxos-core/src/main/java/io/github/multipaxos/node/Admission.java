@@ -9,8 +9,8 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Limits how much this node's clients may have in flight. Rejects before anything has been sent, so
- * a rejected command is guaranteed not to be applied.
+ * Limits the number and total size of the client operations that this node has in flight. Rejects
+ * before anything has been sent, so a rejected command is guaranteed not to be applied.
  */
 final class Admission {
 
@@ -72,19 +72,19 @@ final class Admission {
   }
 
   /**
-   * Handles a shortage of the log, or its end if {@code reason} is empty. During a shortage only
-   * reads are admitted.
+   * Handles the start of a resource shortage in the log, or its end if {@code reason} is empty.
+   * During a shortage only reads are admitted.
    */
   void onShortage(Optional<String> reason) {
     shortage = reason.orElse(null);
   }
 
-  /** Returns the reason of the current shortage; empty if there is none. */
+  /** Returns the reason for the current shortage; empty if there is none. */
   Optional<String> shortage() {
     return Optional.ofNullable(shortage);
   }
 
-  /** Releases the capacity that an admitted operation has used, once it is answered. */
+  /** Releases the capacity of an admitted operation that has completed. */
   void release(long operationBytes) {
     operations.decrementAndGet();
     bytes.addAndGet(-operationBytes);

@@ -6,10 +6,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * Hashes the results of the commands applied in the current span of slots (rule L10).
  *
- * <p>Another release of the application may return other results for the same commands, and another
- * release of this library may hash them differently. Nodes are upgraded one after the other, so the
- * hash of a span is valid only if one version has applied the whole span. From the next span on,
- * all nodes of that version can be compared again.
+ * <p>Another release of the application may return different results for the same commands, and
+ * another release of this library may hash them differently. Nodes are upgraded one at a time, so
+ * the hash of a span is valid only if one version has applied the whole span. From the next span
+ * on, all nodes of that version can be compared again.
  */
 final class AppliedResults {
 
@@ -23,7 +23,7 @@ final class AppliedResults {
   /**
    * Creates a hash that begins with the first slot.
    *
-   * @param hashing the version in which this library hashes results
+   * @param hashing the version of the library's result hashing
    * @param application the version of the application's results
    */
   AppliedResults(int hashing, int application) {

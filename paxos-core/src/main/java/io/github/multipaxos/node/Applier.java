@@ -95,7 +95,7 @@ final class Applier<C, R> implements ReplicatedState.Outcomes<R> {
   void submit(List<Chosen> chosen, List<Long> dueReads, List<LeasedRead> leasedReads) {
     for (Chosen one : chosen) {
       queue.add(one);
-      chosenThrough = Math.max(chosenThrough, one.slot()); // the log may hold more (rule L11)
+      chosenThrough = Math.max(chosenThrough, one.slot()); // may be ahead already (rule L11)
     }
     for (Long read : dueReads) {
       queue.add(read, chosenThrough);
@@ -132,7 +132,7 @@ final class Applier<C, R> implements ReplicatedState.Outcomes<R> {
     sleeper.wake();
   }
 
-  /** Keeps a fetched snapshot in place of the log before it, on a witness (rule L14). */
+  /** Lets a witness compact its log with a fetched snapshot (rule L14). */
   void adopt(SnapshotId snapshot) {
     snapshots.adopt(snapshot, history, state::slot);
   }
@@ -153,7 +153,7 @@ final class Applier<C, R> implements ReplicatedState.Outcomes<R> {
     return asked;
   }
 
-  /** Fails a requested snapshot that has not begun, because the node closes. */
+  /** Fails pending and future snapshot requests, because the node is closing. */
   void failSnapshot(String why) {
     schedule.close(new RejectedException(RejectedException.Reason.STOPPED, why));
   }
@@ -177,7 +177,7 @@ final class Applier<C, R> implements ReplicatedState.Outcomes<R> {
     return isClosed;
   }
 
-  /** Waits until there may be something to do, at most that many nanoseconds. */
+  /** Waits until there may be work to do, for at most {@code nanos}. */
   void await(long nanos) {
     sleeper.sleep(nanos, () -> isUpToDate() && !isClosed);
   }
@@ -272,8 +272,8 @@ final class Applier<C, R> implements ReplicatedState.Outcomes<R> {
   }
 
   /**
-   * Applies some of the decrees that are not in the queue, from the log, as far as they are durable
-   * (rule D4).
+   * Reads a batch of durable decrees that are not in the queue from the log, and applies them (rule
+   * D4).
    */
   private boolean applyFromLog(long throughSlot) throws IOException, StateMachineFailure {
     long first = state.slot() + 1;

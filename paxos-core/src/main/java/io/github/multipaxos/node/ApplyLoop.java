@@ -31,8 +31,8 @@ final class ApplyLoop implements Runnable {
   }
 
   /**
-   * Waits for more work. New work wakes this thread, but the end of a sync does not: if a decree
-   * waits until it is durable, the thread checks again after a short time.
+   * Waits for more work. New work wakes this thread, but the end of a sync does not: while the next
+   * decree is not yet durable, the thread polls.
    */
   private void rest() {
     if (applier.isUpToDate()) {

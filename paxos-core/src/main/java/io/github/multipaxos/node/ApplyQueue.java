@@ -40,7 +40,7 @@ final class ApplyQueue {
   /**
    * Creates an empty queue.
    *
-   * @param maxBytes how many bytes of decrees to hold; the last one may exceed it
+   * @param maxBytes the size limit for queued decrees; the last decree added may exceed it
    */
   ApplyQueue(long maxBytes) {
     this.maxBytes = maxBytes;

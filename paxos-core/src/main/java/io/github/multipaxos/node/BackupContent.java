@@ -8,8 +8,8 @@ import java.io.InputStream;
 import java.io.OutputStream;
 
 /**
- * The replicated state in a {@link io.github.multipaxos.Backup}, with which a new cluster begins.
- * Its format is that of a snapshot.
+ * The replicated state in a {@link io.github.multipaxos.Backup}, from which a new cluster is
+ * restored. Its format is that of a snapshot.
  */
 public final class BackupContent {
 
@@ -42,7 +42,7 @@ public final class BackupContent {
    * @param slot above the slot of the backup
    */
   public void writeTo(long slot, OutputStream out) throws IOException {
-    PrefixHashes prefixes = new PrefixHashes(); // those before the slot belong to other numbers
+    PrefixHashes prefixes = new PrefixHashes(); // the old hashes use the old slot numbers
     prefixes.add(slot, state.hash());
     new Checkpoint(
             state.configuration(),

@@ -14,14 +14,14 @@ import java.time.Instant;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Creates a backup from a snapshot, and passes it to a receiver. Runs on a thread of its own,
+ * Creates a backup from a snapshot, and passes it to a receiver. Runs on a dedicated thread,
  * because it reads the whole snapshot, and a receiver that sends the backup over a network may be
  * slow.
  *
- * @param <T> what the receiver returns
+ * @param <T> the result type of the receiver
  * @param slot the slot of the snapshot
  * @param receiver receives the backup
- * @param result completes with what the receiver returns
+ * @param result completes with the result of the receiver
  */
 record BackupTask<T>(
     SnapshotStore store,

@@ -10,8 +10,8 @@ import java.util.function.Consumer;
 
 /**
  * Reports each link that stays broken while other members relay messages. When a member has
- * stopped, the others may believe for a moment that they reach it through each other. Such a short
- * time is not reported.
+ * stopped, the others may believe for a moment that they reach it through each other. Such
+ * transient routes are not reported.
  */
 final class BrokenLinks {
 

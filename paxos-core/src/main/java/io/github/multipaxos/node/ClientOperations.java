@@ -61,7 +61,7 @@ final class ClientOperations<C, R> {
   private volatile MembershipStatus standing = MembershipStatus.MEMBER;
 
   /**
-   * Creates an instance without operations.
+   * Creates an instance with no pending operations.
    *
    * @param awaited returns the members that must still confirm this node's data directory before it
    *     may vote
@@ -130,7 +130,7 @@ final class ClientOperations<C, R> {
     if (refusal != null) {
       return CompletableFuture.failedFuture(refusal);
     }
-    long now = ticks.nanos(); // read only once, because the clock is slow
+    long now = ticks.nanos(); // read once, because reading the clock is expensive
     PendingOperation<R> operation =
         new PendingOperation<>(bytes, now + timeout.toNanos(), userCode);
     long sequence = proposals.add(operation);
@@ -206,15 +206,16 @@ final class ClientOperations<C, R> {
   }
 
   /**
-   * Returns whether a lease that ends at the beginning of that tick is still held, by the current
-   * time (rule R8).
+   * Returns whether a lease that ends at the beginning of that tick is still held, according to a
+   * fresh clock reading (rule R8).
    */
   boolean isHeld(long endTick) {
     return ticks.now() < endTick;
   }
 
   /**
-   * Repeats a read whose lease ended before its query had run, as a read without a lease (rule R8).
+   * Retries a lease read as a read-index read, because the lease expired before the query finished
+   * (rule R8).
    */
   void readAgain(long number, ReadOperation<?> read) {
     Duration left = Duration.ofNanos(read.remainingNanos(ticks.nanos()));

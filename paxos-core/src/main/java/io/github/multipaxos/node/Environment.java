@@ -9,7 +9,7 @@ import java.util.function.Consumer;
  * The components that differ between a {@link ThreadedNode} and a {@link SteppedNode}.
  *
  * @param failStop stops the node
- * @param reader runs tasks that wait for the disk and answer peers
+ * @param reader runs tasks that wait for the disk and serve requests from peers
  * @param writer runs slow tasks: writes snapshots, and deletes the log and the snapshots that they
  *     replace
  * @param events receives the events of the node, on several threads

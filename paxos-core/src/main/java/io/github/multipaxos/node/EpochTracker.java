@@ -40,8 +40,9 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 
 /**
- * Handles a change of the members outside of the protocol: connects to the members of a new epoch,
- * admits this node to voting when it has joined, and requests changes for callers.
+ * Handles the parts of a membership change that lie outside the protocol: connects to the members
+ * of a new epoch, admits this node to voting when it has joined, and submits the changes that
+ * callers request.
  */
 final class EpochTracker {
 
@@ -113,8 +114,8 @@ final class EpochTracker {
   }
 
   /**
-   * Returns the members with which every peer in the first epoch must have been started too. Called
-   * by any thread.
+   * Returns the initial members, which must be the same on every peer; empty after the first epoch.
+   * Called by any thread.
    */
   SortedSet<NodeId> firstMembers() {
     ClusterConfiguration now = configuration;
@@ -208,7 +209,7 @@ final class EpochTracker {
 
   private static Optional<Member> addressOf(NodeId node, ConfiguredMember member) {
     if (member.kind() == Kind.LEAVING && member.address().isEmpty()) {
-      return Optional.empty(); // one of the first members: if it is running, it connects itself
+      return Optional.empty(); // an initial member: if it is up, it connects to this node
     }
     try {
       return Members.parse(node + "=" + member.address()).get(node);
@@ -233,16 +234,16 @@ final class EpochTracker {
   }
 
   /**
-   * Requests other members. The future completes when they hold everything that was chosen; see
-   * {@code PaxosNode} for how it fails.
+   * Requests a membership change. The future completes when the new members hold everything that
+   * was chosen; see {@code PaxosNode} for how it fails.
    *
-   * @param change returns the wanted members, given the current ones
-   * @throws IllegalArgumentException if the wanted members are invalid
+   * @param change returns the target members, given the current ones
+   * @throws IllegalArgumentException if the target members are invalid
    */
   CompletableFuture<ClusterConfiguration> change(
       Function<ClusterConfiguration, WantedMembers> change) {
     ClusterConfiguration now = configuration;
-    if (!now.members().containsKey(self.node())) { // it may not know the present members
+    if (!now.members().containsKey(self.node())) { // its member list may be out of date
       return CompletableFuture.failedFuture(
           new RejectedException(
               Reason.MEMBERS_UNCHANGED,
@@ -288,11 +289,11 @@ final class EpochTracker {
   }
 
   /**
-   * Records the data directory of one of the first members in the request. This member may still
-   * wait until all others have confirmed its directory (rule N4), among them a member that this
-   * change removes; with the record, it may vote without that confirmation. Only a node whose own
-   * directory was confirmed by all others adds the record, because it has met every directory that
-   * has ever voted.
+   * Adds the incarnation of an initial member's data directory to the request. That member may
+   * still be waiting for a confirmation (rule N4) from a member that this change removes; once the
+   * configuration contains its incarnation, it may vote without that confirmation. Only a node that
+   * has itself been admitted adds the incarnation, because it has seen every directory that has
+   * ever voted.
    */
   private ConfiguredMember withDirectory(NodeId node, ConfiguredMember member) {
     boolean isUnnamed = member.kind() == Kind.VOTER && member.incarnation() == 0;
@@ -303,7 +304,7 @@ final class EpochTracker {
     return known.map(it -> member.votingWith(it.incarnation())).orElse(member);
   }
 
-  /** Fails the change that a caller waits for, because the node closes. */
+  /** Fails the pending membership change, if any, because the node is closing. */
   void close(String why) {
     pending.close(why);
   }

@@ -11,8 +11,8 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 
 /**
- * Calls the listeners on a thread of its own, so that a listener that blocks does not hold up the
- * protocol. At most 1,024 events wait; after that the oldest are dropped.
+ * Calls the listeners on a dedicated thread, so that a listener that blocks does not hold up the
+ * protocol. At most 1,024 events are queued; after that the oldest are dropped.
  */
 final class EventPublisher implements Runnable {
 
@@ -82,7 +82,7 @@ final class EventPublisher implements Runnable {
     @Nullable ClassLoader before = UserCode.contextClassLoader();
     try {
       listener.happened(event);
-    } catch (Throwable e) { // an error too, or later events would never be delivered
+    } catch (Throwable e) { // including errors, or later events would never be delivered
       if (FailStop.isFatal(e)) {
         failStop.onError("events", e);
       } else {

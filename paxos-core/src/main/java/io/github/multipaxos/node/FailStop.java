@@ -53,7 +53,7 @@ final class FailStop {
     return error instanceof VirtualMachineError && !(error instanceof StackOverflowError);
   }
 
-  /** Stops the node for a reason that has no exception. */
+  /** Stops the node for a failure that was not caused by an exception. */
   void fail(String why) {
     if (reason.compareAndSet(null, why)) {
       LOG.error("the node failed and stops reason={}", why);

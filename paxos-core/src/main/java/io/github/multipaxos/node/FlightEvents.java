@@ -18,11 +18,11 @@ import jdk.jfr.Threshold;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The events of a node in the JDK Flight Recorder; docs/operations.md lists them. Those that are
- * frequent have a threshold, so that only slow ones are recorded.
+ * The events of a node in the JDK Flight Recorder; docs/operations.md lists them. Frequent events
+ * have a threshold, so that only slow ones are recorded.
  *
- * <p>These classes need the module {@code jdk.jfr}. Begin events with {@link FlightRecording},
- * which does not.
+ * <p>These classes need the module {@code jdk.jfr}. Create events through {@link FlightRecording},
+ * which also works without that module.
  */
 final class FlightEvents {
 
@@ -37,7 +37,7 @@ final class FlightEvents {
     return event;
   }
 
-  /** The fields of all events. */
+  /** The fields that all events share. */
   @Category("Paxos")
   @StackTrace(false)
   abstract static class OfNode extends Event {

@@ -6,9 +6,9 @@ import io.github.multipaxos.protocol.Notice;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Records elections and snapshot transfers in the JDK Flight Recorder. Each recording begins with
- * one notice of the protocol and ends with another. Called by the protocol thread, and before it
- * starts.
+ * Records elections and snapshot transfers in the JDK Flight Recorder. Each Flight Recorder event
+ * spans the time between two node events or protocol notices. Called by the protocol thread, and
+ * before it starts.
  */
 final class FlightJournal {
 

@@ -17,7 +17,7 @@ record FoundRecords(RecoveredState state, DurablePosition position, LogDamage da
   /**
    * Creates an instance without records.
    *
-   * @param votesBytes the memory for votes above the chosen prefix (rule A9)
+   * @param votesBytes the memory budget for votes above the chosen prefix (rule A9)
    */
   FoundRecords(long votesBytes) {
     this(new RecoveredState(votesBytes), new DurablePosition(), new LogDamage());

@@ -29,9 +29,9 @@ final class HistoryCheck {
   }
 
   /**
-   * Returns whether the node may use this response to a fetch. Stops the node if the decrees
-   * continue another history than its own. If the node has not yet applied its own prefix, it
-   * compares the histories as soon as it has.
+   * Returns whether the node may use this response to a fetch. Stops the node if the peer's history
+   * has diverged from its own. If the node has not yet applied the slot of the peer's hash, the
+   * comparison is deferred until it has.
    */
   boolean isContinuedBy(NodeId peer, Decrees decrees) {
     Claim claim = new Claim(peer, decrees.prefix());
@@ -44,17 +44,17 @@ final class HistoryCheck {
 
   /**
    * Returns whether the peer no longer has the requested decrees, so that this node would have to
-   * fetch a snapshot. The snapshot would replace the state that is still to be compared, with its
-   * hashes. Until this node has applied its own prefix, it therefore ignores such a response, and
-   * repeats the request.
+   * fetch a snapshot. The snapshot would replace the local state and its hashes before they have
+   * been compared. Until this node has applied its own prefix, it therefore ignores such a
+   * response, and repeats the request.
    */
   private static boolean refersToSnapshot(Decrees decrees) {
     return decrees.decrees().isEmpty() && decrees.firstRetained() > decrees.firstSlot();
   }
 
   /**
-   * Compares the hash of a peer that waited for this slot, if there is one. Called for each applied
-   * slot, so it must be cheap.
+   * Runs the deferred comparison with a peer's hash, if this slot makes it possible. Called for
+   * each applied slot, so it must be cheap.
    */
   void onApplied(long slot) {
     Claim claim = awaited.get();

@@ -19,7 +19,7 @@ final class Inbox {
   private static final int TURN_EVENTS = 4096;
 
   private final AtomicReference<@Nullable Put> newest = new AtomicReference<>();
-  private @Nullable Put oldest; // of the events that the taking thread has removed from newest
+  private @Nullable Put oldest; // head of the consumer's private list
   private final AtomicLong peerBytes = new AtomicLong();
   private final long maxPeerBytes;
   private final Runnable resumePeers;
@@ -28,7 +28,7 @@ final class Inbox {
 
   /**
    * An event in a linked list. {@code next} is the event added before this one, and after the
-   * taking thread has reversed the list, the event added after it.
+   * consumer thread has reversed the list, the event added after it.
    */
   private static final class Put {
     private final Event event;
@@ -43,7 +43,7 @@ final class Inbox {
    * Creates an empty inbox.
    *
    * @param maxPeerBytes the limit for messages from peers, in bytes
-   * @param resumePeers called by the taking thread when peers may send again
+   * @param resumePeers called by the consumer thread when peers may send again
    */
   Inbox(long maxPeerBytes, Runnable resumePeers) {
     this.maxPeerBytes = maxPeerBytes;
@@ -70,8 +70,8 @@ final class Inbox {
   }
 
   /**
-   * Returns the next event, or null. If the taking thread has no events left, it first removes all
-   * events added so far from the shared list.
+   * Returns the next event, or null. If the consumer's private list is empty, first drains the
+   * shared list into it.
    */
   private @Nullable Event poll() {
     if (oldest == null && newest.get() != null) {
@@ -132,7 +132,7 @@ final class Inbox {
     }
   }
 
-  /** Returns whether the inbox is empty. Called only by the taking thread. */
+  /** Returns whether the inbox is empty. Called only by the consumer thread. */
   boolean isEmpty() {
     return oldest == null && newest.get() == null;
   }

@@ -4,9 +4,9 @@ import io.github.multipaxos.concurrent.InlineBudget;
 import java.util.concurrent.locks.ReentrantLock;
 
 /**
- * Runs the {@link Applier} on the apply thread or, while that is fast, on the protocol thread,
- * which has just learnt the chosen decrees. Waking another thread takes longer than applying a few
- * commands. Turns never overlap, and each turn sees the effects of the one before.
+ * Runs the {@link Applier} inline on the protocol thread as long as the state machine is fast, and
+ * on the apply thread otherwise. Waking another thread takes longer than applying a few commands.
+ * Turns never overlap, and each turn sees the effects of the one before.
  */
 final class InlineApply {
 

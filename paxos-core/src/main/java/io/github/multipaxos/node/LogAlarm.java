@@ -37,7 +37,7 @@ final class LogAlarm implements DurableLog.FailureListener {
 
   @Override
   public void failed(String reason, Throwable cause) {
-    if (FailStop.isFatal(cause)) { // such as a full heap, which is not the disk's fault
+    if (FailStop.isFatal(cause)) { // such as an OutOfMemoryError: not a disk failure
       failStop.onError("log", cause);
     } else {
       failStop.fail(reason, cause);

@@ -9,8 +9,8 @@ import java.io.InputStream;
 import java.nio.ByteBuffer;
 
 /**
- * Marks a node that is a witness: takes the place of the application's state machine and codec,
- * neither of which a witness uses.
+ * Marks a node as a witness. A placeholder for the application's state machine and codec, neither
+ * of which a witness uses.
  *
  * @param <C> the command type of the cluster
  * @param <R> the result type of the cluster

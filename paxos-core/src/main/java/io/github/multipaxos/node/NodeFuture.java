@@ -7,9 +7,8 @@ import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The future that callers of a node receive. On a thread that the node needs to complete it,
- * waiting for it throws an exception instead of blocking for ever. This also applies to every
- * future that is derived from it.
+ * The future that callers of a node receive. Waiting for it on one of the node's own threads throws
+ * an exception instead of deadlocking. This also applies to every future that is derived from it.
  *
  * @param <T> the result type
  */
@@ -40,7 +39,7 @@ final class NodeFuture<T> extends CompletableFuture<T> {
     return new NodeFuture<>(userCode);
   }
 
-  /** Completes the future, and undoes what its callbacks did to this thread. */
+  /** Completes the future, then resets the thread state that its callbacks may have changed. */
   @Override
   public boolean complete(T value) {
     @Nullable ClassLoader before = UserCode.contextClassLoader();
@@ -49,7 +48,7 @@ final class NodeFuture<T> extends CompletableFuture<T> {
     return isCompleted;
   }
 
-  /** Completes the future, and undoes what its callbacks did to this thread. */
+  /** Fails the future, then resets the thread state that its callbacks may have changed. */
   @Override
   public boolean completeExceptionally(Throwable failure) {
     @Nullable ClassLoader before = UserCode.contextClassLoader();

@@ -20,7 +20,7 @@ final class NodeLoop {
   private final TurnObserver observer;
   private long tick;
 
-  /** Is notified after each turn. Does not block. */
+  /** Observes each completed turn. Must not block. */
   @FunctionalInterface
   interface TurnObserver {
     /** Handles the end of a turn in that tick, after its effects were carried out. */

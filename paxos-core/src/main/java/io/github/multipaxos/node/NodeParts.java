@@ -36,9 +36,9 @@ final class NodeParts<C, R> {
   private static final Logger LOG = AsyncLogger.of("io.github.multipaxos.node");
 
   /**
-   * The memory budget for votes above the prefix, as a multiple of the leader's window of bytes
-   * (rule A9). A node that keeps up holds the current window, and the slots of the previous one
-   * that it does not yet know to be chosen.
+   * The memory budget for votes above the chosen prefix, as a multiple of {@code windowBytes} (rule
+   * A9). A node that keeps up holds the current window, and the slots of the previous one that it
+   * does not yet know to be chosen.
    */
   private static final long VOTE_WINDOWS = 2;
 
@@ -190,7 +190,7 @@ final class NodeParts<C, R> {
 
   private ReplicatedState<C, R> restore(NodeSettings<C, R> settings, RecoveredState recovered)
       throws IOException {
-    boolean isFirstEpoch = recovered.promised().epoch() == 0; // later, only the log names members
+    boolean isFirstEpoch = recovered.promised().epoch() == 0; // later, members come from the log
     if (isFirstEpoch) {
       settings.requireStateMachine();
     }
@@ -297,8 +297,8 @@ final class NodeParts<C, R> {
   }
 
   /**
-   * Updates everything that follows the state of the replica after a turn: log lines, events, the
-   * status and the routes.
+   * Propagates the state of the replica after a turn to log lines, events, the status and the
+   * routes.
    */
   private void observe(Replica replica, List<Event> events, Effects effects, long tick) {
     outside.observer().onStep(replica, events, effects);

@@ -34,8 +34,8 @@ import org.jspecify.annotations.Nullable;
  * @param self the id of this node
  * @param members all members, including this node. After the first epoch, only the addresses in
  *     this list are used
- * @param isJoining whether this node joins a cluster that exists, rather than being one of its
- *     first members
+ * @param isJoining whether this node joins an existing cluster, rather than being one of its
+ *     initial members
  * @param machine the application's state machine
  * @param codec encodes the application's commands
  * @param log stores the node's records and snapshots durably
@@ -43,7 +43,7 @@ import org.jspecify.annotations.Nullable;
  * @param config the configuration
  * @param listener receives the events of the node
  * @param time the clocks of the node
- * @param level the newest level of the library that the node supports
+ * @param level the newest feature level of the library that the node supports
  */
 public record NodeSettings<C, R>(
     ClusterId cluster,
@@ -65,7 +65,7 @@ public record NodeSettings<C, R>(
    */
   private static final long MOST_BYTES_PER_TICK = 1L << 30;
 
-  /** Creates the settings of a node that supports the newest level of this release. */
+  /** Creates the settings of a node that supports the newest feature level of this release. */
   public NodeSettings(
       ClusterId cluster,
       NodeId self,
@@ -99,7 +99,7 @@ public record NodeSettings<C, R>(
   }
 
   /**
-   * Returns a setting of the node builder.
+   * Returns a required setting of the node builder.
    *
    * @throws IllegalArgumentException if it is missing
    */
@@ -112,8 +112,8 @@ public record NodeSettings<C, R>(
   }
 
   /**
-   * Returns the ids of the first members of the cluster; empty if this node joins later, because it
-   * need not know them.
+   * Returns the ids of the initial members of the cluster; empty if this node joins later, because
+   * it need not know them.
    */
   SortedSet<NodeId> firstVoters() {
     return isJoining ? Collections.emptySortedSet() : new TreeSet<>(members.ids());
@@ -125,9 +125,9 @@ public record NodeSettings<C, R>(
   }
 
   /**
-   * Checks that one of the first members of a cluster has a state machine.
+   * Checks that this node has a state machine if it is an initial member of the cluster.
    *
-   * @throws IOException if this node is a witness that does not join later
+   * @throws IOException if this node is a witness and was not started with {@code joins()}
    */
   void requireStateMachine() throws IOException {
     if (isWitness() && !isJoining) {

@@ -17,8 +17,8 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 
 /**
- * Starts the threads of a node, and shuts the node down in an order in which no record and no
- * answer is lost.
+ * Starts the threads of a node, and shuts the node down in an order in which no record is lost and
+ * every pending future is completed.
  */
 final class NodeThreads {
 
@@ -92,7 +92,7 @@ final class NodeThreads {
             parts.failStop(),
             "apply",
             new ApplyLoop(parts.node().applier(), parts.node().applying(), parts.failStop()));
-    this.publisherThread = // a listener may wait for the node
+    this.publisherThread = // not a NodeThread, because a listener may wait for the node
         supervised(
             new Thread(parts.publisher(), parts.settings().threadName("events")),
             parts.failStop(),
@@ -106,7 +106,8 @@ final class NodeThreads {
   }
 
   /**
-   * Stops the node if an {@link Error} ends the thread. The thread does not keep the process alive.
+   * Makes the thread a daemon thread, and stops the node if the thread terminates with an {@link
+   * Error}.
    */
   private static Thread supervised(Thread thread, FailStop failStop, String duty) {
     thread.setUncaughtExceptionHandler((ended, e) -> onUncaught(failStop, duty, e));
@@ -152,8 +153,8 @@ final class NodeThreads {
   }
 
   /**
-   * Waits up to 40 seconds until the node has shut down. An interrupt does not end the wait,
-   * because the caller may start the node again afterwards.
+   * Waits up to 40 seconds until the node has shut down. An interrupt restarts the wait instead of
+   * ending it, because the caller may start the node again afterwards.
    */
   void join() {
     boolean isInterrupted = Thread.interrupted();
@@ -255,7 +256,7 @@ final class NodeThreads {
   private void closeTransport() {
     try {
       parts.settings().transport().close();
-    } catch (RuntimeException e) { // callers must still get their answers
+    } catch (RuntimeException e) { // pending futures must still be completed
       LOG.error("cannot close the transport reason={}", e.getMessage(), e);
     }
   }

@@ -5,8 +5,8 @@ import java.util.Locale;
 import java.util.function.Consumer;
 
 /**
- * Reports that the whole process did not run for a while. If only the protocol thread was blocked,
- * {@link UserCodeWatch} reports the cause.
+ * Reports long pauses of the whole process, such as garbage collection pauses. If only the protocol
+ * thread was blocked, {@link UserCodeWatch} reports the cause.
  */
 final class PauseAlarm {
 

@@ -13,7 +13,7 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tracks the pending membership change of a caller, if any. Repeats the request until the members
+ * Tracks the pending membership change of a caller, if any. Resends the request until the members
  * have changed, because messages may be lost and leaders may be replaced; a repeated request has no
  * effect (rule M8).
  *
@@ -33,14 +33,14 @@ final class PendingMembershipChange {
   private Ballot leader = Ballot.NONE;
   private boolean hadOtherLeader;
   private long askedTick;
-  private long ledTick = NOT_YET; // when a leader was last known, or else the first look
+  private long ledTick = NOT_YET; // the last tick with a known leader, or of the first check
 
   /**
-   * Creates an object without a change.
+   * Creates a tracker with no pending change.
    *
    * @param retransmitTicks after how many ticks a request is repeated
    * @param leaderlessTicks after how many ticks without a leader the future fails
-   * @param inbox takes requests
+   * @param inbox receives the requests
    */
   PendingMembershipChange(int retransmitTicks, long leaderlessTicks, Consumer<Event> inbox) {
     this.retransmitTicks = retransmitTicks;
@@ -48,7 +48,7 @@ final class PendingMembershipChange {
     this.inbox = inbox;
   }
 
-  /** Requests a change. Only the latest one is awaited: the future of an earlier one fails. */
+  /** Requests a change. Supersedes any pending change, whose future fails. */
   synchronized CompletableFuture<ClusterConfiguration> begin(MembershipRequest wanted) {
     giveUp("another change of the members was requested on this node");
     request = wanted;
@@ -126,7 +126,7 @@ final class PendingMembershipChange {
                 + why));
   }
 
-  /** Fails the future, if a change is awaited, because the node closes. */
+  /** Fails the pending membership change, if any, because the node is closing. */
   synchronized void close(String why) {
     fail(new OutcomeUnknownException(OutcomeUnknownException.Reason.STOPPED, why));
   }

@@ -31,7 +31,10 @@ class PendingOperation<T> {
     return future;
   }
 
-  /** Sets the number. Called before any other thread sees the operation. */
+  /**
+   * Sets the number that identifies the operation. Called before any other thread sees the
+   * operation.
+   */
   void giveNumber(long number) {
     this.number = number;
   }

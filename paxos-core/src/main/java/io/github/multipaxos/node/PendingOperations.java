@@ -13,9 +13,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Holds the operations of one kind that callers wait for, by number. The thread that takes an
- * operation out completes it. Each operation is therefore completed once, even if several threads
- * try.
+ * Holds the pending proposals or the pending reads, by number. The thread that removes an operation
+ * completes it. Each operation is therefore completed once, even if several threads try.
  *
  * <p>An operation is stored in an array, at its number modulo the length of the array, without a
  * lock or an allocation. If an older operation still occupies that index, the newer one is stored
@@ -49,7 +48,7 @@ final class PendingOperations<O extends PendingOperation<?>> {
       aside.put(number, operation);
     }
     Supplier<PaxosException> why = failure;
-    if (why != null) { // the others were failed before this one was added
+    if (why != null) { // failAll may have missed this operation
       fail(number, why);
     }
     return number;

@@ -9,7 +9,7 @@ import io.github.multipaxos.protocol.Notice;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
-/** The leadership transfer that a caller waits for, if any. */
+/** Tracks the pending leadership transfer of a caller, if any. */
 final class PendingTransfer {
 
   private @Nullable NodeId target;
@@ -17,8 +17,8 @@ final class PendingTransfer {
   private CompletableFuture<Void> future = CompletableFuture.completedFuture(null);
 
   /**
-   * Returns a future that completes when {@code target} leads in a ballot above {@code since}. Only
-   * the latest transfer is awaited: the future of an earlier one fails.
+   * Returns a future that completes when {@code target} leads in a ballot above {@code since}.
+   * Supersedes any pending transfer, whose future fails.
    */
   synchronized CompletableFuture<Void> await(NodeId target, Ballot since) {
     fail(Reason.OVERLOADED, "another leadership transfer was requested");
@@ -48,7 +48,7 @@ final class PendingTransfer {
     }
   }
 
-  /** Fails the future if the leader refuses the transfer, or gives it up. */
+  /** Fails the future if the leader refuses or aborts the transfer. */
   synchronized void look(Notice notice) {
     if (notice instanceof Notice.RefusesTransfer refused && refused.target().equals(target)) {
       fail(
@@ -73,7 +73,7 @@ final class PendingTransfer {
     }
   }
 
-  /** Fails the future, if a transfer is awaited. */
+  /** Fails the future, if a transfer is pending. */
   synchronized void fail(Reason reason, String why) {
     future.completeExceptionally(new RejectedException(reason, why));
     target = null;

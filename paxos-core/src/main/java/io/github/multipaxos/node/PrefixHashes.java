@@ -9,10 +9,10 @@ import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicLongArray;
 
 /**
- * Stores the {@link RollingHash} over all decrees after earlier slots (rule L13): after each of the
- * latest 127 slots, after the latest 127 even slots, after the latest 127 multiples of four, and so
- * on. A node can therefore compare its prefix with that of any peer, however far behind the peer
- * is, and needs only 32 KiB of memory.
+ * Stores past values of the {@link RollingHash}, more sparsely for older slots (rule L13): for the
+ * latest 127 slots, the latest 127 even slots, the latest 127 multiples of four, and so on. A node
+ * can therefore compare its prefix with that of any peer, however far behind the peer is, and needs
+ * only 32 KiB of memory.
  *
  * <p>Written by one thread at a time, and read by any.
  */
@@ -60,7 +60,7 @@ final class PrefixHashes {
     return distance < KEPT - 1 ? hash : 0;
   }
 
-  /** Returns the hash after the last slot up to this one for which it is known. */
+  /** Returns the hash of the highest slot at or below {@code slot} whose hash is known. */
   PrefixHash upTo(long slot) {
     for (int level = 0; level < LEVELS && slot >> level > 0; level++) {
       long multiple = slot >> level << level;

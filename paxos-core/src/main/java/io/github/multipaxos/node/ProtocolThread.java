@@ -23,7 +23,8 @@ import org.jspecify.annotations.Nullable;
 final class ProtocolThread {
 
   /**
-   * A placeholder for the tick, which is the first event of a turn, although the time is read last.
+   * Reserves the first position in a turn for the tick, because the clock is read only after the
+   * other events have been collected.
    */
   private static final Event.Tick NO_TIME = new Event.Tick(0, 0, 0);
 
@@ -156,8 +157,9 @@ final class ProtocolThread {
   }
 
   /**
-   * Returns for how many ticks the protocol thread has taken no turn; at most 1 unless it is
-   * blocked. A turn that only finds the log stalled counts. Called by any thread.
+   * Returns the number of ticks since the last turn; at most 1 unless the protocol thread is
+   * blocked. A turn that is skipped because the log is stalled also counts as a turn. Called by any
+   * thread.
    */
   long ticksSinceTurn() {
     return Math.max(0, ticks.now() - lastTick.get());

@@ -25,15 +25,15 @@ import org.slf4j.Logger;
 
 /**
  * Reads records from the log on the reader thread: decrees for peers that missed them, and votes
- * for promises. Handles one request of each kind and peer at a time, and ignores others, which the
- * peer repeats if necessary.
+ * for promises. Handles at most one request of each kind per peer at a time, and drops further
+ * requests, which the peer retries if necessary.
  */
 final class ReadBacks {
 
   private static final Logger LOG = AsyncLogger.of("io.github.multipaxos.node");
 
   /**
-   * The approximate maximum size of an answer. A larger one would delay heartbeats for too long.
+   * The approximate maximum size of a response. A larger one would delay heartbeats for too long.
    */
   private static final long ANSWER_BYTES = 1L << 20;
 
@@ -78,8 +78,8 @@ final class ReadBacks {
 
   /**
    * Runs {@code reading} on the reader thread, and then the reply that it returns. The peer is
-   * marked as served before the reply is sent, because the reply may cause its next request at
-   * once.
+   * removed from {@code busy} before the reply is sent, because the reply may trigger its next
+   * request at once.
    */
   private void execute(Set<NodeId> busy, NodeId peer, Supplier<Runnable> reading) {
     if (busy.add(peer)) {

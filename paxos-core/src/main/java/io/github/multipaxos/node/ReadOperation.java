@@ -21,8 +21,8 @@ final class ReadOperation<T> extends PendingOperation<T> {
   }
 
   /**
-   * Runs the query, and returns a task that completes the future. An exception of the query goes to
-   * the caller and does not stop the node, because a query does not change the state.
+   * Runs the query, and returns a task that completes the future. An exception thrown by the query
+   * is passed to the caller and does not stop the node, because a query does not change the state.
    */
   Runnable run(Moment at) {
     @Nullable ClassLoader before = UserCode.contextClassLoader();
@@ -30,7 +30,7 @@ final class ReadOperation<T> extends PendingOperation<T> {
     try {
       T answer = query.apply(at);
       return () -> future().complete(answer);
-    } catch (Throwable e) { // also an Error, or the caller would wait for ever
+    } catch (Throwable e) { // also an Error, or the caller would wait forever
       return () -> {
         future().completeExceptionally(e);
         if (FailStop.isFatal(e)) {

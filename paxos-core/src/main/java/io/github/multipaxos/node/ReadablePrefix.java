@@ -14,8 +14,8 @@ final class ReadablePrefix {
   }
 
   /**
-   * Raises the slot. Called when everything recorded up to the step in which the chosen prefix
-   * reached it is durable.
+   * Advances the readable prefix. Called once all records are durable up to and including the step
+   * that advanced the chosen prefix to this slot.
    */
   void onDurable(long chosenThrough) {
     throughSlot = chosenThrough;

@@ -37,8 +37,8 @@ final class RelayTransport extends ForwardingTransport {
   private final int electionTicks;
 
   /**
-   * For each member, the process that this node has durably recorded and accepts relayed messages
-   * from.
+   * For each member, the number of the process that this node has durably recorded and accepts
+   * relayed messages from.
    */
   private final Map<NodeId, Long> processes = new ConcurrentHashMap<>();
 
@@ -133,7 +133,7 @@ final class RelayTransport extends ForwardingTransport {
 
   /**
    * Identifies this node to the members that it reaches only through a relay (rule K3). Repeated
-   * from time to time, because a member may have been restarted.
+   * periodically, because a member may have been restarted.
    */
   private void introduce() {
     for (NodeId member : reported.hops().keySet()) {
@@ -160,7 +160,7 @@ final class RelayTransport extends ForwardingTransport {
     }
   }
 
-  /** Receives messages for this node, and passes on those for other members. */
+  /** Receives messages for this node, and relays those for other members. */
   private final class Relay extends ForwardingReceiver {
     Relay(Receiver receiver) {
       super(receiver);
@@ -192,8 +192,8 @@ final class RelayTransport extends ForwardingTransport {
     }
 
     /**
-     * Passes a message on. Each link must bring it closer to its target, so that no message travels
-     * in a circle (rule K2).
+     * Relays a message. Each hop must bring it closer to its target, which prevents routing loops
+     * (rule K2).
      */
     private void pass(Relayed relayed) {
       Routes.Route route = routes.to(relayed.to());
@@ -216,10 +216,10 @@ final class RelayTransport extends ForwardingTransport {
     }
 
     /**
-     * Records the process of a member that identified itself through a relay (rule K3). If this
-     * node has a direct link with the member, another process under its id runs on a copy of the
-     * directory, because a restarted member would have lost its links. The copy is rejected when it
-     * connects directly.
+     * Records the process of a member that identified itself through a relay (rule K3). Ignores the
+     * introduction if this node has a direct link with the member: a restart would have broken that
+     * link, so a different process with the same id must be running on a copy of the data
+     * directory. The copy is rejected when it connects directly.
      */
     private void meet(Identity shown) {
       NodeId node = shown.node();

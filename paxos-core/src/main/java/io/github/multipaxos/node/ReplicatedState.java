@@ -42,8 +42,8 @@ final class ReplicatedState<C, R> {
   /**
    * Creates a state that reports its calls of application code to {@code userCode}.
    *
-   * @param first the members of the first epoch; {@link ClusterConfiguration#UNKNOWN} if the node
-   *     need not have been started with them
+   * @param first the members of the first epoch; {@link ClusterConfiguration#UNKNOWN} if the node's
+   *     member list may differ from them
    */
   ReplicatedState(NodeSettings<C, R> settings, UserCode userCode, ClusterConfiguration first) {
     this.isWitness = settings.isWitness();
@@ -74,7 +74,7 @@ final class ReplicatedState<C, R> {
     return configuration;
   }
 
-  /** Returns the hashes over all decrees after earlier slots. Called by any thread. */
+  /** Returns past values of the rolling hash. Called by any thread. */
   PrefixHashes prefixes() {
     return prefixes;
   }
@@ -136,7 +136,7 @@ final class ReplicatedState<C, R> {
     }
   }
 
-  /** Throws an error that is not the application's fault, such as a full heap. */
+  /** Rethrows an error that affects the whole process, such as an {@link OutOfMemoryError}. */
   private static void rethrowFatal(Throwable thrown) {
     if (thrown instanceof Error error && FailStop.isFatal(error)) {
       throw error;
@@ -200,7 +200,7 @@ final class ReplicatedState<C, R> {
     return applied.contains(id);
   }
 
-  /** Captures the current state. An exception of the application reaches the caller. */
+  /** Captures the current state. Exceptions from the state machine propagate to the caller. */
   Checkpoint capture() {
     return new Checkpoint(
         configuration,
@@ -214,8 +214,8 @@ final class ReplicatedState<C, R> {
   }
 
   /**
-   * Checks that a snapshot of the first epoch belongs to the members with which this node was
-   * started. The members of later epochs are known from the log and from snapshots alone.
+   * Checks that a snapshot of the first epoch has the same members as those with which this node
+   * was started. The members of later epochs are known from the log and from snapshots alone.
    */
   private void requireSameMembers(ClusterConfiguration from) throws StateMachineFailure {
     boolean isFirstEpoch = from.epoch() == 0 && configuration.epoch() == 0;
@@ -245,7 +245,7 @@ final class ReplicatedState<C, R> {
     }
   }
 
-  /** Replaces the state by that of a snapshot, whose bytes have been checked. */
+  /** Replaces the state with that of a snapshot whose checksum has been verified. */
   void restore(InputStream in) throws StateMachineFailure {
     try (DataInputStream data = new DataInputStream(in)) {
       Checkpoint from = readCheckpoint(data);

@@ -20,26 +20,26 @@ import org.jspecify.annotations.Nullable;
  * <p>Covers null, strings, boxed primitives, enums by name, and arrays, records, lists, sets, maps
  * and optionals of these. All other objects have the hash 0, because their hash codes may differ
  * between processes, and a false alarm would stop a healthy node. A digest of the state machine can
- * still find such a difference. The way to hash a class is chosen once and cached.
+ * still find such a difference. The hash function for each class is chosen once and cached.
  */
 final class ResultHash {
 
   /**
-   * The version of these hashes. Must be raised, up to 2<sup>28</sup>, in a release that hashes any
-   * result differently. Nodes are upgraded one after the other, and hashes of different versions
-   * are not compared.
+   * The version of these hashes. Must not exceed 2<sup>28</sup>, and must be increased in a release
+   * that hashes any result differently. Nodes are upgraded one at a time, and hashes of different
+   * versions are not compared.
    */
   static final int VERSION = 0;
 
   /**
-   * The maximum number of elements hashed. Of a longer list only the beginning is hashed, and of a
-   * larger set or map only the size.
+   * The maximum number of elements hashed. For a longer list, only the size and the first elements
+   * are hashed; for a larger set or map, only the size.
    */
   private static final int MOST_ELEMENTS = 16;
 
   private static final int MOST_LEVELS = 4;
 
-  /** Stands for null and for values nested too deeply; unlikely to be the hash of any other. */
+  /** The hash of null and of values nested too deeply; unlikely to collide with other hashes. */
   private static final long ABSENT = 0x6E756C6C;
 
   private static final ClassValue<Hasher> HASHERS =
@@ -77,7 +77,7 @@ final class ResultHash {
         || type == Boolean.class
         || type == Character.class
         || (Number.class.isAssignableFrom(type) && type.getPackageName().equals("java.lang"))) {
-      return (value, levels) -> value.hashCode(); // specified in their documentation
+      return (value, levels) -> value.hashCode(); // the JDK specifies these hash codes
     } else if (Enum.class.isAssignableFrom(type)) {
       return (value, levels) -> ((Enum<?>) value).name().hashCode();
     } else if (type == byte[].class) {
@@ -152,7 +152,7 @@ final class ResultHash {
             .map(RecordComponent::getAccessor)
             .toArray(Method[]::new);
     for (Method accessor : accessors) {
-      if (!accessor.trySetAccessible()) { // of a module that is not open to this one
+      if (!accessor.trySetAccessible()) { // the record's module is not open to this one
         return (value, levels) -> 0;
       }
     }

@@ -120,8 +120,9 @@ final class Routes {
   }
 
   /**
-   * Adds a route if it is the shortest so far. The routes to a stopped node grow longer with each
-   * exchange of reports, until they exceed the longest possible route and are dropped.
+   * Adds a route if it is the shortest so far. The routes to a stopped node count to infinity: they
+   * grow longer with each exchange of reports, until they exceed the longest possible route and are
+   * dropped.
    */
   private void consider(SortedMap<NodeId, Route> found, NodeId to, NodeId via, int hops) {
     Route known = found.get(to);
@@ -135,9 +136,9 @@ final class Routes {
 
   /**
    * Finds the members without links to an accept quorum. The links of a member that is reached only
-   * through a relay are not known, so it counts as one of them. A leader with links to an accept
-   * quorum keeps its leadership, however many other members it does not reach. A leader without
-   * such links keeps it too if no neighbour that may lead has them.
+   * through a relay are not known, so it counts as isolated. A leader with links to an accept
+   * quorum keeps its leadership, however many other members it does not reach. So does a leader
+   * without those links, unless a neighbour that is eligible to lead has them.
    */
   private SortedSet<NodeId> findIsolated(SortedSet<NodeId> direct, SortedSet<NodeId> reached) {
     SortedSet<NodeId> isolated = new TreeSet<>(reached);

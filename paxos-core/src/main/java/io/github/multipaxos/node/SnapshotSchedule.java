@@ -8,9 +8,9 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 
 /**
- * Decides when to take a snapshot: when the slots applied since the last one take enough space in
- * the log, or when a caller requests one. At most one snapshot is written at a time. Any thread may
- * request a snapshot; everything else is done by the thread that applies decrees.
+ * Decides when to take a snapshot: when the slots applied since the last one reach the size limit
+ * of the log, or when a caller requests one. At most one snapshot is written at a time. Any thread
+ * may request a snapshot; everything else is done by the thread that applies decrees.
  */
 final class SnapshotSchedule {
 
@@ -25,15 +25,15 @@ final class SnapshotSchedule {
   /** The maximum space that a log is expected to use for a slot, in addition to its decree. */
   private static final int SLOT_OVERHEAD_BYTES = 1 << 15;
 
-  /** After a failed attempt, the log may grow by this fraction of the limit before the next one. */
+  /** A failed snapshot is retried once the log has grown by the limit divided by this number. */
   private static final int RETRIES_PER_LIMIT = 4;
 
   private final long everyBytes;
   private final LongBinaryOperator storedBytes;
   private volatile CompletableFuture<Long> writing = CompletableFuture.completedFuture(0L);
-  private long lastSlot; // of the last snapshot, which may still be being written
-  private long bytes; // that the log takes for the slots since then
-  private long dueBytes; // how many of them make the next snapshot due
+  private long lastSlot; // the slot of the last snapshot, which may still be in progress
+  private long bytes; // the log space used since that slot
+  private long dueBytes; // the next snapshot is due when bytes reaches this value
   private long slotBefore; // lastSlot and bytes when the last snapshot was begun
   private long bytesBefore;
   private long askedSlot; // the slot at which the log was last queried
@@ -55,7 +55,7 @@ final class SnapshotSchedule {
     this.lastSlot = lastSlot;
   }
 
-  /** Requests a snapshot. All requests made before it is begun share it. */
+  /** Requests a snapshot. All requests made before it starts are served by the same snapshot. */
   synchronized CompletableFuture<Long> ask() {
     if (closed != null) {
       return CompletableFuture.failedFuture(closed);
@@ -71,8 +71,8 @@ final class SnapshotSchedule {
   /**
    * Counts an applied slot. Only the log knows how much space a slot takes: a single small decree
    * takes far more on disk than its own size, and a small command in a large batch takes less than
-   * in memory. Because the log has to search its index, it is queried rarely while the limit is far
-   * away. Between two queries, the size of each decree is added.
+   * in memory. Because the log has to search its index, it is queried rarely until the size
+   * approaches the limit. Between two queries, the size of each decree is added.
    */
   void onApplied(long slot, long decreeBytes) {
     if (writing.isCompletedExceptionally()) {
@@ -150,7 +150,7 @@ final class SnapshotSchedule {
     return waiting == null ? new CompletableFuture<>() : waiting;
   }
 
-  /** Fails the requested snapshots, and all later requests, because the node closes. */
+  /** Fails pending and future snapshot requests, because the node is closing. */
   void close(RejectedException why) {
     synchronized (this) {
       closed = why;

@@ -39,8 +39,9 @@ import org.slf4j.Logger;
  * fetched one, and deletes those that are no longer needed. This work runs on executors, never on
  * the protocol thread.
  *
- * <p>Two snapshots are kept, and the log from the older one on. If the newest one is damaged, the
- * node continues from the other (rule L8). A snapshot that a peer is fetching is kept for longer.
+ * <p>Two snapshots are kept, along with the log after the older one. If the newest one is damaged,
+ * the node falls back to the older one (rule L8). A snapshot that a peer is fetching is kept for
+ * longer.
  */
 final class Snapshots {
 
@@ -50,8 +51,8 @@ final class Snapshots {
 
   /**
    * The minimum time for which a snapshot is kept for a peer that has stopped requesting parts. If
-   * the peer had been fetching for longer than this, the snapshot is kept for as long as the peer
-   * had been fetching: it may be restarting, and will need the rest of the same snapshot.
+   * the transfer had been running for longer than this, its duration is used instead: the peer may
+   * be restarting, and will need the rest of the same snapshot.
    */
   private static final long LEAST_PIN_NANOS = 10_000_000_000L;
 
@@ -65,8 +66,8 @@ final class Snapshots {
   private final Consumer<Event> inbox;
 
   /**
-   * Snapshots that the disk failed to read. They are ignored but not deleted, because the disk may
-   * be able to read them later.
+   * Snapshots that could not be read. They are ignored but not deleted, because the I/O error may
+   * be transient.
    */
   private final Set<SnapshotId> unreadable = ConcurrentHashMap.newKeySet();
 
@@ -182,7 +183,7 @@ final class Snapshots {
       long compactThrough = retain();
       inbox.accept(new Event.SnapshotTaken(snapshot.slot(), compactThrough));
       written.complete(snapshot.slot());
-    } catch (IOException | RuntimeException | Error e) { // application code may throw any
+    } catch (IOException | RuntimeException | Error e) { // application code may throw these
       LOG.warn(
           "cannot write a snapshot, the node continues slot={} cause={}",
           checkpoint.slot(),
@@ -210,8 +211,8 @@ final class Snapshots {
   }
 
   /**
-   * Fetches a newer snapshot than those on this node, on a witness, which cannot take any (rule
-   * L14). The future completes with its slot. Called by the apply thread.
+   * Fetches a newer snapshot for a witness, which cannot take its own (rule L14). The future
+   * completes with its slot. Called by the apply thread.
    */
   void fetch(CompletableFuture<Long> written) {
     fetched = written;
@@ -219,9 +220,9 @@ final class Snapshots {
   }
 
   /**
-   * Lets a fetched snapshot replace older snapshots and the log before it, on a witness that has
-   * learnt these slots already. Does nothing if its history differs from that of this node, which
-   * then stops.
+   * Lets a witness delete older snapshots and compact its log, using a fetched snapshot of slots
+   * that it has already learnt. Stops the node instead if the snapshot's history differs from its
+   * own.
    */
   void adopt(SnapshotId snapshot, HistoryCheck history, LongSupplier appliedThrough) {
     run(
@@ -232,7 +233,7 @@ final class Snapshots {
             if (history.isThatOf(snapshot, Checkpoint.readFrom(new DataInputStream(in)))) {
               LOG.info("keeps snapshot slot={} bytes={}", snapshot.slot(), snapshot.bytes());
               newest = snapshot;
-              // The log is read again for what has not been applied yet.
+              // Slots that have not been applied yet must stay in the log.
               long compactThrough = Math.min(retain(), appliedThrough.getAsLong());
               inbox.accept(new Event.SnapshotTaken(snapshot.slot(), compactThrough));
             }
@@ -265,7 +266,7 @@ final class Snapshots {
     long compactThrough = all.size() < KEPT ? 0 : all.get(KEPT - 1).slot();
     for (int i = KEPT; i < all.size(); i++) {
       if (pinned.contains(all.get(i))) {
-        compactThrough = all.get(i).slot(); // the peer needs the log after it next
+        compactThrough = all.get(i).slot(); // the peer will need the log after this slot
       } else {
         store.remove(all.get(i));
       }
@@ -358,7 +359,7 @@ final class Snapshots {
       isFailed = bytes == 0 && asked.part().size() > 0;
     } catch (IOException | RuntimeException e) {
       LOG.warn("cannot store a part of a snapshot slot={} cause={}", asked.snapshot().slot(), e, e);
-    } finally { // after any failure too: the protocol requests no other part before this event
+    } finally { // even after a failure: the protocol waits for this event to continue
       inbox.accept(new Event.PartKept(asked.snapshot(), bytes, isFailed, configuration));
     }
   }

@@ -63,7 +63,7 @@ final class StartedMachines {
     }
   }
 
-  /** Records that the state of a state machine may change before the start has succeeded. */
+  /** Marks a state machine as possibly modified, so that it cannot be reused if the start fails. */
   static void touch(StateMachine<?, ?> machine) {
     STARTED.replace(new Identity(machine), true);
   }

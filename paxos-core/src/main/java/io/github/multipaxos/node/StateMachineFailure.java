@@ -3,7 +3,8 @@ package io.github.multipaxos.node;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Thrown if the application's state machine or codec has thrown an exception, which stops the node.
+ * Thrown if the state machine or codec throws an exception, or if this node cannot apply a decree
+ * or restore a snapshot. The node then stops.
  */
 final class StateMachineFailure extends Exception {
   private static final long serialVersionUID = 1L;

@@ -27,7 +27,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 
 /**
- * Publishes the state of the replica after the last turn, and the connections, to all threads.
+ * Publishes the connection status and the replica's state as of the last turn to all threads.
  * Reports changes as events; a change of role comes before a change of leader.
  */
 final class StatusView {
@@ -78,7 +78,7 @@ final class StatusView {
     setMembers(members.ids());
   }
 
-  /** Sets the members of the cluster, whose connections are to be shown. */
+  /** Sets the members whose connection status is reported. */
   private void setMembers(Collection<NodeId> members) {
     SortedSet<NodeId> now = new TreeSet<>(members);
     isMember = now.remove(self);
@@ -137,7 +137,7 @@ final class StatusView {
             new SnapshotTransfer(fetching.slot(), replica.fetchedBytes(), fetching.bytes()));
   }
 
-  /** Shows the node as stopped from now on, whatever the last state of the replica was. */
+  /** Reports the node as stopped from now on, whatever the last state of the replica was. */
   void stop() {
     isStopped = true;
   }
@@ -179,7 +179,7 @@ final class StatusView {
    * Returns what this node knows about each other member.
    *
    * @param addresses returns the address of a member
-   * @param transport knows the connections
+   * @param transport provides connection problems and traffic counters
    */
   SortedMap<NodeId, PeerStatus> peers(Function<NodeId, String> addresses, Transport transport) {
     SortedMap<NodeId, PeerStatus> now = new TreeMap<>();

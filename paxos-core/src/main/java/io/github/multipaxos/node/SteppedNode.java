@@ -18,11 +18,11 @@ import java.util.function.Function;
 
 /**
  * A node without threads, for simulators. It has the same components as a {@link ThreadedNode}, but
- * each of them works only when the simulator calls the corresponding method. All methods are called
+ * each of them runs only when the simulator calls the corresponding method. All methods are called
  * by one thread.
  *
- * <p>Some exceptions stop a {@link ThreadedNode} although neither the disk nor the state machine
- * has failed. The methods of this class throw them, so that the simulator notices the defect.
+ * <p>An unexpected exception, which is caused by neither the disk nor the state machine, stops a
+ * {@link ThreadedNode}. This class propagates it instead, so that the simulator detects the bug.
  *
  * @param <C> the command type
  * @param <R> the result type
@@ -40,9 +40,9 @@ public final class SteppedNode<C, R> {
    *
    * @param reader runs the tasks for which a {@link ThreadedNode} has background threads
    * @param observer is called after each step
-   * @param appliesInline asked during each turn that has something to apply: whether the turn
-   *     applies it, as in a {@link ThreadedNode} whose state machine is fast; otherwise {@link
-   *     #apply} does
+   * @param appliesInline called in each turn that has work for the applier. If it returns true, the
+   *     turn does the work inline, as a {@link ThreadedNode} with a fast state machine does;
+   *     otherwise the work waits for {@link #apply}
    * @throws IOException if the log cannot be opened or the node cannot listen on its address
    */
   public static <C, R> SteppedNode<C, R> start(
@@ -124,7 +124,7 @@ public final class SteppedNode<C, R> {
     return parts.applier().isUpToDate();
   }
 
-  /** Fails the operations whose deadline has passed, as the watch thread does. */
+  /** Fails the operations whose deadline has passed, as the watchdog thread does. */
   public void watch() {
     parts.clientOperations().failOverdue();
   }
@@ -139,7 +139,7 @@ public final class SteppedNode<C, R> {
     return parts.ticks().nanosUntil(tick);
   }
 
-  /** Returns the identity of the node, including its boot. */
+  /** Returns the identity of the node, including its boot count. */
   public Identity identity() {
     return parts.identity();
   }
@@ -163,7 +163,7 @@ public final class SteppedNode<C, R> {
     transferLeadership(NodeId.NOBODY);
   }
 
-  /** Makes the next turn, which must be the last one, answer all operations in flight. */
+  /** Makes the next turn, which must be the last one, complete all operations in flight. */
   public void endClose() {
     parts.inbox().put(new Event.Closing());
   }

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class Stopwatch implements DurableLog.SyncListener {
 
-  /** The start time that stands for a duration that is not measured. */
+  /** A sentinel start time: the duration is not being measured. */
   private static final long OFF = Long.MIN_VALUE;
 
   private final TimeSource time;

@@ -8,7 +8,7 @@ public interface TimeSource {
   /** The clocks of this machine. */
   TimeSource SYSTEM = withWallClock(InstantSource.system());
 
-  /** Returns this machine's monotonic clock with another wall clock. */
+  /** Returns a time source that combines the system's monotonic clock with the given wall clock. */
   static TimeSource withWallClock(InstantSource wallClock) {
     return new TimeSource() {
       @Override
@@ -27,8 +27,8 @@ public interface TimeSource {
   long nanos();
 
   /**
-   * Returns the wall clock in milliseconds since the epoch. An operator may set it to any value at
-   * any time.
+   * Returns the wall clock in milliseconds since the Unix epoch. An operator may set it to any
+   * value at any time.
    */
   long wallMillis();
 }

@@ -21,25 +21,25 @@ final class UserCode {
   /** The stack trace of the first proposal made inside the state machine or a query. */
   private final AtomicReference<@Nullable Throwable> proposedInside = new AtomicReference<>();
 
-  private boolean hasToldProposedInside; // used only by the watch thread
+  private boolean hasToldProposedInside; // used only by the watchdog thread
 
   UserCode(NodeSettings<?, ?> node) {
     this.node = node;
   }
 
-  /** Returns the activity of the application's state machine. */
+  /** Returns the activity that tracks calls to the state machine. */
   Activity stateMachine() {
     return stateMachine;
   }
 
-  /** Returns the activity of queries. */
+  /** Returns the activity that tracks queries. */
   Activity queries() {
     return queries;
   }
 
   /**
-   * Returns the activity of callbacks on the results of commands, which run on the thread that
-   * applies the commands.
+   * Returns the activity that tracks the callbacks of proposals and reads, which run on the thread
+   * that applies the commands.
    */
   Activity callbacks() {
     return callbacks;
@@ -50,7 +50,7 @@ final class UserCode {
     return snapshots;
   }
 
-  /** Returns the activity of the protocol's turns, which also run callbacks. */
+  /** Returns the activity that tracks protocol turns, which also run callbacks. */
   Activity turns() {
     return turns;
   }

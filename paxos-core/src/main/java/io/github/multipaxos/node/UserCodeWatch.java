@@ -19,7 +19,8 @@ final class UserCodeWatch {
   private static final int FIRST_REPORT = 8;
 
   /**
-   * The number of checks before a slow snapshot is reported, for which no caller waits: 30 seconds.
+   * The number of checks before a stalled snapshot is reported: 30 seconds. Higher than for other
+   * code, because a snapshot does not delay proposals or reads.
    */
   private static final int SNAPSHOT_REPORT = 300;
 
@@ -107,7 +108,7 @@ final class UserCodeWatch {
       this.firstReport = firstReport;
     }
 
-    /** Returns whether the call takes long, and reports that at increasing intervals. */
+    /** Returns whether the current call is stalled, and logs the stall at increasing intervals. */
     boolean look(BiConsumer<String, Throwable> log) {
       long now = activity.changes();
       if (now != changes || now % 2 == 0) {

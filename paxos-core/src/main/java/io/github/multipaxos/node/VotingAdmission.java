@@ -15,7 +15,7 @@ import org.slf4j.Logger;
 
 /**
  * Tracks which peers must still confirm this node's new data directory (rule N4). A peer confirms
- * that it has never met another directory under this node's id. When all peers have done so, the
+ * that it has never seen another directory under this node's id. When all peers have done so, the
  * node records this durably, and never asks for confirmations again.
  */
 final class VotingAdmission {
@@ -29,10 +29,10 @@ final class VotingAdmission {
   private volatile SortedSet<NodeId> view = Collections.emptySortedSet();
 
   /**
-   * Creates the admission of a node that has just started.
+   * Creates the admission state of a node that has just started.
    *
-   * @param isJoining whether the node joins a cluster that exists. It votes when a change of the
-   *     members names its data directory, whatever its peers confirm
+   * @param isJoining whether the node joins an existing cluster. A joining node may vote once a
+   *     membership change records its data directory, regardless of confirmations from peers
    */
   VotingAdmission(Identity self, Members members, boolean isJoining, PeerMemory memory) {
     this.self = self;
@@ -51,7 +51,7 @@ final class VotingAdmission {
    * Checks that no peer has permanently rejected the data directory. Without this check, the peers
    * might accept the directory after enough restarts, when its boot count has caught up.
    *
-   * @throws IOException if one has
+   * @throws IOException if a peer has rejected it
    */
   static void requireNotRejected(NodeId self, PeerMemory memory) throws IOException {
     if (memory.isRejected()) {
@@ -65,14 +65,14 @@ final class VotingAdmission {
     }
   }
 
-  /** Returns whether the node may vote from its start. */
+  /** Returns whether the node may vote as soon as it starts. */
   boolean isAdmitted() {
     return isAdmitted;
   }
 
   /**
    * Handles the configuration of a new epoch. Returns whether it contains this node with its
-   * present directory, so that the node may vote.
+   * current data directory, so that the node may vote.
    */
   boolean onConfiguration(ClusterConfiguration configuration) {
     ConfiguredMember member = configuration.members().get(self.node());

@@ -1,5 +1,5 @@
 /**
- * Runs the protocol: threads, queues, deadlines, snapshots, and everything else around it.
+ * The runtime around the protocol: threads, queues, deadlines and snapshots.
  *
  * <ul>
  *   <li>The protocol thread takes events from the inbox, calls the replica and carries out the
@@ -10,8 +10,8 @@
  *       callers' futures.
  *   <li>The reader thread reads old decrees, votes and parts of snapshots from the disk for peers,
  *       and stores the parts of snapshots that peers send.
- *   <li>The snapshots thread writes snapshots, and deletes the snapshots and the log that they
- *       replace.
+ *   <li>The snapshots thread writes snapshots, and deletes the older snapshots and log segments
+ *       that they supersede.
  *   <li>The events thread calls the listener.
  *   <li>The watchdog thread fails operations whose deadline has passed while the protocol thread
  *       was stuck, reports application code that blocks another thread, and shuts the node down.
@@ -19,7 +19,7 @@
  *
  * <p>The components do not depend on these threads. {@link io.github.multipaxos.node.ThreadedNode}
  * runs each component on its thread. {@link io.github.multipaxos.node.SteppedNode} has no threads:
- * a simulator calls each component when it is to do its next piece of work.
+ * a simulator drives each component step by step.
  *
  * <p>The log and the transport have threads of their own. The transport's threads put messages into
  * the inbox. The log's thread sends vows, as soon as their records are durable.

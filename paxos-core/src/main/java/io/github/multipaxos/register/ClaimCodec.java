@@ -36,7 +36,7 @@ final class ClaimCodec implements Codec<Claim> {
     int keyBytes = Short.toUnsignedInt(bytes.getShort());
     String key = KeyEncoding.decode(bytes.slice(bytes.position(), keyBytes));
     bytes.position(bytes.position() + keyBytes);
-    byte[] value = new byte[bytes.remaining()]; // a copy, so that the batch can be collected
+    byte[] value = new byte[bytes.remaining()]; // a copy, so that the batch is not retained
     bytes.get(value);
     return new Claim(key, Bytes.wrap(value));
   }

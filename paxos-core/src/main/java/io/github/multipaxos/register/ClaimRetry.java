@@ -10,8 +10,8 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Retries one call until it returns an answer or the timeout has passed. Only for calls that may be
- * repeated without harm, such as a {@link Claim}.
+ * Retries one call until it returns an answer or the timeout has passed. Only for idempotent calls,
+ * such as a {@link Claim}.
  *
  * <p>The final exception covers all attempts together: if any of them may have been applied, the
  * outcome is unknown, even if the last attempt was certainly not applied.
@@ -35,8 +35,8 @@ final class ClaimRetry<A, V> {
   private boolean mayHaveHappened;
 
   /**
-   * Creates a retry. The first delay before a retry is one tick; each further delay is twice as
-   * long, up to the retransmission interval.
+   * Creates a retry loop with exponential backoff. The first delay before a retry is one tick; each
+   * further delay is twice as long, up to the retransmission interval.
    */
   ClaimRetry(
       Function<Duration, CompletableFuture<A>> question,

@@ -48,7 +48,7 @@ final class RegisterMachine implements StateMachine<Claim, Bytes> {
   }
 
   /**
-   * Replaces the whole state by that of a snapshot. If it throws an exception, the state is
+   * Replaces the whole state with that of a snapshot. If it throws an exception, the state is
    * unchanged.
    */
   @Override

@@ -39,7 +39,7 @@ final class RegisterSnapshot {
     data.write(bytes);
   }
 
-  /** Reads a snapshot that {@link #write} has written, and no bytes after it. */
+  /** Reads a snapshot that {@link #write} has written, without consuming any bytes after it. */
   static NavigableMap<String, Bytes> read(InputStream in) throws IOException {
     try {
       return read(new DataInputStream(in));

@@ -19,21 +19,20 @@ import java.util.concurrent.CompletableFuture;
 
 /**
  * A replicated map in which the first value of a key is final (consensus on one value per key).
- * {@link #decide} proposes a value for a key, and returns the value that the key has: the first
- * value that was ever proposed for it. All callers on all nodes get the same value, however often
- * they ask. Thread-safe.
+ * {@link #decide} proposes a value for a key, and returns the key's final value: the first one that
+ * was chosen for it. All callers on all nodes get the same value, however often they ask.
+ * Thread-safe.
  *
  * <p>An instance is one member of a cluster: a {@link PaxosNode} with its own state machine. The
  * rules of {@code PaxosNode} for futures and their threads apply.
  *
- * <p>If this node knows that a key is decided, it answers without messages and without the disk,
- * because the value is final. Deciding a new key costs one round of messages to a quorum and one
- * disk sync.
+ * <p>If this node knows that a key is decided, it answers without network or disk I/O, because the
+ * value is final. Deciding a new key costs one round of messages to a quorum and one disk sync.
  *
- * <p>Values cannot be changed or deleted, and the number of keys is not limited. Every key stays in
- * the log and in the memory of every node, with its value and about 120 bytes of overhead: a
- * million keys of 20 bytes with values of 100 bytes take about 240 MB. If your application creates
- * keys without end, use a {@code PaxosNode} with a state machine that can delete entries.
+ * <p>Values cannot be changed or deleted, and the number of keys is not limited. Every key stays on
+ * disk and in memory on every node, with its value and about 120 bytes of overhead: a million keys
+ * of 20 bytes with values of 100 bytes take about 240 MB. If your application creates an unbounded
+ * number of keys, use a {@code PaxosNode} with a state machine that can delete entries.
  *
  * @param <V> the type of the values
  */
@@ -72,8 +71,8 @@ public final class WriteOnceRegister<V> implements AutoCloseable {
 
   /**
    * Returns a builder for a register whose values are serialized by the given codec. The codec
-   * encodes on the calling thread and decodes on any thread. An exception that it throws reaches
-   * only the caller.
+   * encodes on the calling thread and decodes on any thread. An exception that it throws fails only
+   * that call, and does not stop the node.
    */
   public static <V> Builder<V> builder(Codec<V> codec) {
     return new Builder<>(codec);
@@ -88,15 +87,15 @@ public final class WriteOnceRegister<V> implements AutoCloseable {
   }
 
   /**
-   * Proposes a value for a key, and returns the value that the key has: the given value, or another
-   * value that was proposed earlier. To find out which, compare the result with {@code value}.
+   * Proposes a value for a key, and returns the key's final value: the given value, or another
+   * value that was chosen first. To find out which, compare the result with {@code value}.
    *
-   * <p>If the outcome of an attempt is unknown, the register retries until the timeout, because a
-   * repeated claim does no harm. The future therefore fails only if the timeout has passed, the
-   * node is closed or the value is too large: with a {@link RejectedException} if this call
-   * certainly did not set the value, and with an {@link
-   * io.github.multipaxos.OutcomeUnknownException} if it may have set it or may still set it. In
-   * both cases it is safe to call this method again.
+   * <p>If the outcome of an attempt is unknown, the register retries until the timeout, because
+   * claims are idempotent. The future therefore fails only if the timeout has passed, the value is
+   * too large, or the node accepts no commands, for instance because it is closed or its disk is
+   * full. It fails with a {@link RejectedException} if this call certainly did not set the value,
+   * and with an {@link io.github.multipaxos.OutcomeUnknownException} if it may have set it or may
+   * still set it. In both cases it is safe to call this method again.
    *
    * @param key at least one character, at most {@link #KEY_BYTES_LIMIT} bytes in UTF-8
    * @param value at most {@link #VALUE_BYTES_LIMIT} bytes when encoded; encoded before this method
@@ -188,7 +187,7 @@ public final class WriteOnceRegister<V> implements AutoCloseable {
       this.codec = codec;
     }
 
-    /** Sets the id of this node. Required, and one of the members. */
+    /** Sets the id of this node. Required; the id must be in the member list. */
     public Builder<V> self(int id) {
       node.self(id);
       return this;

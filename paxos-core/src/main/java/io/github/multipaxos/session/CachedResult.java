@@ -5,7 +5,7 @@ import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The remembered result of a command that was applied. Immutable.
+ * The cached result of a command that was applied. Immutable.
  *
  * @param number the position in the order in which results were cached, from 1; 0 if the result has
  *     been dropped

@@ -11,7 +11,7 @@ import java.nio.ByteBuffer;
 
 /**
  * Encodes session commands: one byte for the version of the format, one byte for the kind of
- * command, the numbers of the command, and last the application's command, if there is one.
+ * command, the command's numeric fields, and finally the application's command, if there is one.
  *
  * @param <C> the application's command type
  */

@@ -5,7 +5,7 @@ import java.util.regex.Pattern;
 
 /**
  * The id of a session: the slot in which it was opened, and its index among the sessions opened in
- * that slot. A slot is applied only once, so ids are unique, also after leader changes and
+ * that slot. A slot is applied only once, so ids are unique, even across leader changes and
  * restarts.
  *
  * @param slot the slot of the command that opened the session; at least 1

@@ -3,13 +3,13 @@ package io.github.multipaxos.session;
 /**
  * The limits for all sessions of a cluster. They determine the results of commands, so they must be
  * the same on every node and must never change during the life of the cluster. A node does not
- * restore a snapshot that was taken with other limits.
+ * restore a snapshot that was taken with different limits.
  *
  * @param maxBytes the approximate memory for all sessions, which is also their size in a snapshot.
  *     One half is for sessions: when it is full, no session can be opened. The other half is for
  *     results: when it is full, the oldest results are dropped
- * @param maxResultBytes the size of the largest result that is stored for retries. Of a larger
- *     result the session remembers only that the command was applied
+ * @param maxResultBytes the size of the largest result that is stored for retries. For a larger
+ *     result, the session remembers only that the command was applied
  * @param maxInFlightCommands the maximum difference between a sequence and the client's
  *     acknowledged sequence, and therefore the maximum number of commands of one session in flight.
  *     A higher value takes more memory for each session
@@ -22,7 +22,7 @@ public record SessionLimits(
   /** The approximate size of a session without results. */
   static final int SESSION_BYTES = 256;
 
-  /** The approximate size of a remembered sequence without the bytes of its result. */
+  /** The approximate overhead of a cached result, excluding its payload. */
   static final int SEQUENCE_BYTES = 224;
 
   private static final int MOST_SEQUENCES = 1 << 16;
@@ -67,22 +67,22 @@ public record SessionLimits(
     return new SessionLimits(64L << 20, 64 << 10, 32, 60L * 60 * 1000);
   }
 
-  /** Returns a copy with another {@link #maxBytes}. */
+  /** Returns a copy with a different {@link #maxBytes}. */
   public SessionLimits withMaxBytes(long bytes) {
     return new SessionLimits(bytes, maxResultBytes, maxInFlightCommands, maxTtlMillis);
   }
 
-  /** Returns a copy with another {@link #maxResultBytes}. */
+  /** Returns a copy with a different {@link #maxResultBytes}. */
   public SessionLimits withMaxResultBytes(int bytes) {
     return new SessionLimits(maxBytes, bytes, maxInFlightCommands, maxTtlMillis);
   }
 
-  /** Returns a copy with another {@link #maxInFlightCommands}. */
+  /** Returns a copy with a different {@link #maxInFlightCommands}. */
   public SessionLimits withMaxInFlightCommands(int sequences) {
     return new SessionLimits(maxBytes, maxResultBytes, sequences, maxTtlMillis);
   }
 
-  /** Returns a copy with another {@link #maxTtlMillis}. */
+  /** Returns a copy with a different {@link #maxTtlMillis}. */
   public SessionLimits withMaxTtlMillis(long millis) {
     return new SessionLimits(maxBytes, maxResultBytes, maxInFlightCommands, millis);
   }

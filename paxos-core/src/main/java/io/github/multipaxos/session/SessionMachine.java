@@ -42,11 +42,11 @@ public final class SessionMachine<C, R>
   private SessionTable table;
 
   /**
-   * Creates a state machine without sessions.
+   * Creates a state machine with no open sessions.
    *
    * @param machine the application's state machine
    * @param answers serializes results, which are stored for retries. A decoded result must equal
-   *     the encoded one
+   *     the original
    * @param limits the limits for sessions; the same on every node
    */
   public SessionMachine(StateMachine<C, R> machine, Codec<R> answers, SessionLimits limits) {

@@ -56,7 +56,7 @@ record SessionSnapshot(
     }
   }
 
-  /** Reads a session table, and no byte after it. */
+  /** Reads a session table without consuming any bytes after it. */
   static SessionTable read(DataInputStream in, SessionLimits limits) throws IOException {
     int format = in.readInt();
     if (format != FORMAT) {

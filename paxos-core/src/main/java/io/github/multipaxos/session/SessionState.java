@@ -63,7 +63,7 @@ final class SessionState {
     return answers.headMap(acknowledgedThrough, true);
   }
 
-  /** Returns the remembered result of a sequence, or null if it has not been applied. */
+  /** Returns the cached result of a sequence, or null if it has not been applied. */
   @Nullable CachedResult answer(long sequence) {
     return answers.get(sequence);
   }
@@ -72,7 +72,7 @@ final class SessionState {
     answers.put(sequence, answer);
   }
 
-  /** Returns the remembered results by sequence, all above the acknowledged one. */
+  /** Returns the cached results by sequence, all above the acknowledged one. */
   SortedMap<Long, CachedResult> answers() {
     return answers;
   }

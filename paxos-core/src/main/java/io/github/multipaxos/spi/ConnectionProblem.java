@@ -4,7 +4,7 @@ package io.github.multipaxos.spi;
  * Why a transport has no connection with a peer.
  *
  * @param kind the kind of problem
- * @param reason what happened, for operators; after a refusal also what to do
+ * @param reason what happened, for operators; for a refused connection, also how to fix it
  */
 public record ConnectionProblem(Kind kind, String reason) {
 
@@ -12,13 +12,18 @@ public record ConnectionProblem(Kind kind, String reason) {
   public enum Kind {
     /** No connection could be opened, or it was lost. */
     UNREACHABLE,
-    /** The peer runs, but refuses this node, for instance as a member of another cluster. */
+    /**
+     * The peer is running, but refuses this node, for instance because their cluster ids differ.
+     */
     REFUSED_BY_PEER,
-    /** The peer runs, but this node refuses it. */
+    /** The peer is running, but this node refuses it. */
     REFUSED;
   }
 
-  /** Returns whether one of the two nodes refuses the other. Starting the peer does not help. */
+  /**
+   * Returns whether one of the two nodes refuses the connection, which implies that the peer is
+   * running.
+   */
   public boolean isRefusal() {
     return kind != Kind.UNREACHABLE;
   }

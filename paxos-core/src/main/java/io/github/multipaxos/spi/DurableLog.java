@@ -29,7 +29,7 @@ public interface DurableLog extends AutoCloseable {
    * <p><b>Damage.</b> Where durable records are damaged or missing, {@code replay} receives a
    * {@link LogRecord.Lost} in their place. After it, and before any record of a later append, it
    * also receives a {@link LogRecord.Reached} with the highest ballot and slot that the lost
-   * records can have contained (rules D5 and D6). If the log cannot determine these, it must not
+   * records could have contained (rules D5 and D6). If the log cannot determine these, it must not
    * open.
    *
    * <p><b>Durability.</b> On return every replayed record is durable: records found only in the
@@ -50,8 +50,8 @@ public interface DurableLog extends AutoCloseable {
    * @param replay receives the records; an exception that it throws cancels the call
    * @param listener is notified of failures after opening
    * @throws IOException if the log cannot be opened, belongs to another cluster or node, has
-   *     recorded other voters, is in use by another process, or is so damaged that it cannot tell
-   *     what was promised. The message names the file and the next step
+   *     recorded other voters, is in use by another process, or is so damaged that the highest
+   *     promised ballot cannot be determined. The message names the file and the next step
    */
   Identity open(
       ClusterId cluster,
@@ -84,8 +84,8 @@ public interface DurableLog extends AutoCloseable {
    * Appends records as {@link #append} does, for a caller that has nothing else to do and can wait
    * for the disk for a short time. If no other write is in progress and the disk has been fast
    * recently, the log may make the records durable and run all due callbacks on the calling thread
-   * before it returns. This saves two thread switches. The log must not rely on the disk to be fast
-   * again.
+   * before it returns. This saves two thread switches. The log must not assume that the disk will
+   * stay fast.
    */
   default void appendNow(List<LogRecord> records, Runnable whenDurable) {
     append(records, whenDurable);
@@ -99,8 +99,9 @@ public interface DurableLog extends AutoCloseable {
   default void reportSyncs(SyncListener listener) {}
 
   /**
-   * Returns whether appended records wait for a shortage to end. In that time the node processes no
-   * events, as if it were paused, so that no more records accumulate. Called often, by any thread.
+   * Returns whether appended records cannot be written because of a resource shortage. While the
+   * log is stalled, the node processes no events, as if it were paused, so that no more records
+   * accumulate. Called often, by any thread.
    */
   default boolean isStalled() {
     return false;
@@ -109,7 +110,7 @@ public interface DurableLog extends AutoCloseable {
   /**
    * Reads the decrees of consecutive slots, beginning with {@code firstSlot}. For each slot it
    * returns the decree of the latest {@link LogRecord.Voted} or {@link LogRecord.Learnt}. Called by
-   * any thread, concurrently with appends; blocks for the disk.
+   * any thread, concurrently with appends; blocks on disk I/O.
    *
    * <p>Returns fewer decrees than requested if the next slot has no durable record, or if the
    * decrees would exceed {@code maxBytes}; but returns at least one, however large. The caller
@@ -128,9 +129,9 @@ public interface DurableLog extends AutoCloseable {
    * rules of {@link #read} apply. The node reads votes that it does not hold in memory, above the
    * slots that it knows to be chosen (rule A9).
    *
-   * @throws ShortageException if the log cannot be read for the moment; the caller tries again
-   * @throws IOException if a record cannot be read or fails its checksum; the message names file
-   *     and offset
+   * @throws ShortageException if the log cannot be read at the moment; the caller retries
+   * @throws IOException if a record cannot be read or fails its checksum; the message names the
+   *     file and the offset
    */
   List<Vote> readVotes(long firstSlot, long throughSlot, long maxBytes) throws IOException;
 
@@ -138,8 +139,7 @@ public interface DurableLog extends AutoCloseable {
    * Returns how many bytes of storage the records of these slots take, including padding and all
    * other data written between them. The node takes a snapshot when the sum reaches {@link
    * io.github.multipaxos.PaxosConfig#snapshotBytes()}, so an estimate must not be too low. A log
-   * that adds nothing to the bytes of the decrees may return 0, because the node counts those
-   * itself.
+   * without storage overhead may return 0, because the node counts the bytes of the decrees itself.
    *
    * <p>Called by any thread, rarely at first, and once for every 16 applied slots when the limit is
    * near. Must not wait for the disk. A slot is expected to take at most 32 KiB in addition to its
@@ -150,7 +150,7 @@ public interface DurableLog extends AutoCloseable {
   /**
    * Allows the log to delete its records of all slots up to {@code throughSlot} (rule L8). Called
    * by any thread, after {@link LogRecord.Compacted} of that slot is durable together with the
-   * promise and the chosen prefix; blocks for the disk.
+   * promise and the chosen prefix; blocks on disk I/O.
    *
    * <p>The log decides how much it deletes, and when. It must not delete a record of a higher slot,
    * nor that {@code Compacted} record or any record after it, and the records that it replays must
@@ -208,8 +208,8 @@ public interface DurableLog extends AutoCloseable {
 
     /**
      * Handles a resource shortage, such as a disk that is almost full or a process without free
-     * file descriptors: the log has room for the operations in flight but cannot prepare for more.
-     * Called by any thread, and repeated from time to time while the shortage lasts.
+     * file descriptors: the log has room for the operations in flight but cannot allocate more.
+     * Called by any thread, and repeated periodically while the shortage lasts.
      *
      * <p>The node rejects new commands from its own clients and transfers leadership to another
      * node (rule E6) until {@link #shortageEnded}. The log keeps trying.

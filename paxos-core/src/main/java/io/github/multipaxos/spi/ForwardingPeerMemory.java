@@ -5,15 +5,15 @@ import io.github.multipaxos.model.NodeId;
 import java.util.Optional;
 
 /**
- * Forwards every call to another memory of peers. A subclass overrides the methods whose behavior
- * it changes, and is returned by {@link ForwardingLog#peers}.
+ * Forwards every call to another {@link PeerMemory}. A subclass overrides the methods whose
+ * behavior it changes, and is installed by overriding {@link ForwardingLog#peers}.
  */
 public abstract class ForwardingPeerMemory implements PeerMemory {
 
-  /** The memory that receives the calls. */
+  /** The store that receives the calls. */
   protected final PeerMemory peers;
 
-  /** Creates a memory that forwards to the given one. */
+  /** Creates a store that forwards to the given one. */
   protected ForwardingPeerMemory(PeerMemory peers) {
     this.peers = peers;
   }

@@ -12,7 +12,7 @@ import java.util.SortedSet;
  */
 public abstract class ForwardingReceiver implements Transport.Receiver {
 
-  /** The receiver that receives the calls. */
+  /** The receiver to which calls are forwarded. */
   protected final Transport.Receiver receiver;
 
   /** Creates a receiver that forwards to the given one. */

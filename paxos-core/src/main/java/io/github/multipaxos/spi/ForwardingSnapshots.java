@@ -10,7 +10,7 @@ import java.util.Optional;
 
 /**
  * Forwards every call to another snapshot store. A subclass overrides the methods whose behavior it
- * changes, and is returned by {@link ForwardingLog#snapshots}.
+ * changes, and is installed by overriding {@link ForwardingLog#snapshots}.
  */
 public abstract class ForwardingSnapshots implements SnapshotStore {
 

@@ -5,7 +5,7 @@ import io.github.multipaxos.model.NodeId;
 import java.util.Optional;
 
 /**
- * Stores durably which data directories a node has seen of its peers, and whether its own directory
+ * Durably stores the identity of each peer's data directory, and whether this node's own directory
  * has been admitted to voting. Belongs to a {@link DurableLog}; the {@link Transport} consults it
  * in every handshake.
  *

@@ -7,8 +7,8 @@ import java.io.DataOutputStream;
 import java.io.IOException;
 
 /**
- * The beginning of the content of every snapshot: its format, and the members after its slot. Tools
- * and peers can read it without reading the state that follows.
+ * The header of every snapshot: its format version, and the cluster configuration as of its slot.
+ * Tools and peers can read it without reading the state that follows.
  */
 public final class SnapshotPreamble {
 
@@ -18,7 +18,7 @@ public final class SnapshotPreamble {
 
   private SnapshotPreamble() {}
 
-  /** Writes the beginning of a snapshot. */
+  /** Writes the header of a snapshot. */
   public static void write(ClusterConfiguration configuration, DataOutputStream out)
       throws IOException {
     out.writeInt(MAGIC);
@@ -29,9 +29,9 @@ public final class SnapshotPreamble {
   }
 
   /**
-   * Reads the members from the beginning of a snapshot.
+   * Reads the members from the header of a snapshot.
    *
-   * @throws IOException if another release has written it, or if it is damaged
+   * @throws IOException if the format version is not supported, or if the header is damaged
    */
   public static ClusterConfiguration read(DataInputStream in) throws IOException {
     int magic = in.readInt();

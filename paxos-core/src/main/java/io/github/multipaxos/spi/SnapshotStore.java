@@ -13,7 +13,7 @@ import java.util.Optional;
  * Stores the snapshots of a node: those that it takes and those that it downloads from peers. The
  * store treats a snapshot as bytes, and detects damaged ones by their checksum.
  *
- * <p>Called by several threads; blocks for the disk. If a snapshot operation fails, the node logs a
+ * <p>Called by several threads; blocks on disk I/O. If a snapshot operation fails, the node logs a
  * warning, continues, and retries later.
  */
 public interface SnapshotStore {
@@ -57,8 +57,8 @@ public interface SnapshotStore {
   /**
    * Returns how much of the incomplete download is stored; {@link PartialSnapshot#NONE} if there is
    * none. A node that has just started asks its peers for the rest. Without this method, it would
-   * fetch their newest snapshot from the beginning after each restart. If the node was restarted
-   * again and again before a transfer was complete, it would never catch up.
+   * fetch their newest snapshot from the beginning after each restart. A node that keeps restarting
+   * before a transfer completes would then never catch up.
    */
   PartialSnapshot incompleteDownload() throws IOException;
 
@@ -86,7 +86,7 @@ public interface SnapshotStore {
       };
     }
 
-    /** Makes the snapshot durable, and then lists it. */
+    /** Makes the snapshot durable, and then makes it visible in {@link SnapshotStore#list}. */
     SnapshotId finish() throws IOException;
 
     /** Discards the snapshot, unless it is finished. */

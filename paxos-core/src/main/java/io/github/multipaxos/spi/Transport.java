@@ -43,12 +43,12 @@ public interface Transport extends AutoCloseable {
       throws IOException;
 
   /**
-   * Replaces the members, because an epoch has begun or the operator has moved a node. The
-   * transport connects to new members and to new addresses. Connections that a former member has
-   * opened stay usable in both directions until it closes them, so that the former member can still
-   * learn that it was removed. A node that is not a member yet may connect in the same way. A
-   * transport between machines disconnects peers that do not support the {@linkplain Receiver#used
-   * versions} that the cluster uses now. Returns at once; called by one thread.
+   * Replaces the members, because an epoch has begun or the operator has changed the address of a
+   * node. The transport connects to new members and to new addresses. Connections that a former
+   * member has opened stay usable in both directions until it closes them, so that the former
+   * member can still learn that it was removed. A node that is not a member yet may connect in the
+   * same way. A network transport disconnects peers that do not support the {@linkplain
+   * Receiver#used versions} that the cluster uses now. Returns at once; called by one thread.
    *
    * @param members all members with their addresses, including this node if it is one
    */
@@ -57,7 +57,7 @@ public interface Transport extends AutoCloseable {
   /**
    * Queues a message for a peer and returns at once. Called by several threads. Messages from one
    * thread to one peer are sent in order. A message is dropped if the peer is not connected or its
-   * send buffer is full; the protocol retransmits what matters.
+   * send buffer is full; the protocol retransmits messages where necessary.
    */
   void send(NodeId to, Message message);
 
@@ -68,15 +68,15 @@ public interface Transport extends AutoCloseable {
   void flush();
 
   /**
-   * Continues reading after {@link Receiver#receive} returned false. Called by any thread, also
-   * when reading is not paused. A call made while {@code receive} is still running counts as well:
-   * reading is then not paused at all.
+   * Continues reading after {@link Receiver#receive} returned false. Called by any thread, even
+   * when reading is not paused. A call made while {@code receive} is still running also takes
+   * effect: reading is then not paused at all.
    */
   void resume();
 
   /**
    * Returns the event loop of the transport, if a single thread sends and receives everything and
-   * has capacity for more. The node then runs its protocol on that thread, so that messages need no
+   * has spare capacity. The node then runs its protocol on that thread, so that messages need no
    * thread switch. Called after {@link #start}.
    *
    * <p>Tasks run one at a time, between sending and receiving. A task submitted on the event loop
@@ -132,9 +132,9 @@ public interface Transport extends AutoCloseable {
     boolean receive(NodeId from, Message message);
 
     /**
-     * Returns the position up to which this node's log is durable (rule N8). A transport between
-     * machines reports it to its peers from time to time, and stores the positions reported by them
-     * in its {@link PeerMemory}. Called by any thread.
+     * Returns the position up to which this node's log is durable (rule N8). A network transport
+     * reports it to its peers periodically, and stores the positions reported by them in its {@link
+     * PeerMemory}. Called by any thread.
      */
     default LogPosition position() {
       return LogPosition.NONE;
@@ -151,16 +151,16 @@ public interface Transport extends AutoCloseable {
     }
 
     /**
-     * Returns the newest versions that this node supports. A transport between machines sends them
-     * to each peer when it connects. Called by any thread.
+     * Returns the newest versions that this node supports. A network transport sends them to each
+     * peer when it connects. Called by any thread.
      */
     default Versions supported() {
       return new Versions(Versions.NEWEST_LEVEL, 1);
     }
 
     /**
-     * Returns the versions that the cluster uses, as far as this node knows (rule M11). A transport
-     * between machines refuses peers that do not support them. Called by any thread.
+     * Returns the versions that the cluster uses, as far as this node knows (rule M11). A network
+     * transport refuses peers that do not support them. Called by any thread.
      */
     default Versions used() {
       return Versions.FIRST;

@@ -25,8 +25,7 @@ final class CommandRetry<C, R> {
   private static final long SHORTEST_NANOS = 50_000_000;
 
   /**
-   * The maximum timeout. The nanoseconds of a longer timeout may exceed the range of a {@code
-   * long}.
+   * The maximum timeout. A longer one could overflow a {@code long} when converted to nanoseconds.
    */
   private static final Duration LONGEST = Duration.ofDays(365);
 

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * A client session. Numbers its commands, proposes each until there is a reply or the timeout has
  * passed, and acknowledges results so that the cluster can delete them. Thread-safe. Commands that
- * are in flight at the same time are applied in any order.
+ * are in flight at the same time may be applied in any order.
  *
  * <pre>{@code
  * Session<Transfer, Balance> session =
@@ -124,7 +124,8 @@ public final class Session<C, R> {
    *
    * <p>The future fails with a {@link RejectedException} if the command was certainly not applied
    * and never will be, and with an {@link OutcomeUnknownException} if it may have been applied. In
-   * both cases the command is completed: if you pass it to this method again, it is a new command.
+   * both cases the session stops retrying: if you pass the command to this method again, it gets a
+   * new sequence and is not deduplicated.
    */
   public CompletableFuture<R> exec(C command) {
     long sequence = sequences.take();
@@ -185,7 +186,9 @@ public final class Session<C, R> {
     return CommandRetry.begin(cluster, timer, () -> command, timeout, false).outcome();
   }
 
-  /** Works as {@code thenApply}, but does not wrap exceptions, because callers check their type. */
+  /**
+   * Works like {@code thenApply}, but does not wrap exceptions, because callers check their type.
+   */
   private static <T, U extends @Nullable Object> CompletableFuture<U> after(
       CompletableFuture<T> outcome, Function<T, U> then) {
     CompletableFuture<U> result = new CompletableFuture<>();

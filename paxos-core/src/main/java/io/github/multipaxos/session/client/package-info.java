@@ -3,8 +3,9 @@
  * commands, retries them, and reports whether a command may have been applied when the timeout has
  * passed.
  *
- * <p>Clocks and threads are used only here. {@link io.github.multipaxos.session} defines what a
- * session is. Read {@link io.github.multipaxos.session.client.Session} first.
+ * <p>This is the only session code that uses clocks and threads. {@link
+ * io.github.multipaxos.session} defines what a session is. Read {@link
+ * io.github.multipaxos.session.client.Session} first.
  */
 @NullMarked
 package io.github.multipaxos.session.client;

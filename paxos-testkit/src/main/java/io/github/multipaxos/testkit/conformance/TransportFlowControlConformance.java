@@ -147,7 +147,7 @@ public interface TransportFlowControlConformance extends TransportFixture {
     }
   }
 
-  /** "Called by any thread, also when reading is not paused." */
+  /** "Called by any thread, even when reading is not paused." */
   @Test
   default void acceptsResumeWhileReadingIsNotPaused() throws Exception {
     Members members = newMembers(2);
@@ -162,7 +162,7 @@ public interface TransportFlowControlConformance extends TransportFixture {
   }
 
   /**
-   * "A call made while receive is still running counts as well." The node may call resume before
+   * "A call made while receive is still running also takes effect." The node may call resume before
    * the transport has seen the return value of receive; otherwise reading would never continue.
    */
   @Test
