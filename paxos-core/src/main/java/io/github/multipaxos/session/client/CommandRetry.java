@@ -113,10 +113,7 @@ final class CommandRetry<C, R> {
           unknown,
           unknown.reason() == OutcomeUnknownException.Reason.STOPPED && !cluster.hasOtherNodes());
     } else if (failure instanceof RejectedException rejected) {
-      again(
-          rejected,
-          rejected.reason() == RejectedException.Reason.TOO_LARGE
-              || rejected.reason() == RejectedException.Reason.STOPPED && !cluster.hasOtherNodes());
+      again(rejected, isFinal(rejected.reason()));
     } else if (failure != null) {
       outcome.completeExceptionally(failure);
     } else if (reply instanceof SessionReply.Rejected<R> refused && isForNow(refused.reason())) {
@@ -130,6 +127,15 @@ final class CommandRetry<C, R> {
     } else {
       outcome.complete(reply);
     }
+  }
+
+  private boolean isFinal(RejectedException.Reason reason) {
+    return switch (reason) {
+      // A retry runs on the timer's thread, where a call from the state machine is not detected.
+      case TOO_LARGE, INSIDE_STATE_MACHINE -> true;
+      case STOPPED, REMOVED, WITNESS -> !cluster.hasOtherNodes();
+      default -> false;
+    };
   }
 
   private static boolean isForNow(RejectionCause reason) {

@@ -323,4 +323,14 @@ class SessionTest {
         .isInstanceOf(RejectedException.class)
         .hasMessageContaining("too many sessions");
   }
+
+  @Test
+  void doesNotRetryWhatThisNodeNeverAccepts() {
+    Session<String, String> session = open();
+
+    for (String reason : List.of("INSIDE_STATE_MACHINE", "REMOVED", "WITNESS")) {
+      reject(RejectedException.Reason.valueOf(reason));
+      assertThat(session.exec("a")).as(reason).isCompletedExceptionally();
+    }
+  }
 }
