@@ -27,6 +27,7 @@ final class VotingAdmission {
   private final boolean isAdmitted;
   private final SortedSet<NodeId> awaited = new TreeSet<>();
   private volatile SortedSet<NodeId> view = Collections.emptySortedSet();
+  private volatile boolean isRecorded; // in a configuration, so that no peer has to confirm it
 
   /**
    * Creates the admission state of a node that has just started.
@@ -78,7 +79,7 @@ final class VotingAdmission {
     ConfiguredMember member = configuration.members().get(self.node());
     boolean isNamed = member != null && member.incarnation() == self.incarnation();
     if (isNamed) {
-      view = Collections.emptySortedSet(); // no peer has to confirm it
+      isRecorded = true;
     }
     return isNamed;
   }
@@ -110,6 +111,6 @@ final class VotingAdmission {
 
   /** Returns the peers that must still confirm the data directory. Called by any thread. */
   SortedSet<NodeId> awaited() {
-    return view;
+    return isRecorded ? Collections.emptySortedSet() : view;
   }
 }

@@ -128,6 +128,9 @@ class VotingAdmissionTest {
     assertThat(votingAdmission.awaited()).isNotEmpty();
     assertThat(votingAdmission.onConfiguration(naming(SELF.incarnation()))).isTrue();
     assertThat(votingAdmission.awaited()).isEmpty();
+
+    markDurable(votingAdmission, 2);
+    assertThat(votingAdmission.awaited()).isEmpty();
   }
 
   /** Returns members that include this node with that data directory. */
