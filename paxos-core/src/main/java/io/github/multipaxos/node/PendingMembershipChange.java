@@ -24,6 +24,8 @@ import org.jspecify.annotations.Nullable;
 final class PendingMembershipChange {
 
   private static final long NOT_YET = -1;
+  private static final String CONFLICT =
+      "another change came first; look at the members and repeat the request";
 
   private final int retransmitTicks;
   private final long leaderlessTicks;
@@ -48,8 +50,15 @@ final class PendingMembershipChange {
     this.inbox = inbox;
   }
 
-  /** Requests a change. Supersedes any pending change, whose future fails. */
+  /**
+   * Requests a change. Rejects it if a pending request is for the same epoch. Supersedes a change
+   * that has begun and waits for new members: the future of that change fails.
+   */
   synchronized CompletableFuture<ClusterConfiguration> begin(MembershipRequest wanted) {
+    if (request != null && request.next().epoch() >= wanted.next().epoch()) {
+      return CompletableFuture.failedFuture(
+          new RejectedException(RejectedException.Reason.MEMBERS_UNCHANGED, CONFLICT));
+    }
     giveUp("another change of the members was requested on this node");
     request = wanted;
     hadOtherLeader = false;
@@ -88,14 +97,15 @@ final class PendingMembershipChange {
         future.complete(members);
       }
     } else if (members.epoch() == asked.next().epoch()) {
-      reject("another change came first; look at the members and repeat the request");
+      reject(CONFLICT);
     } else if (members.epoch() > asked.next().epoch()) {
       giveUp("the members have changed several times since the request");
     } else if (tick - askedTick >= retransmitTicks) {
       askedTick = tick;
       inbox.accept(new Event.MembershipRequested(asked));
     }
-    if (tick - ledTick >= leaderlessTicks) {
+    // A callback of the completed future may have requested the next change.
+    if (request == asked && tick - ledTick >= leaderlessTicks) {
       giveUp("this node has found no leader for a long time; start the missing members");
     }
   }
