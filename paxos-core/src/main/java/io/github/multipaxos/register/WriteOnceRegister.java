@@ -131,7 +131,7 @@ public final class WriteOnceRegister<V> implements AutoCloseable {
             + claim.value().size()
             + " bytes, the limit is "
             + VALUE_BYTES_LIMIT
-            + "; store it elsewhere and decide on its name");
+            + "; store it elsewhere and write its name to the register");
   }
 
   /** Reads a key with the default timeout; see {@link #read(String, Duration)}. */
