@@ -3,6 +3,7 @@ package io.github.multipaxos;
 import io.github.multipaxos.model.ClusterConfiguration;
 import io.github.multipaxos.model.ConfiguredMember;
 import io.github.multipaxos.model.ConfiguredMember.Kind;
+import io.github.multipaxos.model.Members;
 import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.model.Quorums;
 import io.github.multipaxos.model.VoterSettings;
@@ -81,6 +82,7 @@ public final class MembershipEdit {
    * @param address the {@code host:port} at which the other members reach it
    */
   public MembershipEdit addLearner(int id, String address) {
+    requireAddress(id, address);
     members.put(NodeId.of(id), new ConfiguredMember(Kind.LEARNER, address, 0));
     return this;
   }
@@ -97,7 +99,16 @@ public final class MembershipEdit {
     return vote(id, address, true);
   }
 
+  private static void requireAddress(int id, String address) {
+    if (address.indexOf(':') < 1 || address.contains(",")) {
+      throw new IllegalArgumentException(
+          "'" + address + "' is not an address for node " + id + "; write host:port");
+    }
+    Members.parse(id + "=" + address); // checks the host and the port
+  }
+
   private MembershipEdit vote(int id, String address, boolean isWitness) {
+    requireAddress(id, address);
     NodeId node = NodeId.of(id);
     ConfiguredMember now = members.containsKey(node) ? members.get(node) : leaving.get(node);
     boolean isVoter = now != null && now.kind() == Kind.VOTER;
@@ -133,8 +144,8 @@ public final class MembershipEdit {
    * @param oldId the member to remove
    * @param newId an id higher than that of any current or former member
    * @param address the {@code host:port} at which the other members reach the new one
-   * @throws IllegalArgumentException if there is no member {@code oldId}, or if both ids are the
-   *     same
+   * @throws IllegalArgumentException if there is no member {@code oldId}, or if {@code newId} is
+   *     the same id or that of a voter
    */
   public MembershipEdit replace(int oldId, int newId, String address) {
     if (oldId == newId) {
@@ -143,6 +154,15 @@ public final class MembershipEdit {
               + oldId
               + " cannot be replaced under its own id, because votes under it would be taken for"
               + " those of the old one; start the new node with an id that no member has had");
+    }
+    requireAddress(newId, address);
+    ConfiguredMember taken = members.get(NodeId.of(newId));
+    if (taken != null && taken.kind() == Kind.VOTER && members.containsKey(NodeId.of(oldId))) {
+      throw new IllegalArgumentException(
+          "node "
+              + newId
+              + " is a voter already, so the cluster would shrink; name the id of the new node, or remove node "
+              + oldId);
     }
     ConfiguredMember old = members.get(NodeId.of(oldId));
     remove(oldId);

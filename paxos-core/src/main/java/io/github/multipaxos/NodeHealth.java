@@ -85,12 +85,24 @@ public record NodeHealth(boolean isLive, boolean isReady, List<String> reasons) 
 
   private static String noLeader(NodeStatus status) {
     if (!status.members().members().containsKey(status.identity().node())) {
-      return "this node is not a member: it was removed, or a member has yet to add it";
+      return notAMember(status);
     }
     List<NodeId> unreachable = unreachableVoters(status);
     return status.spareVoters() >= 0 || unreachable.isEmpty()
         ? "no leader yet: an election is in progress"
         : noQuorum(unreachable, status);
+  }
+
+  private static String notAMember(NodeStatus status) {
+    int lastId = status.members().lastId();
+    if (status.identity().node().value() <= lastId) {
+      return "this node is not a member: it was removed, or was started with too low an id. A new member needs an id above "
+          + lastId;
+    }
+    List<NodeId> absent = startable(status.peers().keySet(), status);
+    boolean isAlone = !absent.isEmpty() && !status.connected().containsValue(true);
+    return "this node is not a member yet: "
+        + (isAlone ? "it cannot reach " + addresses(absent, status) : "add it on a member");
   }
 
   private static String noQuorum(List<NodeId> unreachable, NodeStatus status) {

@@ -150,10 +150,10 @@ public final class PaxosNode<C, R> implements AutoCloseable {
    * Changes the members of the cluster. Works on every member. For example, {@code
    * node.changeMembers(to -> to.replace(3, 4, "host-d:7001"))} replaces member 3 with member 4.
    *
-   * <p>The future completes when the new members hold everything that was chosen, so that removed
-   * members may be shut down. New members first catch up, which takes as long as sending them a
-   * snapshot; {@link #status} shows the progress. The cluster stays available, except for about two
-   * round trips when the voters change.
+   * <p>The future completes when the new voters hold everything that was chosen, so that removed
+   * members may be shut down. It does not wait for learners. New voters first catch up, which takes
+   * as long as sending them a snapshot; {@link #status} shows the progress. The cluster stays
+   * available, except for about two round trips when the voters change.
    *
    * <p>The future fails with a {@link RejectedException} if nothing was changed: because too few of
    * the new voters answer and have caught up, because another change came first, or because this
@@ -172,8 +172,8 @@ public final class PaxosNode<C, R> implements AutoCloseable {
 
   /**
    * Returns the expected result of {@link #changeMembers} without changing anything: the resulting
-   * members, and how many failures they would tolerate. Assumes that new members are running. Never
-   * blocks.
+   * members, and how many failures they would tolerate. Assumes that new members are running, and
+   * does not check whether the members support an upgrade. Never blocks.
    *
    * @param change edits the current members
    * @throws IllegalArgumentException if the target members are invalid
@@ -303,13 +303,13 @@ public final class PaxosNode<C, R> implements AutoCloseable {
 
     /**
      * Sets the members of the cluster, as {@code 1=host:port,2=host:port,…}. Required, and the same
-     * on every node.
+     * on every node, except on one that {@link #joins}.
      */
     public Builder<C, R> members(String members) {
       return members(Members.parse(given(members, "members(…)")));
     }
 
-    /** Sets the members of the cluster. Required, and the same on every node. */
+    /** Sets the members of the cluster; see {@link #members(String)}. */
     public Builder<C, R> members(Members members) {
       this.members = members;
       return this;
@@ -376,16 +376,11 @@ public final class PaxosNode<C, R> implements AutoCloseable {
      * @throws IllegalStateException if this state machine object has been started before
      */
     public PaxosNode<C, R> start() throws IOException {
-      NodeId id = given(self, "self(…)");
-      Members all = given(members, "members(…)");
-      if (all.get(id).isEmpty()) {
-        throw new IllegalArgumentException("node " + id + " is not among the members " + all);
-      }
       NodeSettings<C, R> settings =
           new NodeSettings<>(
               cluster,
-              id,
-              all,
+              given(self, "self(…)"),
+              given(members, "members(…)"),
               isJoining,
               machine,
               codec,

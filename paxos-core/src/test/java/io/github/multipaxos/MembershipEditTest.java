@@ -60,4 +60,19 @@ class MembershipEditTest {
 
     assertThat(MembershipEdit.wanted(now, to -> to.remove(2).upgrade()).isUpgrade()).isTrue();
   }
+
+  @Test
+  void doesNotReplaceAMemberByAnotherVoter() {
+    assertThatThrownBy(() -> new MembershipEdit(now).replace(1, 2, "host-b:1"))
+        .hasMessageContaining("node 2 is a voter already");
+  }
+
+  @Test
+  void rejectsAnAddressThatNoMemberCouldConnectTo() {
+    MembershipEdit edit = new MembershipEdit(now);
+
+    assertThatThrownBy(() -> edit.add(4, "x")).hasMessageContaining("write host:port");
+    assertThatThrownBy(() -> edit.addLearner(4, "x:0")).hasMessageContaining("port 0");
+    assertThatThrownBy(() -> edit.replace(1, 4, "a b:1")).hasMessageContaining("not a host name");
+  }
 }

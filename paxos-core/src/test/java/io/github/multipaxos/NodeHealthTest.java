@@ -163,6 +163,20 @@ class NodeHealthTest {
                 List.of("the node has stopped: cannot write to /data/7.log: I/O error")));
   }
 
+  @Test
+  void saysWhyItIsNotAMember() {
+    Sample sample = new Sample();
+    sample.leader = Optional.empty();
+    sample.members = ClusterConfiguration.first(MEMBERS.subList(1, 3));
+    assertThat(sample.status().health().reasons().get(0)).contains("it was removed");
+
+    sample.members = ClusterConfiguration.UNKNOWN;
+    assertThat(sample.status().health().reasons().get(0)).endsWith("yet: add it on a member");
+
+    sample.connected = Set.of();
+    assertThat(sample.status().health().reasons().get(0)).contains("cannot reach node 2 (host-2");
+  }
+
   /** The status of node 1 of three, which follows node 2. */
   private static final class Sample {
     private Role role = Role.FOLLOWER;
@@ -173,6 +187,7 @@ class NodeHealthTest {
     private Optional<SnapshotTransfer> transfer = Optional.empty();
     private Optional<String> failure = Optional.empty();
     private Duration sinceTurn = Duration.ZERO;
+    private ClusterConfiguration members = ClusterConfiguration.first(MEMBERS);
     private long knownSlot = 7;
 
     NodeStatus status() {
@@ -199,7 +214,7 @@ class NodeHealthTest {
           transfer,
           0,
           0,
-          ClusterConfiguration.first(MEMBERS),
+          members,
           peers,
           new TreeMap<>(),
           new TreeSet<>(awaited),

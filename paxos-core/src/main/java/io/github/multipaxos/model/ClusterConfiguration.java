@@ -221,8 +221,7 @@ public record ClusterConfiguration(
       throw new IllegalArgumentException(
           "node id "
               + node
-              + " was used before, and votes under it would be taken for those of the earlier"
-              + " member; start the new node with an id above "
+              + " may have been used before, because ids must ascend; start the new node with an id above "
               + lastId);
     }
   }

@@ -251,6 +251,12 @@ final class EpochTracker {
     }
     CommandId id = new CommandId(self.node(), self.boot(), requests.incrementAndGet());
     WantedMembers wanted = change.apply(now);
+    if (wanted.isUpgrade() && isWitness) {
+      throw new IllegalArgumentException(
+          "node "
+              + self.node()
+              + " is a witness and does not know the command versions; request the upgrade on a member with a state machine");
+    }
     SortedMap<NodeId, ConfiguredMember> members = new TreeMap<>(wanted.members());
     members.replaceAll(this::withAddress);
     members.replaceAll(this::withDirectory);

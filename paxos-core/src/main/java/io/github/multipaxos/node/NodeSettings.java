@@ -65,6 +65,19 @@ public record NodeSettings<C, R>(
    */
   private static final long MOST_BYTES_PER_TICK = 1L << 30;
 
+  /** Checks that the members include this node, and a peer if it joins. */
+  public NodeSettings {
+    if (members.get(self).isEmpty()) {
+      throw new IllegalArgumentException("node " + self + " is not among the members " + members);
+    }
+    if (isJoining && members.ids().size() == 1) {
+      throw new IllegalArgumentException(
+          "node "
+              + self
+              + " joins a cluster, but its member list names only itself; add a running member to the list, or start it without joining if it is the only member");
+    }
+  }
+
   /** Creates the settings of a node that supports the newest feature level of this release. */
   public NodeSettings(
       ClusterId cluster,

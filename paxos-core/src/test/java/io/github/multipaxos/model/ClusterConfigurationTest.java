@@ -61,7 +61,7 @@ class ClusterConfigurationTest {
 
     assertThatThrownBy(() -> without3.towards(wanted(1, 2, 3), REQUEST))
         .isInstanceOf(IllegalArgumentException.class)
-        .hasMessageContaining("node id 3 was used before");
+        .hasMessageContaining("node id 3 may have been used before");
   }
 
   @Test

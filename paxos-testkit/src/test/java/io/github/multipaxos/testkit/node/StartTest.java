@@ -76,6 +76,8 @@ class StartTest {
     assertThatThrownBy(() -> complete().self(2).start())
         .isInstanceOf(IllegalArgumentException.class)
         .hasMessageContaining("node 2 is not among the members");
+    assertThatThrownBy(() -> complete().joins().start())
+        .hasMessageContaining("add a running member to the list");
     assertThat(disk.boot()).isZero();
   }
 

@@ -122,6 +122,9 @@ class WitnessTest {
     requireRefused(cluster.node(3).propose(1L));
     requireRefused(cluster.node(3).read(Consistency.LOCAL, () -> 1));
     requireRefused(cluster.node(3).snapshot());
+    await().until(() -> cluster.node(3).status().members().isVoter(NodeId.of(3)));
+    assertThatThrownBy(() -> cluster.node(3).changeMembers(to -> to.upgrade()))
+        .hasMessageContaining("request the upgrade on a member with a state machine");
     int leader = cluster.node(1).status().leader().orElseThrow().value();
     assertThatThrownBy(() -> cluster.node(leader).transferLeadership(NodeId.of(3)).join())
         .hasMessageContaining("node 3 is not among the members that may lead, [1, 2]");

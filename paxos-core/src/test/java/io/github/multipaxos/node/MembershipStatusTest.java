@@ -7,7 +7,7 @@ import io.github.multipaxos.model.NodeId;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-class StandingTest {
+class MembershipStatusTest {
 
   private static final ClusterConfiguration MEMBERS =
       ClusterConfiguration.first(Set.of(NodeId.of(1), NodeId.of(3)));
