@@ -46,7 +46,9 @@ final class Hunt {
       return countWork(seed);
     }
     Simulation<?, ?, ?> simulation =
-        expected.equals("I22") ? Suite.lagging(seed) : Suite.of(line(tier, seed));
+        expected.equals("I22") || (tier == Tier.MODEL && seed % 8 == 7)
+            ? Suite.lagging(seed)
+            : Suite.of(line(tier, seed));
     return simulation.attempt().finding().map(finding -> finding.failure().getMessage());
   }
 
