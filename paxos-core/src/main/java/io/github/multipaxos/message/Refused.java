@@ -12,7 +12,7 @@ import java.util.List;
  * @param ids the ids of the rejected commands
  * @param reason why they were rejected
  */
-public record Refused(Ballot ballot, List<CommandId> ids, Reason reason) implements Message.Client {
+public record Refused(Ballot ballot, List<CommandId> ids, Cause reason) implements Message.Client {
   /** Copies the list. */
   public Refused {
     ids = List.copyOf(ids);
@@ -27,7 +27,7 @@ public record Refused(Ballot ballot, List<CommandId> ids, Reason reason) impleme
    * Why commands were rejected, and whether an earlier copy of them may still be proposed (rule
    * C3).
    */
-  public enum Reason {
+  public enum Cause {
     /** The leader's queue is full. These commands were not proposed and never will be. */
     OVERLOADED,
     /**

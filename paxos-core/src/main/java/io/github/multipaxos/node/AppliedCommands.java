@@ -26,55 +26,56 @@ final class AppliedCommands {
    */
   static final int MAX_RANGES = 65_536;
 
-  private final TreeMap<NodeId, Life> lives = new TreeMap<>();
+  private final TreeMap<NodeId, BootCommands> byOrigin = new TreeMap<>();
 
   /** One boot of a node, and the sequences of its commands that were applied. */
-  private record Life(long boot, SequenceSet sequences) {}
+  private record BootCommands(long boot, SequenceSet sequences) {}
 
   /**
    * Records a command that is about to be applied. Returns false if it must not be applied, because
    * it has been applied before or is too old.
    */
   boolean add(CommandId id) {
-    Life life = lives.get(id.origin());
-    if (life == null || life.boot < id.boot()) {
-      life = new Life(id.boot(), new SequenceSet());
-      lives.put(id.origin(), life);
+    BootCommands latest = byOrigin.get(id.origin());
+    if (latest == null || latest.boot < id.boot()) {
+      latest = new BootCommands(id.boot(), new SequenceSet());
+      byOrigin.put(id.origin(), latest);
     }
-    if (life.boot > id.boot() || !life.sequences.add(id.sequence())) {
+    if (latest.boot > id.boot() || !latest.sequences.add(id.sequence())) {
       return false;
     }
-    if (life.sequences.count() > MAX_RANGES) {
-      life.sequences.closeLowestGap();
+    if (latest.sequences.count() > MAX_RANGES) {
+      latest.sequences.closeLowestGap();
     }
     return true;
   }
 
   /** Returns whether the command has been applied, or is too old to be applied. */
   boolean contains(CommandId id) {
-    Life life = lives.get(id.origin());
-    return life != null
-        && (life.boot > id.boot()
-            || life.boot == id.boot() && life.sequences.contains(id.sequence()));
+    BootCommands latest = byOrigin.get(id.origin());
+    return latest != null
+        && (latest.boot > id.boot()
+            || latest.boot == id.boot() && latest.sequences.contains(id.sequence()));
   }
 
   /** Returns the highest id of a node whose commands were applied; 0 if there is none. */
   int highestOrigin() {
-    return lives.isEmpty() ? 0 : lives.lastKey().value();
+    return byOrigin.isEmpty() ? 0 : byOrigin.lastKey().value();
   }
 
   /** Returns an independent copy. */
   AppliedCommands copy() {
     AppliedCommands copy = new AppliedCommands();
-    lives.forEach(
-        (node, life) ->
-            copy.lives.put(node, new Life(life.boot, new SequenceSet(life.sequences.ranges()))));
+    byOrigin.forEach(
+        (node, latest) ->
+            copy.byOrigin.put(
+                node, new BootCommands(latest.boot, new SequenceSet(latest.sequences.ranges()))));
     return copy;
   }
 
   void writeTo(DataOutputStream out) throws IOException {
-    out.writeInt(lives.size());
-    for (var entry : lives.entrySet()) {
+    out.writeInt(byOrigin.size());
+    for (var entry : byOrigin.entrySet()) {
       out.writeInt(entry.getKey().value());
       out.writeLong(entry.getValue().boot);
       SortedMap<Long, Long> ranges = entry.getValue().sequences.ranges();
@@ -88,7 +89,7 @@ final class AppliedCommands {
 
   static AppliedCommands readFrom(DataInputStream in) throws IOException {
     AppliedCommands read = new AppliedCommands();
-    for (int lives = in.readInt(); lives > 0; lives--) {
+    for (int origins = in.readInt(); origins > 0; origins--) {
       NodeId node = NodeId.of(in.readInt());
       long boot = in.readLong();
       SortedMap<Long, Long> ranges = new TreeMap<>();
@@ -96,7 +97,7 @@ final class AppliedCommands {
         long first = in.readLong();
         ranges.put(first, in.readLong());
       }
-      read.lives.put(node, new Life(boot, new SequenceSet(ranges)));
+      read.byOrigin.put(node, new BootCommands(boot, new SequenceSet(ranges)));
     }
     return read;
   }

@@ -31,7 +31,7 @@ record MembershipStatus(boolean isRemoved, String problem) {
                 + members.members().keySet()
             : "node "
                 + node
-                + " has not been added to the cluster yet; add it by a change of the members on one"
+                + " has not been added to the cluster yet; add it by a membership change on one"
                 + " of them");
   }
 }

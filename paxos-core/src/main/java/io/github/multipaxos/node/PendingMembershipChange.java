@@ -59,7 +59,7 @@ final class PendingMembershipChange {
       return CompletableFuture.failedFuture(
           new RejectedException(RejectedException.Reason.MEMBERS_UNCHANGED, CONFLICT));
     }
-    giveUp("another change of the members was requested on this node");
+    giveUp("another membership change was requested on this node");
     request = wanted;
     hadOtherLeader = false;
     askedTick = Long.MIN_VALUE / 2;

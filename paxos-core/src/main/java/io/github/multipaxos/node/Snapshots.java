@@ -276,10 +276,10 @@ final class Snapshots {
 
   /** Starts a snapshot task of the protocol on an executor. */
   void perform(StorageTask task) {
-    if (task instanceof StorageTask.Give give) {
-      run(reader, () -> give(give), "", null);
-    } else if (task instanceof StorageTask.Keep keep) {
-      run(reader, () -> keep(keep), "", null);
+    if (task instanceof StorageTask.SendPart part) {
+      run(reader, () -> sendPart(part), "", null);
+    } else if (task instanceof StorageTask.StorePart part) {
+      run(reader, () -> storePart(part), "", null);
     }
   }
 
@@ -298,7 +298,7 @@ final class Snapshots {
    * Sends a part of a snapshot to a peer (rule L9). If the snapshot cannot be read, the peer is
    * told that there is none; the node continues, because its log is not affected.
    */
-  private void give(StorageTask.Give asked) {
+  private void sendPart(StorageTask.SendPart asked) {
     try {
       SnapshotPart part = partFor(asked);
       pin(part.snapshot(), asked.to());
@@ -317,7 +317,7 @@ final class Snapshots {
     pins.put(peer, new Pin(snapshot, isSame ? pin.firstNanos() : now, now));
   }
 
-  private SnapshotPart partFor(StorageTask.Give asked) throws IOException {
+  private SnapshotPart partFor(StorageTask.SendPart asked) throws IOException {
     List<SnapshotId> all = readable();
     for (SnapshotId snapshot : all) {
       if (snapshot.slot() == asked.slot() && asked.offset() < snapshot.bytes()) {
@@ -347,7 +347,7 @@ final class Snapshots {
     return store.incompleteDownload();
   }
 
-  private void keep(StorageTask.Keep asked) {
+  private void storePart(StorageTask.StorePart asked) {
     long bytes = 0;
     boolean isFailed = true;
     ClusterConfiguration configuration = ClusterConfiguration.UNKNOWN;
@@ -360,7 +360,7 @@ final class Snapshots {
     } catch (IOException | RuntimeException e) {
       LOG.warn("cannot store a part of a snapshot slot={} cause={}", asked.snapshot().slot(), e, e);
     } finally { // even after a failure: the protocol waits for this event to continue
-      inbox.accept(new Event.PartKept(asked.snapshot(), bytes, isFailed, configuration));
+      inbox.accept(new Event.PartStored(asked.snapshot(), bytes, isFailed, configuration));
     }
   }
 

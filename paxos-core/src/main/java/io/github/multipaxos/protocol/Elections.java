@@ -146,7 +146,7 @@ final class Elections {
    * lead.
    */
   void onRefused(Refused refused) {
-    if (refused.reason() != Refused.Reason.OVERLOADED) {
+    if (refused.reason() != Refused.Cause.OVERLOADED) {
       Ballot followed = watch.leader();
       watch.onLeaderGone(refused.ballot());
       if (!followed.equals(watch.leader())) {

@@ -136,7 +136,7 @@ public sealed interface Event {
   record SnapshotDue(long newestSlot) implements Event {}
 
   /**
-   * A part of a snapshot was stored, as requested by {@link StorageTask.Keep}.
+   * A part of a snapshot was stored, as requested by {@link StorageTask.StorePart}.
    *
    * @param snapshot the snapshot to which the part belongs
    * @param bytes how many bytes of the snapshot are stored so far; once all are, the snapshot has
@@ -145,11 +145,11 @@ public sealed interface Event {
    *     discarded
    * @param configuration the members after the snapshot's slot, if it is complete
    */
-  record PartKept(
+  record PartStored(
       SnapshotId snapshot, long bytes, boolean isFailed, ClusterConfiguration configuration)
       implements Event {
     /** Reports a snapshot of the first epoch, or a part that does not complete a snapshot. */
-    public PartKept(SnapshotId snapshot, long bytes, boolean isFailed) {
+    public PartStored(SnapshotId snapshot, long bytes, boolean isFailed) {
       this(snapshot, bytes, isFailed, ClusterConfiguration.UNKNOWN);
     }
   }

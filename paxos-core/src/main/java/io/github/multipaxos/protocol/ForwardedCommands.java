@@ -65,7 +65,7 @@ final class ForwardedCommands {
     for (Command command : backlog) {
       byOrigin.computeIfAbsent(command.id().origin(), node -> new ArrayList<>()).add(command.id());
     }
-    byOrigin.forEach((node, ids) -> refuse(node, ballot, ids, Refused.Reason.NOT_LEADING));
+    byOrigin.forEach((node, ids) -> refuse(node, ballot, ids, Refused.Cause.NOT_LEADING));
     backlog.clear();
     bytes = 0;
   }
@@ -73,7 +73,7 @@ final class ForwardedCommands {
   void onForward(NodeId from, Forward forward) {
     if (!forward.ballot().equals(ballot)) {
       List<CommandId> all = forward.commands().stream().map(Command::id).toList();
-      refuse(from, forward.ballot(), all, Refused.Reason.UNKNOWN_BALLOT);
+      refuse(from, forward.ballot(), all, Refused.Cause.UNKNOWN_BALLOT);
       return;
     }
     List<CommandId> refused = new ArrayList<>();
@@ -82,8 +82,7 @@ final class ForwardedCommands {
         refused.add(command.id());
       }
     }
-    refuse(
-        from, ballot, refused, isLeading ? Refused.Reason.OVERLOADED : Refused.Reason.NOT_LEADING);
+    refuse(from, ballot, refused, isLeading ? Refused.Cause.OVERLOADED : Refused.Cause.NOT_LEADING);
   }
 
   /**
@@ -104,7 +103,7 @@ final class ForwardedCommands {
     return true;
   }
 
-  private void refuse(NodeId origin, Ballot asked, List<CommandId> ids, Refused.Reason reason) {
+  private void refuse(NodeId origin, Ballot asked, List<CommandId> ids, Refused.Cause reason) {
     for (int from = 0; from < ids.size(); from += REFUSALS_PER_MESSAGE) {
       int to = Math.min(ids.size(), from + REFUSALS_PER_MESSAGE);
       outbox.send(origin, new Refused(asked, ids.subList(from, to), reason));

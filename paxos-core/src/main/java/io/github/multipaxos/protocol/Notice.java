@@ -272,7 +272,7 @@ public interface Notice {
   record AwaitsVoters(SortedSet<NodeId> missing) implements Notice {
     @Override
     public String toString() {
-      return "change of the members waits for voters="
+      return "membership change waits for voters="
           + missing
           + " action=start them, or request members and quorums that do not need them";
     }

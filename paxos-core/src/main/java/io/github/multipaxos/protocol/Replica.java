@@ -99,8 +99,8 @@ public final class Replica {
       retainedLog.onSnapshotTaken(taken);
     } else if (event instanceof Event.SnapshotDue due) {
       retainedLog.onSnapshotDue(due.newestSlot());
-    } else if (event instanceof Event.PartKept kept) {
-      retainedLog.onPartKept(kept);
+    } else if (event instanceof Event.PartStored kept) {
+      retainedLog.onPartStored(kept);
     } else if (event instanceof Event.VotesRead read) {
       acceptor.onVotesRead(read, learner.chosenThrough(), retainedLog.firstRetained());
     } else if (event instanceof Event.AppliedUnseen applied) {

@@ -41,11 +41,6 @@ public record ReplicaConfig(
     return new ReplicaConfig(self, boot, members, timing, limits, seed, upgrades);
   }
 
-  /** Returns a copy with the given {@link UpgradeTerms}. */
-  ReplicaConfig withUpgrades(UpgradeTerms terms) {
-    return new ReplicaConfig(self, boot, membership, timing, limits, seed, terms);
-  }
-
   static void require(boolean holds, String message) {
     if (!holds) {
       throw new IllegalArgumentException(message);

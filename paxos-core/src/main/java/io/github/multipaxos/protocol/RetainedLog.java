@@ -135,7 +135,7 @@ final class RetainedLog {
    * longer exists (rule L9). Each part identifies its snapshot.
    */
   private void onSnapshotRequest(NodeId from, SnapshotRequest ask) {
-    outbox.task(new StorageTask.Give(from, ask.slot(), ask.offset()));
+    outbox.task(new StorageTask.SendPart(from, ask.slot(), ask.offset()));
   }
 
   private void onSnapshotPart(NodeId from, SnapshotPart part) {
@@ -143,7 +143,7 @@ final class RetainedLog {
     snapshots.onPart(from, part, knownThrough, clock.tick());
   }
 
-  void onPartKept(Event.PartKept kept) {
+  void onPartStored(Event.PartStored kept) {
     if (snapshots.onKept(kept.snapshot(), kept.bytes(), kept.isFailed(), clock.tick())) {
       install(kept.snapshot(), kept.configuration());
     }

@@ -164,7 +164,7 @@ final class SnapshotFetch {
     unanswered = 0;
     isKeeping = true;
     budgetBytes -= part.part().size();
-    outbox.task(new StorageTask.Keep(snapshot, offset, part.part()));
+    outbox.task(new StorageTask.StorePart(snapshot, offset, part.part()));
   }
 
   /**

@@ -18,16 +18,16 @@ public sealed interface StorageTask {
    * @param slot the slot of the requested snapshot; 0 for the newest
    * @param offset where the part begins, in bytes
    */
-  record Give(NodeId to, long slot, long offset) implements StorageTask {}
+  record SendPart(NodeId to, long slot, long offset) implements StorageTask {}
 
   /**
-   * Stores a part of a fetched snapshot, and reports the result as an {@link Event.PartKept}.
+   * Stores a part of a fetched snapshot, and reports the result as an {@link Event.PartStored}.
    *
    * @param snapshot the snapshot it belongs to
    * @param offset where the part begins, in bytes
    * @param part its bytes
    */
-  record Keep(SnapshotId snapshot, long offset, Bytes part) implements StorageTask {}
+  record StorePart(SnapshotId snapshot, long offset, Bytes part) implements StorageTask {}
 
   /**
    * Replaces the state machine's state with that of a fetched snapshot, unless the state is already

@@ -24,7 +24,7 @@ class WordingTest {
   private static final Pattern AVOIDED =
       Pattern.compile(
           "\\b(whoever|lets? go of|hears? of|canvass\\w*|hand(s|ed|ing)? over|vouch\\w*|disown\\w*"
-              + "|he|him|his|somebody|nobody|for good|anew)\\b",
+              + "|he|him|his|somebody|nobody|for good|anew|patience)\\b",
           Pattern.CASE_INSENSITIVE);
 
   private static List<String> avoidedIn(String source) {
@@ -32,6 +32,7 @@ class WordingTest {
         .matcher(source)
         .results()
         .map(MatchResult::group)
+        .map(comment -> comment.replaceAll("\\s*\n\\s*\\*? ?", " "))
         .flatMap(comment -> AVOIDED.matcher(comment).results().map(MatchResult::group))
         .filter(word -> !word.equals("NOBODY")) // the name of a constant
         .toList();
@@ -61,7 +62,7 @@ class WordingTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"/** Whoever leads. */", "// it hands over", "/* lets go of\n it */"})
+  @ValueSource(strings = {"/** Whoever leads. */", "// it hands over", "/* lets go\n * of it */"})
   void findsAnAvoidedTerm(String source) {
     assertThat(avoidedIn(source)).hasSize(1);
   }

@@ -90,7 +90,7 @@ class SnapshotsTest {
   }
 
   private void giveToPeer(long slot, long offset) {
-    snapshots.perform(new StorageTask.Give(PEER, slot, offset));
+    snapshots.perform(new StorageTask.SendPart(PEER, slot, offset));
   }
 
   // When snapshots are taken
@@ -278,7 +278,7 @@ class SnapshotsTest {
     take(10);
     take(20);
     giveToPeer(10, 0);
-    snapshots.perform(new StorageTask.Give(NodeId.of(3), 20, 0));
+    snapshots.perform(new StorageTask.SendPart(NodeId.of(3), 20, 0));
 
     take(30);
 
@@ -432,13 +432,13 @@ class SnapshotsTest {
   void reportsTheStoredBytesOfAFetchedOneAndFailures() {
     SnapshotId nine = new SnapshotId(9, 6, 9);
     Bytes part = Bytes.wrap(new byte[4]);
-    snapshots.perform(new StorageTask.Keep(nine, 0, part));
+    snapshots.perform(new StorageTask.StorePart(nine, 0, part));
     store.fill(true);
 
-    snapshots.perform(new StorageTask.Keep(nine, 4, part));
+    snapshots.perform(new StorageTask.StorePart(nine, 4, part));
 
     assertThat(events)
-        .containsExactly(new Event.PartKept(nine, 4, false), new Event.PartKept(nine, 0, true));
+        .containsExactly(new Event.PartStored(nine, 4, false), new Event.PartStored(nine, 0, true));
   }
 
   /** The protocol requests no further part before it knows whether this one was stored. */
@@ -447,8 +447,8 @@ class SnapshotsTest {
     SnapshotId nine = new SnapshotId(9, 8, 9);
     store.fail(new IllegalStateException("the directory is closed"));
 
-    snapshots.perform(new StorageTask.Keep(nine, 0, Bytes.wrap(new byte[4])));
+    snapshots.perform(new StorageTask.StorePart(nine, 0, Bytes.wrap(new byte[4])));
 
-    assertThat(events).containsExactly(new Event.PartKept(nine, 0, true));
+    assertThat(events).containsExactly(new Event.PartStored(nine, 0, true));
   }
 }

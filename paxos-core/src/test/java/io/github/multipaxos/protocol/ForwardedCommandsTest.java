@@ -13,7 +13,7 @@ import io.github.multipaxos.message.Envelope;
 import io.github.multipaxos.message.Forward;
 import io.github.multipaxos.message.Message;
 import io.github.multipaxos.message.Refused;
-import io.github.multipaxos.message.Refused.Reason;
+import io.github.multipaxos.message.Refused.Cause;
 import io.github.multipaxos.model.Ballot;
 import io.github.multipaxos.model.Bytes;
 import io.github.multipaxos.model.Command;
@@ -47,7 +47,7 @@ class ForwardedCommandsTest {
   }
 
   private static Envelope<Message> refused(
-      NodeId to, Ballot ballot, Reason reason, Command... commands) {
+      NodeId to, Ballot ballot, Cause reason, Command... commands) {
     return new Envelope<>(
         to, new Refused(ballot, Stream.of(commands).map(Command::id).toList(), reason));
   }
@@ -88,7 +88,7 @@ class ForwardedCommandsTest {
     forwardedCommands.begin(BALLOT);
 
     assertThat(forward(NODE_2, BALLOT, command(2, 1, 300), command(2, 2, 300), command(2, 3, 10)))
-        .containsExactly(refused(NODE_2, BALLOT, Reason.OVERLOADED, command(2, 2)));
+        .containsExactly(refused(NODE_2, BALLOT, Cause.OVERLOADED, command(2, 2)));
 
     assertThat(takeAll()).containsExactly(command(2, 1, 300), command(2, 3, 10));
   }
@@ -120,13 +120,13 @@ class ForwardedCommandsTest {
   @Test
   void answersUnknownBallotForOtherBallots() {
     assertThat(forward(NODE_2, ballot(3, 1), command(2, 1)))
-        .containsExactly(refused(NODE_2, ballot(3, 1), Reason.UNKNOWN_BALLOT, command(2, 1)));
+        .containsExactly(refused(NODE_2, ballot(3, 1), Cause.UNKNOWN_BALLOT, command(2, 1)));
     forwardedCommands.begin(BALLOT);
     assertThat(forward(NODE_2, ballot(3, 1), command(2, 1), command(2, 2)))
         .containsExactly(
-            refused(NODE_2, ballot(3, 1), Reason.UNKNOWN_BALLOT, command(2, 1), command(2, 2)));
+            refused(NODE_2, ballot(3, 1), Cause.UNKNOWN_BALLOT, command(2, 1), command(2, 2)));
     assertThat(forward(NODE_2, ballot(5, 1), command(2, 1)))
-        .containsExactly(refused(NODE_2, ballot(5, 1), Reason.UNKNOWN_BALLOT, command(2, 1)));
+        .containsExactly(refused(NODE_2, ballot(5, 1), Cause.UNKNOWN_BALLOT, command(2, 1)));
 
     assertThat(takeAll()).isEmpty();
     assertThat(forward(NODE_2, BALLOT, command(2, 1))).isEmpty();
@@ -144,8 +144,8 @@ class ForwardedCommandsTest {
 
     assertThat(outbox.drain().messages())
         .containsExactly(
-            refused(NODE_2, BALLOT, Reason.NOT_LEADING, command(2, 2)),
-            refused(NODE_3, BALLOT, Reason.NOT_LEADING, command(3, 1)));
+            refused(NODE_2, BALLOT, Cause.NOT_LEADING, command(2, 2)),
+            refused(NODE_3, BALLOT, Cause.NOT_LEADING, command(3, 1)));
     assertThat(takeAll()).isEmpty();
   }
 
@@ -157,7 +157,7 @@ class ForwardedCommandsTest {
     forwardedCommands.end();
 
     assertThat(forward(NODE_2, BALLOT, command(2, 1), command(2, 2)))
-        .containsExactly(refused(NODE_2, BALLOT, Reason.NOT_LEADING, command(2, 2)));
+        .containsExactly(refused(NODE_2, BALLOT, Cause.NOT_LEADING, command(2, 2)));
     assertThat(takeAll()).isEmpty();
   }
 
@@ -174,7 +174,7 @@ class ForwardedCommandsTest {
     assertThat(forward(NODE_2, ballot(6, 1), command(2, 1, 400))).isEmpty();
     assertThat(takeAll()).containsExactly(command(2, 1, 400));
     assertThat(forward(NODE_2, BALLOT, command(2, 2)))
-        .containsExactly(refused(NODE_2, BALLOT, Reason.UNKNOWN_BALLOT, command(2, 2)));
+        .containsExactly(refused(NODE_2, BALLOT, Cause.UNKNOWN_BALLOT, command(2, 2)));
   }
 
   @Test

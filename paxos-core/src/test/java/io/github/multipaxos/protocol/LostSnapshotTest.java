@@ -162,7 +162,7 @@ class LostSnapshotTest {
     int source = node.saidTo(2, SnapshotRequest.class).isEmpty() ? 3 : 2;
 
     node.receive(source, new SnapshotPart(six, 0, Bytes.wrap(new byte[1])));
-    Effects effects = node.step(new Event.PartKept(six, 1, false));
+    Effects effects = node.step(new Event.PartStored(six, 1, false));
 
     assertThat(effects.storageTasks()).containsExactly(new StorageTask.Install(six));
     assertThat(effects.records()).startsWith(new Installed(6));

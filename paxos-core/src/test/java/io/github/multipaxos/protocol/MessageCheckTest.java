@@ -75,7 +75,7 @@ class MessageCheckTest {
         new Heartbeat(ballot, 1, 1, 1),
         new HeartbeatAck(ballot(11, 1), 1, 1),
         new Forward(ballot(11, 1), List.of(command(2, 1))),
-        new Refused(ballot(11, 2), List.of(command(1, 1).id()), Refused.Reason.OVERLOADED),
+        new Refused(ballot(11, 2), List.of(command(1, 1).id()), Refused.Cause.OVERLOADED),
         new ReadIndexRequest(1, 1),
         new ReadIndexResponse(1, 1, 1),
         new Fetch(1, 2),

@@ -46,7 +46,7 @@ class ProposalsTest {
     assertThat(proposals.give(BALLOT, 0)).isEqualTo(command(1, sequence));
   }
 
-  private void refused(Ballot ballot, long boot, long sequence, Refused.Reason reason) {
+  private void refused(Ballot ballot, long boot, long sequence, Refused.Cause reason) {
     proposals.onRefused(
         new Refused(ballot, List.of(new CommandId(NODE_1, boot, sequence)), reason));
   }
@@ -146,16 +146,16 @@ class ProposalsTest {
   static Stream<Arguments> refusals() {
     return Stream.of(
         Arguments.of(
-            Refused.Reason.OVERLOADED, List.of(new Rejected(1, Rejected.Reason.OVERLOADED)), false),
-        Arguments.of(Refused.Reason.NOT_LEADING, List.of(), true),
-        Arguments.of(Refused.Reason.UNKNOWN_BALLOT, List.of(), true));
+            Refused.Cause.OVERLOADED, List.of(new Rejected(1, Rejected.Reason.OVERLOADED)), false),
+        Arguments.of(Refused.Cause.NOT_LEADING, List.of(), true),
+        Arguments.of(Refused.Cause.UNKNOWN_BALLOT, List.of(), true));
   }
 
   /** Rule C3. */
   @ParameterizedTest
   @MethodSource("refusals")
   void handlesEachReasonForARefusal(
-      Refused.Reason reason, List<Outcome> expected, boolean waitsAgain) {
+      Refused.Cause reason, List<Outcome> expected, boolean waitsAgain) {
     given(1, 100);
 
     refused(BALLOT, BOOT, 1, reason);
@@ -171,8 +171,8 @@ class ProposalsTest {
   }
 
   @ParameterizedTest
-  @EnumSource(Refused.Reason.class)
-  void ignoresRefusalsForOtherBallotsAndBoots(Refused.Reason reason) {
+  @EnumSource(Refused.Cause.class)
+  void ignoresRefusalsForOtherBallotsAndBoots(Refused.Cause reason) {
     given(1, 100);
     proposed(2, 100);
 
@@ -181,7 +181,7 @@ class ProposalsTest {
     refused(BALLOT, BOOT - 1, 1, reason);
     refused(BALLOT, BOOT, 2, reason);
     refused(BALLOT, BOOT, 3, reason);
-    refused(Ballot.NONE, BOOT, 2, Refused.Reason.NOT_LEADING);
+    refused(Ballot.NONE, BOOT, 2, Refused.Cause.NOT_LEADING);
 
     assertThat(outcomes()).isEmpty();
     proposals.expire(100);
@@ -196,12 +196,12 @@ class ProposalsTest {
   @Test
   void isNotMisledByALateRefusalOfAnEarlierBallot() {
     given(1, 100);
-    refused(BALLOT, BOOT, 1, Refused.Reason.NOT_LEADING);
+    refused(BALLOT, BOOT, 1, Refused.Cause.NOT_LEADING);
     proposals.peekWaiting();
     proposals.give(ballot(5, 3), 0);
 
-    refused(BALLOT, BOOT, 1, Refused.Reason.NOT_LEADING);
-    refused(BALLOT, BOOT, 1, Refused.Reason.OVERLOADED);
+    refused(BALLOT, BOOT, 1, Refused.Cause.NOT_LEADING);
+    refused(BALLOT, BOOT, 1, Refused.Cause.OVERLOADED);
 
     assertThat(proposals.peekWaiting()).isNull();
     assertThat(outcomes()).isEmpty();
@@ -230,9 +230,9 @@ class ProposalsTest {
    */
   @ParameterizedTest
   @EnumSource(
-      value = Refused.Reason.class,
+      value = Refused.Cause.class,
       names = {"OVERLOADED", "NOT_LEADING"})
-  void neverRejectsWhatAnEarlierLeaderMayHaveProposed(Refused.Reason reason) {
+  void neverRejectsWhatAnEarlierLeaderMayHaveProposed(Refused.Cause reason) {
     given(1, 100);
     proposals.onRecovered(ballot(4, 3));
     proposals.give(ballot(4, 3), 0);
@@ -346,15 +346,15 @@ class ProposalsTest {
   static Stream<Consumer<Proposals>> endsOfAllThatWasGiven() {
     return Stream.of(
         proposals -> proposals.onChosen(batch(command(1, 1), command(1, 2))),
-        proposals -> refuse(proposals, Refused.Reason.OVERLOADED),
-        proposals -> refuse(proposals, Refused.Reason.NOT_LEADING),
-        proposals -> refuse(proposals, Refused.Reason.UNKNOWN_BALLOT),
+        proposals -> refuse(proposals, Refused.Cause.OVERLOADED),
+        proposals -> refuse(proposals, Refused.Cause.NOT_LEADING),
+        proposals -> refuse(proposals, Refused.Cause.UNKNOWN_BALLOT),
         proposals -> proposals.onRecovered(ballot(5, 3)),
         proposals -> proposals.expire(10),
         Proposals::close);
   }
 
-  private static void refuse(Proposals proposals, Refused.Reason reason) {
+  private static void refuse(Proposals proposals, Refused.Cause reason) {
     List<CommandId> ids = List.of(command(1, 1).id(), command(1, 2).id());
     proposals.onRefused(new Refused(BALLOT, ids, reason));
   }

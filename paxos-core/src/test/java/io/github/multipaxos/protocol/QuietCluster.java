@@ -54,8 +54,13 @@ final class QuietCluster {
   /** Restarts the node with a release that has other terms of upgrades. */
   void restart(int id, UpgradeTerms terms) {
     Solo old = node(id);
-    nodes.set(id - 1, new Solo(old.config.withUpgrades(terms), old.durable));
+    nodes.set(id - 1, new Solo(withUpgrades(old.config, terms), old.durable));
     nodes.get(id - 1).tick = old.tick;
+  }
+
+  static ReplicaConfig withUpgrades(ReplicaConfig it, UpgradeTerms terms) {
+    return new ReplicaConfig(
+        it.self(), it.boot(), it.membership(), it.timing(), it.limits(), it.seed(), terms);
   }
 
   /** Drops all further messages from one node to the other. */

@@ -195,7 +195,7 @@ class ReadyVotersTest {
   @Test
   void anUpgradeWaitsForAVoterThatIsFarBehind() {
     UpgradeTerms terms = new UpgradeTerms(new Versions(2, 1), 1);
-    Solo leader = new Solo(config(1, 3).withUpgrades(terms), List.of());
+    Solo leader = new Solo(QuietCluster.withUpgrades(config(1, 3), terms), List.of());
     Ballot ballot = leader.leadThroughBarrier(2);
     choose(leader, ballot, 9L * WINDOW_SLOTS);
 

@@ -140,7 +140,7 @@ class ReplicaAnswerGridTest {
       assertThat(node.saidTo(3, Refused.class)).isEmpty();
     } else {
       Refused refused =
-          new Refused(ballot, List.of(command(3, 1).id()), Refused.Reason.UNKNOWN_BALLOT);
+          new Refused(ballot, List.of(command(3, 1).id()), Refused.Cause.UNKNOWN_BALLOT);
       assertThat(node.sent).extracting(Envelope::message).containsExactly(refused);
     }
     isAsBefore(node, situation);

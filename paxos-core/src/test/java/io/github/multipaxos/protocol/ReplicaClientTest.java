@@ -122,7 +122,7 @@ class ReplicaClientTest {
     assertThat(proposedTo(2)).hasSize(WINDOW_SLOTS); // 800 bytes wait: six commands of 130
     assertThat(node.saidTo(3, Refused.class))
         .containsExactly(
-            new Refused(ballot, List.of(command(3, 107).id()), Refused.Reason.OVERLOADED));
+            new Refused(ballot, List.of(command(3, 107).id()), Refused.Cause.OVERLOADED));
   }
 
   @Test
@@ -172,9 +172,9 @@ class ReplicaClientTest {
   static Stream<Arguments> refusals() {
     return Stream.of(
         Arguments.of(
-            Refused.Reason.OVERLOADED, List.of(new Rejected(1, Rejected.Reason.OVERLOADED)), 0),
-        Arguments.of(Refused.Reason.NOT_LEADING, List.of(), 1),
-        Arguments.of(Refused.Reason.UNKNOWN_BALLOT, List.of(), 1));
+            Refused.Cause.OVERLOADED, List.of(new Rejected(1, Rejected.Reason.OVERLOADED)), 0),
+        Arguments.of(Refused.Cause.NOT_LEADING, List.of(), 1),
+        Arguments.of(Refused.Cause.UNKNOWN_BALLOT, List.of(), 1));
   }
 
   /**
@@ -183,7 +183,7 @@ class ReplicaClientTest {
    */
   @ParameterizedTest
   @MethodSource("refusals")
-  void handlesEachReasonForARefusal(Refused.Reason reason, List<Outcome> expected, int forwards) {
+  void handlesEachReasonForARefusal(Refused.Cause reason, List<Outcome> expected, int forwards) {
     follow(LEADER, 1, 0);
     node.propose(command(1, 1));
     follow(ballot(4, 3), 1, 0);
@@ -292,7 +292,7 @@ class ReplicaClientTest {
     assertThat(node.saidTo(3, Refused.class))
         .containsExactly(
             new Refused(
-                ballot, List.of(command(3, WINDOW_SLOTS + 1).id()), Refused.Reason.NOT_LEADING));
+                ballot, List.of(command(3, WINDOW_SLOTS + 1).id()), Refused.Cause.NOT_LEADING));
     node.receive(3, new Forward(ballot, List.of(command(3, 1, BATCH_BYTES))));
     assertThat(node.saidTo(3, Refused.class)).hasSize(1); // a refusal would be wrong
   }
@@ -307,7 +307,7 @@ class ReplicaClientTest {
 
     assertThat(node.saidTo(3, Refused.class))
         .containsExactly(
-            new Refused(ballot, List.of(command(3, 1).id()), Refused.Reason.UNKNOWN_BALLOT));
+            new Refused(ballot, List.of(command(3, 1).id()), Refused.Cause.UNKNOWN_BALLOT));
   }
 
   /**
@@ -319,7 +319,7 @@ class ReplicaClientTest {
     follow(LEADER, 1, 0);
     node.propose(command(1, 1));
 
-    node.receive(2, new Refused(LEADER, List.of(command(1, 1).id()), Refused.Reason.NOT_LEADING));
+    node.receive(2, new Refused(LEADER, List.of(command(1, 1).id()), Refused.Cause.NOT_LEADING));
     follow(LEADER, 2, 0); // a heartbeat that was sent earlier
 
     assertThat(node.replica.leader()).isEqualTo(Ballot.NONE);
@@ -336,7 +336,7 @@ class ReplicaClientTest {
     follow(LEADER, 1, 0);
     node.propose(command(1, 1));
 
-    node.receive(2, new Refused(LEADER, List.of(command(1, 1).id()), Refused.Reason.OVERLOADED));
+    node.receive(2, new Refused(LEADER, List.of(command(1, 1).id()), Refused.Cause.OVERLOADED));
 
     assertThat(node.replica.leader()).isEqualTo(LEADER);
   }
@@ -347,7 +347,7 @@ class ReplicaClientTest {
     node.propose(command(1, 1));
     follow(ballot(4, 3), 1, 0);
 
-    node.receive(2, new Refused(LEADER, List.of(command(1, 1).id()), Refused.Reason.NOT_LEADING));
+    node.receive(2, new Refused(LEADER, List.of(command(1, 1).id()), Refused.Cause.NOT_LEADING));
 
     assertThat(node.replica.leader()).isEqualTo(ballot(4, 3));
   }

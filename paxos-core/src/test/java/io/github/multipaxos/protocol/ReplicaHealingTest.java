@@ -224,7 +224,7 @@ class ReplicaHealingTest {
     node.receive(3, new Decrees(2, List.of(), 6, 4));
     node.receive(2, new SnapshotPart(snapshot, 0, Bytes.wrap(new byte[10])));
 
-    Effects effects = node.step(new Event.PartKept(snapshot, 10, false));
+    Effects effects = node.step(new Event.PartStored(snapshot, 10, false));
 
     assertThat(effects.storageTasks())
         .containsExactly(

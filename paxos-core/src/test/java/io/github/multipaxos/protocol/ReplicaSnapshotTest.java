@@ -146,7 +146,7 @@ class ReplicaSnapshotTest {
 
     node.receive(3, new SnapshotRequest(5, 1000));
 
-    assertThat(node.tasks).containsExactly(new StorageTask.Give(NODE_3, 5, 1000));
+    assertThat(node.tasks).containsExactly(new StorageTask.SendPart(NODE_3, 5, 1000));
   }
 
   // Rule L9: fetching a snapshot
@@ -186,7 +186,7 @@ class ReplicaSnapshotTest {
     node.receive(2, lacking(1));
     node.receive(3, lacking(1));
     node.receive(2, new SnapshotPart(long7, 0, PART));
-    node.step(new Event.PartKept(long7, 10, false));
+    node.step(new Event.PartStored(long7, 10, false));
 
     assertThat(node.replica.fetching()).isEqualTo(long7);
     assertThat(node.replica.fetchedBytes()).isEqualTo(10);
@@ -200,10 +200,10 @@ class ReplicaSnapshotTest {
   void installsASnapshotOnlyWhenAllOfItIsStored() {
     Solo node = behind();
     giveSeven(node);
-    assertThat(node.tasks).containsExactly(new StorageTask.Keep(SEVEN, 0, PART));
+    assertThat(node.tasks).containsExactly(new StorageTask.StorePart(SEVEN, 0, PART));
     assertThat(node.replica.chosenThrough()).isZero();
 
-    Effects effects = node.step(new Event.PartKept(SEVEN, 10, false));
+    Effects effects = node.step(new Event.PartStored(SEVEN, 10, false));
 
     assertThat(effects.records())
         .containsExactly(
@@ -223,7 +223,7 @@ class ReplicaSnapshotTest {
   void fetchesDecreesAboveASnapshotFromTheLogsOfPeers() {
     Solo node = behind();
     giveSeven(node);
-    node.step(new Event.PartKept(SEVEN, 10, false));
+    node.step(new Event.PartStored(SEVEN, 10, false));
     node.forget();
 
     node.ticks(2);
@@ -242,7 +242,7 @@ class ReplicaSnapshotTest {
     }
     giveSeven(node);
 
-    node.step(new Event.PartKept(SEVEN, 10, false));
+    node.step(new Event.PartStored(SEVEN, 10, false));
 
     assertThat(node.replica.votes().held())
         .containsExactly(Map.entry(11L, vote(LEADER, RED))); // slot 8 has joined the prefix
@@ -259,7 +259,7 @@ class ReplicaSnapshotTest {
     assertThat(node.chosen).isEmpty();
     giveSeven(node);
 
-    Effects effects = node.step(new Event.PartKept(SEVEN, 10, false));
+    Effects effects = node.step(new Event.PartStored(SEVEN, 10, false));
 
     assertThat(effects.chosen()).containsExactly(new Effects.Chosen(8, BLUE));
     assertThat(node.replica.chosenThrough()).isEqualTo(8);
@@ -273,7 +273,7 @@ class ReplicaSnapshotTest {
     Effects effects =
         node.step(
             new Event.Received(NODE_3, new Decrees(1, List.of(RED, BLUE), 9)),
-            new Event.PartKept(SEVEN, 10, false));
+            new Event.PartStored(SEVEN, 10, false));
 
     assertThat(effects.chosen()).isEmpty();
     assertThat(node.replica.chosenThrough()).isEqualTo(7);
@@ -285,7 +285,7 @@ class ReplicaSnapshotTest {
     giveSeven(node);
     node.receive(3, new Decrees(1, List.of(RED, RED, RED, RED, RED, RED, RED), 9));
 
-    Effects effects = node.step(new Event.PartKept(SEVEN, 10, false));
+    Effects effects = node.step(new Event.PartStored(SEVEN, 10, false));
 
     assertThat(effects.records()).isEmpty();
     assertThat(effects.storageTasks()).isEmpty();
@@ -308,7 +308,7 @@ class ReplicaSnapshotTest {
     node.receive(3, new SnapshotPart(SEVEN, 0, PART));
     assertThat(node.replica.role()).isEqualTo(Role.LEADER);
 
-    node.step(new Event.PartKept(SEVEN, 10, false));
+    node.step(new Event.PartStored(SEVEN, 10, false));
 
     assertThat(node.replica.role()).isEqualTo(Role.FOLLOWER);
     assertThat(node.noticed(Notice.StepsDown.class)).hasSize(1);

@@ -49,7 +49,7 @@ class SnapshotFetchTest {
   }
 
   private static StorageTask kept(SnapshotPart part) {
-    return new StorageTask.Keep(part.snapshot(), part.offset(), part.part());
+    return new StorageTask.StorePart(part.snapshot(), part.offset(), part.part());
   }
 
   private static Envelope<Message> ask(NodeId from, long slot, long offset) {

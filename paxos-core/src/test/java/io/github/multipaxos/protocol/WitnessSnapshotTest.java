@@ -45,7 +45,7 @@ class WitnessSnapshotTest {
     assertThat(node.saidTo(2, SnapshotRequest.class)).containsExactly(new SnapshotRequest(0, 0));
 
     node.receive(2, new SnapshotPart(two, 0, PART));
-    Effects effects = node.step(new Event.PartKept(two, 10, false));
+    Effects effects = node.step(new Event.PartStored(two, 10, false));
 
     assertThat(effects.storageTasks()).containsExactly(new StorageTask.Adopt(two));
     assertThat(effects.records()).as("the log is compacted later").isEmpty();

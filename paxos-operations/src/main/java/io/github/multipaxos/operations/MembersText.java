@@ -85,7 +85,7 @@ final class MembersText {
     text.append(String.format(Locale.ROOT, ROW, values));
   }
 
-  /** Returns what a change of the members would lead to. */
+  /** Returns what a membership change would lead to. */
   static String preview(MembershipPreview preview) {
     return "nothing was changed. Voters would be "
         + preview.members().membership().voters()

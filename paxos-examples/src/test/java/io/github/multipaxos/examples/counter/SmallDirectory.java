@@ -58,7 +58,7 @@ final class SmallDirectory implements AutoCloseable {
     node.close();
   }
 
-  /** Writes the directory {@code args[0]}: commands, a change of the members, and a snapshot. */
+  /** Writes the directory {@code args[0]}: commands, a membership change, and a snapshot. */
   public static void main(String[] args) throws IOException {
     try (SmallDirectory written = new SmallDirectory(Path.of(args[0]))) {
       for (long amount = 1; amount <= 20; amount++) {

@@ -91,9 +91,9 @@ final class KvCluster implements AutoCloseable {
   }
 
   /**
-   * Requests a change of the members on a node, and waits until it is complete. Repeats a request
-   * that is refused, as an operator would: the leader may have crashed. Clients then use the new
-   * members only. Those that have left continue to run.
+   * Requests a membership change on a node, and waits until it is complete. Repeats a request that
+   * is refused, as an operator would: the leader may have crashed. Clients then use the new members
+   * only. Those that have left continue to run.
    *
    * @param edits the arguments of {@code MEMBER}
    * @param members the members after the change

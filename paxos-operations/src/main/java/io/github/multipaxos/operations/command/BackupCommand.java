@@ -36,7 +36,7 @@ import picocli.CommandLine.Spec;
 final class BackupCommand implements Callable<Integer> {
 
   /** As long as the node waits for this command. */
-  private static final Duration PATIENCE = Duration.ofMinutes(1);
+  private static final Duration READ_TIMEOUT = Duration.ofMinutes(1);
 
   @Spec private CommandSpec spec;
   @Mixin private Endpoint node;
@@ -58,7 +58,7 @@ final class BackupCommand implements Callable<Integer> {
     HttpResponse<InputStream> answer = node.download("/backup", () -> node.get("/live"));
     long bytes = answer.headers().firstValueAsLong("Content-Length").orElse(0);
     Backup saved;
-    try (InputStream in = new DownloadProgress(answer.body(), bytes, err::println, PATIENCE)) {
+    try (InputStream in = new DownloadProgress(answer.body(), bytes, err::println, READ_TIMEOUT)) {
       saved = save(in);
     }
     spec.commandLine()

@@ -16,7 +16,7 @@ import java.util.function.Consumer;
 final class DownloadProgress extends FilterInputStream {
 
   private final Progress progress;
-  private final Duration patience;
+  private final Duration readTimeout;
   private final Timer watch = new Timer("paxos-download", true);
   private volatile long waitingNanos; // since when a read waits
   private volatile boolean isWaiting;
@@ -27,13 +27,13 @@ final class DownloadProgress extends FilterInputStream {
    *
    * @param total the length of the content
    * @param out receives a line from time to time; none if the download is fast
-   * @param patience how long a read may wait
+   * @param readTimeout how long a read may wait
    */
-  DownloadProgress(InputStream in, long total, Consumer<String> out, Duration patience) {
+  DownloadProgress(InputStream in, long total, Consumer<String> out, Duration readTimeout) {
     super(in);
     this.progress = new Progress("received", total, out);
-    this.patience = patience;
-    long millis = Math.max(1, patience.toMillis() / 10);
+    this.readTimeout = readTimeout;
+    long millis = Math.max(1, readTimeout.toMillis() / 10);
     watch.schedule(
         new TimerTask() {
           @Override
@@ -47,7 +47,7 @@ final class DownloadProgress extends FilterInputStream {
 
   /** Closes the stream under a read that has waited for too long, which then fails. */
   private void endIfStalled() {
-    if (isWaiting && System.nanoTime() - waitingNanos > patience.toNanos()) {
+    if (isWaiting && System.nanoTime() - waitingNanos > readTimeout.toNanos()) {
       isStalled = true;
       try {
         close();
@@ -81,7 +81,7 @@ final class DownloadProgress extends FilterInputStream {
       throw isStalled
           ? new IOException(
               "the node has sent nothing for "
-                  + patience.toSeconds()
+                  + readTimeout.toSeconds()
                   + " s; check that it runs, and the network, then take the backup again",
               e)
           : e;

@@ -148,7 +148,7 @@ final class SampleMessages {
             List.of(
                 new Command(largest, Bytes.utf8("größer")),
                 new Command(smallest, Bytes.wrap(new byte[] {9, -1, 0, 127, -128, 9}, 1, 4)))));
-    for (Refused.Reason reason : Refused.Reason.values()) {
+    for (Refused.Cause reason : Refused.Cause.values()) {
       messages.add(new Refused(HIGH, List.of(smallest, largest), reason));
     }
     messages.add(new MembershipRequest(SampleRecords.configuration()));

@@ -167,10 +167,10 @@ final class ScriptedNode implements EffectHandler {
       resumesThrough = resume.throughSlot();
     } else if (task instanceof StorageTask.Compact compact) {
       disk.compact(compact.throughSlot());
-    } else if (task instanceof StorageTask.Give give) {
+    } else if (task instanceof StorageTask.SendPart give) {
       int parts = cluster.settings().snapshotParts();
       send(give.to(), disk.snapshots().give(give.slot(), give.offset(), parts));
-    } else if (task instanceof StorageTask.Keep keep) {
+    } else if (task instanceof StorageTask.StorePart keep) {
       inbox.add(disk.snapshots().keep(keep));
     }
   }

@@ -54,12 +54,12 @@ final class ScriptedSnapshots {
   }
 
   /** Stores a part of a snapshot. The last part completes the snapshot. */
-  Event keep(StorageTask.Keep keep) {
+  Event keep(StorageTask.StorePart keep) {
     long bytes = keep.offset() + keep.part().size();
     if (bytes == keep.snapshot().bytes()) {
       bySlot.headMap(keep.snapshot().slot()).clear(); // the log after them has a gap now
       bySlot.put(keep.snapshot().slot(), keep.snapshot());
     }
-    return new Event.PartKept(keep.snapshot(), bytes, false);
+    return new Event.PartStored(keep.snapshot(), bytes, false);
   }
 }

@@ -29,7 +29,7 @@ final class Machines<C, R> {
     this.releases = releases;
   }
 
-  /** Returns the source for changes of the members, which does not affect any other. */
+  /** Returns the source for membership changes, which does not affect any other. */
   RandomSource membersRandom() {
     return membersRandom;
   }

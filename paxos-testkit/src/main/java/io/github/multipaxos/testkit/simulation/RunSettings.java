@@ -23,7 +23,7 @@ record RunSettings(Faults faults, int size, int lastId, PaxosConfig config) {
   /**
    * Draws the settings.
    *
-   * @param membersRandom the source for changes of the members
+   * @param membersRandom the source for membership changes
    */
   static RunSettings draw(Plan<?, ?> plan, RandomSource random, RandomSource membersRandom) {
     Faults drawn = Faults.swarm(random.fork());

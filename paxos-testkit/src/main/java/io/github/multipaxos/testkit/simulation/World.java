@@ -22,9 +22,7 @@ final class World<C, R> {
   /** The size of a snapshot without the state machine's part. */
   private static final long NODE_BYTES = 3000;
 
-  /**
-   * Separates the numbers that are drawn for changes of the members from all others of the seed.
-   */
+  /** Separates the numbers that are drawn for membership changes from all others of the seed. */
   private static final long MEMBERS_SALT = 0x6D656D62657273L;
 
   /** Separates the random numbers for the releases of the nodes from all others of the seed. */

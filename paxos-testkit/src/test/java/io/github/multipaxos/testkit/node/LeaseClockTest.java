@@ -38,7 +38,7 @@ class LeaseClockTest {
   private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
   private final Time time = new Time();
-  private final Ears ears = new Ears();
+  private final RecordingTransport recording = new RecordingTransport();
   private final MemoryLog log = MemoryLog.stepped(new MemoryDisk());
   private final List<Notice> notices = new ArrayList<>();
   private long leasedReads;
@@ -69,7 +69,7 @@ class LeaseClockTest {
   }
 
   /** A network that nobody else is on. */
-  private static final class Ears implements Transport {
+  private static final class RecordingTransport implements Transport {
     private Receiver receiver;
 
     @Override
@@ -107,7 +107,7 @@ class LeaseClockTest {
                 new Echo(),
                 Codec.longs(),
                 log,
-                ears,
+                recording,
                 config,
                 event -> {},
                 time),
@@ -184,7 +184,8 @@ class LeaseClockTest {
     time.onLook =
         () -> {
           time.onLook = () -> {};
-          ears.receiver.receive(NodeId.of(9), new Message.Chosen(new Ballot(1, NodeId.of(8)), 1));
+          recording.receiver.receive(
+              NodeId.of(9), new Message.Chosen(new Ballot(1, NodeId.of(8)), 1));
         };
 
     node.turn();

@@ -69,7 +69,7 @@ sealed interface RequestAction {
   record ChangeMembers(Consumer<MembershipEdit> change) implements RequestAction {}
 
   /**
-   * Describes what a change of the members would lead to.
+   * Describes what a membership change would lead to.
    *
    * @param change edits the current members
    */

@@ -175,13 +175,13 @@ final class MessageDecoder {
         reason(in.number(Wire.Refused.REASON_FIELD_NUMBER)));
   }
 
-  private static Refused.Reason reason(long number) throws MalformedFrameException {
+  private static Refused.Cause reason(long number) throws MalformedFrameException {
     if (number == Wire.Refused.Reason.OVERLOADED_VALUE) {
-      return Refused.Reason.OVERLOADED;
+      return Refused.Cause.OVERLOADED;
     } else if (number == Wire.Refused.Reason.NOT_LEADING_VALUE) {
-      return Refused.Reason.NOT_LEADING;
+      return Refused.Cause.NOT_LEADING;
     } else if (number == Wire.Refused.Reason.UNKNOWN_BALLOT_VALUE) {
-      return Refused.Reason.UNKNOWN_BALLOT;
+      return Refused.Cause.UNKNOWN_BALLOT;
     }
     throw new MalformedFrameException("a refusal for reason " + number);
   }

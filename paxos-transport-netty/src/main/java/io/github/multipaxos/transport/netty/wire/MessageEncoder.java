@@ -238,7 +238,7 @@ final class MessageEncoder {
     out.end(part);
   }
 
-  private static int reason(Refused.Reason reason) {
+  private static int reason(Refused.Cause reason) {
     return switch (reason) {
       case OVERLOADED -> Wire.Refused.Reason.OVERLOADED_VALUE;
       case NOT_LEADING -> Wire.Refused.Reason.NOT_LEADING_VALUE;

@@ -73,7 +73,7 @@ class FrameRoundTripTest {
     survives(new Message.Promise(BALLOT, 1, Long.MAX_VALUE, 0, 0, new TreeMap<>()));
     survives(new Decrees(1, List.of(), 0));
     survives(new Forward(BALLOT, List.of()));
-    survives(new Refused(BALLOT, List.of(), Refused.Reason.OVERLOADED));
+    survives(new Refused(BALLOT, List.of(), Refused.Cause.OVERLOADED));
   }
 
   @Test

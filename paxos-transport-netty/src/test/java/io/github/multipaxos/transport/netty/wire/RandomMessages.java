@@ -191,8 +191,8 @@ public final class RandomMessages {
     return votes;
   }
 
-  private Refused.Reason reason() {
-    Refused.Reason[] all = Refused.Reason.values();
+  private Refused.Cause reason() {
+    Refused.Cause[] all = Refused.Cause.values();
     return all[random.nextInt(all.length)];
   }
 

@@ -13,7 +13,7 @@ import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.Test;
 
 /** What is quick is applied on the protocol thread, and the rest on the apply thread. */
-class ApplyingTest {
+class InlineApplyNodeTest {
 
   /** Notes the threads that touch it. The command "slow" takes a while. */
   private static final class Watched implements StateMachine<String, String> {
