@@ -4,92 +4,160 @@
 const at = (id) => document.getElementById(id);
 let run;
 let selected = "";
-let commands = 0;
+let lesson = null; // the index of the lesson that the run began as
+let leftLessonAt = null; // the step of that lesson at which the visitor took over
 
-function open(scenario, position) {
+const isInLesson = () => lesson !== null && leftLessonAt === null;
+const offersNextLesson = () => isInLesson() && run.isAtEnd && lesson + 1 < lessons.length;
+const runHash = () => (isInLesson() ? "#lesson=" + (lesson + 1) : Scenario.toHash(run.steps));
+
+function openRun(scenario, position = 1, lessonIndex = null) {
   run = new Run(scenario);
-  selected = "";
-  run.goTo(position === undefined ? 1 : position);
-  show();
+  lesson = lessonIndex;
+  leftLessonAt = null;
+  goTo(position);
+  history.replaceState(null, "", runHash());
 }
 
 function openLesson(index, position) {
-  at("lesson").value = index;
-  open(Scenario.parse(lessons[index]), position);
-  history.replaceState(null, "", "#lesson=" + (index + 1));
+  openRun(Scenario.parse(lessons[index]), position, index);
 }
 
-/** Performs a directive of the visitor, who leaves the lesson with it. */
-function perform(line) {
-  const error = run.perform(line);
-  at("error").textContent = error || "";
-  if (!error) {
-    selected = selected.startsWith("message") ? "" : selected;
-    history.replaceState(null, "", Scenario.toHash(run.steps.slice(0, run.at)));
+/** Opens the run or the lesson that the address names. */
+function openLink() {
+  const hash = location.hash;
+  const parameters = new URLSearchParams(hash.slice(1));
+  const position = parseInt(parameters.get("step"), 10) || undefined;
+  const index = Number(parameters.get("lesson")) - 1;
+  const linked = Scenario.fromHash(hash);
+  if (linked) {
+    openRun(linked, position || linked.steps.length);
+  } else if (lessons[index]) {
+    openLesson(index, position);
+  } else {
+    openLesson(0);
+    at("problem").textContent = hash ? "The link names no lesson and no run. This is the first lesson." : "";
   }
-  show();
+}
+
+/** Performs a directive of the visitor, who leaves the lesson with it. Returns whether it succeeded. */
+function perform(line, errorElement = at("action-error")) {
+  const position = run.at;
+  const error = run.perform(line);
+  if (!error) {
+    leftLessonAt = lesson === null ? null : Math.min(leftLessonAt ?? position, position);
+    selected = selected.startsWith("message") ? "" : selected;
+    history.replaceState(null, "", runHash());
+  }
+  show(!error);
+  errorElement.textContent = error || "";
   return !error;
 }
 
+/** Selects a node or a message, and moves the focus to its actions. A second call deselects it. */
 function select(what) {
   selected = selected === what ? "" : what;
   show();
-}
-
-function step(move) {
-  const error = move();
-  at("error").textContent = error || "";
-  selected = "";
-  show();
-}
-
-function show() {
-  const view = run.shown;
-  const current = run.at > 0 ? run.steps[run.at - 1] : null;
-  at("title").textContent = run.title;
-  at("intro").replaceChildren(...(run.at <= 1 ? run.intro.map((text) => make("p", {}, text)) : []));
-  at("note").textContent = current ? current.note || describe(view) : "";
-  at("count").textContent = `step ${run.at} of ${run.steps.length}`;
-  at("first").disabled = at("back").disabled = run.at === 0;
-  at("next").disabled = run.isAtEnd;
-  const violation = view.output.find((line) => line.startsWith("violated "));
-  at("violation").hidden = !violation;
-  at("violation").textContent = violation ? violation.slice(9).replace(/^agreement: /, "Agreement is violated: ") + "." : "";
-  const focus = document.activeElement && document.activeElement.dataset.node;
-  Stage.draw(at("stage"), view, run.before, selected, select);
-  if (focus) {
-    at("stage").querySelector(`[data-node="${focus}"]`)?.focus();
+  if (selected) {
+    at("actions").querySelector("button")?.focus();
   }
-  at("slots").replaceChildren(Stage.slots(view));
-  at("actions").replaceChildren(...actions(view));
-  at("flight").replaceChildren(...flight(view));
-  showScript();
 }
 
-/** Says in words what the latest step did, for steps without a note. */
-function describe(view) {
+function goTo(position) {
+  const isNext = position === run.at + 1;
+  const error = run.goTo(Math.max(1, position));
+  selected = "";
+  show(isNext);
+  if (error) {
+    at("problem").textContent = `Step ${run.at + 1} cannot run: ${error}`;
+  }
+}
+
+/** Sets a text only if it differs, because screen readers announce every change of a live region. */
+function setText(id, text) {
+  if (at(id).textContent !== text) {
+    at(id).textContent = text;
+  }
+}
+
+/** Draws the page. After a step forward, new messages move from their sender to their place. */
+function show(isAnimated = false) {
+  const view = run.shown;
+  const restoreFocus = saveFocus();
+  ["problem", "action-error", "error", "copied"].forEach((id) => setText(id, ""));
+  Ballots.assignColours(run.results);
+  showStory();
+  at("slots").replaceChildren(Stage.slots(view, run.quorum));
+  at("actions").replaceChildren(...actions(view));
+  at("actions").setAttribute("aria-label", selected.startsWith("node") ? "Actions of " + selected : "Actions");
+  at("flight").replaceChildren(...flight(view));
+  at("script").replaceChildren(...script());
+  Stage.draw(at("stage"), view, isAnimated ? run.before : view, selected, select);
+  at("script").scrollTop = (at("script").querySelector(".current")?.offsetTop || 0) - 60;
+  restoreFocus();
+}
+
+/** Returns a function that focuses the button that has replaced the focused one. */
+function saveFocus() {
+  const area = document.activeElement?.closest("#stage, #actions, #flight, #script");
+  if (!area) {
+    return () => {};
+  }
+  const buttons = () => [...area.querySelectorAll("button:enabled:not([hidden])")];
+  const index = buttons().indexOf(document.activeElement);
+  return () => (buttons()[index] || buttons().pop() || at("next")).focus({ preventScroll: true });
+}
+
+function showStory() {
+  const current = run.steps[run.at - 1];
+  at("lesson").value = isInLesson() ? lesson : "";
+  setText("title", run.title);
+  at("intro").replaceChildren(...(run.at <= 1 ? run.intro.map((text) => make("p", {}, text)) : []));
+  setText("note", current ? current.note || describe(current.line, run.shown) : "");
+  setText("count", `step ${run.at} of ${run.steps.length}`);
+  setText("next", offersNextLesson() ? "Next lesson" : "Next step");
+  // A button with the attribute "disabled" would lose the focus.
+  at("first").setAttribute("aria-disabled", run.at <= 1);
+  at("back").setAttribute("aria-disabled", run.at <= 1);
+  at("next").setAttribute("aria-disabled", run.isAtEnd && !offersNextLesson());
+  at("resume").hidden = leftLessonAt === null;
+  setText("violation", run.violation ? run.violation.replace(/^agreement: /, "Agreement is violated: ") + "." : "");
+}
+
+/** Says in words what a step did, for steps without a note. */
+function describe(directive, view) {
+  if (directive.startsWith("cluster")) {
+    return "The cluster has started.";
+  }
   const count = (pattern) => view.output.filter((line) => pattern.test(line)).length;
   const facts = [
-    [count(/^\d+->\d+ .*(?<!\))$/), "message sent", "messages sent"],
-    [count(/ persist /), "record written", "records written"],
-    [count(/ chosen   slot/), "decree applied", "decrees applied"],
-    [count(/\(lost\)$/), "message lost", "messages lost"],
+    [count(/^\d+->\d+ .*[^)]$/), "message sent", "messages sent"],
+    [count(/ persist .*[^)]$/), "record written", "records written"],
+    [count(/ persist .*\(unsynced\)$/), "record not synced", "records not synced"],
+    [count(/ persist .*\((lost|not written)\)$/), "record lost", "records lost"],
+    [count(/ chosen   slot/), "value applied", "values applied"],
+    [count(/^\d+->\d+ .*\(lost\)$/), "message lost", "messages lost"],
   ];
-  return facts.filter(([n]) => n > 0).map(([n, one, many]) => `${n} ${n === 1 ? one : many}`).join(", ");
+  const effects = facts.filter(([n]) => n > 0).map(([n, one, many]) => `${n} ${n === 1 ? one : many}`);
+  return `“${directive}”: ${effects.join(", ") || "done"}.`;
 }
 
 function button(text, line, attributes) {
-  return make("button", { title: line, onclick: () => perform(line), ...attributes }, text);
+  return make("button", { title: line, disabled: Boolean(run.violation), onclick: () => perform(line), ...attributes }, text);
 }
 
 function actions(view) {
+  if (run.violation) {
+    return [make("p", { class: "quiet" }, "Two nodes disagree, so the run ends here. Go back to try another schedule.")];
+  }
   const [kind, number] = selected.split(" ");
+  const close = make("button", { id: "deselect", title: "Back to the actions of the cluster (Esc)", onclick: () => select(selected) }, "Close");
   if (kind === "message" && view.messages[number]) {
-    return [make("h3", {}, "Message"), ...messageActions(view.messages[number])];
+    return [make("h3", {}, Stage.label(view.messages[number])), ...messageActions(view.messages[number]), close];
   }
   const node = view.nodes.find((it) => kind === "node" && it.id === Number(number));
   if (node) {
-    return [make("h3", {}, "Node " + node.id), ...nodeActions(view, node)];
+    return [make("h3", {}, "Node " + node.id), ...nodeActions(view, node), close];
   }
   return view.nodes.length === 0 ? [] : [
     make("p", { class: "quiet" }, "Choose a node or a message to take over."),
@@ -152,77 +220,86 @@ function flight(view) {
     message.isHeld ? button("Release", "release " + message.selection) : button("Deliver", "deliver " + message.selection)));
 }
 
-function showScript() {
-  at("script").replaceChildren(...run.steps.map((step, index) => make("li", {
+function script() {
+  return run.steps.map((step, index) => make("li", {
     class: index + 1 === run.at ? "current" : index < run.at ? "" : "later",
-  }, make("button", { class: "line", "aria-current": index + 1 === run.at ? "step" : null, onclick: () => { run.goTo(index + 1); show(); } }, step.line),
-  index + 1 === run.at ? make("pre", {}, run.shown.output.join("\n")) : null)));
-  const current = at("script").querySelector(".current");
-  if (current) {
-    at("script").scrollTop = current.offsetTop - at("script").offsetTop - 60;
-  }
+  }, make("button", { class: "line", "aria-current": index + 1 === run.at ? "step" : null, onclick: () => goTo(index + 1) }, step.line),
+  index + 1 === run.at ? make("div", { class: "output" }, ...run.shown.output.map((line) => make("samp", {}, line))) : null));
 }
 
 async function copy(text, what) {
+  let isCopied = true;
   try {
     await navigator.clipboard.writeText(text);
   } catch (e) { // pages without a server may not use the clipboard
+    const focused = document.activeElement;
     const area = make("textarea", {}, text);
     document.body.append(area);
     area.select();
-    document.execCommand("copy");
+    isCopied = document.execCommand("copy");
     area.remove();
+    focused.focus();
   }
-  at("copied").textContent = what + " copied";
+  at("copied").textContent = isCopied ? what + " copied" : "The browser denied access to the clipboard.";
 }
 
-at("first").onclick = () => step(() => run.goTo(0));
-at("back").onclick = () => step(() => run.back());
-at("next").onclick = () => step(() => run.next());
+at("first").onclick = () => goTo(1);
+at("back").onclick = () => goTo(run.at - 1);
+at("next").onclick = () => {
+  if (offersNextLesson()) {
+    openLesson(lesson + 1);
+    at("title").scrollIntoView({ block: "nearest" });
+  } else if (!run.isAtEnd) {
+    goTo(run.at + 1);
+  }
+};
+at("resume").onclick = () => {
+  openLesson(lesson, leftLessonAt);
+  at("title").focus();
+};
 at("lesson").onchange = (event) => openLesson(Number(event.target.value));
 at("copy-text").onclick = () => copy(Scenario.format(run.title, run.steps.slice(0, run.at), run.results), "scenario");
-at("copy-link").onclick = () => copy(location.href.split("#")[0] + Scenario.toHash(run.steps.slice(0, run.at)), "link");
+at("copy-link").onclick = () => copy(location.href.split("#")[0] + runHash() + "&step=" + run.at, "link");
 at("write").onsubmit = (event) => {
   event.preventDefault();
-  if (perform(at("line").value.trim())) {
+  if (perform(Scenario.normalize(at("line").value), at("error"))) {
     at("line").value = "";
   }
 };
 at("begin").onsubmit = (event) => {
   event.preventDefault();
   const ids = Array.from({ length: Number(at("nodes").value) }, (_, i) => i + 1).join(",");
-  const broken = at("broken").value;
-  open({
+  const rule = at("broken").selectedOptions[0];
+  const broken = rule.value;
+  openRun({
     title: broken ? "Make two nodes disagree" : "Your own cluster",
-    intro: [broken ? "The cluster breaks one rule. Choose nodes and messages, and find out what the rule is for." : "All rules hold."],
+    intro: [broken ? `This rule is turned off: ${rule.text}. Hint: ${rule.dataset.hint}` : "All rules hold."],
     steps: [{ line: `cluster nodes=${ids} leader=1` + (broken ? " broken=" + broken : ""), note: "" }],
   });
-  at("title").scrollIntoView();
+  at("title").focus();
 };
 at("broken").onchange = () => {
   at("solve").hidden = at("broken").value === "";
   at("nodes").value = at("broken").value === "majority" ? "4" : "3";
+  at("nodes").disabled = at("broken").value === "majority"; // an odd number of nodes has no half
 };
 at("solve").onclick = () => {
   openLesson(lessons.findIndex((text) => text.includes("broken=" + at("broken").value)));
-  at("title").scrollIntoView();
+  at("title").focus();
 };
 document.addEventListener("keydown", (event) => {
   if (event.target.closest("input, select, .scroll") || event.altKey || event.ctrlKey || event.metaKey) {
     return;
   }
-  const move = { ArrowRight: "next", ArrowLeft: "back", Home: "first" }[event.key];
-  if (move && !at(move).disabled) {
+  const move = { ArrowRight: "next", ArrowLeft: "back", Home: "first", Escape: "deselect" }[event.key];
+  if (move && at(move)) {
     event.preventDefault();
     at(move).click();
   }
 });
 
 lessons.forEach((text, index) => at("lesson").append(make("option", { value: index }, `${index + 1}. ${Scenario.parse(text).title}`)));
-const linked = Scenario.fromHash(location.hash);
-if (linked) {
-  open(linked, linked.steps.length);
-} else {
-  const [, lesson, position] = /^#lesson=(\d+)(?:&step=(\d+))?/.exec(location.hash) || [];
-  openLesson(Math.min(lessons.length, Number(lesson || 1)) - 1, Number(position || 1));
-}
+at("lesson").append(make("option", { value: "", disabled: true, hidden: true }, "Your own run"));
+window.addEventListener("hashchange", openLink);
+window.addEventListener("resize", () => Stage.arrange(at("stage")));
+openLink();

@@ -27,8 +27,20 @@ class Run {
     return this.at === this.steps.length;
   }
 
-  back() {
-    this.at = Math.max(0, this.at - 1);
+  /** Returns the invariant that the shown step violates, with details, or undefined. */
+  get violation() {
+    return this.shown.output.find((line) => line.startsWith("violated "))?.slice("violated ".length);
+  }
+
+  /** Returns the number of votes that choose a value in the shown cluster. */
+  get quorum() {
+    const settings = this.steps.slice(0, this.at).filter((step) => step.line.startsWith("cluster")).pop()?.line || "";
+    const configured = /accept=(\d+)/.exec(settings);
+    if (configured) {
+      return Number(configured[1]);
+    }
+    const half = this.shown.nodes.length / 2;
+    return settings.includes("broken=majority") ? Math.ceil(half) : Math.floor(half) + 1;
   }
 
   /** Moves forward. Returns an error message, or null. */
@@ -37,8 +49,9 @@ class Run {
       return null;
     }
     if (this.at === this.results.length) {
-      const result = JSON.parse(paxos.perform(this.steps[this.at].line));
+      const result = Run.execute(this.steps[this.at].line);
       if (result.error) {
+        this.replay(); // a directive can change the cluster before it fails
         return result.error;
       }
       this.results.push(result);
@@ -47,20 +60,42 @@ class Run {
     return null;
   }
 
+  /** Moves to the position, or up to the first step that fails. Returns an error message, or null. */
   goTo(position) {
     const target = Math.min(position, this.steps.length);
     this.at = Math.min(this.at, target);
-    while (this.at < target && !this.next()) {
-      // continues until the position is reached or a step fails
+    let error = null;
+    while (this.at < target && !error) {
+      error = this.next();
+    }
+    return error;
+  }
+
+  /** Rebuilds the cluster from the steps that are shown as done. */
+  replay() {
+    this.results.length = this.at;
+    paxos.begin();
+    this.steps.slice(0, this.at).forEach((step) => paxos.perform(step.line));
+  }
+
+  /** Returns the result of a directive, or an object with the member "error". */
+  static execute(line) {
+    const ticks = /^(?:tick \S+ |settle .*ticks=)(\S+)/.exec(line);
+    if (ticks && Number(ticks[1]) > Run.MAX_TICKS) {
+      return { error: `this page runs at most ${Run.MAX_TICKS} ticks in one step` };
+    }
+    try {
+      return JSON.parse(paxos.perform(line));
+    } catch (e) {
+      console.error(e);
+      return { error: `"${line}" failed unexpectedly; check its arguments` };
     }
   }
 
   /** Replaces everything after the shown step by this directive. Returns an error, or null. */
   perform(line) {
     if (this.at < this.results.length) {
-      this.results.length = this.at;
-      paxos.begin();
-      this.steps.slice(0, this.at).forEach((step) => paxos.perform(step.line));
+      this.replay();
     }
     const rest = this.steps.slice(this.at);
     this.steps.length = this.at;
@@ -73,4 +108,5 @@ class Run {
   }
 }
 
+Run.MAX_TICKS = 1000; // the page does not respond while a step runs
 Run.NOTHING = { output: [], nodes: [], messages: [], cuts: [] };

@@ -61,12 +61,18 @@ const Scenario = {
     return "#run=" + steps.map((step) => words(step.line)).join(";");
   },
 
+  /** Returns the scenario of a link, or null if the link holds none. */
   fromHash(hash) {
     if (!hash.startsWith("#run=")) {
       return null;
     }
-    const lines = hash.slice(5).split(";");
-    const line = (text) => text.split("+").map(decodeURIComponent).join(" ");
-    return { title: "A run from a link", intro: [], steps: lines.map((it) => ({ line: line(it), note: "" })) };
+    // Unlike decodeURIComponent, URLSearchParams accepts an escape sequence that was truncated.
+    const decode = (text) => new URLSearchParams("line=" + text).get("line");
+    const lines = hash.slice(5).split("&")[0].split(";").map(decode).map(Scenario.normalize).filter(Boolean);
+    return lines.length === 0 ? null : { title: "A run from a link", intro: [], steps: lines.map((line) => ({ line, note: "" })) };
+  },
+
+  normalize(line) {
+    return line.trim().replace(/\s+/g, " ");
   },
 };

@@ -20,6 +20,11 @@ function make(name, attributes, ...children) {
 /** Ballots in the order in which they were first seen determine colours. */
 const Ballots = {
   colours: 6,
+  seen: [],
+  assignColours(views) {
+    const promised = new Set(views.flatMap((view) => view.nodes.map((node) => node.promised)));
+    Ballots.seen = [...promised].filter((ballot) => !Ballots.isNone(ballot));
+  },
   compare(a, b) {
     const [ra, na] = a.split(".").map(Number);
     const [rb, nb] = b.split(".").map(Number);
@@ -30,19 +35,18 @@ const Ballots = {
   },
   /** Returns the CSS class of a ballot's colour, which is the same for the whole run. */
   colour(ballot) {
-    if (Ballots.isNone(ballot)) {
-      return "no-ballot";
-    }
-    const [round, node] = ballot.split(".").map(Number);
-    return "ballot-" + ((round * 2 + node) % Ballots.colours);
+    const index = Ballots.seen.indexOf(ballot);
+    return index < 0 ? "no-ballot" : "ballot-" + (index % Ballots.colours);
   },
 };
 
 const Stage = {
+  maxMessages: 20,
+
   /** Returns the place of each node in percent of the stage. */
   places(nodes) {
     const places = {};
-    const turn = nodes.length === 4 ? Math.PI / 4 : 0;
+    const turn = nodes.length === 4 ? -Math.PI / 4 : 0;
     nodes.forEach((node, index) => {
       const angle = (2 * Math.PI * index) / nodes.length - Math.PI / 2 + turn;
       const isAlone = nodes.length === 1;
@@ -61,16 +65,56 @@ const Stage = {
     const places = Stage.places(view.nodes);
     stage.replaceChildren(Stage.links(view, places));
     view.nodes.forEach((node) => stage.append(Stage.node(view, node, places[node.id], selected, select)));
-    const perLink = {};
-    view.messages.forEach((message, index) => {
-      const link = message.from + "->" + message.to;
-      const place = perLink[link] || 0;
-      perLink[link] = place + 1;
-      if (place < 4) {
-        stage.append(Stage.message(message, index, place, places, selected, select, !known.has(name(message))));
+    view.messages.slice(0, Stage.maxMessages).forEach((message, index) =>
+      stage.append(Stage.message(message, index, selected, select, !known.has(name(message)))));
+    stage.append(make("p", { class: "more", "data-total": view.messages.length }));
+    stage.classList.toggle("crowded", view.nodes.length > 3);
+    Stage.arrange(stage);
+  },
+
+  /** Puts each message near the middle of its link, where it covers nothing. Hides it if there is no room. */
+  arrange(stage) {
+    const messages = [...stage.querySelectorAll(".message")];
+    messages.forEach((message) => { message.hidden = false; });
+    // All reads come before the writes, so that the browser computes the layout once.
+    const box = (element) => ({ x: element.offsetLeft, y: element.offsetTop, width: element.offsetWidth, height: element.offsetHeight });
+    const bounds = box(stage);
+    const nodes = new Map([...stage.querySelectorAll(".node")].map((node) => [node.dataset.node, box(node)]));
+    const sizes = messages.map(box);
+    const taken = [...nodes.values()];
+    messages.forEach((message, index) => {
+      const from = nodes.get(message.dataset.from);
+      const to = nodes.get(message.dataset.to);
+      const place = Stage.freePlace({ ...sizes[index], x: (from.x + to.x) / 2, y: (from.y + to.y) / 2 }, taken, bounds);
+      message.hidden = !place;
+      if (place) {
+        taken.push(place);
+        message.style.cssText = `left:${place.x}px;top:${place.y}px;--dx:${from.x - place.x}px;--dy:${from.y - place.y}px`;
       }
     });
-    stage.classList.toggle("crowded", view.nodes.length > 3);
+    const more = stage.querySelector(".more");
+    const omitted = more.dataset.total - (taken.length - nodes.size);
+    more.textContent = omitted > 0 ? `${omitted} more in the list of messages below` : "";
+  },
+
+  /** Returns the free box that is nearest to the wanted one, or null. The x and y of a box are its centre. */
+  freePlace(wanted, taken, bounds) {
+    const { width, height } = wanted;
+    const gap = 2;
+    const isFree = (x, y) => x >= width / 2 && x <= bounds.width - width / 2 && y >= height / 2 && y <= bounds.height - height / 2
+        && taken.every((it) => Math.abs(it.x - x) >= (it.width + width) / 2 + gap || Math.abs(it.y - y) >= (it.height + height) / 2 + gap);
+    let best = null;
+    for (let row = -8; row <= 8; row++) {
+      for (let column = -8; column <= 8; column++) {
+        const x = wanted.x + column * 16;
+        const y = wanted.y + (row * (height + gap)) / 2;
+        const distance = row * row + column * column;
+        if ((!best || distance < best.distance) && isFree(x, y)) {
+          best = { x, y, width, height, distance };
+        }
+      }
+    }
+    return best;
   },
 
   links(view, places) {
@@ -107,6 +151,7 @@ const Stage = {
     const isUp = node.role !== "down";
     const role = Stage.role(view, node);
     const unsynced = node.entries.filter((entry) => !entry.isDurable).length;
+    const unreachable = view.nodes.map((other) => other.id).filter((id) => view.cuts.includes(node.id + "->" + id));
     const promise = (name, ballot, title) => make("span", { class: "promise", title },
         make("span", {}, name), make("b", { class: Ballots.colour(ballot) }, Ballots.isNone(ballot) ? "–" : ballot));
     return make("button", {
@@ -120,16 +165,22 @@ const Stage = {
     isUp ? promise("promised", node.promised, "The highest ballot that this node has promised") : null,
     promise("on disk", node.promisedOnDisk, "The promise that the node would find after a crash"),
     make("span", { class: "promise", title: "The last slot that this node has applied" },
-        make("span", {}, "applied"), make("b", {}, node.chosenThrough === 0 ? "–" : "slot " + node.chosenThrough)),
+        make("span", {}, "applied"), make("b", {}, !isUp || node.chosenThrough === 0 ? "–" : "slot " + node.chosenThrough)),
+    unreachable.length > 0 ? make("span", { class: "spoken" }, "links cut to " + unreachable.join(", ")) : null,
     node.isStalled ? make("span", { class: "stalled" }, `disk stalls, ${unsynced} unsynced`) : null);
   },
 
   /** Returns what fits on a small label. */
   label(message) {
-    const decree = /\[.*?\]/.exec(message.text);
-    const slot = /slot=(\d+)/.exec(message.text);
-    return message.kind.replace("PreVote", "Pre-vote ").replace(/([a-z])([A-Z])/g, "$1 $2")
-        + (message.kind === "Accept" && decree ? " " + decree[0].slice(1, -1) : slot ? " " + slot[1] : "");
+    const kind = message.kind.replace("PreVote", "Pre-vote ").replace(/([a-z])([A-Z])/g, "$1 $2").trim();
+    const values = [...message.text.matchAll(/\[(.*?)\]/g)].map((match) => match[1]).join(", ");
+    if (message.kind === "Prepare") {
+      return `${kind} ${Stage.ballot(message)}`;
+    }
+    if (message.kind === "Promise" && values) {
+      return `${kind}, voted ${values}`;
+    }
+    return message.kind === "Accept" ? `${kind} ${values}` : kind;
   },
 
   ballot(message) {
@@ -137,27 +188,19 @@ const Stage = {
     return ballot ? ballot[1] : "";
   },
 
-  message(message, index, place, places, selected, select, isNew) {
-    const from = places[message.from];
-    const to = places[message.to];
-    const length = Math.hypot(to.x - from.x, to.y - from.y) || 1;
-    const way = 0.5;
-    const side = 3.5; // each direction of a link has its own side, and its messages pile up there
-    const pile = to.x - from.x > 0.01 || (Math.abs(to.x - from.x) <= 0.01 && to.y > from.y) ? 6.5 : -6.5;
-    const x = from.x + (to.x - from.x) * way - ((to.y - from.y) / length) * side;
-    const y = from.y + (to.y - from.y) * way + ((to.x - from.x) / length) * side + place * pile;
+  message(message, index, selected, select, isNew) {
     return make("button", {
       class: "message " + Ballots.colour(Stage.ballot(message)) + (message.isHeld ? " held" : "") + (isNew ? " new" : ""),
-      style: `left:${x}%;top:${y}%;--dx:${from.x - x}cqw;--dy:${from.y - y}cqh`,
+      "data-from": message.from,
+      "data-to": message.to,
       title: `${message.from} to ${message.to}: ${message.kind} ${message.text}`,
-      "aria-label": `${message.kind} from node ${message.from} to node ${message.to}`,
       "aria-pressed": String(selected === "message " + index),
       onclick: () => select("message " + index),
-    }, Stage.label(message), make("span", { class: "to" }, "→" + message.to));
+    }, make("span", { class: "route" }, `${message.from}→${message.to}`), " ", Stage.label(message));
   },
 
   /** Draws slots as columns, and the votes of each ballot as a row. */
-  slots(view) {
+  slots(view, quorum) {
     const votes = [];
     view.nodes.forEach((node) => node.entries.forEach((entry) => votes.push({ ...entry, node: node.id })));
     const slots = [...new Set(votes.map((vote) => vote.slot))].sort((a, b) => a - b).slice(-12);
@@ -167,9 +210,9 @@ const Stage = {
     }
     const row = (name, className, cell) => make("tr", {},
         make("th", { scope: "row" }, make("span", { class: className }, name)), ...slots.map((slot) => make("td", {}, ...cell(slot))));
-    const head = make("tr", {}, make("td", {}), ...slots.map((slot) => make("th", { scope: "col" }, String(slot))));
-    const rows = ballots.map((ballot) => row(ballot, "badge " + Ballots.colour(ballot), (slot) =>
-      Stage.votes(votes.filter((vote) => vote.slot === slot && vote.ballot === ballot))));
+    const head = make("tr", {}, make("td", {}), ...slots.map((slot) => make("th", { scope: "col" }, "slot " + slot)));
+    const rows = ballots.map((ballot) => row("ballot " + ballot, "badge " + Ballots.colour(ballot), (slot) =>
+      Stage.votes(votes.filter((vote) => vote.slot === slot && vote.ballot === ballot), quorum)));
     const applied = row("applied by", "quiet", (slot) => {
       const by = view.nodes.filter((node) => node.role !== "down" && node.chosenThrough >= slot);
       return [make("span", { class: by.length ? "applied" : "quiet" }, by.map((node) => node.id).join(" ") || "–")];
@@ -177,7 +220,7 @@ const Stage = {
     return make("table", {}, make("thead", {}, head), make("tbody", {}, ...rows, applied));
   },
 
-  votes(votes) {
+  votes(votes, quorum) {
     if (votes.length === 0) {
       return [];
     }
@@ -185,8 +228,13 @@ const Stage = {
     const decree = votes[votes.length - 1].decree.slice(1, -1);
     const dots = [...byNode.values()].map((vote) => make("i", {
       class: "dot " + Ballots.colour(vote.ballot) + (vote.isDurable ? "" : " volatile"),
+      role: "img",
       title: `node ${vote.node}, ${vote.isDurable ? "on disk" : "only in memory"}`,
     }, String(vote.node)));
-    return [make("span", { class: "decree" + (decree === "noop" ? " quiet" : "") }, decree), make("span", { class: "dots" }, ...dots)];
+    const isChosen = new Set(votes.filter((vote) => vote.isDurable).map((vote) => vote.node)).size >= quorum;
+    return [
+      make("span", { class: "decree" + (decree === "noop" ? " quiet" : "") }, decree),
+      make("span", { class: "dots" }, ...dots, isChosen ? make("b", { class: "chosen" }, "chosen") : null),
+    ];
   },
 };

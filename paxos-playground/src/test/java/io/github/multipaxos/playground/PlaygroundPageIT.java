@@ -14,6 +14,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Opens the page in Chromium, without a server. Skipped on machines that do not have it. */
 class PlaygroundPageIT {
@@ -30,8 +32,12 @@ class PlaygroundPageIT {
         .findFirst();
   }
 
-  /** Returns the document after its scripts have run. */
   private String open(String hash) throws IOException, InterruptedException {
+    return open(PAGE, hash, 1366);
+  }
+
+  /** Returns the document after its scripts have run. */
+  private String open(Path page, String hash, int width) throws IOException, InterruptedException {
     Optional<Path> browser = chromium();
     assumeTrue(browser.isPresent(), "there is no chromium in the PATH");
     Path document = directory.resolve("document.html");
@@ -46,8 +52,9 @@ class PlaygroundPageIT {
                 "--disable-sync",
                 "--no-first-run",
                 "--user-data-dir=" + directory.resolve("profile"),
+                "--window-size=" + width + ",800",
                 "--dump-dom",
-                PAGE.toAbsolutePath().toUri() + hash));
+                page.toAbsolutePath().toUri() + hash));
     if (System.getProperty("user.name").equals("root")) {
       command.add(1, "--no-sandbox"); // Chromium refuses to run as root with its sandbox
     }
@@ -62,6 +69,23 @@ class PlaygroundPageIT {
       process.destroyForcibly().waitFor();
     }
     return Files.readString(document);
+  }
+
+  /** Runs {@code page-checks.js} in a copy of the page, in the narrow and in the wide layout. */
+  @ParameterizedTest
+  @ValueSource(ints = {500, 1366})
+  void respondsToItsControls(int width) throws Exception {
+    try (Stream<Path> files = Files.list(PAGE.resolveSibling("."))) {
+      for (Path file : files.toList()) {
+        Files.copy(file, directory.resolve(file.getFileName()));
+      }
+    }
+    Files.copy(Path.of("src/test/web/page-checks.js"), directory.resolve("page-checks.js"));
+    Path page = directory.resolve("index.html");
+    String script = "<script src=\"page-checks.js\"></script>";
+    Files.writeString(page, Files.readString(page).replace("</body>", script + "</body>"));
+
+    assertThat(open(page, "", width)).contains("All checks passed.");
   }
 
   @Test
