@@ -15,8 +15,8 @@ import java.util.Locale;
  * not live. Liveness never depends on other nodes, because restarting this node would not repair
  * them.
  *
- * <p><b>Ready</b> means that the node knows a leader and is not far behind, so it can serve
- * clients.
+ * <p><b>Ready</b> means that the node knows a leader, is not far behind and can write to its disk,
+ * so it can serve clients.
  *
  * @param isLive whether the node is running and processes events
  * @param isReady whether clients should use this node
@@ -65,7 +65,8 @@ public record NodeHealth(boolean isLive, boolean isReady, List<String> reasons) 
       reasons.add(String.format(Locale.ROOT, "catching up, %,d slots behind", behind));
     }
     boolean isUpToDate = status.transfer().isEmpty() && behind <= MAX_SLOTS_BEHIND;
-    boolean isServing = status.leader().isPresent() && !lacksQuorum(status);
+    boolean isServing =
+        status.leader().isPresent() && !lacksQuorum(status) && status.shortage().isEmpty();
     return new NodeHealth(isLive, isLive && isUpToDate && isServing, reasons);
   }
 

@@ -19,6 +19,7 @@ import io.github.multipaxos.protocol.Event;
 import io.github.multipaxos.protocol.Outcome;
 import java.time.Duration;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.SortedSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
@@ -297,6 +298,10 @@ final class ClientOperations<C, R> {
     String problem = standing.problem();
     if (!problem.isEmpty()) {
       return problem;
+    }
+    Optional<String> shortage = admission.shortage();
+    if (shortage.isPresent()) {
+      return "use another node until this one can write to its log again: " + shortage.get();
     }
     SortedSet<NodeId> missing = awaited.get();
     return missing.isEmpty()

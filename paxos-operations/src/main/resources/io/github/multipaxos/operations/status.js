@@ -61,7 +61,7 @@ function health(status) {
     showHealth('bad', 'This node does not work', reasons, '');
   } else if (!status.ready) {
     const advice = status.leader
-      ? 'The node becomes ready by itself.'
+      ? 'The node becomes ready by itself when the cause is gone.'
       : 'The cluster answers only while a majority of its voters can reach each other. It then'
         + ' elects a leader by itself, usually within seconds.';
     showHealth('bad', status.leader ? 'Not ready' : 'The cluster does not answer', reasons, advice);

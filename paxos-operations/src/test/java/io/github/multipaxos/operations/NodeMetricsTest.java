@@ -164,6 +164,7 @@ class NodeMetricsTest {
       assertThat(node.propose(1L)).failsWithin(PATIENCE);
 
       assertThat(value("paxos.storage.short")).isEqualTo(1);
+      assertThat(value("paxos.ready")).isZero();
       awaitValue(1, "paxos.proposals", "outcome", "rejected", "reason", "storage");
     }
   }
