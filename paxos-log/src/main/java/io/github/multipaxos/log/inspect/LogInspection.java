@@ -20,7 +20,6 @@ import io.github.multipaxos.model.Identity;
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;
 import java.util.List;
-import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -59,7 +58,7 @@ public final class LogInspection {
     if (directory.list().contains(LogFormat.PEERS)) {
       PeersCopy peers = new DualCopyInspection<>(directory, PeersFile.LAYOUT, visitor).inspect();
       if (peers != null) {
-        visitor.peers(new TreeSet<>(peers.met().keySet()));
+        visitor.peers(peers);
       }
     }
     // List after reading the identity, or a segment created in between would appear to be missing.

@@ -1,10 +1,9 @@
 package io.github.multipaxos.log.inspect;
 
+import io.github.multipaxos.log.identity.PeersCopy;
 import io.github.multipaxos.model.Epoch;
 import io.github.multipaxos.model.Identity;
-import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.record.LogRecord;
-import java.util.SortedSet;
 
 /**
  * Receives the content of a log from a {@link LogInspection}, in the order of the files. Findings
@@ -31,7 +30,7 @@ public interface LogVisitor {
    * Called once with the peers in the peers file. Not called if the file is missing or has no
    * readable copy.
    */
-  default void peers(SortedSet<NodeId> met) {}
+  default void peers(PeersCopy met) {}
 
   /**
    * Called at the beginning of each segment.

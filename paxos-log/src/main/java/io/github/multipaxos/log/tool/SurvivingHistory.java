@@ -11,6 +11,7 @@ import io.github.multipaxos.model.Vote;
 import java.io.IOException;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
@@ -49,6 +50,21 @@ final class SurvivingHistory {
     adopt(votes());
   }
 
+  private void checkDirectories(Survivor survivor) throws IOException {
+    SortedMap<NodeId, Long> known = base.directories().incarnations();
+    Optional<NodeId> conflict =
+        survivor.directories().conflictWith(it -> known.getOrDefault(it, 0L));
+    if (conflict.isPresent()) {
+      throw new IOException(
+          survivor.directory()
+              + " and "
+              + base.directory()
+              + " know different data directories of node "
+              + conflict.get()
+              + ", so one of them belongs to another cluster with the same name, or was created after a disk was lost; leave that one out");
+    }
+  }
+
   private void checkSameCluster() throws IOException {
     SortedSet<NodeId> nodes = new TreeSet<>();
     for (Survivor survivor : survivors) {
@@ -68,6 +84,7 @@ final class SurvivingHistory {
                 + survivor.identity().node()
                 + "; name only the latest one");
       }
+      checkDirectories(survivor);
     }
   }
 
@@ -164,7 +181,11 @@ final class SurvivingHistory {
    */
   boolean isQuorum() {
     SortedSet<NodeId> nodes = new TreeSet<>();
-    survivors.forEach(it -> nodes.add(it.identity().node()));
+    for (Survivor survivor : survivors) {
+      if (survivors.stream().noneMatch(survivor::isRefusedBy)) {
+        nodes.add(survivor.identity().node());
+      }
+    }
     return Stream.of(base.members().membership(), members.membership())
         .allMatch(it -> it.canServe(nodes));
   }

@@ -1,6 +1,7 @@
 package io.github.multipaxos.log.tool;
 
 import io.github.multipaxos.log.file.ReadOnlyDirectory;
+import io.github.multipaxos.log.identity.PeersCopy;
 import io.github.multipaxos.log.inspect.LogFinding;
 import io.github.multipaxos.log.inspect.LogFrame;
 import io.github.multipaxos.log.inspect.LogInspection;
@@ -10,7 +11,9 @@ import io.github.multipaxos.log.snapshot.SnapshotInputStream;
 import io.github.multipaxos.model.ClusterConfiguration;
 import io.github.multipaxos.model.Epoch;
 import io.github.multipaxos.model.Identity;
+import io.github.multipaxos.model.KnownPeer;
 import io.github.multipaxos.model.NodeId;
+import io.github.multipaxos.model.VoterDirectories;
 import io.github.multipaxos.protocol.RecoveredState;
 import io.github.multipaxos.record.LogRecord;
 import io.github.multipaxos.spi.SnapshotPreamble;
@@ -20,8 +23,8 @@ import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Objects;
-import java.util.SortedSet;
-import java.util.TreeSet;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -34,7 +37,8 @@ final class Survivor implements LogVisitor {
 
   private final Path directory;
   private final RecoveredState state = new RecoveredState();
-  private final SortedSet<NodeId> peers = new TreeSet<>();
+  private final SortedMap<NodeId, KnownPeer> peers = new TreeMap<>();
+  private boolean isRejected;
   private @Nullable Identity identity;
   private @Nullable Epoch first;
   private @Nullable SnapshotFileInfo snapshot;
@@ -93,8 +97,9 @@ final class Survivor implements LogVisitor {
   }
 
   @Override
-  public void peers(SortedSet<NodeId> met) {
-    peers.addAll(met);
+  public void peers(PeersCopy met) {
+    peers.putAll(met.met());
+    isRejected = met.isRejected();
   }
 
   @Override
@@ -188,9 +193,24 @@ final class Survivor implements LogVisitor {
         .orElseGet(() -> ClusterConfiguration.first(Objects.requireNonNull(first).voters()));
   }
 
+  /** Returns the data directories that the node has met, and its own. */
+  VoterDirectories directories() {
+    SortedMap<NodeId, Long> incarnations = new TreeMap<>();
+    peers.forEach((node, met) -> incarnations.put(node, met.incarnation()));
+    incarnations.put(identity().node(), identity().incarnation());
+    return new VoterDirectories(incarnations);
+  }
+
+  /** Returns whether the other node would refuse this directory, or any peer has (rule N3). */
+  boolean isRefusedBy(Survivor other) {
+    KnownPeer met = other.peers.get(identity().node());
+    return isRejected
+        || met != null && met.amnesiaOf(identity().openedAt(met.reached())).isPresent();
+  }
+
   /** Returns the highest node id among past and present members, known peers and this node. */
   int highestId() {
-    int met = peers.isEmpty() ? 0 : peers.last().value();
+    int met = peers.isEmpty() ? 0 : peers.lastKey().value();
     return Math.max(Math.max(met, members().lastId()), identity().node().value());
   }
 }

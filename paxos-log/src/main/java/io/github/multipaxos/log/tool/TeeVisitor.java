@@ -1,14 +1,13 @@
 package io.github.multipaxos.log.tool;
 
+import io.github.multipaxos.log.identity.PeersCopy;
 import io.github.multipaxos.log.inspect.LogFinding;
 import io.github.multipaxos.log.inspect.LogFrame;
 import io.github.multipaxos.log.inspect.LogVisitor;
 import io.github.multipaxos.log.inspect.SnapshotFileInfo;
 import io.github.multipaxos.model.Epoch;
 import io.github.multipaxos.model.Identity;
-import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.record.LogRecord;
-import java.util.SortedSet;
 
 /**
  * Passes every call to two visitors.
@@ -31,7 +30,7 @@ record TeeVisitor(LogVisitor first, LogVisitor second) implements LogVisitor {
   }
 
   @Override
-  public void peers(SortedSet<NodeId> met) {
+  public void peers(PeersCopy met) {
     first.peers(met);
     second.peers(met);
   }

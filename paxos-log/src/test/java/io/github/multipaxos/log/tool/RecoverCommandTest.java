@@ -17,11 +17,14 @@ import io.github.multipaxos.model.Decree;
 import io.github.multipaxos.model.Decree.Noop;
 import io.github.multipaxos.model.Decree.StopSign;
 import io.github.multipaxos.model.Identity;
+import io.github.multipaxos.model.KnownPeer;
+import io.github.multipaxos.model.LogPosition;
 import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.model.Vote;
 import io.github.multipaxos.model.VoterSettings;
 import io.github.multipaxos.protocol.RecoveredState;
 import io.github.multipaxos.record.LogRecord;
+import io.github.multipaxos.spi.PeerMemory;
 import io.github.multipaxos.spi.SnapshotPreamble;
 import io.github.multipaxos.spi.SnapshotStore;
 import java.io.ByteArrayOutputStream;
@@ -38,6 +41,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
@@ -323,5 +327,40 @@ class RecoverCommandTest {
 
     assertThat(run(two, "--to", target, "--cluster", "shop-3", "--accept-data-loss")).isZero();
     assertThat(target.resolve(NewCluster.ORIGIN)).content().contains("shop-3", earlier);
+  }
+
+  private static void changePeers(Path data, int node, Consumer<PeerMemory> change)
+      throws IOException {
+    try (FileLog log = FileLog.in(data, CheckedLog.SMALL)) {
+      log.open(new ClusterId("shop"), NodeId.of(node), VOTERS, record -> {}, (reason, cause) -> {});
+      change.accept(log.peers());
+    }
+  }
+
+  @Test
+  void refusesDirectoriesOfTwoClustersWithTheSameName() throws IOException {
+    Path own = survivor(2, voted(1, 1, "own"));
+    Path foreign = survivor(4, voted(1, 1, "foreign"));
+    changePeers(
+        own, 2, it -> it.note(new KnownPeer(NodeId.of(1), 7, 1, 1, LogPosition.NONE), () -> {}));
+    changePeers(
+        foreign,
+        4,
+        it -> it.note(new KnownPeer(NodeId.of(1), 8, 1, 1, LogPosition.NONE), () -> {}));
+
+    assertThat(write(directory.resolve("new"), own, foreign)).isNotZero();
+
+    assertThat(err.toString()).contains("know different data directories of node 1");
+    assertThat(directory.resolve("new")).doesNotExist();
+  }
+
+  @Test
+  void doesNotCountARejectedDirectoryTowardsAMajority() throws IOException {
+    Path copy = survivor(3, voted(1, 1, "one"));
+    changePeers(copy, 3, PeerMemory::reject);
+
+    assertThat(write(directory.resolve("new"), survivor(1), survivor(2), copy))
+        .as(err.toString())
+        .isZero();
   }
 }
