@@ -27,6 +27,19 @@ public record Epoch(long number, SortedSet<NodeId> voters) {
   }
 
   /**
+   * Returns whether the node whose directory records this first epoch can belong to the same
+   * cluster as a peer (rule N5). A node that joined later records no voters, and has a higher id
+   * than all first members.
+   *
+   * @param self the id of the node
+   * @param others the voters that the directory of the peer records
+   */
+  public boolean agreesWith(NodeId self, SortedSet<NodeId> others) {
+    return others.isEmpty()
+        || (voters.isEmpty() ? others.last().value() < self.value() : voters.equals(others));
+  }
+
+  /**
    * Returns why a node whose directory records this epoch must not start with the given voters;
    * empty if it may start.
    */

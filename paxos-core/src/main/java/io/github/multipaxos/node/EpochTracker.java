@@ -14,6 +14,7 @@ import io.github.multipaxos.model.Member;
 import io.github.multipaxos.model.Members;
 import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.model.Versions;
+import io.github.multipaxos.model.VoterDirectories;
 import io.github.multipaxos.model.WantedMembers;
 import io.github.multipaxos.protocol.Effects;
 import io.github.multipaxos.protocol.Event;
@@ -23,7 +24,6 @@ import io.github.multipaxos.protocol.ReplicaTiming;
 import io.github.multipaxos.protocol.SafetyViolation;
 import io.github.multipaxos.spi.PeerMemory;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -31,7 +31,6 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
@@ -58,6 +57,7 @@ final class EpochTracker {
   private final boolean isWitness;
   private final Versions supported;
   private final Members local;
+  private final SortedSet<NodeId> firstMembers;
   private final PeerMemory peers;
   private final RelayTransport relays;
   private final StatusView statusView;
@@ -83,6 +83,7 @@ final class EpochTracker {
     this.isWitness = settings.isWitness();
     this.supported = settings.supported();
     this.local = settings.members();
+    this.firstMembers = settings.log().firstEpoch().voters();
     this.peers = settings.log().peers();
     this.relays = relays;
     this.statusView = statusView;
@@ -113,13 +114,35 @@ final class EpochTracker {
     return local.get(node).map(Member::address).orElse(recorded);
   }
 
-  /**
-   * Returns the initial members, which must be the same on every peer; empty after the first epoch.
-   * Called by any thread.
-   */
+  /** Returns the first members; empty if this node joined later. Called by any thread. */
   SortedSet<NodeId> firstMembers() {
-    ClusterConfiguration now = configuration;
-    return now.epoch() == 0 ? new TreeSet<>(now.members().keySet()) : Collections.emptySortedSet();
+    return firstMembers;
+  }
+
+  /**
+   * Returns the data directories of the voters (rule N9): those in the configuration, and if every
+   * first member has confirmed this node, those that it has met. Called by any thread.
+   */
+  VoterDirectories directories() {
+    SortedMap<NodeId, Long> incarnations = new TreeMap<>();
+    boolean isConfirmed = peers.isAdmitted() || firstMembers.size() == 1;
+    for (var entry : configuration.members().entrySet()) {
+      NodeId node = entry.getKey();
+      long incarnation = entry.getValue().incarnation();
+      if (incarnation == 0 && isConfirmed && firstMembers.contains(node)) {
+        incarnation = incarnationOf(node);
+      }
+      if (incarnation != 0) {
+        incarnations.put(node, incarnation);
+      }
+    }
+    return new VoterDirectories(incarnations);
+  }
+
+  private long incarnationOf(NodeId node) {
+    return node.equals(self.node())
+        ? self.incarnation()
+        : peers.of(node).map(KnownPeer::incarnation).orElse(0L);
   }
 
   /**

@@ -5,6 +5,7 @@ import io.github.multipaxos.message.Message;
 import io.github.multipaxos.model.LogPosition;
 import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.model.Versions;
+import io.github.multipaxos.model.VoterDirectories;
 import io.github.multipaxos.protocol.Event;
 import io.github.multipaxos.spi.Transport;
 import java.util.SortedSet;
@@ -51,6 +52,11 @@ final class PeerReceiver implements Transport.Receiver {
   @Override
   public SortedSet<NodeId> firstMembers() {
     return epochs.firstMembers();
+  }
+
+  @Override
+  public VoterDirectories directories() {
+    return epochs.directories();
   }
 
   @Override

@@ -2,6 +2,7 @@ package io.github.multipaxos.spi;
 
 import io.github.multipaxos.model.ClusterId;
 import io.github.multipaxos.model.Decree;
+import io.github.multipaxos.model.Epoch;
 import io.github.multipaxos.model.Identity;
 import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.model.Vote;
@@ -170,6 +171,12 @@ public interface DurableLog extends AutoCloseable {
    * thread.
    */
   PeerMemory peers();
+
+  /**
+   * Returns the voters that the log recorded when it was created (rule N6), also after the members
+   * have changed. Called after {@link #open}, by any thread.
+   */
+  Epoch firstEpoch();
 
   /**
    * Makes everything appended durable, runs the callbacks that are due, and releases the log, so

@@ -2,6 +2,7 @@ package io.github.multipaxos.spi;
 
 import io.github.multipaxos.model.ClusterId;
 import io.github.multipaxos.model.Decree;
+import io.github.multipaxos.model.Epoch;
 import io.github.multipaxos.model.Identity;
 import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.model.Vote;
@@ -83,6 +84,11 @@ public abstract class ForwardingLog implements DurableLog {
   @Override
   public SnapshotStore snapshots() {
     return log.snapshots();
+  }
+
+  @Override
+  public Epoch firstEpoch() {
+    return log.firstEpoch();
   }
 
   @Override

@@ -4,6 +4,7 @@ import io.github.multipaxos.message.Message;
 import io.github.multipaxos.model.LogPosition;
 import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.model.Versions;
+import io.github.multipaxos.model.VoterDirectories;
 import java.util.SortedSet;
 
 /**
@@ -33,6 +34,11 @@ public abstract class ForwardingReceiver implements Transport.Receiver {
   @Override
   public SortedSet<NodeId> firstMembers() {
     return receiver.firstMembers();
+  }
+
+  @Override
+  public VoterDirectories directories() {
+    return receiver.directories();
   }
 
   @Override

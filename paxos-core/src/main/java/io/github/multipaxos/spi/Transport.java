@@ -6,6 +6,7 @@ import io.github.multipaxos.model.LogPosition;
 import io.github.multipaxos.model.Members;
 import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.model.Versions;
+import io.github.multipaxos.model.VoterDirectories;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Collections;
@@ -141,13 +142,21 @@ public interface Transport extends AutoCloseable {
     }
 
     /**
-     * Returns the members with which this node was started, to be compared with those of each peer
-     * (rule N5): nodes of the first epoch that were started with different members refuse each
-     * other. Empty if there is nothing to compare, because the members have changed since, or
-     * because this node joined later. Called by any thread.
+     * Returns the first members of the cluster; empty if this node joined later. Nodes that were
+     * first started with different members refuse each other (rule N5); see {@link
+     * io.github.multipaxos.model.Epoch#agreesWith}. Called by any thread.
      */
     default SortedSet<NodeId> firstMembers() {
       return Collections.emptySortedSet();
+    }
+
+    /**
+     * Returns the data directories of the voters. A network transport sends them to each peer when
+     * it connects, and refuses a peer whose directories conflict with those that this node knows
+     * (rule N9). Called by any thread.
+     */
+    default VoterDirectories directories() {
+      return VoterDirectories.NONE;
     }
 
     /**

@@ -3,6 +3,7 @@ package io.github.multipaxos.node;
 import io.github.multipaxos.model.Boots;
 import io.github.multipaxos.model.ClusterId;
 import io.github.multipaxos.model.Decree;
+import io.github.multipaxos.model.Epoch;
 import io.github.multipaxos.model.Identity;
 import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.model.Vote;
@@ -72,6 +73,11 @@ final class HeldLog implements DurableLog {
   @Override
   public SnapshotStore snapshots() {
     return snapshots;
+  }
+
+  @Override
+  public Epoch firstEpoch() {
+    return Epoch.first(Set.of());
   }
 
   @Override

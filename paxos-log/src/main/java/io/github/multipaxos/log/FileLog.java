@@ -4,6 +4,7 @@ import io.github.multipaxos.log.engine.OpenLog;
 import io.github.multipaxos.log.file.StorageDirectory;
 import io.github.multipaxos.model.ClusterId;
 import io.github.multipaxos.model.Decree;
+import io.github.multipaxos.model.Epoch;
 import io.github.multipaxos.model.Identity;
 import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.model.Vote;
@@ -144,6 +145,11 @@ public final class FileLog implements DurableLog {
   @Override
   public SnapshotStore snapshots() {
     return opened().snapshots();
+  }
+
+  @Override
+  public Epoch firstEpoch() {
+    return opened().firstEpoch();
   }
 
   @Override

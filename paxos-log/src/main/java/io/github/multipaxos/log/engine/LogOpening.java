@@ -128,8 +128,7 @@ final class LogOpening {
     StoredSlots slots = new StoredSlots(directory, identity.owner(), found.index(), compactor);
     FilePeerMemory memory = new FilePeerMemory(peers, task -> appends.append(List.of(), task));
     start(identity.identity(), appends, found);
-    return new OpenLog(
-        resources, identity.identity(), appends, slots, compactor, snapshots, memory);
+    return new OpenLog(resources, identity, appends, slots, compactor, snapshots, memory);
   }
 
   /**

@@ -4,8 +4,10 @@ import io.github.multipaxos.log.FileLogOptions;
 import io.github.multipaxos.log.LogScheduler;
 import io.github.multipaxos.log.file.DiskDirectory;
 import io.github.multipaxos.log.file.StorageDirectory;
+import io.github.multipaxos.log.identity.IdentityFile;
 import io.github.multipaxos.model.ClusterId;
 import io.github.multipaxos.model.Decree;
+import io.github.multipaxos.model.Epoch;
 import io.github.multipaxos.model.Identity;
 import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.model.Vote;
@@ -40,7 +42,7 @@ public final class OpenLog implements Closeable {
   static final Duration IDLE = Duration.ofSeconds(1);
 
   private final Deque<Closeable> resources;
-  private final Identity identity;
+  private final IdentityFile identity;
   private final AppendPath appends;
   private final StoredSlots slots;
   private final LogCompactor compactor;
@@ -55,7 +57,7 @@ public final class OpenLog implements Closeable {
    */
   OpenLog(
       Deque<Closeable> resources,
-      Identity identity,
+      IdentityFile identity,
       AppendPath appends,
       StoredSlots slots,
       LogCompactor compactor,
@@ -114,7 +116,12 @@ public final class OpenLog implements Closeable {
 
   /** Returns the identity of the node to which the log belongs, with its boot count. */
   public Identity identity() {
-    return identity;
+    return identity.identity();
+  }
+
+  /** Returns the voters with which the log was created. */
+  public Epoch firstEpoch() {
+    return identity.firstEpoch();
   }
 
   /** Returns the store that records the data directory of each known peer. */

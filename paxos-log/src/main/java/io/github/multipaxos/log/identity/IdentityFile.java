@@ -121,6 +121,11 @@ public final class IdentityFile implements Closeable {
     return new Identity(owner.cluster(), owner.node(), owner.incarnation(), newest.boots());
   }
 
+  /** Returns the voters with which the log was created. */
+  public synchronized Epoch firstEpoch() {
+    return copies.newest().epoch();
+  }
+
   /** Returns the number of the oldest segment that must exist. */
   public synchronized long firstSegment() {
     return copies.newest().firstSegment();

@@ -246,6 +246,7 @@ public interface LogOpeningConformance extends LogFixture {
   default void makesTheVotersDurableWhenItOpens() throws Exception {
     LogStorage storage = newStorage();
     try (LogProbe log = LogProbe.open(this, storage)) {
+      assertEquals(LogProbe.VOTERS, log.firstVoters(), "the log must report its first voters");
       for (LogStorage crashed : afterEachKindOfCrash(storage)) {
         assertThrows(
             IOException.class,

@@ -98,6 +98,10 @@ final class LogProbe implements AutoCloseable {
     return log.peers();
   }
 
+  Set<NodeId> firstVoters() {
+    return log.firstEpoch().voters();
+  }
+
   /** Appends records and waits for the callback. */
   void persist(LogRecord... records) throws Exception {
     persist(List.of(records));

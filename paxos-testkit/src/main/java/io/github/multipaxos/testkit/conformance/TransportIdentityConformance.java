@@ -257,7 +257,7 @@ public interface TransportIdentityConformance extends TransportFixture {
     }
   }
 
-  /** "Nodes of the first epoch that were started with different members refuse each other." */
+  /** "Nodes that were first started with different members refuse each other." */
   @Test
   default void exchangesNoMessagesWithNodesThatHaveOtherMembers() throws Exception {
     Members members = newMembers(3);

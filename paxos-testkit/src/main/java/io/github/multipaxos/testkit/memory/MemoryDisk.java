@@ -13,6 +13,7 @@ import java.io.IOException;
 import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
@@ -196,7 +197,7 @@ public final class MemoryDisk {
     advanceDurable(written.size());
     this.cluster = cluster;
     this.node = node;
-    epoch = Epoch.first(voters);
+    epoch = epoch == null ? Epoch.first(voters) : epoch;
     owner = log;
     boots = boots.opened(processes.incrementAndGet());
     return new Identity(cluster, node, incarnation, boots);
@@ -215,6 +216,10 @@ public final class MemoryDisk {
               + cluster
               + "; give each node its own disk");
     }
+  }
+
+  synchronized Epoch firstEpoch() {
+    return Objects.requireNonNull(epoch, "the log is not open");
   }
 
   /** Refuses voters other than the recorded ones, unless the members have changed (rule N6). */

@@ -2,6 +2,7 @@ package io.github.multipaxos.testkit.memory;
 
 import io.github.multipaxos.model.ClusterId;
 import io.github.multipaxos.model.Decree;
+import io.github.multipaxos.model.Epoch;
 import io.github.multipaxos.model.Identity;
 import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.model.Vote;
@@ -171,6 +172,11 @@ public final class MemoryLog implements DurableLog {
   @Override
   public SnapshotStore snapshots() {
     return disk.snapshots();
+  }
+
+  @Override
+  public Epoch firstEpoch() {
+    return disk.firstEpoch();
   }
 
   @Override

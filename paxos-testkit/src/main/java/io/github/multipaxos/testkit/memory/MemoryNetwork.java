@@ -4,6 +4,7 @@ import io.github.multipaxos.message.Message;
 import io.github.multipaxos.message.Relayed;
 import io.github.multipaxos.model.Amnesia;
 import io.github.multipaxos.model.ClusterId;
+import io.github.multipaxos.model.Epoch;
 import io.github.multipaxos.model.Identity;
 import io.github.multipaxos.model.KnownPeer;
 import io.github.multipaxos.model.NodeId;
@@ -14,7 +15,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
-import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Predicate;
@@ -287,10 +287,12 @@ public final class MemoryNetwork {
     ClusterId cluster = one.self().cluster();
     return one != other
         && cluster.equals(other.self().cluster())
-        && agree(one.receiver().firstMembers(), other.receiver().firstMembers());
+        && agrees(one, other)
+        && agrees(other, one);
   }
 
-  private static boolean agree(SortedSet<NodeId> one, SortedSet<NodeId> other) {
-    return one.isEmpty() || other.isEmpty() || one.equals(other);
+  private static boolean agrees(MemoryTransport one, MemoryTransport other) {
+    return Epoch.first(one.receiver().firstMembers())
+        .agreesWith(one.self().node(), other.receiver().firstMembers());
   }
 }

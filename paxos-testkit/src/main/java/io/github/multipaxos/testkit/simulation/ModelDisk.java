@@ -3,6 +3,7 @@ package io.github.multipaxos.testkit.simulation;
 import io.github.multipaxos.model.Boots;
 import io.github.multipaxos.model.ClusterId;
 import io.github.multipaxos.model.Decree;
+import io.github.multipaxos.model.Epoch;
 import io.github.multipaxos.model.Identity;
 import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.model.Vote;
@@ -173,6 +174,8 @@ final class ModelDisk implements Storage {
 
   /** The log of one process. */
   private final class Log implements DurableLog {
+
+    private Epoch firstEpoch = Epoch.first(Set.of());
     private final List<Append> waiting = new ArrayList<>();
     private final PeerMemory known = peers.openedBy(task -> append(List.of(), task));
     private @Nullable FailureListener listener;
@@ -189,6 +192,7 @@ final class ModelDisk implements Storage {
         Consumer<LogRecord> replay,
         FailureListener listener)
         throws IOException {
+      firstEpoch = Epoch.first(voters); // a simulated node is always started with the same ones
       if (failsNext) {
         failsNext = false;
         throw new IOException("the disk of node " + node + " cannot be read");
@@ -290,6 +294,11 @@ final class ModelDisk implements Storage {
     @Override
     public SnapshotStore snapshots() {
       return snapshots;
+    }
+
+    @Override
+    public Epoch firstEpoch() {
+      return firstEpoch;
     }
 
     @Override

@@ -76,18 +76,29 @@ final class SteppedCluster {
       throws IOException {
     this.config = config;
     this.machines = machines;
-    this.members =
-        Members.parse(
-            IntStream.rangeClosed(1, size)
-                .mapToObj(id -> id + "=memory:" + id)
-                .collect(Collectors.joining(",")));
+    this.members = members(size);
     for (int id = 1; id <= size; id++) {
-      disks.add(new MemoryDisk(id));
       start(id);
     }
   }
 
+  /** Returns the list of the nodes 1 to {@code size}. */
+  static Members members(int size) {
+    return Members.parse(
+        IntStream.rangeClosed(1, size)
+            .mapToObj(id -> id + "=memory:" + id)
+            .collect(Collectors.joining(",")));
+  }
+
   void start(int id) throws IOException {
+    start(id, members, false);
+  }
+
+  /** Starts a node with its own list of members. A new node must have the next id. */
+  void start(int id, Members listed, boolean isJoining) throws IOException {
+    if (id > disks.size()) {
+      disks.add(new MemoryDisk(id));
+    }
     MemoryLog log = MemoryLog.stepped(disks.get(id - 1));
     Transport transport = network.newTransport();
     SteppedNode<Long, Long> node =
@@ -95,8 +106,8 @@ final class SteppedCluster {
             new NodeSettings<Long, Long>(
                 new ClusterId("stepped"),
                 NodeId.of(id),
-                members,
-                false,
+                listed,
+                isJoining,
                 machines.get(),
                 Codec.longs(),
                 log,

@@ -82,6 +82,7 @@ final class Network {
         new Local(
             self,
             receiver::firstMembers,
+            receiver::directories,
             receiver.supported(),
             receiver::used,
             this.self.address(),

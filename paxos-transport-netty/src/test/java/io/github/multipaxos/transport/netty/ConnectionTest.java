@@ -6,6 +6,7 @@ import io.github.multipaxos.message.Message;
 import io.github.multipaxos.model.LogPosition;
 import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.model.Versions;
+import io.github.multipaxos.model.VoterDirectories;
 import io.github.multipaxos.transport.netty.handshake.Handshake;
 import io.github.multipaxos.transport.netty.handshake.KnownPeers;
 import io.github.multipaxos.transport.netty.handshake.Local;
@@ -80,6 +81,7 @@ class ConnectionTest {
         new Local(
             TestNode.identity(1, 11, 1),
             () -> members,
+            () -> VoterDirectories.NONE,
             Versions.FIRST,
             () -> Versions.FIRST,
             "",

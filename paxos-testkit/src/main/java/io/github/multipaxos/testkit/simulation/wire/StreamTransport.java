@@ -76,6 +76,7 @@ final class StreamTransport implements Transport {
         new Local(
             self,
             receiver::firstMembers,
+            receiver::directories,
             receiver.supported(),
             receiver::used,
             "simulated:" + node,

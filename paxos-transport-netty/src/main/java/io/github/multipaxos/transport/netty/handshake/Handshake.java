@@ -15,8 +15,6 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.SortedSet;
-import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -99,7 +97,8 @@ public final class Handshake {
         known.incarnationOf(to),
         local.identity().opened(),
         local.address(),
-        local.supported());
+        local.supported(),
+        local.directories().get());
   }
 
   /**
@@ -186,14 +185,10 @@ public final class Handshake {
     if (hello.met() != 0 && hello.met() != local.identity().incarnation()) {
       return refuse(Reason.STRANGER, stranger(hello));
     }
-    boolean isFirstEpoch = !hello.members().isEmpty() && !local.members().isEmpty(); // rule N5
-    boolean isNode = hello.from() > 0;
-    if (!isNode || (isFirstEpoch && !local.members().contains(NodeId.of(hello.from())))) {
-      return refuse(Reason.UNKNOWN_NODE, unknownNode(hello));
-    }
-    if (isFirstEpoch && !theirMembers(hello).equals(local.members())) {
-      return refuse(Reason.OTHER_MEMBERS, otherMembers(hello));
-    }
+    return new ClusterCheck(local, known).check(hello).or(() -> checkVersions(hello));
+  }
+
+  private Optional<Refusal> checkVersions(Hello hello) {
     return hello
         .supported()
         .whyTooOld(NodeId.of(hello.from()), local.used().get())
@@ -227,12 +222,6 @@ public final class Handshake {
         + "/"
         + node
         + ", or check the addresses in the member lists";
-  }
-
-  private static SortedSet<NodeId> theirMembers(Hello hello) {
-    SortedSet<NodeId> members = new TreeSet<>();
-    hello.members().forEach(id -> members.add(NodeId.of(id)));
-    return members;
   }
 
   private boolean isSupported(Hello hello) {
@@ -339,29 +328,5 @@ public final class Handshake {
         + " lists, otherwise start node "
         + local.node()
         + " with its own data directory";
-  }
-
-  private String unknownNode(Hello hello) {
-    return "node "
-        + Integer.toUnsignedString(hello.from())
-        + " is not in the member list of node "
-        + local.node()
-        + ", which has "
-        + local.members()
-        + (hello.members().isEmpty() ? "" : ", but the other side has " + theirMembers(hello))
-        + "; check that all nodes are started with the same member list";
-  }
-
-  /** Returns the message for a peer that was started with a different member list (rule N5). */
-  private String otherMembers(Hello hello) {
-    return "node "
-        + local.node()
-        + " is started with the members "
-        + local.members()
-        + ", node "
-        + Integer.toUnsignedString(hello.from())
-        + " with "
-        + theirMembers(hello)
-        + "; check that all nodes are started with the same member list";
   }
 }

@@ -3,6 +3,7 @@ package io.github.multipaxos.transport.netty.handshake;
 import io.github.multipaxos.model.Identity;
 import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.model.Versions;
+import io.github.multipaxos.model.VoterDirectories;
 import io.github.multipaxos.transport.netty.wire.ProtocolVersion;
 import java.security.cert.X509Certificate;
 import java.util.Optional;
@@ -14,8 +15,9 @@ import java.util.function.Supplier;
  * The identity and settings that this node uses in every handshake.
  *
  * @param identity the identity of this node
- * @param firstMembers returns the members with which every peer in the first epoch must have been
- *     started; see {@link io.github.multipaxos.spi.Transport.Receiver#firstMembers}
+ * @param firstMembers returns the first members of the cluster; see {@link
+ *     io.github.multipaxos.spi.Transport.Receiver#firstMembers}
+ * @param directories returns the data directories of the voters
  * @param supported the newest versions that this node supports
  * @param used returns the versions that the cluster uses, which every peer must support
  * @param address the advertised {@code host:port} of this node
@@ -25,6 +27,7 @@ import java.util.function.Supplier;
 public record Local(
     Identity identity,
     Supplier<SortedSet<NodeId>> firstMembers,
+    Supplier<VoterDirectories> directories,
     Versions supported,
     Supplier<Versions> used,
     String address,

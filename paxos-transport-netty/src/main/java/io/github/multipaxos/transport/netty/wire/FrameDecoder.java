@@ -2,9 +2,13 @@ package io.github.multipaxos.transport.netty.wire;
 
 import io.github.multipaxos.message.Message;
 import io.github.multipaxos.model.ConfiguredMember;
+import io.github.multipaxos.model.NodeId;
+import io.github.multipaxos.model.VoterDirectories;
 import io.github.multipaxos.transport.netty.proto.Wire;
 import java.util.Arrays;
 import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
 
 /**
  * Decodes frame bodies. Any array of bytes results in a frame or in a {@link
@@ -95,7 +99,22 @@ public final class FrameDecoder {
         in.fixed64(Wire.Hello.MET_FIELD_NUMBER),
         in.position(Wire.Hello.OPENED_FIELD_NUMBER),
         text(in, Wire.Hello.ADDRESS_FIELD_NUMBER, ConfiguredMember.MAX_ADDRESS),
-        in.versions(Wire.Hello.LEVEL_FIELD_NUMBER, Wire.Hello.COMMAND_VERSION_FIELD_NUMBER));
+        in.versions(Wire.Hello.LEVEL_FIELD_NUMBER, Wire.Hello.COMMAND_VERSION_FIELD_NUMBER),
+        directories(in));
+  }
+
+  private static VoterDirectories directories(ValueReader in) throws MalformedFrameException {
+    List<Integer> voters = ints(in.numbers(Wire.Hello.VOTERS_FIELD_NUMBER));
+    long[] incarnations = in.fixed64s(Wire.Hello.VOTER_INCARNATIONS_FIELD_NUMBER);
+    if (voters.size() != incarnations.length) {
+      throw new MalformedFrameException(
+          "a hello with different numbers of voters and incarnations");
+    }
+    SortedMap<NodeId, Long> byVoter = new TreeMap<>();
+    for (int i = 0; i < incarnations.length; i++) {
+      byVoter.put(NodeId.of(voters.get(i)), incarnations[i]);
+    }
+    return new VoterDirectories(byVoter);
   }
 
   private static List<Integer> ints(long[] numbers) {

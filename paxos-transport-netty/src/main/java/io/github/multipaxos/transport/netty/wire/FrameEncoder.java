@@ -1,10 +1,12 @@
 package io.github.multipaxos.transport.netty.wire;
 
 import io.github.multipaxos.model.Bytes;
+import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.transport.netty.proto.Wire;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.List;
+import java.util.SortedMap;
 
 /** Encodes frames. {@link MessageEncoder} encodes those that contain a message. */
 final class FrameEncoder {
@@ -49,6 +51,11 @@ final class FrameEncoder {
     out.bytes(Wire.Hello.ADDRESS_FIELD_NUMBER, Bytes.utf8(hello.address()));
     uint32(out, Wire.Hello.LEVEL_FIELD_NUMBER, hello.supported().level());
     uint32(out, Wire.Hello.COMMAND_VERSION_FIELD_NUMBER, hello.supported().commands());
+    SortedMap<NodeId, Long> voters = hello.directories().incarnations();
+    out.bytes(
+        Wire.Hello.VOTERS_FIELD_NUMBER,
+        uint32s(voters.keySet().stream().map(NodeId::value).toList()));
+    out.bytes(Wire.Hello.VOTER_INCARNATIONS_FIELD_NUMBER, fixed64s(List.copyOf(voters.values())));
     out.end(part);
   }
 

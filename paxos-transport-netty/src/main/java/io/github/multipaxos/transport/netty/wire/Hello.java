@@ -2,6 +2,7 @@ package io.github.multipaxos.transport.netty.wire;
 
 import io.github.multipaxos.model.LogPosition;
 import io.github.multipaxos.model.Versions;
+import io.github.multipaxos.model.VoterDirectories;
 import java.util.List;
 
 /**
@@ -17,8 +18,7 @@ import java.util.List;
  * @param boot the boot count of the sender's data directory
  * @param process a random number, drawn when the sender's process opened that directory
  * @param maxFrameBytes the largest frame body that the sender accepts
- * @param members the ids of all members with which the sender was started; empty if they are not to
- *     be compared
+ * @param members the ids of the first members of the cluster; empty if the sender joined later
  * @param earlierProcesses the process numbers of the earlier boots, the latest first, as many as
  *     the sender has stored
  * @param met the incarnation of the data directory that the sender knows under the id {@code to}; 0
@@ -27,6 +27,7 @@ import java.util.List;
  * @param address {@code host:port}, the address on which the sender listens; empty if it is not
  *     known
  * @param supported the newest versions that the sender supports
+ * @param directories the data directories of the voters that the sender knows
  */
 public record Hello(
     int version,
@@ -43,7 +44,8 @@ public record Hello(
     long met,
     LogPosition opened,
     String address,
-    Versions supported)
+    Versions supported,
+    VoterDirectories directories)
     implements Frame {
 
   /** The first field of every hello; "MultiPax" in ASCII. */

@@ -10,6 +10,7 @@ import io.github.multipaxos.model.Identity;
 import io.github.multipaxos.model.LogPosition;
 import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.model.Versions;
+import io.github.multipaxos.model.VoterDirectories;
 import io.github.multipaxos.transport.netty.TestMemory;
 import io.github.multipaxos.transport.netty.wire.EncodedFrame;
 import io.github.multipaxos.transport.netty.wire.Frame;
@@ -48,6 +49,7 @@ class HandshakeTest {
     return new Local(
         identity,
         () -> new TreeSet<>(Set.of(ONE, TWO, NodeId.of(3))),
+        () -> VoterDirectories.NONE,
         SUPPORTED,
         () -> Versions.FIRST,
         "",
@@ -141,6 +143,7 @@ class HandshakeTest {
         new Local(
             local.identity(),
             TreeSet::new,
+            () -> VoterDirectories.NONE,
             new Versions(2, 3),
             () -> new Versions(2, 3),
             "",
@@ -397,6 +400,7 @@ class HandshakeTest {
             new Local(
                 self,
                 () -> members,
+                () -> VoterDirectories.NONE,
                 SUPPORTED,
                 () -> Versions.FIRST,
                 "h".repeat(253) + ":65535",
@@ -483,8 +487,8 @@ class HandshakeTest {
     refuses(
         new TestHello().members(List.of(1, 2)).build(),
         Reason.OTHER_MEMBERS,
-        "node 1 is started with the members [1, 2, 3]",
-        "node 2 with [1, 2]");
+        "node 1 was first started with the members [1, 2, 3]",
+        "node 2 with the members [1, 2]");
     refuses(
         new TestHello().nodes(4, 1).members(List.of(1, 2, 4)).build(),
         Reason.UNKNOWN_NODE,

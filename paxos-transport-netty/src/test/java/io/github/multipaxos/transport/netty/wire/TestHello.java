@@ -2,6 +2,7 @@ package io.github.multipaxos.transport.netty.wire;
 
 import io.github.multipaxos.model.LogPosition;
 import io.github.multipaxos.model.Versions;
+import io.github.multipaxos.model.VoterDirectories;
 import java.util.List;
 
 /**
@@ -24,6 +25,7 @@ public final class TestHello {
   private long met;
   private LogPosition opened = LogPosition.NONE;
   private String address = "";
+  private VoterDirectories directories = VoterDirectories.NONE;
   private Versions supported = Versions.FIRST;
 
   public TestHello versions(int oldest, int newest) {
@@ -89,6 +91,11 @@ public final class TestHello {
     return this;
   }
 
+  public TestHello directories(VoterDirectories known) {
+    directories = known;
+    return this;
+  }
+
   public Hello build() {
     return new Hello(
         version,
@@ -105,6 +112,7 @@ public final class TestHello {
         met,
         opened,
         address,
-        supported);
+        supported,
+        directories);
   }
 }

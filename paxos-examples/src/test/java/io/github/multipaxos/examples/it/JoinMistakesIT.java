@@ -1,0 +1,97 @@
+package io.github.multipaxos.examples.it;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import redis.clients.jedis.Jedis;
+import redis.clients.jedis.exceptions.JedisException;
+import redis.clients.jedis.params.SetParams;
+
+/** Starts new members in the wrong way, and checks that the cluster is unharmed. */
+class JoinMistakesIT {
+
+  private static final Duration TIMEOUT = Duration.ofSeconds(60);
+
+  @TempDir private Path directory;
+  private final List<KvProcess> started = new ArrayList<>();
+
+  @AfterEach
+  void killProcesses() {
+    started.forEach(KvProcess::kill);
+  }
+
+  private KvProcess start(int id, int port, String members, Path data, String... options) {
+    KvProcess node = new KvProcess(id, port, members, data, List.of(options));
+    node.start();
+    started.add(node);
+    node.awaitReady();
+    return node;
+  }
+
+  private static void awaitValue(KvProcess node, String value) {
+    await()
+        .atMost(TIMEOUT)
+        .ignoreExceptionsInstanceOf(JedisException.class)
+        .until(
+            () -> {
+              try (Jedis jedis = JedisConnections.open(node)) {
+                jedis.set("owner", value, SetParams.setParams().nx());
+                return value.equals(jedis.get("owner"));
+              }
+            });
+  }
+
+  /** Rule N5. Nodes 2 and 3 would be a majority of their own first epoch. */
+  @Test
+  void confirmsNoNewMembersThatWereStartedWithoutJoin() {
+    try (KvCluster cluster = KvCluster.start(1, directory)) {
+      KvProcess first = cluster.awaitLeader();
+      List<Integer> ports = KvCluster.freePorts(4);
+      String two = "127.0.0.1:" + ports.get(0);
+      String three = "127.0.0.1:" + ports.get(1);
+      KvCluster.request(first, List.of("LEARNER", "2", two, "LEARNER", "3", three));
+      String list = "1=" + first.peerAddress() + ",2=" + two + ",3=" + three;
+
+      for (int id = 2; id <= 3; id++) {
+        KvProcess node = start(id, ports.get(id), list, directory.resolve("data-" + id));
+        await().atMost(TIMEOUT).until(() -> node.logged("and joins() or --join") > 0);
+      }
+
+      awaitValue(first, "first");
+      assertThat(started).allMatch(it -> it.logged("this node votes now") == 0);
+    }
+  }
+
+  /** Rule N9. Node 4 knows other directories under all ids of the second cluster. */
+  @Test
+  void refusesAJoiningNodeThatHasReachedAnotherClusterBefore() throws IOException {
+    try (KvCluster wrong = KvCluster.start(2, Files.createDirectory(directory.resolve("a")));
+        KvCluster right = KvCluster.start(2, Files.createDirectory(directory.resolve("b")))) {
+      awaitValue(wrong.node(1), "wrong");
+      awaitValue(right.node(1), "right");
+      KvProcess joiner = wrong.join(4).get(0);
+      await().atMost(TIMEOUT).until(() -> !KvCluster.info(joiner).get("applied_slot").equals("0"));
+      joiner.kill();
+      String list = "1=" + right.node(1).peerAddress() + ",4=" + joiner.peerAddress();
+      start(4, joiner.port(), list, joiner.data(), "--join");
+
+      KvCluster.request(right.node(1), List.of("LEARNER", "4", joiner.peerAddress()));
+
+      for (KvProcess voter : right.nodes()) {
+        await()
+            .atMost(TIMEOUT)
+            .until(() -> voter.logged("they know different data directories") > 0);
+        awaitValue(voter, "right");
+      }
+    }
+  }
+}
