@@ -2,6 +2,7 @@ package io.github.multipaxos.testkit.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.multipaxos.MembershipEdit;
 import io.github.multipaxos.model.Members;
 import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.model.Versions;
@@ -57,5 +58,25 @@ class FirstMembersTest {
     startWithoutJoining();
 
     assertThat(acknowledges(2)).isFalse();
+  }
+
+  @Test
+  void theFirstMemberVotesAfterARestartWithTheAddressesOfLaterOnes() throws IOException {
+    cluster.start(2, THREE, true);
+    cluster.start(3, THREE, true);
+    var change =
+        cluster
+            .node(1)
+            .changeMembers(
+                now -> new MembershipEdit(now).add(2, "memory:2").add(3, "memory:3").wanted());
+    cluster.pass(TIMEOUT);
+    assertThat(change).isCompleted();
+
+    cluster.kill(3);
+    cluster.kill(1);
+    cluster.start(1, THREE, false);
+    cluster.pass(TIMEOUT);
+
+    assertThat(acknowledges(2)).isTrue();
   }
 }
