@@ -88,10 +88,15 @@ final class VersionUpgrade {
     return isDue ? Optional.of(epoch.configuration().upgraded(common)) : Optional.empty();
   }
 
-  /** Returns the members of a requested configuration that do not support its versions. */
+  /**
+   * Returns the members that do not support the versions of a wanted configuration. Includes the
+   * members that it removes: the stop sign may need their votes, and an older release cannot
+   * receive it.
+   */
   SortedSet<NodeId> tooOld(ClusterConfiguration next, long tick) {
     SortedSet<NodeId> tooOld = new TreeSet<>();
     if (!next.versions().equals(used())) {
+      tooOld.addAll(epoch.configuration().members().keySet());
       tooOld.addAll(next.members().keySet());
       tooOld.removeIf(member -> supportedBy(member, tick).supports(next.versions()));
     }

@@ -43,10 +43,14 @@ class VersionUpgradeTest {
     return cluster.node(id).replica.configuration().versions();
   }
 
-  private void requestUpgrade(int id) {
+  private void requestUpgrade(int id, int... removed) {
     ClusterConfiguration now = cluster.node(id).replica.configuration();
+    SortedMap<NodeId, ConfiguredMember> members = new TreeMap<>(now.members());
+    for (int each : removed) {
+      members.remove(NodeId.of(each));
+    }
     ClusterConfiguration next =
-        now.towards(new WantedMembers(now.members()), new CommandId(NodeId.of(id), 1, 1));
+        now.towards(new WantedMembers(members), new CommandId(NodeId.of(id), 1, 1));
     cluster
         .node(id)
         .step(new Event.MembershipRequested(new MembershipRequest(next.withVersions(NEW))));
@@ -227,5 +231,19 @@ class VersionUpgradeTest {
     assertThat(cluster.delivered)
         .isNotEmpty()
         .noneMatch(packet -> packet.message() instanceof SupportedVersions);
+  }
+
+  /** The stop sign needs their votes, but their connections cannot carry it. */
+  @Test
+  void refusesAnUpgradeThatAlsoRemovesTheOlderVoters() {
+    start(BY_HAND, OLD_RELEASE, OLD_RELEASE);
+
+    requestUpgrade(1, 2, 3);
+    cluster.ticks(3 * ELECTION_TICKS);
+
+    assertThat(used(1)).isEqualTo(Versions.FIRST);
+    assertThat(cluster.node(1).noticed(Notice.MembershipRefused.class))
+        .singleElement()
+        .satisfies(it -> assertThat(it.reason()).contains("the members [2, 3] do not answer"));
   }
 }
