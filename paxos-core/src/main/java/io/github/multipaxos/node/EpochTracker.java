@@ -48,7 +48,7 @@ final class EpochTracker {
   private static final Logger LOG = AsyncLogger.of("io.github.multipaxos.node");
 
   /**
-   * How long a caller waits for a change while no leader is known, in election timeouts. With the
+   * How long a caller waits for a change while no leader answers, in election timeouts. With the
    * default configuration, this is a minute.
    */
   private static final int LEADERLESS = 60;

@@ -35,14 +35,14 @@ final class PendingMembershipChange {
   private Ballot leader = Ballot.NONE;
   private boolean hadOtherLeader;
   private long askedTick;
-  private long ledTick = NOT_YET; // the last tick with a known leader, or of the first check
+  private long ledTick = NOT_YET; // when a leader last worked on it, or else the first look
 
   /**
    * Creates a tracker with no pending change.
    *
    * @param retransmitTicks after how many ticks a request is repeated
-   * @param leaderlessTicks after how many ticks without a leader the future fails
-   * @param inbox receives the requests
+   * @param leaderlessTicks after how many ticks without a leader that answers the future fails
+   * @param inbox takes requests
    */
   PendingMembershipChange(int retransmitTicks, long leaderlessTicks, Consumer<Event> inbox) {
     this.retransmitTicks = retransmitTicks;
@@ -88,10 +88,11 @@ final class PendingMembershipChange {
     if (asked == null) {
       return;
     }
-    if (ledTick == NOT_YET || !now.equals(Ballot.NONE)) {
+    boolean isBegun = members.request().equals(asked.next().request());
+    if (ledTick == NOT_YET || (isBegun && !now.equals(Ballot.NONE))) {
       ledTick = tick;
     }
-    if (members.request().equals(asked.next().request())) {
+    if (isBegun) {
       if (isServing && !members.isChanging()) {
         request = null;
         future.complete(members);
@@ -104,9 +105,13 @@ final class PendingMembershipChange {
       askedTick = tick;
       inbox.accept(new Event.MembershipRequested(asked));
     }
-    // A callback of the completed future may have requested the next change.
-    if (request == asked && tick - ledTick >= leaderlessTicks) {
-      giveUp("this node has found no leader for a long time; start the missing members");
+    if (tick - ledTick >= leaderlessTicks) {
+      giveUp(
+          now.equals(Ballot.NONE)
+              ? "this node has found no leader for a long time; start the missing members"
+              : "no leader has answered for a long time; check whether node "
+                  + now.node()
+                  + " runs an older release");
     }
   }
 

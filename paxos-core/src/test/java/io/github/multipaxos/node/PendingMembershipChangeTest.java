@@ -132,25 +132,23 @@ class PendingMembershipChangeTest {
     requireFailure(OutcomeUnknownException.class);
   }
 
+  /** A leader with an older release never receives a request for an upgrade. */
   @Test
-  void rejectsTheSecondOfTwoChangesAtOnceAndCompletesTheFirst() {
-    assertThat(pending.begin(new MembershipRequest(members(1, OTHER))).handle((members, e) -> e))
-        .isCompletedWithValueMatching(RejectedException.class::isInstance);
-    assertThat(asked).hasSize(1);
+  void givesUpWhenTheLeaderDoesNotAnswerForLong() {
+    pending.look(FIRST, true, LEADER, 100);
+    pending.look(FIRST, true, LEADER, 159);
+    assertThat(future).isNotDone();
 
-    pending.look(members(1, MINE), true, LEADER, 1);
+    pending.look(FIRST, true, LEADER, 160);
 
-    assertThat(future).isCompletedWithValue(members(1, MINE));
+    requireFailure(OutcomeUnknownException.class);
   }
 
   @Test
-  void waitsForAChangeThatIsChainedToThePreviousOne() {
-    CompletableFuture<ClusterConfiguration> second =
-        future.thenCompose(first -> pending.begin(new MembershipRequest(members(2, OTHER))));
+  void waitsWithoutLimitWhileALeaderCarriesOutTheChange() {
+    pending.look(members(1, MINE), false, LEADER, 1);
+    pending.look(members(1, MINE), false, LEADER, 1000);
 
-    pending.look(members(1, MINE), true, LEADER, 1000);
-    pending.look(members(2, OTHER), true, LEADER, 1001);
-
-    assertThat(second).isCompletedWithValue(members(2, OTHER));
+    assertThat(future).isNotDone();
   }
 }
