@@ -74,7 +74,10 @@ final class MembershipChange {
       return; // already done, or the sender retries after the change in progress
     }
     if (next.epoch() == now + 1) {
-      asked = new Asked(from, next, tick);
+      Asked wanted = new Asked(from, next, tick);
+      next.versions()
+          .whyTooOld(from, epoch.configuration().versions()) // rule M11: versions only grow
+          .ifPresentOrElse(reason -> refuse(wanted, reason), () -> asked = wanted);
     } else if (next.epoch() == now) {
       refuse(
           new Asked(from, next, tick),

@@ -246,4 +246,18 @@ class VersionUpgradeTest {
         .singleElement()
         .satisfies(it -> assertThat(it.reason()).contains("the members [2, 3] do not answer"));
   }
+
+  /** A node with an older state machine runs until it applies the stop sign of the upgrade. */
+  @Test
+  void refusesARequestForOlderVersions() {
+    UpgradeTerms newer = new UpgradeTerms(new Versions(2, 4), DELAY_TICKS);
+    start(newer, newer, newer);
+    cluster.ticks(2 * DELAY_TICKS);
+
+    requestUpgrade(2);
+    cluster.ticks(ELECTION_TICKS);
+
+    assertThat(used(1)).isEqualTo(newer.supported());
+    assertThat(cluster.node(2).noticed(Notice.MembershipRefused.class)).hasSize(1);
+  }
 }
