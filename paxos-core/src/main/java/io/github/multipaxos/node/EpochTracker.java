@@ -318,11 +318,11 @@ final class EpochTracker {
   }
 
   /**
-   * Records the data directory of one of the first members in the request. This member may still
-   * wait until all others have confirmed its directory (rule N4), among them a member that this
-   * change removes; with the record, it may vote without that confirmation. Only a node whose own
-   * directory was confirmed by all others adds the record, because it has met every directory that
-   * has ever voted. The only member of a cluster records its own directory, which no peer has
+   * Adds the incarnation of a first member's data directory to the request. That member may still
+   * be waiting for a confirmation (rule N4) from a member that this change removes; once the
+   * configuration contains its incarnation, it may vote without that confirmation. Only a node that
+   * has itself been admitted adds the incarnation, because it has seen every directory that has
+   * ever voted. The only member of a cluster records its own directory, which no peer has
    * confirmed: otherwise it would wait for all later members when it is restarted with their
    * addresses.
    */

@@ -35,14 +35,14 @@ final class PendingMembershipChange {
   private Ballot leader = Ballot.NONE;
   private boolean hadOtherLeader;
   private long askedTick;
-  private long ledTick = NOT_YET; // when a leader last worked on it, or else the first look
+  private long ledTick = NOT_YET; // the last tick with progress, or of the first check
 
   /**
    * Creates a tracker with no pending change.
    *
    * @param retransmitTicks after how many ticks a request is repeated
    * @param leaderlessTicks after how many ticks without a leader that answers the future fails
-   * @param inbox takes requests
+   * @param inbox receives the requests
    */
   PendingMembershipChange(int retransmitTicks, long leaderlessTicks, Consumer<Event> inbox) {
     this.retransmitTicks = retransmitTicks;
@@ -105,7 +105,8 @@ final class PendingMembershipChange {
       askedTick = tick;
       inbox.accept(new Event.MembershipRequested(asked));
     }
-    if (tick - ledTick >= leaderlessTicks) {
+    // A callback of the completed future may have requested the next change.
+    if (request == asked && tick - ledTick >= leaderlessTicks) {
       giveUp(
           now.equals(Ballot.NONE)
               ? "this node has found no leader for a long time; start the missing members"

@@ -79,4 +79,16 @@ class FirstMembersTest {
 
     assertThat(acknowledges(2)).isTrue();
   }
+
+  @Test
+  void comparesTheFirstMembersAfterARequestedChangeToo() throws IOException {
+    var change = cluster.node(1).changeMembers(now -> new MembershipEdit(now).upgrade().wanted());
+    cluster.pass(TIMEOUT);
+    assertThat(change).isCompleted();
+
+    startWithoutJoining();
+
+    assertThat(acknowledges(1)).isTrue();
+    assertThat(acknowledges(2)).isFalse();
+  }
 }
