@@ -30,7 +30,7 @@ class CrashIT {
         KvWorkload workload = KvWorkload.start(cluster, CLIENTS)) {
       long endNanos = System.nanoTime() + Duration.ofSeconds(60).toNanos();
       int crashes = 0;
-      while (System.nanoTime() < endNanos) {
+      while (System.nanoTime() < endNanos || crashes < 6) { // a slow machine takes longer
         runFor(workload, Duration.ofSeconds(3));
         KvProcess leader = cluster.awaitLeader();
         leader.kill();
@@ -41,7 +41,6 @@ class CrashIT {
 
       verify(cluster, workload);
       probe.verify();
-      assertThat(crashes).isGreaterThan(5);
       assertThat(workload.longestGapMillis())
           .as("longest time without an acknowledged write, about 4 s on an idle machine")
           .isLessThan(20_000);
