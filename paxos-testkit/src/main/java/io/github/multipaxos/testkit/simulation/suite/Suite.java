@@ -4,6 +4,7 @@ import io.github.multipaxos.testkit.check.KeyValue.Input;
 import io.github.multipaxos.testkit.check.KeyValue.Output;
 import io.github.multipaxos.testkit.simulation.Fault;
 import io.github.multipaxos.testkit.simulation.Faults;
+import io.github.multipaxos.testkit.simulation.RandomSource;
 import io.github.multipaxos.testkit.simulation.SeedLine;
 import io.github.multipaxos.testkit.simulation.Simulation;
 import io.github.multipaxos.testkit.simulation.Tier;
@@ -44,6 +45,15 @@ public final class Suite {
         .withNodes(5)
         .withClients(2, Duration.ofMillis(200))
         .withDuration(Duration.ofMinutes(2));
+  }
+
+  /** Returns a run of the busy profile in which the members change; another one for each number. */
+  public static SeedLine members(long number) {
+    long seed = number * 100; // about every second seed draws that fault
+    while (!Faults.swarm(new RandomSource(seed).fork()).has(Fault.MEMBERSHIP_CHANGE)) {
+      seed++;
+    }
+    return busy(seed);
   }
 
   /** Returns the run of a seed in the mixed profile: the seed determines everything. */

@@ -67,6 +67,15 @@ class SampledSeedsTest {
     }
   }
 
+  @Test
+  void changeTheMembersInEachRunOfThatProfile() {
+    for (long number = 1; number <= 8; number++) {
+      SeedLine line = Suite.members(number).withDuration(Duration.ofSeconds(1));
+
+      assertThat(Suite.of(line).run().faults()).containsIgnoringCase("membership_change");
+    }
+  }
+
   private static void run(LongFunction<SeedLine> profile, int seeds) {
     System.out.printf("seeds %s to %s%n", FIRST, FIRST + seeds - 1);
     RunTotals totals = new RunTotals();
