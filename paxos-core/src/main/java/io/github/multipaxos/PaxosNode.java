@@ -68,7 +68,7 @@ public final class PaxosNode<C, R> implements AutoCloseable {
    * needs as much disk space as the other members, because it also keeps their snapshots. Start it
    * with {@link Builder#joins}, and add it with {@link MembershipEdit#addWitness}.
    *
-   * @param <C> the command type of the cluster, or any other type
+   * @param <C> the command type; any type works, because a witness applies no commands
    * @param <R> the result type of the cluster, or any other type
    */
   public static <C, R> Builder<C, R> witness() {

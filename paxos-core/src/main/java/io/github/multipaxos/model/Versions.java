@@ -29,7 +29,7 @@ public record Versions(int level, int commands) {
 
   private static final int COMMANDS_LEVEL = 2;
 
-  /** Checks the bounds. */
+  /** Checks that both versions are at least 1, and that level 1 has command version 1. */
   public Versions {
     if (level < 1 || commands < 1) {
       throw new IllegalArgumentException(

@@ -28,7 +28,7 @@ final class AppliedCommands {
 
   private final TreeMap<NodeId, BootCommands> byOrigin = new TreeMap<>();
 
-  /** One boot of a node, and the sequences of its commands that were applied. */
+  /** The sequence numbers of the applied commands from one boot of a node. */
   private record BootCommands(long boot, SequenceSet sequences) {}
 
   /**

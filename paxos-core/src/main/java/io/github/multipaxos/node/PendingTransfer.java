@@ -29,9 +29,8 @@ final class PendingTransfer {
   }
 
   /**
-   * Completes or fails the future when a new leader is known. Ignores the event that reports this
-   * node as the leader: it may arrive after the transfer was requested, and has a ballot that is
-   * not above {@code since}.
+   * Completes or fails the future when a new leader is known. Ignores leader changes with a ballot
+   * at or below {@code since}, such as a late event for this node's own election.
    */
   synchronized void look(NodeEvent event) {
     if (event instanceof NodeEvent.LeaderChanged changed

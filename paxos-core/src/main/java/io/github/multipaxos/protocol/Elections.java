@@ -181,7 +181,7 @@ final class Elections {
     return true;
   }
 
-  /** Acknowledges a heartbeat, and protects the lease of its leader from now on (rule R5). */
+  /** Acknowledges a heartbeat, and restarts the guard period of the leader's lease (rule R5). */
   void acknowledge(NodeId from, Message.Heartbeat heartbeat, long chosenThrough, StateHash state) {
     Ballot ballot = heartbeat.ballot();
     long guardMillis = guard.onLeader(ballot, clock.tick());

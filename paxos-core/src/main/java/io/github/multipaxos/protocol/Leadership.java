@@ -68,8 +68,8 @@ final class Leadership implements Proposing {
   /**
    * Re-proposes the decrees that may have been chosen, fills the gaps below them with no-ops, and
    * then proposes this leader's barrier (rules P3, P4 and P8). If the last of these decrees is a
-   * stop sign, nothing may follow it (rule M3). The barrier is then the slot after the stop sign,
-   * which is never chosen in this ballot.
+   * stop sign, nothing may follow it (rule M3). The barrier slot then follows the stop sign, and
+   * this leader proposes nothing in it.
    */
   void recover(SortedMap<Long, Vote> votes, long tick) {
     long firstSlot = nextSlot;

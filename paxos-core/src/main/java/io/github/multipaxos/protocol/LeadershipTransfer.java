@@ -32,7 +32,9 @@ final class LeadershipTransfer {
     this.peers = peers;
   }
 
-  /** Sets which members have no links with a quorum. Target selection avoids these members. */
+  /**
+   * Records the members that cannot reach a quorum directly. Target selection avoids these members.
+   */
   void onLinks(SortedSet<NodeId> isolated) {
     this.isolated = isolated;
   }

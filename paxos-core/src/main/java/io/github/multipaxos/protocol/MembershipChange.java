@@ -31,7 +31,7 @@ final class MembershipChange {
   private boolean isWaitTold;
   private long behindTick;
 
-  /** A request that is pending until enough of its voters are known to be ready. */
+  /** A change that waits until enough voters of {@code next} are known to be ready. */
   private record Asked(NodeId from, ClusterConfiguration next, long tick) {}
 
   MembershipChange(

@@ -32,8 +32,8 @@ public interface PeerMemory {
   boolean isAdmitted();
 
   /**
-   * Admits this node's data directory to voting, permanently. {@code whenDurable} runs once that is
-   * durable.
+   * Permanently records that this node may vote with this data directory. {@code whenDurable} runs
+   * once that is durable.
    */
   void admit(Runnable whenDurable);
 

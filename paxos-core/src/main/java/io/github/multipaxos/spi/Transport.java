@@ -151,9 +151,9 @@ public interface Transport extends AutoCloseable {
     }
 
     /**
-     * Returns the data directories of the voters. A network transport sends them to each peer when
-     * it connects, and refuses a peer whose directories conflict with those that this node knows
-     * (rule N9). Called by any thread.
+     * Returns the incarnations of the voters' data directories, where known. A network transport
+     * sends them to each peer when it connects, and refuses a peer whose directories conflict with
+     * those that this node knows (rule N9). Called by any thread.
      */
     default VoterDirectories directories() {
       return VoterDirectories.NONE;
