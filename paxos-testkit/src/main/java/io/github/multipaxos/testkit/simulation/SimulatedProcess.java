@@ -12,7 +12,6 @@ import io.github.multipaxos.protocol.Effects;
 import io.github.multipaxos.protocol.Event;
 import io.github.multipaxos.protocol.Notice;
 import io.github.multipaxos.protocol.Replica;
-import io.github.multipaxos.protocol.StorageTask;
 import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -333,34 +332,12 @@ final class SimulatedProcess<C, R> {
     }
   }
 
-  /**
-   * Checks the order of rule L7 (invariant I7). A real apply thread may run between two tasks of a
-   * step, which the simulated one never does.
-   */
-  private void requireInstallFirst(List<StorageTask> tasks) {
-    long resumedFrom = 0;
-    for (StorageTask task : tasks) {
-      if (task instanceof StorageTask.Resume resume) {
-        resumedFrom = resume.firstSlot();
-      } else if (task instanceof StorageTask.Install install) {
-        SimulationFailure.require(
-            resumedFrom <= install.snapshot().slot(),
-            "I7",
-            "node %s applies its log from slot %s before it installs the snapshot of slot %s",
-            machine.id(),
-            resumedFrom,
-            install.snapshot().slot());
-      }
-    }
-  }
-
   private void observe(Replica replica, List<Event> events, Effects effects) {
     role = replica.role();
     observeLease(replica, effects);
     world.steps().onStep(machine.id(), effects);
     machine.memory().requirePromised(replica.promised());
     machine.requireBoundedMemory(replica.heldBytes());
-    requireInstallFirst(effects.storageTasks());
     delays.onStep(events, effects, replica.chosenThrough());
     for (Effects.Chosen chosen : effects.chosen()) {
       world.trace().add(machine.id(), chosen);

@@ -103,6 +103,20 @@ public final class Suite {
         .faults(Faults.none().with(Fault.ROLLING_RESTART, 1).with(Fault.READ_SHORTAGE, 1));
   }
 
+  /**
+   * Returns a short simulation of a seed in which leaders crash while slow links carry large
+   * commands, so that promises have many pages, which take long to arrive.
+   */
+  public static Simulation<?, Input, Output> slowLinks(long seed) {
+    return of(storm(seed).withNodes(3).withClients(12, Duration.ofMillis(60)))
+        .faults(
+            Faults.none()
+                .with(Fault.CRASH, 0.3)
+                .with(Fault.DELAY, 1)
+                .with(Fault.BANDWIDTH, 0.7)
+                .with(Fault.LARGE_DATA, 1));
+  }
+
   /** Returns the run of a seed whose clients have sessions: {@link SessionTrial}. */
   static SeedLine sessions(long seed) {
     return SeedLine.of(seed)

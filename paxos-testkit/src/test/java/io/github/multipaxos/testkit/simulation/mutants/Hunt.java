@@ -45,11 +45,19 @@ final class Hunt {
     if (expected.equals("I25")) {
       return countWork(seed);
     }
-    Simulation<?, ?, ?> simulation =
-        expected.equals("I22") || (tier == Tier.MODEL && seed % 8 == 7)
-            ? Suite.lagging(seed)
-            : Suite.of(line(tier, seed));
-    return simulation.attempt().finding().map(finding -> finding.failure().getMessage());
+    return simulation(expected, tier, seed)
+        .attempt()
+        .finding()
+        .map(finding -> finding.failure().getMessage());
+  }
+
+  private static Simulation<?, ?, ?> simulation(String expected, Tier tier, long seed) {
+    if (expected.equals("I22") || (tier == Tier.MODEL && seed % 8 == 7)) {
+      return Suite.lagging(seed);
+    }
+    return expected.equals("I26") && seed % 4 == 1
+        ? Suite.slowLinks(seed)
+        : Suite.of(line(tier, seed));
   }
 
   private static Optional<String> countWork(long seed) throws ReflectiveOperationException {
