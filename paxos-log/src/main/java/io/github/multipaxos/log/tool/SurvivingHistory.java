@@ -51,9 +51,7 @@ final class SurvivingHistory {
   }
 
   private void checkDirectories(Survivor survivor) throws IOException {
-    SortedMap<NodeId, Long> known = base.directories().incarnations();
-    Optional<NodeId> conflict =
-        survivor.directories().conflictWith(it -> known.getOrDefault(it, 0L));
+    Optional<NodeId> conflict = survivor.conflictWith(base).or(() -> base.conflictWith(survivor));
     if (conflict.isPresent()) {
       throw new IOException(
           survivor.directory()

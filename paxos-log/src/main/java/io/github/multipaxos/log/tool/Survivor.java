@@ -23,6 +23,7 @@ import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -193,12 +194,23 @@ final class Survivor implements LogVisitor {
         .orElseGet(() -> ClusterConfiguration.first(Objects.requireNonNull(first).voters()));
   }
 
-  /** Returns the data directories that the node has met, and its own. */
-  VoterDirectories directories() {
+  /**
+   * Returns a node id under which the two know different data directories, if that separates them
+   * (rules N3 and N9).
+   */
+  Optional<NodeId> conflictWith(Survivor other) {
+    SortedMap<NodeId, Long> known = other.incarnations();
+    long own = identity().incarnation();
+    return known.getOrDefault(identity().node(), own) != own
+        ? Optional.of(identity().node())
+        : new VoterDirectories(incarnations()).conflictWith(it -> known.getOrDefault(it, 0L));
+  }
+
+  private SortedMap<NodeId, Long> incarnations() {
     SortedMap<NodeId, Long> incarnations = new TreeMap<>();
     peers.forEach((node, met) -> incarnations.put(node, met.incarnation()));
     incarnations.put(identity().node(), identity().incarnation());
-    return new VoterDirectories(incarnations);
+    return incarnations;
   }
 
   /** Returns whether the other node would refuse this directory, or any peer has (rule N3). */
