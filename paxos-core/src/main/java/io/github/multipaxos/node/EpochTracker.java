@@ -53,6 +53,9 @@ final class EpochTracker {
    */
   private static final int LEADERLESS = 60;
 
+  /** A joining node names the peers with ids below this, so that a handshake stays small. */
+  private static final int NAMED_IDS = 64;
+
   private final Identity self;
   private final boolean isWitness;
   private final Versions supported;
@@ -121,15 +124,20 @@ final class EpochTracker {
 
   /**
    * Returns the data directories of the voters (rule N9): those in the configuration, and if every
-   * first member has confirmed this node, those that it has met. Called by any thread.
+   * first member has confirmed this node, those that it has met. A joining node may know no
+   * configuration, and names the peers that it has met. Called by any thread.
    */
   VoterDirectories directories() {
     SortedMap<NodeId, Long> incarnations = new TreeMap<>();
-    boolean isConfirmed = peers.isAdmitted() || firstMembers.size() == 1;
+    if (firstMembers.isEmpty() && !configuration.isVoter(self.node())) {
+      for (int id = 1; id < Math.min(self.node().value(), NAMED_IDS); id++) {
+        peers.of(NodeId.of(id)).ifPresent(met -> incarnations.put(met.node(), met.incarnation()));
+      }
+    }
     for (var entry : configuration.members().entrySet()) {
       NodeId node = entry.getKey();
       long incarnation = entry.getValue().incarnation();
-      if (incarnation == 0 && isConfirmed && firstMembers.contains(node)) {
+      if (incarnation == 0 && isConfirmed() && firstMembers.contains(node)) {
         incarnation = incarnationOf(node);
       }
       if (incarnation != 0) {
@@ -137,6 +145,20 @@ final class EpochTracker {
       }
     }
     return new VoterDirectories(incarnations);
+  }
+
+  private boolean isConfirmed() {
+    return peers.isAdmitted() || firstMembers.size() == 1;
+  }
+
+  /**
+   * Returns whether this node must stop because the peer rejects it. A voter stops for a peer
+   * without a vote only if its directory is a copy: a new member may have its knowledge from
+   * another cluster (rule N9).
+   */
+  boolean mustStopFor(NodeId peer) {
+    ClusterConfiguration now = configuration;
+    return peers.isRejected() || now.isVoter(peer) || !now.isVoter(self.node());
   }
 
   private long incarnationOf(NodeId node) {
@@ -322,20 +344,13 @@ final class EpochTracker {
    * be waiting for a confirmation (rule N4) from a member that this change removes; once the
    * configuration contains its incarnation, it may vote without that confirmation. Only a node that
    * has itself been admitted adds the incarnation, because it has seen every directory that has
-   * ever voted. The only member of a cluster records its own directory, which no peer has
-   * confirmed: otherwise it would wait for all later members when it is restarted with their
-   * addresses.
+   * ever voted.
    */
   private ConfiguredMember withDirectory(NodeId node, ConfiguredMember member) {
     boolean isUnnamed = member.kind() == Kind.VOTER && member.incarnation() == 0;
-    if (isUnnamed && node.equals(self.node()) && configuration.members().size() == 1) {
-      return member.votingWith(self.incarnation());
-    }
-    Optional<KnownPeer> known =
-        isUnnamed && peers.isAdmitted() && configuration.isVoter(node)
-            ? peers.of(node)
-            : Optional.empty();
-    return known.map(it -> member.votingWith(it.incarnation())).orElse(member);
+    return isUnnamed && isConfirmed() && configuration.isVoter(node)
+        ? member.votingWith(incarnationOf(node))
+        : member;
   }
 
   /** Fails the pending membership change, if any, because the node is closing. */

@@ -94,7 +94,7 @@ final class NodeParts<C, R> {
       VotingAdmission.requireNotRejected(settings.self(), settings.log().peers());
       VotingAdmission votingAdmission =
           new VotingAdmission(
-              identity, settings.members(), settings.isJoining(), settings.log().peers());
+              identity, settings.confirmingMembers(), settings.isJoining(), settings.log().peers());
       if (!votingAdmission.isAdmitted()) {
         found.state().awaitAdmission();
       }

@@ -132,6 +132,15 @@ public record NodeSettings<C, R>(
     return isJoining ? Collections.emptySortedSet() : new TreeSet<>(members.ids());
   }
 
+  /**
+   * Returns this node and the members that must confirm its data directory (rule N4). The only
+   * first member needs no confirmation, even if its list names later members. The log must be open.
+   */
+  Members confirmingMembers() {
+    boolean isOnlyFirst = log.firstEpoch().voters().size() == 1;
+    return isOnlyFirst ? Members.of(members.get(self).stream().toList()) : members;
+  }
+
   /** Returns whether this node is a witness, which has no state machine. */
   boolean isWitness() {
     return machine instanceof NoStateMachine;

@@ -91,6 +91,8 @@ final class PeerReceiver implements Transport.Receiver {
 
   @Override
   public void rejected(NodeId peer, String sentence) {
-    failStop.fail("node " + peer + " permanently rejects this node: " + sentence);
+    if (epochs.mustStopFor(peer)) {
+      failStop.fail("node " + peer + " permanently rejects this node: " + sentence);
+    }
   }
 }

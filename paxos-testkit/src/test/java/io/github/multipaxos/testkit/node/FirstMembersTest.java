@@ -3,6 +3,8 @@ package io.github.multipaxos.testkit.node;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.multipaxos.MembershipEdit;
+import io.github.multipaxos.model.KnownPeer;
+import io.github.multipaxos.model.LogPosition;
 import io.github.multipaxos.model.Members;
 import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.model.Versions;
@@ -90,5 +92,23 @@ class FirstMembersTest {
 
     assertThat(acknowledges(1)).isTrue();
     assertThat(acknowledges(2)).isFalse();
+  }
+
+  @Test
+  void theOnlyMemberVotesWithTheAddressesOfNodesThatAreNotAddedYet() throws IOException {
+    cluster.kill(1);
+    cluster.start(1, THREE, false);
+
+    assertThat(acknowledges(1)).isTrue();
+  }
+
+  /** Node 2 knows the directory of another cluster's node 1 (rule N9). */
+  @Test
+  void aVoterDoesNotStopForAJoiningNodeThatRejectsIt() throws IOException {
+    cluster.disk(2).peers().note(new KnownPeer(NodeId.of(1), 99, 1, 1, LogPosition.NONE), () -> {});
+    cluster.start(2, THREE, true);
+
+    assertThat(acknowledges(1)).isTrue();
+    assertThat(cluster.node(1).failure()).isEmpty();
   }
 }

@@ -96,10 +96,7 @@ final class SteppedCluster {
 
   /** Starts a node with its own list of members. A new node must have the next id. */
   void start(int id, Members listed, boolean isJoining) throws IOException {
-    if (id > disks.size()) {
-      disks.add(new MemoryDisk(id));
-    }
-    MemoryLog log = MemoryLog.stepped(disks.get(id - 1));
+    MemoryLog log = MemoryLog.stepped(disk(id));
     Transport transport = network.newTransport();
     SteppedNode<Long, Long> node =
         SteppedNode.start(
@@ -133,6 +130,13 @@ final class SteppedCluster {
 
   private Running find(int id) {
     return running.stream().filter(it -> it.id.value() == id).findFirst().orElseThrow();
+  }
+
+  MemoryDisk disk(int id) {
+    if (id > disks.size()) {
+      disks.add(new MemoryDisk(id));
+    }
+    return disks.get(id - 1);
   }
 
   MemoryNetwork network() {
