@@ -20,4 +20,7 @@ sealed interface Action {
 
   /** A client proposes the command with this number. */
   record Propose(int number) implements Action {}
+
+  /** An operator asks the leader to remove the last node, and all other nodes are ready. */
+  record Reconfigure() implements Action {}
 }

@@ -10,6 +10,8 @@ import java.util.Optional;
  * @param transitions the number of steps between them
  * @param depth the largest distance of a visited state from the initial one, in steps
  * @param nodeStates the number of different states of single nodes among them
+ * @param nextEpochStates the number of states in which a stop sign and a decree of the next epoch
+ *     are chosen
  * @param nanos the duration in nanoseconds
  * @param isExhausted whether every state within the scope was visited
  * @param violation the violation that ended the exploration, if there was one
@@ -19,6 +21,7 @@ public record Exploration(
     long transitions,
     int depth,
     int nodeStates,
+    long nextEpochStates,
     long nanos,
     boolean isExhausted,
     Optional<Violation> violation) {

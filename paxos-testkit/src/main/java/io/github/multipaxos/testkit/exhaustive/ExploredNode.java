@@ -2,17 +2,20 @@ package io.github.multipaxos.testkit.exhaustive;
 
 import io.github.multipaxos.message.Decrees;
 import io.github.multipaxos.message.Envelope;
+import io.github.multipaxos.message.MembershipRequest;
 import io.github.multipaxos.message.Message;
 import io.github.multipaxos.message.Message.PreVoteRequest;
 import io.github.multipaxos.message.Message.PreVoteResponse;
 import io.github.multipaxos.model.Ballot;
 import io.github.multipaxos.model.Bytes;
+import io.github.multipaxos.model.ClusterConfiguration;
 import io.github.multipaxos.model.Command;
 import io.github.multipaxos.model.CommandId;
 import io.github.multipaxos.model.Decree;
 import io.github.multipaxos.model.Membership;
 import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.model.Role;
+import io.github.multipaxos.model.WantedMembers;
 import io.github.multipaxos.protocol.EffectDispatcher;
 import io.github.multipaxos.protocol.EffectHandler;
 import io.github.multipaxos.protocol.Effects;
@@ -36,7 +39,8 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A replica with its disk. Time passes only during campaigns; heartbeats and reads are omitted.
+ * A replica with its disk. Time passes only during campaigns and membership requests. Reads are
+ * omitted, and so are all heartbeats except the one that announces a chosen stop sign.
  *
  * <p>The {@link EffectDispatcher} decides on the order of effects, as in a real node, but sends
  * watermarks without a delay: the explorer delivers each message at any later time anyway.
@@ -93,6 +97,8 @@ final class ExploredNode implements EffectHandler {
       crash(crash.survivors());
     } else if (action instanceof Action.Campaign) {
       campaign();
+    } else if (action instanceof Action.Reconfigure) {
+      reconfigure();
     } else if (action instanceof Action.Propose propose) {
       CommandId command = new CommandId(id, boot, propose.number());
       step(
@@ -128,7 +134,8 @@ final class ExploredNode implements EffectHandler {
         isWaiting
             || message instanceof PreVoteRequest
             || message instanceof PreVoteResponse
-            || message instanceof Message.Heartbeat
+            || (message instanceof Message.Heartbeat heartbeat
+                && heartbeat.ballot().epoch() == replica.configuration().epoch())
             || message instanceof Message.HeartbeatAck;
     if (!isLeftOut) {
       Message actual = faults.replaces().apply(message);
@@ -238,10 +245,9 @@ final class ExploredNode implements EffectHandler {
    * of the tick are lost, as any message may be.
    */
   private @Nullable PreVoteRequest waitOneTick() {
-    tick++;
     preVote = null;
     isWaiting = true;
-    step(new Event.Tick(tick, tick, MILLIS));
+    passTick();
     isWaiting = false;
     return preVote;
   }
@@ -259,6 +265,32 @@ final class ExploredNode implements EffectHandler {
                 new PreVoteResponse(request.ballot(), request.attempt(), true, Ballot.NONE)));
       }
     }
+  }
+
+  /**
+   * Requests the removal of the last node, and answers on behalf of all other nodes that they are
+   * ready (rule M8). The answers confirm no round, so they only decide when the stop sign is
+   * proposed. A leader whose barrier is not chosen yet proposes none.
+   */
+  private void reconfigure() {
+    lines.add("reconfigure " + id + ", remove " + membership.voters().last());
+    ClusterConfiguration now = replica.configuration();
+    WantedMembers wanted = new WantedMembers(now.members().headMap(membership.voters().last()));
+    ClusterConfiguration next = now.towards(wanted, new CommandId(id, boot, 0));
+    step(new Event.MembershipRequested(new MembershipRequest(next)));
+    passTick(); // only answers in a later tick than the request count
+    Message ready = new Message.HeartbeatAck(replica.leader(), 0, replica.chosenThrough());
+    for (NodeId other : membership.voters()) {
+      if (!other.equals(id)) {
+        step(new Event.Received(other, ready));
+      }
+    }
+    passTick();
+  }
+
+  private void passTick() {
+    tick++;
+    step(new Event.Tick(tick, tick, MILLIS));
   }
 
   // State for the checks of the explorer
@@ -285,6 +317,10 @@ final class ExploredNode implements EffectHandler {
 
   TreeMap<Long, Decree> handed() {
     return handed;
+  }
+
+  long epoch() {
+    return replica.configuration().epoch();
   }
 
   Ballot promised() {

@@ -12,7 +12,6 @@ import io.github.multipaxos.testkit.exhaustive.LocalStates.LocalState;
 import io.github.multipaxos.testkit.exhaustive.LocalStates.Next;
 import io.github.multipaxos.testkit.exhaustive.SentMessages.SentMessage;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -32,10 +31,11 @@ public final class Explorer {
   private final List<LocalStates> locals = new ArrayList<>();
   private final SentMessages sentMessages = new SentMessages();
   private final StateTable table;
-  private final int majority;
+  private final Membership membership;
   private final int[] state;
   private final int[] next;
   private long transitions;
+  private long nextEpochStates;
   private int at;
   private @Nullable Violation violation;
 
@@ -45,11 +45,10 @@ public final class Explorer {
     for (int id = 1; id <= scope.nodes(); id++) {
       ids.add(NodeId.of(id));
     }
-    Membership membership = Membership.majorityOf(ids);
+    this.membership = Membership.majorityOf(ids);
     for (NodeId id : ids) {
       locals.add(new LocalStates(id, membership, scope.syncsApart(), faults));
     }
-    this.majority = scope.nodes() / 2 + 1;
     this.state = new int[scope.nodes() + 2];
     this.next = new int[scope.nodes() + 2];
     this.table = new StateTable(state.length);
@@ -83,6 +82,7 @@ public final class Explorer {
         transitions,
         depth,
         nodeStates,
+        nextEpochStates,
         System.nanoTime() - began,
         violation == null && at == table.size() && isWithin(),
         Optional.ofNullable(violation));
@@ -92,7 +92,7 @@ public final class Explorer {
     return table.size() < scope.maxStates();
   }
 
-  // The part of the scope that is used up: four bits each for campaigns, commands and crashes
+  // The used part of the scope: four bits each for campaigns, commands, crashes and changes
 
   private int used(int kind) {
     return state[scope.nodes() + 1] >> 4 * kind & 15;
@@ -119,6 +119,9 @@ public final class Explorer {
       if (local.isLeading() && used(1) < scope.commands()) {
         int number = used(1) + 1;
         go(node, "propose " + number, new Action.Propose(number), usedAfter(1));
+      }
+      if (scope.reconfigures() && used(3) == 0 && local.isLeading() && !local.handed().isEmpty()) {
+        go(node, "reconfigure", new Action.Reconfigure(), usedAfter(3));
       }
       if (used(2) < scope.crashes()) {
         for (int kept = 0; kept <= local.unsyncedRecords(); kept++) {
@@ -155,51 +158,19 @@ public final class Explorer {
 
   // Rules for all nodes together
 
-  private record SlotInBallot(long slot, Ballot ballot) {}
-
-  private static final class Tally {
-    private final Decree decree;
-    private int voters;
-
-    Tally(Decree decree) {
-      this.decree = decree;
-    }
-  }
-
   private @Nullable String faultOfAll() {
-    Map<SlotInBallot, Tally> tallies = new HashMap<>();
+    ChosenDecrees chosen = new ChosenDecrees(membership);
     for (int node = 0; node < scope.nodes(); node++) {
       for (DurableVote vote : locals.get(node).get(next[node]).votes()) {
-        Tally tally =
-            tallies.computeIfAbsent(
-                new SlotInBallot(vote.slot(), vote.ballot()), key -> new Tally(vote.decree()));
-        if (!tally.decree.equals(vote.decree())) {
+        if (!chosen.count(NodeId.of(node + 1), vote)) {
           return "slot " + vote.slot() + " has two decrees in ballot " + vote.ballot();
         }
-        tally.voters |= 1 << node;
       }
     }
-    Map<Long, Ballot> ballots = new HashMap<>();
-    Map<Long, Decree> chosen = new HashMap<>();
-    String fault = choose(tallies, ballots, chosen);
-    fault = fault != null ? fault : faultOfProposals(ballots, chosen);
-    return fault != null ? fault : faultOfHanded(chosen);
-  }
-
-  private @Nullable String choose(
-      Map<SlotInBallot, Tally> tallies, Map<Long, Ballot> ballots, Map<Long, Decree> chosen) {
-    for (var entry : tallies.entrySet()) {
-      if (Integer.bitCount(entry.getValue().voters) >= majority) {
-        long slot = entry.getKey().slot();
-        Decree decree = entry.getValue().decree;
-        Decree other = chosen.put(slot, decree);
-        if (other != null && !other.equals(decree)) {
-          return "slot " + slot + " has two chosen decrees";
-        }
-        ballots.merge(slot, entry.getKey().ballot(), (one, two) -> one.isBelow(two) ? one : two);
-      }
-    }
-    return null;
+    String fault = chosen.choose();
+    nextEpochStates += chosen.isAnyInNextEpoch() ? 1 : 0;
+    fault = fault != null ? fault : faultOfProposals(chosen.ballots(), chosen.decrees());
+    return fault != null ? fault : faultOfHanded(chosen.decrees());
   }
 
   private @Nullable String faultOfProposals(Map<Long, Ballot> ballots, Map<Long, Decree> chosen) {
@@ -290,6 +261,9 @@ public final class Explorer {
       }
       steps.add(new Step(node, before[node], new Action.Campaign()));
       steps.add(new Step(node, before[node], new Action.Propose(used(1) + 1)));
+      if (scope.reconfigures() && local.isLeading()) {
+        steps.add(new Step(node, before[node], new Action.Reconfigure()));
+      }
       for (int kept = 0; kept <= local.unsyncedRecords(); kept++) {
         steps.add(new Step(node, before[node], new Action.Crash(kept)));
       }
@@ -326,6 +300,8 @@ public final class Explorer {
       return "propose " + propose.number();
     } else if (action instanceof Action.Crash crash) {
       return "crash " + crash.survivors();
+    } else if (action instanceof Action.Reconfigure) {
+      return "reconfigure";
     }
     return action instanceof Action.Sync ? "sync" : "campaign";
   }

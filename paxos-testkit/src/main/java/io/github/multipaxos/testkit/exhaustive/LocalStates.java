@@ -160,6 +160,9 @@ final class LocalStates {
     if (node.promised().isBelow(durable)) {
       return "node " + id + " promises " + node.promised() + ", but its disk contains " + durable;
     }
+    if (node.promised().epoch() > node.epoch()) { // rule M2
+      return "node " + id + " promises " + node.promised() + " before it has reached that epoch";
+    }
     for (Envelope<Message> envelope : sent) {
       if (envelope.message() instanceof Message.Promise promise
           && promise.ballot().isAbove(durable)) {

@@ -58,6 +58,23 @@ class ExplorerTest {
   }
 
   @Test
+  void findsNothingInAnyStateOfTwoNodesWithAStopSign() {
+    Exploration explored = explore(new Scope(2, 1, 1, 0, false, STATES).withStopSign());
+
+    assertThat(explored.violation()).isEmpty();
+    assertThat(explored.isExhausted()).isTrue();
+    assertThat(explored.nextEpochStates()).isPositive();
+  }
+
+  @Test
+  void findsNothingWhereThreeNodesChooseAStopSign() {
+    Exploration explored = explore(new Scope(3, 1, 0, 0, false, STATES / 8).withStopSign());
+
+    assertThat(explored.violation()).isEmpty();
+    assertThat(explored.nextEpochStates()).isPositive();
+  }
+
+  @Test
   void visitsTheSameStatesAgain() {
     Scope scope = new Scope(3, 2, 1, 0, false, 20_000);
 
