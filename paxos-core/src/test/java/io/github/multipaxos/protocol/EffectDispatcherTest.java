@@ -218,7 +218,7 @@ class EffectDispatcherTest {
   void startsTasksThatNeedNoRecordsAtOnce() {
     step(new Event.Received(NODE_2, new SnapshotRequest(5, 7)), new Event.SnapshotTaken(9, 5));
 
-    assertThat(done).contains("Give").doesNotContain("Compact");
+    assertThat(done).contains("SendPart").doesNotContain("Compact");
   }
 
   /**

@@ -160,8 +160,9 @@ class RejectedNodeTest {
       await()
           .until(
               () ->
-                  log.lines("with the members [1, 2], node 2 with [1, 2, 3]").size()
-                          + log.lines("with the members [1, 2, 3], node 1 with [1, 2]").size()
+                  log.lines("with the members [1, 2], node 2 with the members [1, 2, 3]").size()
+                          + log.lines("with the members [1, 2, 3], node 1 with the members [1, 2]")
+                              .size()
                       > 1);
       assertThat(one.isConnected(2)).isFalse();
       assertThat(one.rejecters()).isEmpty();
