@@ -11,6 +11,7 @@ import io.github.multipaxos.model.VoterSettings;
 import io.github.multipaxos.model.WantedMembers;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
@@ -107,7 +108,9 @@ final class MembershipChanger<C, R> {
    * three nodes vote, and no other one loses anything.
    */
   boolean mayBreakDown(SimulatedNode<C, R> node) {
+    Set<NodeId> voters = world.epochs().latest().membership().voters();
     return broken == null
+        && voters.size() >= 3 // two remain if a broken one was removed without a replacement
         && leastVoters >= 3
         && !mayRot
         && world.epochs().latest().all(Kind.VOTER).contains(node.id());
