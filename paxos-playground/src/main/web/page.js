@@ -87,14 +87,15 @@ function show(isAnimated = false) {
   ["problem", "action-error", "error", "copied"].forEach((id) => setText(id, ""));
   Ballots.assignColours(run.results);
   showStory();
-  at("slots").replaceChildren(Stage.slots(view, run.quorum));
-  at("actions").replaceChildren(...actions(view));
+  update(at("slots"), [Stage.slots(view, run.quorum)]);
+  update(at("actions"), actions(view));
   at("actions").setAttribute("aria-label", selected.startsWith("node") ? "Actions of " + selected : "Actions");
-  at("flight").replaceChildren(...flight(view));
-  at("script").replaceChildren(...script());
+  update(at("flight"), flight(view));
+  update(at("script"), script());
   Stage.draw(at("stage"), view, isAnimated ? run.before : view, selected, select);
   at("script").scrollTop = (at("script").querySelector(".current")?.offsetTop || 0) - 60;
   restoreFocus();
+  requestAnimationFrame(() => setTimeout(() => run.prepareNext()));
 }
 
 /** Returns a function that focuses the button that has replaced the focused one. */

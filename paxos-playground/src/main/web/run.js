@@ -43,12 +43,9 @@ class Run {
     return settings.includes("broken=majority") ? Math.ceil(half) : Math.floor(half) + 1;
   }
 
-  /** Moves forward. Returns an error message, or null. */
-  next() {
-    if (this.isAtEnd) {
-      return null;
-    }
-    if (this.at === this.results.length) {
+  /** Computes the next step without showing it, while the visitor reads. Returns an error message, or null. */
+  prepareNext() {
+    if (!this.isAtEnd && this.at === this.results.length) {
       const result = Run.execute(this.steps[this.at].line);
       if (result.error) {
         this.replay(); // a directive can change the cluster before it fails
@@ -56,8 +53,16 @@ class Run {
       }
       this.results.push(result);
     }
-    this.at++;
     return null;
+  }
+
+  /** Moves forward. Returns an error message, or null. */
+  next() {
+    const error = this.prepareNext();
+    if (!error && !this.isAtEnd) {
+      this.at++;
+    }
+    return error;
   }
 
   /** Moves to the position, or up to the first step that fails. Returns an error message, or null. */

@@ -17,6 +17,19 @@ function make(name, attributes, ...children) {
   return element;
 }
 
+/** Replaces the children that differ, so that the browser need not lay out the others again. */
+function update(parent, children) {
+  const old = [...parent.children];
+  children.forEach((child, index) => {
+    if (!old[index]) {
+      parent.append(child);
+    } else if (!old[index].isEqualNode(child)) {
+      old[index].replaceWith(child);
+    }
+  });
+  old.slice(children.length).forEach((child) => child.remove());
+}
+
 /** Ballots in the order in which they were first seen determine colours. */
 const Ballots = {
   colours: 6,
@@ -63,11 +76,13 @@ const Stage = {
     const name = (message) => [message.from, message.to, message.kind, message.text].join();
     const known = new Set(before.messages.map(name));
     const places = Stage.places(view.nodes);
-    stage.replaceChildren(Stage.links(view, places));
-    view.nodes.forEach((node) => stage.append(Stage.node(view, node, places[node.id], selected, select)));
-    view.messages.slice(0, Stage.maxMessages).forEach((message, index) =>
-      stage.append(Stage.message(message, index, selected, select, !known.has(name(message)))));
-    stage.append(make("p", { class: "more", "data-total": view.messages.length }));
+    update(stage, [
+      Stage.links(view, places),
+      ...view.nodes.map((node) => Stage.node(view, node, places[node.id], selected, select)),
+      ...view.messages.slice(0, Stage.maxMessages).map((message, index) =>
+        Stage.message(message, index, selected, select, !known.has(name(message)))),
+      make("p", { class: "more", "data-total": view.messages.length }),
+    ]);
     stage.classList.toggle("crowded", view.nodes.length > 3);
     Stage.arrange(stage);
   },
