@@ -9,6 +9,8 @@ import io.github.multipaxos.spi.Transport;
 import io.github.multipaxos.testkit.memory.MemoryPeers;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.util.SortedSet;
+import java.util.TreeSet;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 
@@ -26,7 +28,7 @@ final class Visitor {
 
   /** Goes only when it has been met: each side notes the other durably first. */
   void comeAndGo() {
-    Deaf receiver = new Deaf(new CountDownLatch(1));
+    Deaf receiver = new Deaf(new CountDownLatch(1), new TreeSet<>(cluster.members().ids()));
     Transport transport = cluster.network().newTransport();
     try {
       boots = boots.opened(boots.boot());
@@ -41,7 +43,8 @@ final class Visitor {
   }
 
   /** Hears nothing but that it met somebody. */
-  private record Deaf(CountDownLatch met) implements Transport.Receiver {
+  private record Deaf(CountDownLatch met, SortedSet<NodeId> firstMembers)
+      implements Transport.Receiver {
 
     void awaitMeeting() {
       try {
