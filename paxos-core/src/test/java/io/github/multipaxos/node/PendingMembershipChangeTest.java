@@ -151,4 +151,26 @@ class PendingMembershipChangeTest {
 
     assertThat(future).isNotDone();
   }
+
+  @Test
+  void rejectsTheSecondOfTwoChangesAtOnceAndCompletesTheFirst() {
+    assertThat(pending.begin(new MembershipRequest(members(1, OTHER))).handle((members, e) -> e))
+        .isCompletedWithValueMatching(RejectedException.class::isInstance);
+    assertThat(asked).hasSize(1);
+
+    pending.look(members(1, MINE), true, LEADER, 1);
+
+    assertThat(future).isCompletedWithValue(members(1, MINE));
+  }
+
+  @Test
+  void waitsForAChangeThatIsChainedToThePreviousOne() {
+    CompletableFuture<ClusterConfiguration> second =
+        future.thenCompose(first -> pending.begin(new MembershipRequest(members(2, OTHER))));
+
+    pending.look(members(1, MINE), true, LEADER, 1000);
+    pending.look(members(2, OTHER), true, LEADER, 1001);
+
+    assertThat(second).isCompletedWithValue(members(2, OTHER));
+  }
 }
