@@ -57,18 +57,18 @@ class BackupFileTest {
     return new ByteArrayInputStream(bytes.toByteArray());
   }
 
-  /** Returns a backup that does something else when the first byte is read. */
+  /** Returns a backup that does something else when its first block is read. */
   private static InputStream backup(long slot, Runnable meanwhile) {
     return new FilterInputStream(backup(slot)) {
       private boolean isRead;
 
       @Override
-      public int read() throws IOException {
+      public int read(byte[] into, int offset, int length) throws IOException {
         if (!isRead) {
           isRead = true;
           meanwhile.run();
         }
-        return super.read();
+        return super.read(into, offset, length);
       }
     };
   }
