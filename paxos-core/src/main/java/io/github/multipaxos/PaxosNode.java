@@ -66,7 +66,7 @@ public final class PaxosNode<C, R> implements AutoCloseable {
    *
    * <p>A witness rejects proposals and reads with {@link RejectedException.Reason#WITNESS}. It
    * needs as much disk space as the other members, because it also keeps their snapshots. Start it
-   * with {@link Builder#joins}, and add it with {@link MembershipEdit#addWitness}.
+   * with {@link Builder#joinsAs}, and add it with {@link MembershipEdit#addWitness}.
    *
    * @param <C> the command type; any type works, because a witness applies no commands
    * @param <R> the result type of the cluster, or any other type
@@ -215,8 +215,7 @@ public final class PaxosNode<C, R> implements AutoCloseable {
   }
 
   /**
-   * Adds a receiver for durations that the node measures from now on. The measurements cost two
-   * clock readings per operation.
+   * Adds a receiver for durations that the node measures from now on.
    */
   public void addTimings(NodeTimings timings) {
     node.addTimings(given(timings, "a receiver of timings"));
@@ -316,10 +315,17 @@ public final class PaxosNode<C, R> implements AutoCloseable {
     }
 
     /**
-     * Starts the node as a new member of an existing cluster. It replicates the log, but does not
-     * vote until {@link PaxosNode#changeMembers} has added it. {@code members} must contain this
-     * node and some of the current members. Keep this call until the node has become a member;
-     * afterwards it has no effect.
+     * Starts the node as a new member of an existing cluster, in place of {@code self} and {@code
+     * members}. The members connect to it when {@link PaxosNode#changeMembers} adds it with this id
+     * and address ({@code host:port}). Restart it with the same call.
+     */
+    public Builder<C, R> joinsAs(int id, String address) {
+      return self(id).members(id + "=" + given(address, "an address")).joins();
+    }
+
+    /**
+     * Like {@link #joinsAs}, with {@code self} and {@code members} that list this node and some of
+     * the current members. The node connects to them at once, but votes only after it was added.
      */
     public Builder<C, R> joins() {
       this.isJoining = true;
@@ -376,19 +382,13 @@ public final class PaxosNode<C, R> implements AutoCloseable {
      * @throws IllegalStateException if this state machine object has been started before
      */
     public PaxosNode<C, R> start() throws IOException {
+      NodeId id = given(self, "self(…)");
+      Members all = given(members, "members(…)");
+      DurableLog disk = given(log, "log(…)");
+      Transport network = given(transport, "transport(…)");
       NodeSettings<C, R> settings =
           new NodeSettings<>(
-              cluster,
-              given(self, "self(…)"),
-              given(members, "members(…)"),
-              isJoining,
-              machine,
-              codec,
-              given(log, "log(…)"),
-              given(transport, "transport(…)"),
-              config,
-              listener,
-              time);
+              cluster, id, all, isJoining, machine, codec, disk, network, config, listener, time);
       return new PaxosNode<>(ThreadedNode.start(settings), config.operationTimeout());
     }
   }

@@ -38,7 +38,7 @@ public record Membership(
     for (NodeId voter : voters) {
       votes += settings.getOrDefault(voter, VoterSettings.DEFAULT).weight();
     }
-    if (quorums.votes() != votes) {
+    if (quorums.votes() != Math.max(1, votes)) {
       throw new IllegalArgumentException(
           "quorums for " + quorums.votes() + " votes, but " + voters + " have " + votes);
     }
@@ -49,7 +49,7 @@ public record Membership(
 
   /** Returns a membership in which a majority of {@code voters} is a quorum. */
   public static Membership majorityOf(Set<NodeId> voters) {
-    return new Membership(new TreeSet<>(voters), Quorums.majority(voters.size()));
+    return new Membership(new TreeSet<>(voters), Quorums.majority(Math.max(1, voters.size())));
   }
 
   /** Returns the voters and the learners. */

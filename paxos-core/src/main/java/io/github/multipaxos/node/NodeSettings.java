@@ -65,16 +65,10 @@ public record NodeSettings<C, R>(
    */
   private static final long MOST_BYTES_PER_TICK = 1L << 30;
 
-  /** Checks that the members include this node, and a peer if it joins. */
+  /** Checks that the members include this node. */
   public NodeSettings {
     if (members.get(self).isEmpty()) {
       throw new IllegalArgumentException("node " + self + " is not among the members " + members);
-    }
-    if (isJoining && members.ids().size() == 1) {
-      throw new IllegalArgumentException(
-          "node "
-              + self
-              + " joins a cluster, but its member list names only itself; add a running member to the list, or start it without joining if it is the only member");
     }
   }
 
@@ -184,7 +178,7 @@ public record NodeSettings<C, R>(
 
   /**
    * Returns the members from which this node learns chosen decrees until it knows the current
-   * members. Does not contain this node if it is joining.
+   * members. Does not contain this node if it is joining, and may then be empty.
    */
   private Membership initialMembership() {
     SortedSet<NodeId> ids = new TreeSet<>(members.ids());

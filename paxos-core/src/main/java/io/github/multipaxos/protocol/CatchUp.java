@@ -29,6 +29,7 @@ final class CatchUp {
 
   private final int retransmitTicks;
   private final int probeTicks;
+  private boolean isMember;
   private long wantedThrough;
   private NodeId source = NodeId.NOBODY;
 
@@ -65,7 +66,7 @@ final class CatchUp {
   void begin(Membership membership) {
     peers.clear();
     peers.addAll(membership.all());
-    peers.remove(self);
+    isMember = peers.remove(self);
     lacking.clear();
     source = peers.contains(source) ? source : NodeId.NOBODY;
   }
@@ -79,6 +80,18 @@ final class CatchUp {
       peers.add(peer);
     }
     onPrefixNeeded(peer, chosenThrough + 1);
+  }
+
+  /**
+   * Handles a peer's fetch, which proves that the peer has all slots before the requested ones. A
+   * joining node may know no running member, and without a leader it receives only such requests,
+   * although the next leader may need its vote.
+   */
+  void onFetch(NodeId peer, long firstSlot, long chosenThrough) {
+    if (!isMember && !peers.contains(peer) && firstSlot - 1 > chosenThrough) {
+      peers.add(peer);
+      onPrefixNeeded(peer, chosenThrough + 1);
+    }
   }
 
   /** Records how far a peer's chosen prefix reaches. */

@@ -102,6 +102,7 @@ final class RetainedLog {
     long prefix = learner.chosenThrough();
     long first = fetch.firstSlot();
     long through = Math.min(fetch.throughSlot(), prefix);
+    catchUp.onFetch(from, first, prefix);
     if (first > through) {
       outbox.send(from, new Decrees(first, List.of(), prefix, firstRetained));
     } else {

@@ -29,16 +29,24 @@ final class Options {
       names = "--id",
       required = true,
       paramLabel = "ID",
-      description = "The id of this node in --members.")
+      description = "The id of this node.")
   private int id;
 
   @Option(
       names = "--members",
-      required = true,
       paramLabel = "MEMBERS",
       converter = MembersConverter.class,
-      description = "All members and their peer addresses: id=host:port,id=host:port,…")
+      description = "All members and their peer addresses: id=host:port,id=host:port,…"
+ + " Required, except with --join-as.")
   private @Nullable Members members;
+
+  @Option(
+      names = "--join-as",
+      paramLabel = "HOST:PORT",
+      description =
+          "Join a cluster that exists, without --members. The members connect to this node at this"
+              + " address after the command MEMBER ADD or MEMBER REPLACE.")
+  private @Nullable String joinAddress;
 
   @Option(
       names = "--join",
@@ -175,9 +183,10 @@ final class Options {
 
   /** Validates the options and returns the identity and configuration of the node. */
   KvNode.Settings settings() {
-    if (members == null || cluster == null) {
+    if (cluster == null) {
       throw new IllegalStateException("the command line has not been parsed yet");
     }
+    Members members = members();
     if (id < 1 || members.get(NodeId.of(id)).isEmpty()) {
       throw new IllegalArgumentException("--id " + id + " is not one of --members " + members);
     }
@@ -195,11 +204,19 @@ final class Options {
     return new KvNode.Settings(cluster.name(), id, members, start(), config);
   }
 
+  private Members members() {
+    if ((members == null) == (joinAddress == null)) {
+      throw new IllegalArgumentException(
+          "give either --members, or --join-as with the address of this node if it is a new member");
+    }
+    return members != null ? members : Members.parse(id + "=" + joinAddress);
+  }
+
   private KvNode.Start start() {
     if (isWitness) {
       return KvNode.Start.WITNESS;
     }
-    return isJoining ? KvNode.Start.JOINING : KvNode.Start.FIRST_MEMBER;
+    return isJoining || joinAddress != null ? KvNode.Start.JOINING : KvNode.Start.FIRST_MEMBER;
   }
 
   Path data() {

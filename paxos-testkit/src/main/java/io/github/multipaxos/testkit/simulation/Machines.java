@@ -1,5 +1,6 @@
 package io.github.multipaxos.testkit.simulation;
 
+import java.util.TreeSet;
 import io.github.multipaxos.model.Member;
 import io.github.multipaxos.model.Members;
 import io.github.multipaxos.model.NodeId;
@@ -58,13 +59,12 @@ final class Machines<C, R> {
   }
 
   /**
-   * Adds new machines up to this id, unless they exist. Their nodes start now and know the present
-   * members, but are not among them.
+   * Adds new machines up to this id, unless they exist. Their nodes start now, but are not members yet. Every second one is started without a member list.
    */
   void addThrough(int throughId) {
     for (int id = newestId + 1; id <= throughId; id++) {
       newestId = id;
-      Set<NodeId> known = world.epochs().members();
+      Set<NodeId> known = id % 2 == 0 ? world.epochs().members() : new TreeSet<>();
       known.add(NodeId.of(id));
       SimulatedNode<C, R> node =
           new SimulatedNode<>(world, NodeId.of(id), members(known), true, membersRandom.fork());

@@ -76,8 +76,7 @@ class StartTest {
     assertThatThrownBy(() -> complete().self(2).start())
         .isInstanceOf(IllegalArgumentException.class)
         .hasMessageContaining("node 2 is not among the members");
-    assertThatThrownBy(() -> complete().joins().start())
-        .hasMessageContaining("add a running member to the list");
+    assertThatThrownBy(() -> complete().joinsAs(4, "host-d")).hasMessageContaining("host:port");
     assertThat(disk.boot()).isZero();
   }
 
