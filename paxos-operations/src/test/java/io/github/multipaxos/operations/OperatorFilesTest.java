@@ -34,6 +34,7 @@ class OperatorFilesTest {
 
   private static final Pattern TEXT = Pattern.compile("\"((?:[^\"\\\\]|\\\\.)*)\"");
   private static final Pattern QUOTED = Pattern.compile("`([^`]+)`");
+  private static final Pattern MESSAGES = Pattern.compile("Message:\\*\\*([^*]+)");
   private static final Pattern ALERT = Pattern.compile("alert: (\\w+)");
 
   private static Set<String> namesIn(String text, Pattern pattern) {
@@ -59,7 +60,7 @@ class OperatorFilesTest {
   /** Returns the main sources of the modules in which a node can fail. */
   private static List<String> sources() throws IOException {
     List<String> sources = new ArrayList<>();
-    for (String module : List.of("paxos-core", "paxos-log")) {
+    for (String module : List.of("paxos-core", "paxos-log", "paxos-transport-netty")) {
       try (Stream<Path> files = Files.walk(Path.of("..", module, "src/main"))) {
         for (Path file : files.filter(it -> it.toString().endsWith(".java")).toList()) {
           sources.add(Files.readString(file));
@@ -83,10 +84,10 @@ class OperatorFilesTest {
   @Test
   void explainsEachReasonToStopInTheRunbook() throws IOException {
     String runbook = Files.readString(DOCS.resolve("runbook.md"));
-    String table = runbook.substring(runbook.indexOf("## Errors that stop a node"));
+    String stops = runbook.substring(runbook.indexOf("## Errors that stop a node"));
     List<Pattern> explained =
         QUOTED
-            .matcher(table)
+            .matcher(String.join("", namesIn(stops, MESSAGES)))
             .results()
             .map(it -> Pattern.compile(it.group(1).replace("…", ".*"), Pattern.DOTALL))
             .toList();
@@ -109,5 +110,19 @@ class OperatorFilesTest {
       assertThat(rules)
           .contains("runbook: docs/runbook.md#" + alert.toLowerCase(Locale.ROOT) + "\n");
     }
+  }
+
+  @Test
+  void quotesOnlyStartErrorsThatExist() throws IOException {
+    String runbook = Files.readString(DOCS.resolve("runbook.md"));
+    String section =
+        runbook.substring(
+            runbook.indexOf("## A node does not start"),
+            runbook.indexOf("## Errors that stop a node"));
+    String code = String.join("", sources()).replaceAll("\"\\s*\\+\\s*\"", "");
+
+    assertThat(namesIn(String.join("", namesIn(section, MESSAGES)), QUOTED))
+        .hasSizeGreaterThan(15)
+        .allMatch(message -> Stream.of(message.split("…")).allMatch(code::contains));
   }
 }
