@@ -190,6 +190,32 @@ final class FlightEvents {
     }
   }
 
+  @Name("io.github.multipaxos.LeadershipTransfer")
+  @Label("Leadership Transfer")
+  @Description("The node transferred its leadership, and proposed nothing meanwhile")
+  static final class LeadershipTransferEvent extends OfNode {
+    @Label("Target")
+    final int target;
+
+    @Label("Succeeded")
+    @Description("false if the transfer timed out, or another node became the leader")
+    boolean hasSucceeded;
+
+    private LeadershipTransferEvent(FlightRecording.Source source, NodeId to) {
+      super(source);
+      target = to.value();
+    }
+
+    static @Nullable LeadershipTransferEvent begun(FlightRecording.Source source, NodeId to) {
+      return FlightEvents.begun(new LeadershipTransferEvent(source, to));
+    }
+
+    void end(NodeId leader) {
+      hasSucceeded = leader.value() == target;
+      commit();
+    }
+  }
+
   @Name("io.github.multipaxos.SnapshotWrite")
   @Label("Snapshot Write")
   @Description("The node wrote a snapshot of its state machine to the disk")

@@ -1,20 +1,22 @@
 package io.github.multipaxos.node;
 
 import io.github.multipaxos.NodeEvent;
+import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.model.SnapshotId;
 import io.github.multipaxos.protocol.Notice;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Records elections and snapshot transfers in the JDK Flight Recorder. Each Flight Recorder event
- * spans the time between two node events or protocol notices. Called by the protocol thread, and
- * before it starts.
+ * Records elections, leadership transfers and snapshot transfers in the JDK Flight Recorder. Each
+ * Flight Recorder event spans the time between two node events or protocol notices. Called by the
+ * protocol thread, and before it starts.
  */
 final class FlightJournal {
 
   private final FlightRecording recording;
   private FlightEvents.@Nullable Election election;
   private FlightEvents.@Nullable Transfer transfer;
+  private FlightEvents.@Nullable LeadershipTransferEvent leadershipTransfer;
 
   /** Creates a journal for a node that knows no leader yet. */
   FlightJournal(FlightRecording recording) {
@@ -30,6 +32,7 @@ final class FlightJournal {
         current.end(changed.leader().get(), changed.ballot());
       }
       election = isElected ? null : current;
+      changed.leader().ifPresent(this::endLeadershipTransfer);
     }
   }
 
@@ -40,6 +43,17 @@ final class FlightJournal {
       end(installs.snapshot(), true);
     } else if (notice instanceof Notice.LosesSnapshot loses) {
       end(loses.snapshot(), false);
+    } else if (notice instanceof Notice.TransfersLeadership begun) {
+      leadershipTransfer = recording.leadershipTransfer(begun.target());
+    } else if (notice instanceof Notice.KeepsLeading aborted) {
+      endLeadershipTransfer(aborted.ballot().node());
+    }
+  }
+
+  private void endLeadershipTransfer(NodeId leader) {
+    if (leadershipTransfer != null) {
+      leadershipTransfer.end(leader);
+      leadershipTransfer = null;
     }
   }
 

@@ -49,6 +49,10 @@ final class FlightRecording {
     return IS_AVAILABLE ? FlightEvents.Election.begun(source) : null;
   }
 
+  FlightEvents.@Nullable LeadershipTransferEvent leadershipTransfer(NodeId target) {
+    return IS_AVAILABLE ? FlightEvents.LeadershipTransferEvent.begun(source, target) : null;
+  }
+
   FlightEvents.@Nullable SnapshotWrite snapshotWrite() {
     return IS_AVAILABLE ? FlightEvents.SnapshotWrite.begun(source) : null;
   }

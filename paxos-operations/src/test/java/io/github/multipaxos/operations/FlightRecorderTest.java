@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.multipaxos.Consistency;
 import io.github.multipaxos.PaxosNode;
+import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.testkit.memory.MemoryCluster;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -11,7 +12,10 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.TimeUnit;
 import jdk.jfr.EventType;
 import jdk.jfr.FlightRecorder;
 import jdk.jfr.consumer.RecordedEvent;
@@ -118,5 +122,43 @@ class FlightRecorderTest {
     assertThat(events)
         .isNotEmpty()
         .allSatisfy(it -> assertThat(page).contains("`" + it.getName().substring(PREFIX.length())));
+  }
+
+  @Test
+  void recordsALeadershipTransfer() {
+    startRecording("LeadershipTransfer");
+    try (MemoryCluster<Total, Long, Long> cluster = Total.cluster(3)) {
+      cluster.node(1).propose(1L).join();
+      int leader = cluster.node(1).status().leader().orElseThrow().value();
+      int target = leader % 3 + 1;
+
+      cluster.node(leader).transferLeadership(NodeId.of(target)).join();
+
+      RecordedEvent transfer = awaitEvent("LeadershipTransfer");
+      assertThat(transfer.getInt("target")).isEqualTo(target);
+      assertThat(transfer.getBoolean("hasSucceeded")).isTrue();
+    }
+  }
+
+  @Test
+  void recordsOnlySlowOperationsByDefault() {
+    List<Duration> recorded = new CopyOnWriteArrayList<>();
+    stream.onEvent(PREFIX + "Read", event -> recorded.add(event.getDuration()));
+    startRecording();
+    try (MemoryCluster<Total, Long, Long> cluster = Total.cluster(1)) {
+      for (int i = 0; i < 10; i++) {
+        cluster.node(1).read(Consistency.LOCAL, () -> 0L).join();
+      }
+      CompletableFuture<Long> late = new CompletableFuture<>();
+      cluster
+          .node(1)
+          .read(
+              Consistency.LOCAL,
+              () -> late.completeOnTimeout(0L, 150, TimeUnit.MILLISECONDS).join())
+          .join();
+
+      awaitEvent("Read");
+      assertThat(recorded).isNotEmpty().allMatch(it -> it.toMillis() >= 100);
+    }
   }
 }
