@@ -39,7 +39,9 @@ groups:
           runbook: docs/runbook.md#paxosnodenotready
 
       - alert: PaxosNoSpareVoter
-        expr: max by (cluster) (paxos_voters_spare) == 0 and count by (cluster) (paxos_voters_spare) > 1
+        expr: >-
+          max by (cluster) (paxos_voters_spare) == 0 and count by (cluster) (paxos_voters_spare) > 1
+          or min by (cluster) (paxos_voters_spare and paxos_storage_short == 1) == 0
         for: 2m
         labels:
           severity: warning

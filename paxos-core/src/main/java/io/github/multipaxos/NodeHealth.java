@@ -139,7 +139,7 @@ public record NodeHealth(boolean isLive, boolean isReady, List<String> reasons) 
 
   private static void addUnreachable(NodeStatus status, List<String> reasons) {
     List<NodeId> unreachable = unreachableVoters(status);
-    if (lacksQuorum(status)) {
+    if (lacksQuorum(status) && !unreachable.isEmpty()) {
       reasons.add(noQuorum(unreachable, status));
     } else if (!unreachable.isEmpty()) {
       reasons.add(

@@ -94,14 +94,16 @@ public record NodeStatus(
 
   /**
    * Returns how many more voters may fail without the cluster losing its quorum; -1 if it has no
-   * quorum now. Counts the voters with which this node is connected, and this node if it votes.
+   * quorum now. Counts the voters with which this node is connected, and this node if it can vote.
+   * Only a node itself knows that its disk is full, so use the lowest value of all nodes.
    */
   public int spareVoters() {
     Membership membership = members.membership();
+    boolean canVote = role != Role.STOPPED && awaited.isEmpty() && shortage.isEmpty();
     Set<NodeId> reachable = new TreeSet<>();
     for (NodeId voter : membership.voters()) {
       PeerStatus peer = peers.get(voter);
-      if (peer == null ? role != Role.STOPPED && awaited.isEmpty() : peer.isConnected()) {
+      if (peer == null ? canVote : peer.isConnected()) {
         reachable.add(voter);
       }
     }
