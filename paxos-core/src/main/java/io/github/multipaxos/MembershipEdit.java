@@ -63,8 +63,8 @@ public final class MembershipEdit {
   }
 
   /**
-   * Adds a voter, which must be running with {@link PaxosNode.Builder#joinsAs}. It starts voting once
-   * it has caught up.
+   * Adds a voter, which must be running with {@link PaxosNode.Builder#joinsAs}. It starts voting
+   * once it has caught up.
    *
    * @param id an id higher than that of any current or former member; or that of a learner or a
    *     witness, which becomes a voter with a state machine
@@ -137,9 +137,9 @@ public final class MembershipEdit {
 
   /**
    * Replaces a member with a new one that has a different id and must be running with {@link
-   * PaxosNode.Builder#joinsAs}. The new member inherits the votes and the priority of the old member,
-   * and is a witness or a learner if the old member was one. The old member keeps its votes until
-   * the new member has caught up.
+   * PaxosNode.Builder#joinsAs}. The new member inherits the votes and the priority of the old
+   * member, and is a witness or a learner if the old member was one. The old member keeps its votes
+   * until the new member has caught up.
    *
    * @param oldId the member to remove
    * @param newId an id higher than that of any current or former member

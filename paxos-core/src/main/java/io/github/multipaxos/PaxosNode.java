@@ -214,9 +214,7 @@ public final class PaxosNode<C, R> implements AutoCloseable {
     node.addListener(given(listener, "a listener"));
   }
 
-  /**
-   * Adds a receiver for durations that the node measures from now on.
-   */
+  /** Adds a receiver for durations that the node measures from now on. */
   public void addTimings(NodeTimings timings) {
     node.addTimings(given(timings, "a receiver of timings"));
   }

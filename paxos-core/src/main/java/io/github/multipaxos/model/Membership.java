@@ -13,7 +13,8 @@ import java.util.TreeSet;
 /**
  * The members of one epoch and their quorums. All code that counts votes uses this class.
  *
- * @param voters the voters, in the order of their ids
+ * @param voters the voters, in the order of their ids. Empty on a joining node that knows no
+ *     members yet; no set of nodes is a quorum then
  * @param quorums the quorum sizes
  * @param learners the members that learn what is chosen but do not vote
  * @param settings the settings of the voters that differ from {@link VoterSettings#DEFAULT}

@@ -13,10 +13,12 @@ import io.github.multipaxos.message.Message;
 import io.github.multipaxos.message.SnapshotPart;
 import io.github.multipaxos.message.SnapshotRequest;
 import io.github.multipaxos.model.Bytes;
+import io.github.multipaxos.model.Membership;
 import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.model.PartialSnapshot;
 import io.github.multipaxos.model.SnapshotId;
 import java.util.List;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 /** Rules L5 and L9. */
@@ -264,5 +266,19 @@ class CatchUpTest {
 
     assertThat(outbox.nextLocal()).isNull();
     assertThat(outbox.drain().messages()).containsExactly(fetch(NODE_2, 1, 5));
+  }
+
+  @Test
+  void fetchesFromAnUnknownPeerThatIsAheadOnlyWhileItIsNoMember() {
+    NodeId unknown = NodeId.of(7);
+    catchUp.onFetch(unknown, 9, 0);
+    assertThat(pursue(0, 10)).isEmpty();
+
+    catchUp.begin(Membership.majorityOf(Set.of()));
+    catchUp.onFetch(unknown, 1, 0);
+    assertThat(pursue(0, 20)).isEmpty();
+
+    catchUp.onFetch(unknown, 9, 0);
+    assertThat(pursue(0, 30)).containsExactly(fetch(unknown, 1, 1));
   }
 }

@@ -148,7 +148,8 @@ public final class KvNode implements KvStore, AutoCloseable {
   private static Reply waiting(NodeStatus status) {
     SortedSet<NodeId> joining = status.members().all(Kind.JOINING);
     if (joining.isEmpty()) {
-      return new Reply.Status("WAITING for a leader to complete the change; MEMBERS shows when it has");
+      return new Reply.Status(
+          "WAITING for a leader to complete the change; MEMBERS shows when it has");
     }
     SortedSet<NodeId> absent = new TreeSet<>(joining);
     absent.removeIf(it -> status.connected().getOrDefault(it, false));

@@ -25,19 +25,16 @@ final class Options {
   /** The largest command, enough for MSET with 10,000 keys. Must be the same on every node. */
   private static final int COMMAND_BYTES = 4 << 20;
 
-  @Option(
-      names = "--id",
-      required = true,
-      paramLabel = "ID",
-      description = "The id of this node.")
+  @Option(names = "--id", required = true, paramLabel = "ID", description = "The id of this node.")
   private int id;
 
   @Option(
       names = "--members",
       paramLabel = "MEMBERS",
       converter = MembersConverter.class,
-      description = "All members and their peer addresses: id=host:port,id=host:port,…"
- + " Required, except with --join-as.")
+      description =
+          "All members and their peer addresses: id=host:port,id=host:port,…"
+              + " Required, except with --join-as.")
   private @Nullable Members members;
 
   @Option(

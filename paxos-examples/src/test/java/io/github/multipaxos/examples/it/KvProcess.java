@@ -38,7 +38,11 @@ final class KvProcess {
   private volatile int life;
   private volatile boolean isDisturbed; // the test pauses or ends the process
 
-  /** Creates a process that has not started. What it prints is in files beside {@code data}. */
+  /**
+   * Creates a process that has not started. What it prints is in files beside {@code data}.
+   *
+   * @param members a member list, or only the address of a node that joins without a list
+   */
   KvProcess(int id, int port, String members, Path data, List<String> options) {
     this.id = id;
     this.port = port;
@@ -55,7 +59,7 @@ final class KvProcess {
         List.of(
             "--id",
             Integer.toString(id),
-            "--members",
+            members.contains("=") ? "--members" : "--join-as",
             members,
             "--data",
             data.toString(),
@@ -99,7 +103,9 @@ final class KvProcess {
 
   /** Returns the address at which other members reach this node. */
   String peerAddress() {
-    return Members.parse(members).get(NodeId.of(id)).orElseThrow().address();
+    return members.contains("=")
+        ? Members.parse(members).get(NodeId.of(id)).orElseThrow().address()
+        : members;
   }
 
   boolean isUp() {

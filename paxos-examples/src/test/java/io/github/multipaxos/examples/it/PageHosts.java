@@ -100,7 +100,8 @@ final class PageHosts implements AutoCloseable {
 
   private static void start(Host host, List<String> options) {
     int id = Integer.parseInt(take("--id", options));
-    String members = take("--members", options);
+    String members =
+        options.contains("--members") ? take("--members", options) : take("--join-as", options);
     Path data = Path.of(take("--data", options));
     host.isWitness = options.contains("--witness");
     host.server = new KvProcess(id, host.ports.get(1), members, data, options);

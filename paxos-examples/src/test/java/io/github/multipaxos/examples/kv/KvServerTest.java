@@ -93,7 +93,7 @@ class KvServerTest {
 
     assertThat(exitCode).isEqualTo(2);
     assertThat(err.toString().lines())
-        .containsExactly("kv-server: Missing required options: '--members=MEMBERS', '--data=DIR'");
+        .containsExactly("kv-server: Missing required option: '--data=DIR'");
   }
 
   @Test

@@ -1,12 +1,12 @@
 package io.github.multipaxos.testkit.simulation;
 
-import java.util.TreeSet;
 import io.github.multipaxos.model.Member;
 import io.github.multipaxos.model.Members;
 import io.github.multipaxos.model.NodeId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.TreeSet;
 
 /**
  * The machines that exist now, with one node on each. Machines are added and removed as the members
@@ -59,7 +59,8 @@ final class Machines<C, R> {
   }
 
   /**
-   * Adds new machines up to this id, unless they exist. Their nodes start now, but are not members yet. Every second one is started without a member list.
+   * Adds new machines up to this id, unless they exist. Their nodes start now, but are not members
+   * yet. Every second one is started without a member list.
    */
   void addThrough(int throughId) {
     for (int id = newestId + 1; id <= throughId; id++) {
