@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
  * paxos-operations} turns them into metrics.
  *
  * <p>The methods are called on the node's own threads, concurrently and up to a million times per
- * second. They must return at once and must not throw.
+ * second. They must return at once. A receiver that throws an exception is removed.
  */
 public interface NodeTimings {
 
@@ -33,7 +33,7 @@ public interface NodeTimings {
    *
    * @param nanos the time from the append to the start of the write
    */
-  void waited(long nanos);
+  void waitedForLog(long nanos);
 
   /**
    * Called when the log has written records and made them durable. Records that were appended in
@@ -43,6 +43,13 @@ public interface NodeTimings {
    * @param bytes the number of bytes written
    */
   void synced(long nanos, long bytes);
+
+  /**
+   * Called for a sample of the applied slots; for nearly all while the state machine keeps up.
+   *
+   * @param nanos how long the slot was queued, after this node had learnt that it was chosen
+   */
+  void waitedForApply(long nanos);
 
   /**
    * Called when the state machine has applied a slot, or several slots while the node catches up.

@@ -378,7 +378,7 @@ final class Applier<C, R> implements ReplicatedState.Outcomes<R> {
     if (isOwn(id)) {
       PendingOperation<R> operation = proposals.take(id.sequence());
       if (operation != null) {
-        callbacks.run(() -> operation.future().complete(result));
+        callbacks.run(() -> operation.complete(result));
       }
     }
   }

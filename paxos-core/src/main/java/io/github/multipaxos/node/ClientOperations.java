@@ -14,6 +14,7 @@ import io.github.multipaxos.model.Command;
 import io.github.multipaxos.model.CommandId;
 import io.github.multipaxos.model.Identity;
 import io.github.multipaxos.model.NodeId;
+import io.github.multipaxos.node.PendingOperation.EndListener;
 import io.github.multipaxos.protocol.Effects;
 import io.github.multipaxos.protocol.Event;
 import io.github.multipaxos.protocol.Outcome;
@@ -56,6 +57,8 @@ final class ClientOperations<C, R> {
   private final Supplier<SortedSet<NodeId>> awaited;
   private final UserCode userCode;
   private final Stopwatch stopwatch;
+  private final EndListener proposalEnds;
+  private final EndListener readEnds;
   private final Admission admission;
   private final PendingOperations<PendingOperation<R>> proposals;
   private final PendingOperations<ReadOperation<?>> reads;
@@ -80,6 +83,8 @@ final class ClientOperations<C, R> {
     this.awaited = awaited;
     this.userCode = new UserCode(settings);
     this.stopwatch = new Stopwatch(settings.time(), new FlightRecording(settings));
+    this.proposalEnds = stopwatch::proposalEnds;
+    this.readEnds = stopwatch::readEnds;
     this.ticks = ticks;
     this.inbox = inbox;
     this.admission =
@@ -115,30 +120,35 @@ final class ClientOperations<C, R> {
 
   CompletableFuture<R> propose(C command, Duration wanted) {
     if (isWitness || userCode.proposesInside()) {
-      return CompletableFuture.failedFuture(isWitness ? noStateMachine() : proposedInside());
+      return rejected(proposalEnds, isWitness ? noStateMachine() : proposedInside());
     }
     if (standing.isRemoved()) {
-      return CompletableFuture.failedFuture(removed());
+      return rejected(proposalEnds, removed());
     }
     Duration timeout = bounded(wanted);
     byte[] payload =
         codec.encode(Objects.requireNonNull(command, "propose(…) needs a command, which is null"));
     if (payload.length > config.maxCommandBytes()) {
-      return CompletableFuture.failedFuture(tooLarge(payload.length));
+      return rejected(proposalEnds, tooLarge(payload.length));
     }
     long bytes = Math.max(1, payload.length);
     RejectedException refusal = admission.admit(bytes);
     if (refusal != null) {
-      return CompletableFuture.failedFuture(refusal);
+      return rejected(proposalEnds, refusal);
     }
     long now = ticks.nanos(); // read once, because reading the clock is expensive
     PendingOperation<R> operation =
-        new PendingOperation<>(bytes, now + timeout.toNanos(), userCode);
+        new PendingOperation<>(bytes, now, timeout, userCode, proposalEnds);
     long sequence = proposals.add(operation);
     CommandId id = new CommandId(self.node(), self.boot(), sequence);
     long deadlineTick = ticks.at(now) + ticks.of(timeout);
     inbox.put(new Event.Proposed(new Command(id, Bytes.wrap(payload)), deadlineTick));
     return operation.future();
+  }
+
+  private <T> CompletableFuture<T> rejected(EndListener listener, RejectedException rejection) {
+    listener.onEnd(ticks.nanos(), rejection);
+    return CompletableFuture.failedFuture(rejection);
   }
 
   private static RejectedException proposedInside() {
@@ -177,17 +187,18 @@ final class ClientOperations<C, R> {
   <T> CompletableFuture<T> read(
       Consistency consistency, Function<Moment, T> query, Duration wanted, LongConsumer local) {
     if (isWitness || userCode.proposesInside()) {
-      return CompletableFuture.failedFuture(isWitness ? noStateMachine() : proposedInside());
+      return rejected(readEnds, isWitness ? noStateMachine() : proposedInside());
     }
     if (standing.isRemoved() && consistency != Consistency.LOCAL) {
-      return CompletableFuture.failedFuture(removed());
+      return rejected(readEnds, removed());
     }
     Duration timeout = bounded(wanted);
     RejectedException refusal = admission.admit(0);
     if (refusal != null) {
-      return CompletableFuture.failedFuture(refusal);
+      return rejected(readEnds, refusal);
     }
-    ReadOperation<T> operation = new ReadOperation<>(query, deadlineNanos(timeout), userCode);
+    ReadOperation<T> operation =
+        new ReadOperation<>(query, ticks.nanos(), timeout, userCode, readEnds);
     long number = reads.add(operation);
     if (consistency == Consistency.LOCAL) {
       local.accept(number);
@@ -233,10 +244,6 @@ final class ClientOperations<C, R> {
 
   private long deadlineTick(Duration timeout) {
     return ticks.now() + ticks.of(timeout);
-  }
-
-  private long deadlineNanos(Duration timeout) {
-    return ticks.nanos() + timeout.toNanos();
   }
 
   /**

@@ -273,6 +273,7 @@ final class NodeParts<C, R> {
       if (!effects.chosen().isEmpty()
           || !effects.reads().isEmpty()
           || !effects.leasedReads().isEmpty()) {
+        clientOperations.stopwatch().onChosen(effects.chosen());
         applier.submit(effects.chosen(), effects.reads(), effects.leasedReads());
         if (outside.appliesInline().getAsBoolean()) {
           applying.goOn();

@@ -1,6 +1,8 @@
 package io.github.multipaxos.node;
 
+import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
 
 /**
  * An operation that a caller waits for.
@@ -11,24 +13,45 @@ class PendingOperation<T> {
 
   private final CompletableFuture<T> future;
   private final long bytes;
+  private final long beganNanos;
   private final long deadlineNanos;
+  private final EndListener listener;
   private long number;
+
+  /** Is called when an operation ends, before the callbacks of its future run. */
+  interface EndListener {
+    void onEnd(long beganNanos, @Nullable Throwable failure);
+  }
 
   /**
    * Creates an operation.
    *
    * @param bytes the size that counts towards the limit of {@link Admission}
-   * @param deadlineNanos when the caller stops waiting, by {@link TimeSource#nanos}
+   * @param beganNanos the time of the call, by {@link TimeSource#nanos}
+   * @param timeout how long the caller waits
    * @param userCode tracks the callbacks that run when the future completes
    */
-  PendingOperation(long bytes, long deadlineNanos, UserCode userCode) {
+  PendingOperation(
+      long bytes, long beganNanos, Duration timeout, UserCode userCode, EndListener listener) {
     this.future = new NodeFuture<>(userCode);
     this.bytes = bytes;
-    this.deadlineNanos = deadlineNanos;
+    this.beganNanos = beganNanos;
+    this.deadlineNanos = beganNanos + timeout.toNanos();
+    this.listener = listener;
   }
 
   CompletableFuture<T> future() {
     return future;
+  }
+
+  void complete(T result) {
+    listener.onEnd(beganNanos, null);
+    future.complete(result);
+  }
+
+  void fail(Throwable failure) {
+    listener.onEnd(beganNanos, failure);
+    future.completeExceptionally(failure);
   }
 
   /**

@@ -84,7 +84,7 @@ final class PendingOperations<O extends PendingOperation<?>> {
   void fail(long number, Supplier<PaxosException> why) {
     O operation = take(number);
     if (operation != null) {
-      operation.future().completeExceptionally(why.get());
+      operation.fail(why.get());
     }
   }
 
@@ -130,7 +130,8 @@ final class PendingOperations<O extends PendingOperation<?>> {
   }
 
   private void forEach(Consumer<O> visitor) {
-    for (int place = 0; place < PLACES; place++) {
+    long used = Math.min(PLACES, lastNumber.get() + 1);
+    for (int place = 0; place < used; place++) {
       O operation = places.get(place);
       if (operation != null) {
         visitor.accept(operation);

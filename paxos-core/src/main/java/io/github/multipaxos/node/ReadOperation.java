@@ -1,6 +1,7 @@
 package io.github.multipaxos.node;
 
 import io.github.multipaxos.Moment;
+import java.time.Duration;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -14,8 +15,13 @@ final class ReadOperation<T> extends PendingOperation<T> {
   private final Function<Moment, T> query;
   private final UserCode userCode;
 
-  ReadOperation(Function<Moment, T> query, long deadlineNanos, UserCode userCode) {
-    super(0, deadlineNanos, userCode);
+  ReadOperation(
+      Function<Moment, T> query,
+      long beganNanos,
+      Duration timeout,
+      UserCode userCode,
+      EndListener listener) {
+    super(0, beganNanos, timeout, userCode, listener);
     this.query = query;
     this.userCode = userCode;
   }
@@ -29,10 +35,10 @@ final class ReadOperation<T> extends PendingOperation<T> {
     userCode.queries().begin();
     try {
       T answer = query.apply(at);
-      return () -> future().complete(answer);
+      return () -> complete(answer);
     } catch (Throwable e) { // also an Error, or the caller would wait forever
       return () -> {
-        future().completeExceptionally(e);
+        fail(e);
         if (FailStop.isFatal(e)) {
           throw (Error) e;
         }

@@ -1,19 +1,23 @@
 package io.github.multipaxos.node;
 
 import io.github.multipaxos.NodeTimings;
+import io.github.multipaxos.logging.AsyncLogger;
+import io.github.multipaxos.protocol.Effects;
 import io.github.multipaxos.protocol.LogWrite;
 import io.github.multipaxos.spi.DurableLog;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.function.Supplier;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
 
 /**
  * Measures durations for {@link NodeTimings}, and records slow steps in the JDK Flight Recorder.
  * Reads no clock while neither is used.
  */
 final class Stopwatch implements DurableLog.SyncListener {
+
+  private static final Logger LOG = AsyncLogger.of("io.github.multipaxos.node");
 
   /** A sentinel start time: the duration is not being measured. */
   private static final long OFF = Long.MIN_VALUE;
@@ -29,6 +33,10 @@ final class Stopwatch implements DurableLog.SyncListener {
   // Used by the one thread that applies decrees.
   private long applyBegan = OFF;
   private FlightEvents.@Nullable Apply apply;
+
+  private volatile @Nullable WaitingSlot waiting;
+
+  private record WaitingSlot(long slot, long chosenNanos) {}
 
   Stopwatch(TimeSource time, FlightRecording recording) {
     this.time = time;
@@ -48,40 +56,32 @@ final class Stopwatch implements DurableLog.SyncListener {
     return receivers.isEmpty() ? OFF : time.nanos();
   }
 
-  /** Makes a proposal, and measures the time until its result. */
-  <T> CompletableFuture<T> propose(Supplier<CompletableFuture<T>> proposal) {
-    FlightEvents.Operation event = recording.proposal();
-    long began = began();
-    CompletableFuture<T> future = proposal.get();
-    if (event != null) {
-      event.endWith(future);
+  /** Calls all receivers. A failing receiver must not stop the node or lose a caller's result. */
+  private void report(Consumer<NodeTimings> call) {
+    for (NodeTimings receiver : receivers) {
+      try {
+        call.accept(receiver);
+      } catch (RuntimeException e) {
+        receivers.remove(receiver);
+        LOG.warn("a NodeTimings receiver threw and was removed; fix it and add it again", e);
+      }
     }
-    if (began != OFF) {
-      future.whenComplete(
-          (result, failure) -> {
-            long nanos = time.nanos() - began;
-            receivers.forEach(it -> it.proposed(nanos, failure));
-          });
-    }
-    return future;
   }
 
-  /** Runs a read, and measures the time until its result. */
-  <T> CompletableFuture<T> read(Supplier<CompletableFuture<T>> read) {
-    FlightEvents.Operation event = recording.read();
-    long began = began();
-    CompletableFuture<T> future = read.get();
-    if (event != null) {
-      event.endWith(future);
+  /** Reports the duration of a proposal that ends now; {@code failure} is null for a success. */
+  void proposalEnds(long beganNanos, @Nullable Throwable failure) {
+    if (!receivers.isEmpty()) {
+      long nanos = time.nanos() - beganNanos;
+      report(it -> it.proposed(nanos, failure));
     }
-    if (began != OFF) {
-      future.whenComplete(
-          (result, failure) -> {
-            long nanos = time.nanos() - began;
-            receivers.forEach(it -> it.read(nanos, failure));
-          });
+  }
+
+  /** Reports the duration of a read that ends now; {@code failure} is null for a success. */
+  void readEnds(long beganNanos, @Nullable Throwable failure) {
+    if (!receivers.isEmpty()) {
+      long nanos = time.nanos() - beganNanos;
+      report(it -> it.read(nanos, failure));
     }
-    return future;
   }
 
   /** Appends to the log, and measures how long the records wait until the log writes them. */
@@ -95,7 +95,7 @@ final class Stopwatch implements DurableLog.SyncListener {
           () -> { // on the thread that has just synced them
             if (syncBegan != OFF) {
               long nanos = Math.max(0, syncBegan - began);
-              receivers.forEach(it -> it.waited(nanos));
+              report(it -> it.waitedForLog(nanos));
             }
             write.run();
           });
@@ -116,7 +116,17 @@ final class Stopwatch implements DurableLog.SyncListener {
     }
     if (syncBegan != OFF) {
       long nanos = time.nanos() - syncBegan;
-      receivers.forEach(it -> it.synced(nanos, bytes));
+      report(it -> it.synced(nanos, bytes));
+    }
+  }
+
+  /**
+   * Begins to measure how long a chosen slot waits for the state machine. Samples one slot at a
+   * time, so that a backlog needs no memory. Called by the protocol thread.
+   */
+  void onChosen(List<Effects.Chosen> chosen) {
+    if (waiting == null && !chosen.isEmpty() && !receivers.isEmpty()) {
+      waiting = new WaitingSlot(chosen.get(0).slot(), time.nanos());
     }
   }
 
@@ -136,7 +146,14 @@ final class Stopwatch implements DurableLog.SyncListener {
     }
     if (applyBegan != OFF) {
       long nanos = time.nanos() - applyBegan;
-      receivers.forEach(it -> it.applied(nanos));
+      report(it -> it.applied(nanos));
+      WaitingSlot sample = waiting;
+      if (sample != null && sample.slot <= appliedThrough) {
+        waiting = null;
+        if (sample.slot > slotBefore) { // otherwise it was applied from the log earlier
+          report(it -> it.waitedForApply(Math.max(0, applyBegan - sample.chosenNanos)));
+        }
+      }
     }
   }
 }

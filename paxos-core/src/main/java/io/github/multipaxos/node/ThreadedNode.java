@@ -26,6 +26,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A running node: its components and their threads.
@@ -110,16 +111,25 @@ public final class ThreadedNode<C, R> implements AutoCloseable {
   /** Proposes a command; see {@code PaxosNode}. */
   public CompletableFuture<R> propose(C command, Duration timeout) {
     ClientOperations<C, R> operations = parts.clientOperations();
-    return operations.stopwatch().propose(() -> operations.propose(command, timeout));
+    FlightEvents.Operation event = operations.stopwatch().recording().proposal();
+    return recorded(event, operations.propose(command, timeout));
   }
 
   /** Runs a query; see {@code PaxosNode}. */
   public <T> CompletableFuture<T> read(
       Consistency consistency, Function<Moment, T> query, Duration timeout) {
     ClientOperations<C, R> operations = parts.clientOperations();
-    return operations
-        .stopwatch()
-        .read(() -> operations.read(consistency, query, timeout, parts.applier()::submitLocal));
+    FlightEvents.Operation event = operations.stopwatch().recording().read();
+    return recorded(
+        event, operations.read(consistency, query, timeout, parts.applier()::submitLocal));
+  }
+
+  private static <T> CompletableFuture<T> recorded(
+      FlightEvents.@Nullable Operation event, CompletableFuture<T> future) {
+    if (event != null) {
+      event.endWith(future);
+    }
+    return future;
   }
 
   /** Transfers leadership; see {@code PaxosNode}. */

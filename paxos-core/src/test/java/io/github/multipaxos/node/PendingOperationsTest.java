@@ -26,7 +26,7 @@ class PendingOperationsTest {
 
   private PendingOperation<String> admitted() {
     assertThat(admission.admit(10)).isNull();
-    return new PendingOperation<>(10, 0, userCode);
+    return new PendingOperation<>(10, 0, Duration.ZERO, userCode, (began, failure) -> {});
   }
 
   private static PaxosException stopped() {

@@ -35,6 +35,7 @@ final class DurationMetrics implements NodeTimings {
   private final Timer waits;
   private final Timer syncs;
   private final Counter written;
+  private final Timer applyWaits;
   private final Timer apply;
 
   DurationMetrics(MeterRegistry registry, Tags tags) {
@@ -51,6 +52,7 @@ final class DurationMetrics implements NodeTimings {
             .baseUnit("bytes")
             .tags(tags)
             .register(registry);
+    this.applyWaits = timer("paxos.apply.wait", "a chosen slot waits for the state machine", tags);
     this.apply =
         timer("paxos.apply", "the state machine applies one slot, or several at once", tags);
   }
@@ -74,7 +76,7 @@ final class DurationMetrics implements NodeTimings {
   }
 
   @Override
-  public void waited(long nanos) {
+  public void waitedForLog(long nanos) {
     waits.record(nanos, TimeUnit.NANOSECONDS);
   }
 
@@ -85,13 +87,18 @@ final class DurationMetrics implements NodeTimings {
   }
 
   @Override
+  public void waitedForApply(long nanos) {
+    applyWaits.record(nanos, TimeUnit.NANOSECONDS);
+  }
+
+  @Override
   public void applied(long nanos) {
     apply.record(nanos, TimeUnit.NANOSECONDS);
   }
 
   /** Returns all meters so far. */
   List<Meter> meters() {
-    List<Meter> all = new ArrayList<>(List.of(waits, syncs, written, apply));
+    List<Meter> all = new ArrayList<>(List.of(waits, syncs, written, applyWaits, apply));
     all.addAll(proposals.all());
     all.addAll(reads.all());
     return all;

@@ -75,6 +75,7 @@ class NodeMetricsTest {
       assertThat(value("paxos.log.sync")).isPositive();
       assertThat(value("paxos.log.wait")).isPositive();
       assertThat(value("paxos.apply")).isPositive();
+      assertThat(value("paxos.apply.wait")).isPositive();
       assertThat(value("paxos.leading")).isEqualTo(1);
     }
   }
@@ -164,6 +165,7 @@ class NodeMetricsTest {
       assertThat(node.propose(1L)).failsWithin(PATIENCE);
 
       assertThat(value("paxos.storage.short")).isEqualTo(1);
+      assertThat(value("paxos.voters.spare")).isEqualTo(-1);
       assertThat(value("paxos.ready")).isZero();
       awaitValue(1, "paxos.proposals", "outcome", "rejected", "reason", "storage");
     }
@@ -200,6 +202,44 @@ class NodeMetricsTest {
 
       cluster.network().loseIf(sent -> true);
       awaitValue(0, "paxos.leading");
+    }
+  }
+
+  @Test
+  void describesANodeThatKnowsNoMembersYet() throws Exception {
+    try (PaxosNode<Long, Long> node =
+        PaxosNode.builder(new Total(), Codec.longs())
+            .joinsAs(4, "memory:4")
+            .log(MemoryLog.threaded(new MemoryDisk()))
+            .transport(MemoryNetwork.threaded().newTransport())
+            .start()) {
+      NodeMetrics.bind(node, registry);
+
+      assertThat(value("paxos.voters.spare")).isEqualTo(-1);
+      assertThat(value("paxos.live")).isEqualTo(1);
+      assertThat(node.status().health().reasons())
+          .singleElement()
+          .asString()
+          .contains("not a member yet");
+    }
+  }
+
+  @Test
+  void answersCallersAlthoughTheRegistryThrows() {
+    try (MemoryCluster<Total, Long, Long> cluster = Total.cluster(1)) {
+      NodeMetrics.bind(cluster.node(1), registry);
+      registry
+          .config()
+          .onMeterAdded(
+              meter -> {
+                throw new IllegalStateException("too many meters");
+              });
+
+      assertThat(cluster.node(1).read(Consistency.LOCAL, () -> Math.floorDiv(1, 0)))
+          .failsWithin(PATIENCE)
+          .withThrowableThat()
+          .withCauseInstanceOf(ArithmeticException.class);
+      assertThat(cluster.node(1).propose(7L)).succeedsWithin(PATIENCE);
     }
   }
 }
