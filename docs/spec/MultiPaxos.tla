@@ -30,7 +30,7 @@ EXTENDS Integers, FiniteSets, Sequences
 
 CONSTANTS
   Nodes,       \* the voters
-  Owner,       \* Owner[b] may propose in ballot b. Ballots round.node are numbered in their order
+  Owner,       \* Owner[b] may propose in ballot b. Ballots attempt.node are numbered in their order
   MaxSlot,     \* slots are 1..MaxSlot
   Commands,    \* decrees that clients ask for
   Noop,        \* the decree that changes nothing

@@ -26,7 +26,7 @@ import java.util.Locale;
 public record NodeHealth(boolean isLive, boolean isReady, List<String> reasons) {
 
   /** A node that has processed no events for this long is not live. */
-  public static final Duration MAX_SINCE_TURN = Duration.ofSeconds(30);
+  public static final Duration MAX_SINCE_ITERATION = Duration.ofSeconds(30);
 
   /**
    * A node whose state machine lags by more slots than this is not ready. A busy cluster chooses a
@@ -45,11 +45,11 @@ public record NodeHealth(boolean isLive, boolean isReady, List<String> reasons) 
           status.failure().map(it -> "the node has stopped: " + it).orElse("the node is closed");
       return new NodeHealth(false, false, List.of(why));
     }
-    boolean isLive = status.sinceTurn().compareTo(MAX_SINCE_TURN) <= 0;
+    boolean isLive = status.sinceIteration().compareTo(MAX_SINCE_ITERATION) <= 0;
     long behind = status.knownSlot() - status.appliedSlot();
     List<String> reasons = new ArrayList<>();
     if (!isLive) {
-      reasons.add(blocked(status.sinceTurn()));
+      reasons.add(blocked(status.sinceIteration()));
     }
     status.shortage().ifPresent(it -> reasons.add("new commands are rejected: " + it));
     if (!status.awaited().isEmpty()) {

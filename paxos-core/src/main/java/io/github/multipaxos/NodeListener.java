@@ -15,5 +15,5 @@ package io.github.multipaxos;
 @FunctionalInterface
 public interface NodeListener {
   /** Handles one event. */
-  void happened(NodeEvent event);
+  void onEvent(NodeEvent event);
 }

@@ -40,8 +40,8 @@ import java.util.TreeSet;
  *     does not lead. For a member that does not answer, the versions that the cluster uses
  * @param awaited the members that have not yet confirmed this node's data directory. The node does
  *     not vote or lead until the set is empty
- * @param sinceTurn the time since the node last processed events. A healthy node does this at least
- *     once per tick; a long time means that the disk or a callback blocks the protocol thread
+ * @param sinceIteration the time since the node last processed events. A healthy node does this at
+ *     least once per tick; a long time means that the disk or a callback blocks the protocol thread
  * @param shortage why the node rejects new commands, for instance because its disk is full; empty
  *     if it does not
  * @param damagedRecords how many damaged or missing records this node has found in its log since it
@@ -66,7 +66,7 @@ public record NodeStatus(
     SortedMap<NodeId, PeerStatus> peers,
     SortedMap<NodeId, Versions> supported,
     SortedSet<NodeId> awaited,
-    Duration sinceTurn,
+    Duration sinceIteration,
     Optional<String> shortage,
     long damagedRecords,
     Optional<Duration> certificateValidity,

@@ -1,6 +1,6 @@
 package io.github.multipaxos;
 
-import static io.github.multipaxos.node.NodeSettings.given;
+import static io.github.multipaxos.node.NodeSettings.required;
 
 import io.github.multipaxos.model.ClusterConfiguration;
 import io.github.multipaxos.model.ClusterId;
@@ -56,7 +56,7 @@ public final class PaxosNode<C, R> implements AutoCloseable {
    * @throws IllegalArgumentException if an argument is null
    */
   public static <C, R> Builder<C, R> builder(StateMachine<C, R> machine, Codec<C> codec) {
-    return new Builder<>(given(machine, "a state machine"), given(codec, "a codec"));
+    return new Builder<>(required(machine, "a state machine"), required(codec, "a codec"));
   }
 
   /**
@@ -211,12 +211,12 @@ public final class PaxosNode<C, R> implements AutoCloseable {
    * Builder#listener} to receive all events since the start.
    */
   public void addListener(NodeListener listener) {
-    node.addListener(given(listener, "a listener"));
+    node.addListener(required(listener, "a listener"));
   }
 
   /** Adds a receiver for durations that the node measures from now on. */
   public void addTimings(NodeTimings timings) {
-    node.addTimings(given(timings, "a receiver of timings"));
+    node.addTimings(required(timings, "a receiver of timings"));
   }
 
   /**
@@ -303,7 +303,7 @@ public final class PaxosNode<C, R> implements AutoCloseable {
      * on every node, except on one that {@link #joins}.
      */
     public Builder<C, R> members(String members) {
-      return members(Members.parse(given(members, "members(…)")));
+      return members(Members.parse(required(members, "members(…)")));
     }
 
     /** Sets the members of the cluster; see {@link #members(String)}. */
@@ -318,7 +318,7 @@ public final class PaxosNode<C, R> implements AutoCloseable {
      * and address ({@code host:port}). Restart it with the same call.
      */
     public Builder<C, R> joinsAs(int id, String address) {
-      return self(id).members(id + "=" + given(address, "an address")).joins();
+      return self(id).members(id + "=" + required(address, "an address")).joins();
     }
 
     /**
@@ -350,7 +350,7 @@ public final class PaxosNode<C, R> implements AutoCloseable {
 
     /** Sets the configuration; the default is {@link PaxosConfig#defaults()}. */
     public Builder<C, R> config(PaxosConfig config) {
-      this.config = given(config, "config(…)");
+      this.config = required(config, "config(…)");
       return this;
     }
 
@@ -359,13 +359,13 @@ public final class PaxosNode<C, R> implements AutoCloseable {
      * machines: {@link Moment#timeMillis} follows the clocks of a majority.
      */
     public Builder<C, R> wallClock(InstantSource wallClock) {
-      this.time = TimeSource.withWallClock(given(wallClock, "wallClock(…)"));
+      this.time = TimeSource.withWallClock(required(wallClock, "wallClock(…)"));
       return this;
     }
 
     /** Sets the listener that receives the events of the node. */
     public Builder<C, R> listener(NodeListener listener) {
-      this.listener = given(listener, "listener(…)");
+      this.listener = required(listener, "listener(…)");
       return this;
     }
 
@@ -380,10 +380,10 @@ public final class PaxosNode<C, R> implements AutoCloseable {
      * @throws IllegalStateException if this state machine object has been started before
      */
     public PaxosNode<C, R> start() throws IOException {
-      NodeId id = given(self, "self(…)");
-      Members all = given(members, "members(…)");
-      DurableLog disk = given(log, "log(…)");
-      Transport network = given(transport, "transport(…)");
+      NodeId id = required(self, "self(…)");
+      Members all = required(members, "members(…)");
+      DurableLog disk = required(log, "log(…)");
+      Transport network = required(transport, "transport(…)");
       NodeSettings<C, R> settings =
           new NodeSettings<>(
               cluster, id, all, isJoining, machine, codec, disk, network, config, listener, time);

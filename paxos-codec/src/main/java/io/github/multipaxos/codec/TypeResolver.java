@@ -29,7 +29,7 @@ final class TypeResolver {
   private final Set<Class<?>> unfinished = new HashSet<>();
 
   /** A class that contains itself. It is looked up at the first use, when it is finished. */
-  private record Reference(Class<?> type, Map<Class<?>, StoredType> resolved)
+  private record RecursiveType(Class<?> type, Map<Class<?>, StoredType> resolved)
       implements StoredType {
 
     private StoredType target() {
@@ -104,7 +104,7 @@ final class TypeResolver {
       return known;
     }
     if (!unfinished.add(type)) {
-      return new Reference(type, resolved);
+      return new RecursiveType(type, resolved);
     }
     StoredType created = create(type, place);
     resolved.put(type, created);

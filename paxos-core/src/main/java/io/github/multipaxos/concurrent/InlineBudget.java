@@ -18,12 +18,12 @@ public final class InlineBudget {
   static final long PAUSE_FACTOR = 20;
 
   /** Work that takes longer than this multiple of the limit is followed by a longer pause. */
-  static final long VERY_LONG = 10;
+  static final long QUADRATIC_THRESHOLD = 10;
 
   private final long limitNanos;
   private final LongSupplier nanos;
-  private long pausesUntil;
-  private boolean pauses;
+  private long pausedUntil;
+  private boolean isPaused;
 
   /**
    * Creates a budget that initially allows inline work.
@@ -37,34 +37,34 @@ public final class InlineBudget {
   }
 
   /** Returns whether the thread may do the work now. */
-  public boolean isLeft() {
-    if (pauses && nanos.getAsLong() - pausesUntil >= 0) {
-      pauses = false;
+  public boolean isAvailable() {
+    if (isPaused && nanos.getAsLong() - pausedUntil >= 0) {
+      isPaused = false;
     }
-    return !pauses;
+    return !isPaused;
   }
 
   /** Begins a piece of work. Returns its start time for the other methods. */
-  public long began() {
+  public long begin() {
     return nanos.getAsLong();
   }
 
   /** Returns whether the work that began at the given time has used up the limit. */
-  public boolean isSpent(long began) {
-    return nanos.getAsLong() - began > limitNanos;
+  public boolean isExceeded(long startNanos) {
+    return nanos.getAsLong() - startNanos > limitNanos;
   }
 
   /** Ends the work that began at the given time. */
-  public void ended(long began) {
+  public void end(long startNanos) {
     long now = nanos.getAsLong();
-    if (now - began > limitNanos) {
-      pauses = true;
-      pausesUntil = now + pauseAfter(now - began);
+    if (now - startNanos > limitNanos) {
+      isPaused = true;
+      pausedUntil = now + pauseAfter(now - startNanos);
     }
   }
 
   private long pauseAfter(long tookNanos) {
-    double factor = Math.max(1, tookNanos / (double) (VERY_LONG * limitNanos));
+    double factor = Math.max(1, tookNanos / (double) (QUADRATIC_THRESHOLD * limitNanos));
     return (long) Math.min(Long.MAX_VALUE / 4, PAUSE_FACTOR * factor * tookNanos);
   }
 }

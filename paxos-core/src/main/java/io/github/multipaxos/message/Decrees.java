@@ -17,7 +17,7 @@ import java.util.List;
  */
 public record Decrees(
     long firstSlot, List<Decree> decrees, long chosenThrough, long firstRetained, PrefixHash prefix)
-    implements Message.CatchUp {
+    implements Message.CatchUpMessage {
   /** Copies the list. */
   public Decrees {
     decrees = List.copyOf(decrees);

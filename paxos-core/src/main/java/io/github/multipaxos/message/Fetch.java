@@ -6,4 +6,4 @@ package io.github.multipaxos.message;
  * @param firstSlot the first slot requested
  * @param throughSlot the last slot requested
  */
-public record Fetch(long firstSlot, long throughSlot) implements Message.CatchUp {}
+public record Fetch(long firstSlot, long throughSlot) implements Message.CatchUpMessage {}

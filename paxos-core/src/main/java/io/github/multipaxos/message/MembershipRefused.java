@@ -9,7 +9,8 @@ import io.github.multipaxos.model.CommandId;
  * @param request the id of the request
  * @param reason an explanation for the operator; at most {@value #MAX_REASON} characters
  */
-public record MembershipRefused(CommandId request, String reason) implements Message.Membership {
+public record MembershipRefused(CommandId request, String reason)
+    implements Message.MembershipMessage {
 
   /** The longest reason, in characters. */
   public static final int MAX_REASON = 1024;

@@ -9,7 +9,7 @@ import io.github.multipaxos.model.ClusterConfiguration;
  * @param next the requested configuration of the next epoch. The request is valid only in the epoch
  *     before {@code next.epoch()}, and has the id {@code next.request()}
  */
-public record MembershipRequest(ClusterConfiguration next) implements Message.Membership {
+public record MembershipRequest(ClusterConfiguration next) implements Message.MembershipMessage {
   @Override
   public long bytes() {
     return 128 + 128L * next.members().size();

@@ -35,10 +35,11 @@ public sealed interface Message {
       permits Forward, Refused, ReadIndexRequest, ReadIndexResponse {}
 
   /** A message by which a lagging node fetches missing decrees or a snapshot (rules L5 and L9). */
-  sealed interface CatchUp extends Message permits Fetch, Decrees, SnapshotRequest, SnapshotPart {}
+  sealed interface CatchUpMessage extends Message
+      permits Fetch, Decrees, SnapshotRequest, SnapshotPart {}
 
   /** A message about the members of the cluster (rule M8). */
-  sealed interface Membership extends Message
+  sealed interface MembershipMessage extends Message
       permits MembershipRequest, MembershipRefused, SupportedVersions {}
 
   /**
@@ -167,11 +168,11 @@ public sealed interface Message {
   /**
    * Rejects a {@link Prepare}, {@link Accept} or {@link Heartbeat} of a lower ballot (rule A5).
    *
-   * @param asked the rejected ballot. The receiver ignores the message if this is not its current
-   *     ballot
+   * @param rejected the rejected ballot. The receiver ignores the message if this is not its
+   *     current ballot
    * @param promised the higher ballot that the sender has promised
    */
-  record Nack(Ballot asked, Ballot promised) implements Message {}
+  record Nack(Ballot rejected, Ballot promised) implements Message {}
 
   /**
    * Announces the leader's chosen prefix (commit index). The receiver may apply this to a slot only

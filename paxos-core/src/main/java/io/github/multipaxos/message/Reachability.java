@@ -12,11 +12,11 @@ import java.util.TreeSet;
  * A route advertisement, as in distance-vector routing: tells a peer which members the sender can
  * reach, and over how many links (rule K1).
  *
- * @param heard the members from which the sender has recently received a message. A receiver that
- *     is not among them knows that its own messages do not arrive
+ * @param receivesFrom the members from which the sender has recently received a message. A receiver
+ *     that is not among them knows that its own messages do not arrive
  * @param hops the number of links on the path to each member that the sender can reach, from 1
  */
-public record Reachability(SortedSet<NodeId> heard, SortedMap<NodeId, Integer> hops)
+public record Reachability(SortedSet<NodeId> receivesFrom, SortedMap<NodeId, Integer> hops)
     implements Message.Routing {
 
   /** The value for a node that has not sent a report yet. */
@@ -24,7 +24,7 @@ public record Reachability(SortedSet<NodeId> heard, SortedMap<NodeId, Integer> h
 
   /** Takes unmodifiable copies. */
   public Reachability {
-    heard = SortedSets.copyOf(heard);
+    receivesFrom = SortedSets.copyOf(receivesFrom);
     hops = SortedMaps.copyOf(hops);
   }
 

@@ -6,14 +6,15 @@ package io.github.multipaxos.message;
  *
  * @param boot the sender's boot count, so that it can ignore responses to requests from before a
  *     restart
- * @param ask the number of the request since that boot. One request serves all reads that were
- *     waiting when it was sent
+ * @param requestId the number of the request since that boot. One request serves all reads that
+ *     were waiting when it was sent
  * @param mayLease whether a leader that holds a lease may respond without asking a quorum (rule
  *     R4). Such requests are numbered separately
  */
-public record ReadIndexRequest(long boot, long ask, boolean mayLease) implements Message.Client {
+public record ReadIndexRequest(long boot, long requestId, boolean mayLease)
+    implements Message.Client {
   /** Creates a request that a quorum must confirm. */
-  public ReadIndexRequest(long boot, long ask) {
-    this(boot, ask, false);
+  public ReadIndexRequest(long boot, long requestId) {
+    this(boot, requestId, false);
   }
 }

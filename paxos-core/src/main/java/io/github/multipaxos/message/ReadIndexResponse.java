@@ -5,15 +5,15 @@ package io.github.multipaxos.message;
  * applied.
  *
  * @param boot the boot count of the request
- * @param ask the number of the request
+ * @param requestId the number of the request
  * @param slot the leader's chosen prefix when the request arrived, confirmed since then by a quorum
  *     or by a lease
  * @param mayLease whether the request allowed a lease to confirm it
  */
-public record ReadIndexResponse(long boot, long ask, long slot, boolean mayLease)
+public record ReadIndexResponse(long boot, long requestId, long slot, boolean mayLease)
     implements Message.Client {
   /** Creates a response that a quorum has confirmed. */
-  public ReadIndexResponse(long boot, long ask, long slot) {
-    this(boot, ask, slot, false);
+  public ReadIndexResponse(long boot, long requestId, long slot) {
+    this(boot, requestId, slot, false);
   }
 }

@@ -12,7 +12,7 @@ import io.github.multipaxos.model.SnapshotId;
  * @param part the bytes; the sender chooses how many
  */
 public record SnapshotPart(SnapshotId snapshot, long offset, Bytes part)
-    implements Message.CatchUp {
+    implements Message.CatchUpMessage {
   @Override
   public long bytes() {
     return 96 + part.size();

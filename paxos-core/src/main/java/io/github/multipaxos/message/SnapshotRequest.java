@@ -6,4 +6,4 @@ package io.github.multipaxos.message;
  * @param slot the slot of the snapshot; 0 for the newest
  * @param offset the offset of the part, in bytes
  */
-public record SnapshotRequest(long slot, long offset) implements Message.CatchUp {}
+public record SnapshotRequest(long slot, long offset) implements Message.CatchUpMessage {}

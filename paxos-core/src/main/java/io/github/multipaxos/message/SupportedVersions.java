@@ -12,4 +12,4 @@ import io.github.multipaxos.model.Versions;
  * @param versions the newest versions that the sender supports
  */
 public record SupportedVersions(Ballot ballot, long round, Versions versions)
-    implements Message.Membership {}
+    implements Message.MembershipMessage {}

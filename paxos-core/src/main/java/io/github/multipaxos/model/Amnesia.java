@@ -35,21 +35,21 @@ public enum Amnesia {
   /**
    * Returns a message for the operator that says what happened and what to do.
    *
-   * @param judge the node that detected the problem
-   * @param met the entry that {@code judge} has for the peer
-   * @param shown the identity that the peer has now
+   * @param detectedBy the node that detected the problem
+   * @param recorded the entry that {@code detectedBy} has for the peer
+   * @param presented the identity that the peer has now
    */
-  public String explain(NodeId judge, KnownPeer met, Identity shown) {
-    String node = "node " + shown.node();
+  public String explain(NodeId detectedBy, KnownPeer recorded, Identity presented) {
+    String node = "node " + presented.node();
     return switch (this) {
           case OTHER_DIRECTORY ->
               node
                   + " has a different data directory (incarnation "
-                  + Long.toHexString(shown.incarnation())
+                  + Long.toHexString(presented.incarnation())
                   + ") than the one known to node "
-                  + judge
+                  + detectedBy
                   + " (incarnation "
-                  + Long.toHexString(met.incarnation())
+                  + Long.toHexString(recorded.incarnation())
                   + "), so its earlier promises and votes are lost, unless the two nodes belong to"
                   + " different clusters with the same name: then correct the addresses and restart"
                   + " it. If this cluster has never served a client, stop all nodes, empty all data"
@@ -57,45 +57,45 @@ public enum Amnesia {
           case OLDER_DIRECTORY ->
               node
                   + " has an older copy of its data directory (boot "
-                  + shown.boot()
+                  + presented.boot()
                   + ") than the one known to node "
-                  + judge
+                  + detectedBy
                   + " (boot "
-                  + met.boot()
+                  + recorded.boot()
                   + "), so its later promises and votes are lost";
           case COPIED_DIRECTORY ->
               node
                   + " has a copy of its data directory: node "
-                  + judge
+                  + detectedBy
                   + " knows another process with boot "
-                  + met.boot()
+                  + recorded.boot()
                   + ", whose promises and votes are missing in this copy";
           case DIVERGED_DIRECTORY ->
               node
                   + " has a data directory that diverged after boot "
-                  + (met.boot() - 1)
+                  + (recorded.boot() - 1)
                   + " or earlier: its boot "
-                  + met.boot()
+                  + recorded.boot()
                   + " belongs to another process than the one known to node "
-                  + judge
+                  + detectedBy
                   + ", so it is an old backup that was opened again, or a copy, and the promises and"
                   + " votes of that process are missing in it";
-          case SHORTER_LOG -> node + shorterLog(judge, met, shown);
+          case SHORTER_LOG -> node + shorterLog(detectedBy, recorded, presented);
         }
         + REMEDY;
   }
 
-  private static String shorterLog(NodeId judge, KnownPeer met, Identity shown) {
+  private static String shorterLog(NodeId detectedBy, KnownPeer recorded, Identity presented) {
     return " has a data directory whose log ended at ballot "
-        + shown.opened().ballot()
+        + presented.opened().ballot()
         + " and slot "
-        + shown.opened().slot()
+        + presented.opened().slot()
         + " when it was opened, but node "
-        + judge
+        + detectedBy
         + " knows that the log had durably reached ballot "
-        + met.reached().ballot()
+        + recorded.reached().ballot()
         + " and slot "
-        + met.reached().slot()
+        + recorded.reached().slot()
         + ", so it is an older copy, made while the node was running, and later promises"
         + " and votes are lost";
   }

@@ -9,11 +9,11 @@ package io.github.multipaxos.model;
  * The epoch is the high part of the round, as in ZooKeeper's transaction ids, so every comparison
  * and every format takes it into account.
  *
- * @param round the epoch in the high bits, and the attempt number within that epoch in the low
+ * @param counter the epoch in the high bits, and the attempt number within that epoch in the low
  *     {@value #ATTEMPT_BITS} bits; 0 only in {@link #NONE}
  * @param node the node that may propose in this ballot
  */
-public record Ballot(long round, NodeId node) implements Comparable<Ballot> {
+public record Ballot(long counter, NodeId node) implements Comparable<Ballot> {
 
   /** The number of bits for the attempts of one epoch: enough for 30 years at 1,000 a second. */
   public static final int ATTEMPT_BITS = 40;
@@ -23,8 +23,8 @@ public record Ballot(long round, NodeId node) implements Comparable<Ballot> {
 
   /** Checks that the round is not negative. */
   public Ballot {
-    if (round < 0) {
-      throw new IllegalArgumentException("ballot round must not be negative, was " + round);
+    if (counter < 0) {
+      throw new IllegalArgumentException("ballot counter must not be negative, was " + counter);
     }
   }
 
@@ -32,18 +32,18 @@ public record Ballot(long round, NodeId node) implements Comparable<Ballot> {
    * Returns a ballot that is lower than every ballot in which a node of that epoch proposes, and
    * higher than those of earlier epochs.
    */
-  public static Ballot beginning(long epoch) {
+  public static Ballot lowestOf(long epoch) {
     return new Ballot(epoch << ATTEMPT_BITS, NodeId.NOBODY);
   }
 
   /** Returns the epoch to which this ballot belongs. */
   public long epoch() {
-    return round >>> ATTEMPT_BITS;
+    return counter >>> ATTEMPT_BITS;
   }
 
   /** Returns the ballot of {@code owner} in the next round of this epoch. */
   public Ballot next(NodeId owner) {
-    Ballot next = new Ballot(Math.addExact(round, 1), owner);
+    Ballot next = new Ballot(Math.addExact(counter, 1), owner);
     if (next.epoch() != epoch()) {
       throw new ArithmeticException("no ballot is left in the epoch of " + this);
     }
@@ -62,8 +62,8 @@ public record Ballot(long round, NodeId node) implements Comparable<Ballot> {
 
   @Override
   public int compareTo(Ballot other) {
-    int byRound = Long.compare(round, other.round);
-    return byRound != 0 ? byRound : node.compareTo(other.node);
+    int byCounter = Long.compare(counter, other.counter);
+    return byCounter != 0 ? byCounter : node.compareTo(other.node);
   }
 
   /**
@@ -72,7 +72,7 @@ public record Ballot(long round, NodeId node) implements Comparable<Ballot> {
    */
   @Override
   public String toString() {
-    long attempt = round & (1L << ATTEMPT_BITS) - 1;
+    long attempt = counter & (1L << ATTEMPT_BITS) - 1;
     return (epoch() == 0 ? "" : epoch() + ":") + attempt + "." + node;
   }
 }

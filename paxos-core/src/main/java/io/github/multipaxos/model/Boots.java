@@ -10,16 +10,16 @@ import java.util.OptionalLong;
  * from then on.
  *
  * <p>Every peer receives the history, so its size is limited: the processes of the last {@value
- * #MOST} boots are remembered.
+ * #MAX_PROCESSES} boots are remembered.
  *
  * @param boot how many times the directory has been opened
  * @param processes the random ids of the processes that opened it, the latest first; at most
- *     {@value #MOST}
+ *     {@value #MAX_PROCESSES}
  */
 public record Boots(long boot, List<Long> processes) {
 
   /** The number of boots whose processes are remembered. */
-  public static final int MOST = 256;
+  public static final int MAX_PROCESSES = 256;
 
   /** The history of a directory that has never been opened. */
   public static final Boots NONE = new Boots(0, List.of());
@@ -27,14 +27,14 @@ public record Boots(long boot, List<Long> processes) {
   /** Checks that there are at most as many processes as boots, and not more than the limit. */
   public Boots {
     processes = List.copyOf(processes);
-    if (processes.size() > Math.min(boot, MOST)) {
+    if (processes.size() > Math.min(boot, MAX_PROCESSES)) {
       throw new IllegalArgumentException(
           "boot history has "
               + processes.size()
               + " processes for "
               + boot
               + " boots; the limit is "
-              + MOST);
+              + MAX_PROCESSES);
     }
   }
 
@@ -47,7 +47,7 @@ public record Boots(long boot, List<Long> processes) {
   public Boots opened(long process) {
     List<Long> more = new ArrayList<>();
     more.add(process);
-    more.addAll(processes.subList(0, Math.min(processes.size(), MOST - 1)));
+    more.addAll(processes.subList(0, Math.min(processes.size(), MAX_PROCESSES - 1)));
     return new Boots(Math.addExact(boot, 1), more);
   }
 

@@ -103,8 +103,8 @@ public record ClusterConfiguration(
   public static Quorums majority(SortedMap<NodeId, ConfiguredMember> members) {
     int votes = 0;
     for (ConfiguredMember member : members.values()) {
-      boolean isLasting = member.kind() == Kind.VOTER || member.kind() == Kind.JOINING;
-      votes += isLasting ? member.settings().weight() : 0;
+      boolean isFinal = member.kind() == Kind.VOTER || member.kind() == Kind.JOINING;
+      votes += isFinal ? member.settings().weight() : 0;
     }
     return Quorums.majority(Math.max(1, votes));
   }
@@ -131,9 +131,8 @@ public record ClusterConfiguration(
         }
       }
     }
-    boolean isLasting = members.values().stream().noneMatch(it -> it.kind().isPassing());
-    return new Membership(
-        voters, isLasting ? quorums : Quorums.majority(votes), learners, settings);
+    boolean isFinal = members.values().stream().noneMatch(it -> it.kind().isTransitional());
+    return new Membership(voters, isFinal ? quorums : Quorums.majority(votes), learners, settings);
   }
 
   /** Returns the members of one kind. */
@@ -165,7 +164,7 @@ public record ClusterConfiguration(
     for (var entry : wanted.members().entrySet()) {
       NodeId node = entry.getKey();
       requireNewId(node);
-      ConfiguredMember member = beginning(node, entry.getValue());
+      ConfiguredMember member = nextEntry(node, entry.getValue());
       next.put(node, member);
       isAnyJoining |= member.kind() == Kind.JOINING;
       highest = Math.max(highest, node.value());
@@ -183,7 +182,7 @@ public record ClusterConfiguration(
     if (next.values().stream().noneMatch(member -> member.kind().votes())) {
       throw new IllegalArgumentException("no member would vote; keep or add at least one voter");
     }
-    if (next.values().stream().allMatch(member -> !isReplica(member))) {
+    if (next.values().stream().allMatch(member -> !isFullVoter(member))) {
       throw new IllegalArgumentException(
           "only witnesses would vote, and none of them can lead; keep or add at least one voter");
     }
@@ -195,9 +194,9 @@ public record ClusterConfiguration(
   }
 
   /** Returns whether the member has a state machine and will vote when the change is complete. */
-  private static boolean isReplica(ConfiguredMember member) {
-    boolean isLasting = member.kind() == Kind.VOTER || member.kind() == Kind.JOINING;
-    return isLasting && !member.isWitness();
+  private static boolean isFullVoter(ConfiguredMember member) {
+    boolean isFinal = member.kind() == Kind.VOTER || member.kind() == Kind.JOINING;
+    return isFinal && !member.isWitness();
   }
 
   /**
@@ -206,7 +205,7 @@ public record ClusterConfiguration(
    * voter is not recorded yet, because it is one of the initial members, the one in the request is
    * recorded.
    */
-  private ConfiguredMember beginning(NodeId node, ConfiguredMember wanted) {
+  private ConfiguredMember nextEntry(NodeId node, ConfiguredMember wanted) {
     if (wanted.kind() != Kind.VOTER) {
       return wanted;
     }

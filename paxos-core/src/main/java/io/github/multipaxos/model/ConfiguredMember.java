@@ -43,7 +43,7 @@ public record ConfiguredMember(
      * Returns whether the member is joining or leaving: it votes only after or only before the
      * change in progress.
      */
-    boolean isPassing() {
+    boolean isTransitional() {
       return this == JOINING || this == LEAVING;
     }
   }

@@ -43,7 +43,7 @@ public record Epoch(long number, SortedSet<NodeId> voters) {
    * Returns why a node whose directory records this epoch must not start with the given voters;
    * empty if it may start.
    */
-  public Optional<String> objectionTo(Collection<NodeId> others) {
+  public Optional<String> mismatchWith(Collection<NodeId> others) {
     if (voters.equals(new TreeSet<>(others))) {
       return Optional.empty();
     }

@@ -16,13 +16,17 @@ public record KnownPeer(
     NodeId node, long incarnation, long boot, long process, LogPosition reached) {
 
   /** Returns the entry to remember for a peer with the given identity. */
-  public static KnownPeer of(Identity shown) {
+  public static KnownPeer of(Identity presented) {
     return new KnownPeer(
-        shown.node(), shown.incarnation(), shown.boot(), shown.boots().process(), shown.opened());
+        presented.node(),
+        presented.incarnation(),
+        presented.boot(),
+        presented.boots().process(),
+        presented.opened());
   }
 
   /** Returns a copy with the given log position. */
-  public KnownPeer reaching(LogPosition position) {
+  public KnownPeer withPosition(LogPosition position) {
     return new KnownPeer(node, incarnation, boot, process, position);
   }
 
@@ -35,9 +39,9 @@ public record KnownPeer(
   }
 
   /**
-   * Checks the data directory of a peer that connects with the identity {@code shown}, and returns
-   * why the directory may lack promises or votes that the peer has made before (rule N3). Returns
-   * empty if nothing is wrong.
+   * Checks the data directory of a peer that connects with the identity {@code presented}, and
+   * returns why the directory may lack promises or votes that the peer has made before (rule N3).
+   * Returns empty if nothing is wrong.
    *
    * <p>A boot count belongs to one process. If two processes have the same boot count, each has a
    * directory of its own, and one of them is a copy. A copy that has been opened often enough has a
@@ -45,21 +49,21 @@ public record KnownPeer(
    * entry. If that boot is older than the history, the check cannot tell: a healthy node that
    * restarted that many times without connecting to this node looks the same.
    */
-  public Optional<Amnesia> amnesiaOf(Identity shown) {
-    if (shown.incarnation() != incarnation) {
+  public Optional<Amnesia> amnesiaOf(Identity presented) {
+    if (presented.incarnation() != incarnation) {
       return Optional.of(Amnesia.OTHER_DIRECTORY);
     }
-    if (shown.boot() < boot) {
+    if (presented.boot() < boot) {
       return Optional.of(Amnesia.OLDER_DIRECTORY);
     }
-    if (shown.boot() == boot && shown.boots().process() != process) {
+    if (presented.boot() == boot && presented.boots().process() != process) {
       return Optional.of(Amnesia.COPIED_DIRECTORY);
     }
-    OptionalLong then = shown.boots().processOf(boot);
+    OptionalLong then = presented.boots().processOf(boot);
     if (then.isPresent() && then.getAsLong() != process) {
       return Optional.of(Amnesia.DIVERGED_DIRECTORY);
     }
-    return shown.boot() > boot && shown.opened().isBehind(reached)
+    return presented.boot() > boot && presented.opened().isBehind(reached)
         ? Optional.of(Amnesia.SHORTER_LOG)
         : Optional.empty();
   }

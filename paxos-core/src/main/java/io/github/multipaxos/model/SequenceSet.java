@@ -24,18 +24,18 @@ public final class SequenceSet {
   /** Creates a set from ranges, each from its key to its value, inclusive. */
   public SequenceSet(SortedMap<Long, Long> ranges) {
     throughByFirst.putAll(ranges);
-    lookUp();
+    loadTopRange();
   }
 
   /** Writes the highest range to the map. */
-  private void settle() {
+  private void flushTopRange() {
     if (isTopStale) {
       throughByFirst.put(topFirst, topThrough);
       isTopStale = false;
     }
   }
 
-  private void lookUp() {
+  private void loadTopRange() {
     Map.Entry<Long, Long> last = throughByFirst.lastEntry();
     topFirst = last == null ? 0 : last.getKey();
     topThrough = last == null ? -1 : last.getValue();
@@ -48,9 +48,9 @@ public final class SequenceSet {
       isTopStale = true;
       return true;
     }
-    settle();
+    flushTopRange();
     boolean isNew = insert(number);
-    lookUp();
+    loadTopRange();
     return isNew;
   }
 
@@ -67,33 +67,33 @@ public final class SequenceSet {
 
   /** Returns whether the set contains the number. */
   public boolean contains(long number) {
-    settle();
+    flushTopRange();
     Map.Entry<Long, Long> below = throughByFirst.floorEntry(number);
     return below != null && below.getValue() >= number;
   }
 
   /** Adds all numbers between the two lowest ranges, which merges them. */
   public void closeLowestGap() {
-    settle();
+    flushTopRange();
     Map.Entry<Long, Long> lowest = throughByFirst.firstEntry();
     Map.Entry<Long, Long> next =
         lowest == null ? null : throughByFirst.higherEntry(lowest.getKey());
     if (next != null) {
       throughByFirst.remove(next.getKey());
       throughByFirst.put(lowest.getKey(), next.getValue());
-      lookUp();
+      loadTopRange();
     }
   }
 
   /** Returns the number of ranges. */
   public int count() {
-    settle();
+    flushTopRange();
     return throughByFirst.size();
   }
 
   /** Returns a view of the ranges in order, each from its key to its value, inclusive. */
   public SortedMap<Long, Long> ranges() {
-    settle();
+    flushTopRange();
     return SortedMaps.readOnly(throughByFirst);
   }
 }

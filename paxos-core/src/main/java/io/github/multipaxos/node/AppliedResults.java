@@ -18,7 +18,7 @@ final class AppliedResults {
 
   private final long version;
   private final RollingHash hash = new RollingHash();
-  private boolean isWhole = true;
+  private boolean isComplete = true;
 
   /**
    * Creates a hash that begins with the first slot.
@@ -34,10 +34,10 @@ final class AppliedResults {
    * The hash at one slot, as it is stored in a snapshot.
    *
    * @param version the version of the results and of their hashing
-   * @param isWhole whether the hash covers all results of the span
+   * @param isComplete whether the hash covers all results of the span
    * @param hash the hash
    */
-  record Mark(long version, boolean isWhole, long hash) {}
+  record Mark(long version, boolean isComplete, long hash) {}
 
   void add(@Nullable Object result) {
     hash.add(ResultHash.of(result));
@@ -51,7 +51,7 @@ final class AppliedResults {
   void begin(long slot) {
     if (slot % SPAN_SLOTS == 1) {
       hash.reset(0);
-      isWhole = true;
+      isComplete = true;
     }
   }
 
@@ -61,22 +61,22 @@ final class AppliedResults {
   }
 
   /** Returns whether the hash covers every result of the span so far. */
-  boolean isWhole() {
-    return isWhole;
+  boolean isComplete() {
+    return isComplete;
   }
 
   /** Returns the hash, or 0 if results are missing. */
   long value() {
-    return isWhole ? hash.value() : 0;
+    return isComplete ? hash.value() : 0;
   }
 
   Mark mark() {
-    return new Mark(version, isWhole, hash.value());
+    return new Mark(version, isComplete, hash.value());
   }
 
   /** Continues from a snapshot, which another version may have written. */
   void reset(Mark mark) {
-    isWhole = mark.isWhole() && mark.version() == version;
+    isComplete = mark.isComplete() && mark.version() == version;
     hash.reset(mark.hash());
   }
 }

@@ -9,7 +9,7 @@ import io.github.multipaxos.model.CommandId;
 import io.github.multipaxos.model.Decree;
 import io.github.multipaxos.model.Identity;
 import io.github.multipaxos.model.SnapshotId;
-import io.github.multipaxos.protocol.Effects.Chosen;
+import io.github.multipaxos.protocol.Effects.ChosenDecree;
 import io.github.multipaxos.protocol.Effects.LeasedRead;
 import io.github.multipaxos.protocol.Event;
 import io.github.multipaxos.spi.DurableLog;
@@ -29,7 +29,7 @@ import org.slf4j.Logger;
  * is not in the queue, because the node has just started or the queue was full, is read from the
  * log. A slow state machine therefore does not use up memory and does not delay other threads.
  *
- * <p>Has no thread of its own: {@link InlineApply} decides which thread calls {@link #turn}.
+ * <p>Has no thread of its own: {@link InlineApply} decides which thread calls {@link #runOnce}.
  *
  * @param <C> the command type
  * @param <R> the result type
@@ -52,7 +52,7 @@ final class Applier<C, R> implements ReplicatedState.Outcomes<R> {
   private final Consumer<Event> inbox;
   private final SnapshotSchedule schedule;
   private final ApplyQueue queue;
-  private final Parker sleeper = new Parker();
+  private final Parker parker = new Parker();
   private volatile SnapshotId toInstall = SnapshotId.NONE;
   private volatile long chosenThrough;
   private volatile boolean isClosed;
@@ -92,8 +92,8 @@ final class Applier<C, R> implements ReplicatedState.Outcomes<R> {
    * Queues the decrees that one step chose, and the reads that may run after them. Wakes no thread.
    * Called by the protocol thread.
    */
-  void submit(List<Chosen> chosen, List<Long> dueReads, List<LeasedRead> leasedReads) {
-    for (Chosen one : chosen) {
+  void submit(List<ChosenDecree> chosen, List<Long> dueReads, List<LeasedRead> leasedReads) {
+    for (ChosenDecree one : chosen) {
       queue.add(one);
       chosenThrough = Math.max(chosenThrough, one.slot()); // may be ahead already (rule L11)
     }
@@ -107,14 +107,14 @@ final class Applier<C, R> implements ReplicatedState.Outcomes<R> {
 
   /** Wakes the apply thread. */
   void wake() {
-    sleeper.wake();
+    parker.wake();
   }
 
   /**
    * Returns whether the next turn can apply a decree or run a read without reading from the disk
    * and without taking a snapshot.
    */
-  boolean isNextAtHand() {
+  boolean isNextInMemory() {
     ApplyQueue.Item next = queue.peek();
     return next != null
         && state.slot() >= next.afterSlot()
@@ -129,7 +129,7 @@ final class Applier<C, R> implements ReplicatedState.Outcomes<R> {
   void install(SnapshotId snapshot) {
     toInstall = snapshot;
     chosenThrough = Math.max(chosenThrough, snapshot.slot());
-    sleeper.wake();
+    parker.wake();
   }
 
   /** Lets a witness compact its log with a fetched snapshot (rule L14). */
@@ -143,14 +143,14 @@ final class Applier<C, R> implements ReplicatedState.Outcomes<R> {
    */
   void resume(long throughSlot) {
     chosenThrough = Math.max(chosenThrough, throughSlot);
-    sleeper.wake();
+    parker.wake();
   }
 
   /** Requests a snapshot as soon as possible. The future returns its slot. Called by any thread. */
   CompletableFuture<Long> takeSnapshot() {
-    CompletableFuture<Long> asked = schedule.ask();
-    sleeper.wake();
-    return asked;
+    CompletableFuture<Long> requested = schedule.request();
+    parker.wake();
+    return requested;
   }
 
   /** Fails pending and future snapshot requests, because the node is closing. */
@@ -164,13 +164,13 @@ final class Applier<C, R> implements ReplicatedState.Outcomes<R> {
    */
   void submitLocal(long read) {
     queue.add(read, 0);
-    sleeper.wake();
+    parker.wake();
   }
 
   /** Stops reading decrees from the log. Those in the queue may still be applied. */
   void close() {
     isClosed = true;
-    sleeper.wake();
+    parker.wake();
   }
 
   boolean isClosed() {
@@ -179,7 +179,7 @@ final class Applier<C, R> implements ReplicatedState.Outcomes<R> {
 
   /** Waits until there may be work to do, for at most {@code nanos}. */
   void await(long nanos) {
-    sleeper.sleep(nanos, () -> isUpToDate() && !isClosed);
+    parker.sleep(nanos, () -> isUpToDate() && !isClosed);
   }
 
   /** Returns whether nothing is left to apply, to read or to restore. */
@@ -199,7 +199,7 @@ final class Applier<C, R> implements ReplicatedState.Outcomes<R> {
    * @throws IOException if the log cannot be read
    * @throws StateMachineFailure if the state machine threw
    */
-  boolean turn() throws IOException, StateMachineFailure {
+  boolean runOnce() throws IOException, StateMachineFailure {
     try {
       boolean isDone = doNext();
       shortage = isDone ? "" : shortage;
@@ -229,13 +229,13 @@ final class Applier<C, R> implements ReplicatedState.Outcomes<R> {
       return applyFromLog(next.afterSlot());
     }
     queue.remove();
-    take(next);
+    process(next);
     return true;
   }
 
-  private void take(ApplyQueue.Item item) throws StateMachineFailure {
+  private void process(ApplyQueue.Item item) throws StateMachineFailure {
     if (item instanceof ApplyQueue.Item.Decided decided) {
-      Chosen chosen = decided.chosen();
+      ChosenDecree chosen = decided.chosen();
       if (chosen.slot() > state.slot()) { // otherwise it was read from the log meanwhile
         apply(chosen.slot(), chosen.decree());
       }
@@ -264,8 +264,8 @@ final class Applier<C, R> implements ReplicatedState.Outcomes<R> {
       return;
     }
     Runnable answer = read.run(state.moment());
-    if (!clientOperations.isHeld(due.endTick())) {
-      clientOperations.readAgain(due.read(), read);
+    if (!clientOperations.isLeaseValid(due.endTick())) {
+      clientOperations.retryWithoutLease(due.read(), read);
     } else if (reads.take(due.read()) != null) {
       callbacks.run(answer);
     }
@@ -291,7 +291,7 @@ final class Applier<C, R> implements ReplicatedState.Outcomes<R> {
     for (Decree decree : decrees) {
       apply(state.slot() + 1, decree);
     }
-    tellOwn(decrees);
+    reportOwnCommands(decrees);
     return true;
   }
 
@@ -300,7 +300,7 @@ final class Applier<C, R> implements ReplicatedState.Outcomes<R> {
    * the log. The replica may not have seen these decrees, and would otherwise still wait for the
    * commands (rule A9).
    */
-  private void tellOwn(List<Decree> decrees) {
+  private void reportOwnCommands(List<Decree> decrees) {
     List<Long> sequences = new ArrayList<>();
     for (Decree decree : decrees) {
       if (decree instanceof Decree.CommandBatch batch) {
@@ -312,7 +312,7 @@ final class Applier<C, R> implements ReplicatedState.Outcomes<R> {
       }
     }
     if (!sequences.isEmpty()) {
-      inbox.accept(new Event.AppliedUnseen(sequences));
+      inbox.accept(new Event.AppliedFromStorage(sequences));
     }
   }
 
@@ -363,7 +363,7 @@ final class Applier<C, R> implements ReplicatedState.Outcomes<R> {
         proposals.failIf(
             sequence -> state.hasApplied(new CommandId(self.node(), self.boot(), sequence)),
             Applier::resultLost);
-    inbox.accept(new Event.AppliedUnseen(answered));
+    inbox.accept(new Event.AppliedFromStorage(answered));
   }
 
   private static PaxosException resultLost() {
@@ -384,7 +384,7 @@ final class Applier<C, R> implements ReplicatedState.Outcomes<R> {
   }
 
   @Override
-  public void passedOver(CommandId id) {
+  public void skipped(CommandId id) {
     if (isOwn(id)) {
       proposals.fail(id.sequence(), Applier::resultLost);
     }

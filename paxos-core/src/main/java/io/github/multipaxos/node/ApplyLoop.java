@@ -9,23 +9,23 @@ final class ApplyLoop implements Runnable {
   private static final long IDLE_NANOS = 1_000_000_000;
 
   private final Applier<?, ?> applier;
-  private final InlineApply applying;
+  private final InlineApply inlineApply;
   private final FailStop failStop;
 
-  ApplyLoop(Applier<?, ?> applier, InlineApply applying, FailStop failStop) {
+  ApplyLoop(Applier<?, ?> applier, InlineApply inlineApply, FailStop failStop) {
     this.applier = applier;
-    this.applying = applying;
+    this.inlineApply = inlineApply;
     this.failStop = failStop;
   }
 
   @Override
   public void run() {
     while (!failStop.hasFailed()) {
-      if (!applying.turn()) {
+      if (!inlineApply.runOnce()) {
         if (applier.isClosed()) {
           return;
         }
-        rest();
+        awaitWork();
       }
     }
   }
@@ -34,7 +34,7 @@ final class ApplyLoop implements Runnable {
    * Waits for more work. New work wakes this thread, but the end of a sync does not: while the next
    * decree is not yet durable, the thread polls.
    */
-  private void rest() {
+  private void awaitWork() {
     if (applier.isUpToDate()) {
       applier.await(IDLE_NANOS);
     } else {

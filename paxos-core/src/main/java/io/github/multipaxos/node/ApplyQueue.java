@@ -1,6 +1,6 @@
 package io.github.multipaxos.node;
 
-import io.github.multipaxos.protocol.Effects.Chosen;
+import io.github.multipaxos.protocol.Effects.ChosenDecree;
 import io.github.multipaxos.protocol.Effects.LeasedRead;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -23,7 +23,7 @@ final class ApplyQueue {
     long afterSlot();
 
     /** A decree to apply. */
-    record Decided(Chosen chosen) implements Item {
+    record Decided(ChosenDecree chosen) implements Item {
       @Override
       public long afterSlot() {
         return chosen.slot() - 1;
@@ -47,7 +47,7 @@ final class ApplyQueue {
   }
 
   /** Adds a decree, unless the queue is full. */
-  void add(Chosen chosen) {
+  void add(ChosenDecree chosen) {
     if (bytes.get() < maxBytes) {
       bytes.addAndGet(chosen.decree().bytes());
       items.add(new Item.Decided(chosen));

@@ -27,12 +27,12 @@ record BackupTask<T>(
     SnapshotStore store,
     Identity self,
     long slot,
-    Receiver<T> receiver,
+    BackupConsumer<T> receiver,
     CompletableFuture<T> result)
     implements Runnable {
 
   /** Receives a backup, and closes it. */
-  interface Receiver<T> {
+  interface BackupConsumer<T> {
     T receive(InputStream backup) throws IOException;
   }
 

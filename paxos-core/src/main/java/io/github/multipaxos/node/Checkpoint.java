@@ -38,7 +38,7 @@ record Checkpoint(
     out.writeLong(hash);
     prefixes.writeTo(out);
     out.writeLong(results.version());
-    out.writeBoolean(results.isWhole());
+    out.writeBoolean(results.isComplete());
     out.writeLong(results.hash());
     applied.writeTo(out);
     application.writeTo(out);

@@ -46,7 +46,7 @@ final class ClientOperations<C, R> {
           + " that code, and runs it again when it replays its log: use the state directly, or"
           + " return a result and let the caller propose the next command";
 
-  private static final Duration LONGEST = Duration.ofDays(365);
+  private static final Duration MAX_TIMEOUT = Duration.ofDays(365);
 
   private final Codec<C> codec;
   private final boolean isWitness;
@@ -62,7 +62,7 @@ final class ClientOperations<C, R> {
   private final Admission admission;
   private final PendingOperations<PendingOperation<R>> proposals;
   private final PendingOperations<ReadOperation<?>> reads;
-  private volatile MembershipStatus standing = MembershipStatus.MEMBER;
+  private volatile MembershipStatus memberStatus = MembershipStatus.MEMBER;
 
   /**
    * Creates an instance with no pending operations.
@@ -95,7 +95,7 @@ final class ClientOperations<C, R> {
 
   /** Sets the members of the current epoch. Called by the protocol thread, and before it starts. */
   void onMembers(ClusterConfiguration members) {
-    standing = MembershipStatus.of(self.node(), members);
+    memberStatus = MembershipStatus.of(self.node(), members);
   }
 
   Admission admission() {
@@ -122,7 +122,7 @@ final class ClientOperations<C, R> {
     if (isWitness || userCode.proposesInside()) {
       return rejected(proposalEnds, isWitness ? noStateMachine() : proposedInside());
     }
-    if (standing.isRemoved()) {
+    if (memberStatus.isRemoved()) {
       return rejected(proposalEnds, removed());
     }
     Duration timeout = bounded(wanted);
@@ -156,7 +156,7 @@ final class ClientOperations<C, R> {
   }
 
   private RejectedException removed() {
-    return new RejectedException(Reason.REMOVED, standing.problem());
+    return new RejectedException(Reason.REMOVED, memberStatus.problem());
   }
 
   /**
@@ -189,7 +189,7 @@ final class ClientOperations<C, R> {
     if (isWitness || userCode.proposesInside()) {
       return rejected(readEnds, isWitness ? noStateMachine() : proposedInside());
     }
-    if (standing.isRemoved() && consistency != Consistency.LOCAL) {
+    if (memberStatus.isRemoved() && consistency != Consistency.LOCAL) {
       return rejected(readEnds, removed());
     }
     Duration timeout = bounded(wanted);
@@ -203,25 +203,25 @@ final class ClientOperations<C, R> {
     if (consistency == Consistency.LOCAL) {
       local.accept(number);
     } else {
-      inbox.put(asked(consistency, number, deadlineTick(timeout)));
+      inbox.put(readEvent(consistency, number, deadlineTick(timeout)));
     }
     return operation.future();
   }
 
-  private Event.Read asked(Consistency consistency, long number, long deadlineTick) {
+  private Event.ClientRead readEvent(Consistency consistency, long number, long deadlineTick) {
     if (consistency instanceof Consistency.AtMostStale stale) {
-      return new Event.StaleReadAsked(number, deadlineTick, ticks.within(bounded(stale.age())));
+      return new Event.StaleReadRequested(number, deadlineTick, ticks.within(bounded(stale.age())));
     }
     return consistency == Consistency.LEASE
-        ? new Event.LeasedReadAsked(number, deadlineTick)
-        : new Event.ReadAsked(number, deadlineTick);
+        ? new Event.LeasedReadRequested(number, deadlineTick)
+        : new Event.ReadRequested(number, deadlineTick);
   }
 
   /**
    * Returns whether a lease that ends at the beginning of that tick is still held, according to a
    * fresh clock reading (rule R8).
    */
-  boolean isHeld(long endTick) {
+  boolean isLeaseValid(long endTick) {
     return ticks.now() < endTick;
   }
 
@@ -229,9 +229,9 @@ final class ClientOperations<C, R> {
    * Retries a lease read as a read-index read, because the lease expired before the query finished
    * (rule R8).
    */
-  void readAgain(long number, ReadOperation<?> read) {
+  void retryWithoutLease(long number, ReadOperation<?> read) {
     Duration left = Duration.ofNanos(read.remainingNanos(ticks.nanos()));
-    inbox.put(new Event.ReadAsked(number, deadlineTick(bounded(left))));
+    inbox.put(new Event.ReadRequested(number, deadlineTick(bounded(left))));
   }
 
   /** Limits a timeout to one year, because a deadline in nanoseconds would otherwise overflow. */
@@ -239,7 +239,7 @@ final class ClientOperations<C, R> {
     if (timeout.isNegative()) {
       return Duration.ZERO;
     }
-    return timeout.compareTo(LONGEST) < 0 ? timeout : LONGEST;
+    return timeout.compareTo(MAX_TIMEOUT) < 0 ? timeout : MAX_TIMEOUT;
   }
 
   private long deadlineTick(Duration timeout) {
@@ -250,7 +250,7 @@ final class ClientOperations<C, R> {
    * Fails the proposals that were rejected or whose outcome is unknown, and the reads that timed
    * out.
    */
-  void settle(Effects effects) {
+  void reportFailures(Effects effects) {
     for (Outcome outcome : effects.outcomes()) {
       proposals.fail(outcome.sequence(), () -> failureOf(outcome));
     }
@@ -269,7 +269,8 @@ final class ClientOperations<C, R> {
                 config.retransmit());
         case DEADLINE ->
             new RejectedException(
-                Reason.DEADLINE, "the command timed out before a leader took it; " + whatToCheck());
+                Reason.DEADLINE,
+                "the command timed out before a leader took it; " + timeoutAdvice());
         case STOPPED ->
             new RejectedException(
                 Reason.STOPPED, "the node closed before a leader took the command");
@@ -294,15 +295,15 @@ final class ClientOperations<C, R> {
 
   private PaxosException readFailure() {
     return new RejectedException(
-        Reason.DEADLINE, "the read timed out before a leader confirmed it; " + whatToCheck());
+        Reason.DEADLINE, "the read timed out before a leader confirmed it; " + timeoutAdvice());
   }
 
   /**
    * Returns the next step for an operator. When a cluster starts for the first time, a majority is
    * not enough (rule N4), so the message names the missing members.
    */
-  private String whatToCheck() {
-    String problem = standing.problem();
+  private String timeoutAdvice() {
+    String problem = memberStatus.problem();
     if (!problem.isEmpty()) {
       return problem;
     }

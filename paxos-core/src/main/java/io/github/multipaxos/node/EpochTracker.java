@@ -19,8 +19,8 @@ import io.github.multipaxos.model.WantedMembers;
 import io.github.multipaxos.protocol.Effects;
 import io.github.multipaxos.protocol.Event;
 import io.github.multipaxos.protocol.Notice;
-import io.github.multipaxos.protocol.Replica;
-import io.github.multipaxos.protocol.ReplicaTiming;
+import io.github.multipaxos.protocol.ProtocolCore;
+import io.github.multipaxos.protocol.ProtocolTiming;
 import io.github.multipaxos.protocol.SafetyViolation;
 import io.github.multipaxos.spi.PeerMemory;
 import java.util.ArrayList;
@@ -51,7 +51,7 @@ final class EpochTracker {
    * How long a caller waits for a change while no leader answers, in election timeouts. With the
    * default configuration, this is a minute.
    */
-  private static final int LEADERLESS = 60;
+  private static final int LEADERLESS_TIMEOUTS = 60;
 
   /** A joining node names the peers with ids below this, so that a handshake stays small. */
   private static final int NAMED_IDS = 64;
@@ -79,7 +79,7 @@ final class EpochTracker {
       RelayTransport relays,
       StatusView statusView,
       VotingAdmission admission,
-      ReplicaTiming timing,
+      ProtocolTiming timing,
       Consumer<ClusterConfiguration> operations,
       Consumer<Event> inbox) {
     this.self = self;
@@ -95,7 +95,7 @@ final class EpochTracker {
     this.inbox = inbox;
     this.pending =
         new PendingMembershipChange(
-            timing.retransmitTicks(), (long) LEADERLESS * timing.electionTicks(), inbox);
+            timing.retransmitTicks(), (long) LEADERLESS_TIMEOUTS * timing.electionTicks(), inbox);
     this.configuration = settings.firstConfiguration();
     operations.accept(configuration);
   }
@@ -131,7 +131,9 @@ final class EpochTracker {
     SortedMap<NodeId, Long> incarnations = new TreeMap<>();
     if (firstMembers.isEmpty() && !configuration.isVoter(self.node())) {
       for (int id = 1; id < Math.min(self.node().value(), NAMED_IDS); id++) {
-        peers.of(NodeId.of(id)).ifPresent(met -> incarnations.put(met.node(), met.incarnation()));
+        peers
+            .of(NodeId.of(id))
+            .ifPresent(recorded -> incarnations.put(recorded.node(), recorded.incarnation()));
       }
     }
     for (var entry : configuration.members().entrySet()) {
@@ -171,21 +173,21 @@ final class EpochTracker {
    * Checks after a turn whether the replica has entered another epoch. Called by the protocol
    * thread.
    */
-  void look(Replica replica, Effects effects, long tick) {
+  void afterStep(ProtocolCore core, Effects effects, long tick) {
     for (Notice notice : effects.notices()) {
       if (notice instanceof Notice.EntersEpoch entered) {
         firstSlot = entered.firstSlot();
       }
-      pending.look(notice);
+      pending.observe(notice);
     }
-    if (replica.configuration().epoch() > configuration.epoch()) {
-      enter(replica.configuration());
+    if (core.configuration().epoch() > configuration.epoch()) {
+      enter(core.configuration());
     }
     if (configuration.isChanging()) {
       identifyJoiningMembers();
     }
-    boolean isServing = replica.chosenThrough() >= firstSlot;
-    pending.look(configuration, isServing, replica.leader(), tick);
+    boolean isServing = core.chosenThrough() >= firstSlot;
+    pending.observe(configuration, isServing, core.leader(), tick);
   }
 
   private void enter(ClusterConfiguration next) {
@@ -200,9 +202,9 @@ final class EpochTracker {
     relays.begin(addresses(next), next.membership());
     statusView.enter(next);
     operations.accept(next);
-    MembershipStatus standing = MembershipStatus.of(self.node(), next);
-    if (standing.isRemoved()) {
-      LOG.warn("{}; stop this node when local reads are not needed", standing.problem());
+    MembershipStatus memberStatus = MembershipStatus.of(self.node(), next);
+    if (memberStatus.isRemoved()) {
+      LOG.warn("{}; stop this node when local reads are not needed", memberStatus.problem());
     }
     if (admission.onConfiguration(next)) {
       inbox.accept(new Event.Admitted());

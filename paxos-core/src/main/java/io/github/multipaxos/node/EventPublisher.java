@@ -59,7 +59,7 @@ final class EventPublisher implements Runnable {
     try {
       for (NodeEvent next = take(); next != null; next = take()) {
         for (NodeListener listener : listeners) {
-          tell(listener, next);
+          deliver(listener, next);
         }
       }
     } catch (InterruptedException e) {
@@ -78,10 +78,10 @@ final class EventPublisher implements Runnable {
     return waiting.poll();
   }
 
-  private void tell(NodeListener listener, NodeEvent event) {
+  private void deliver(NodeListener listener, NodeEvent event) {
     @Nullable ClassLoader before = UserCode.contextClassLoader();
     try {
-      listener.happened(event);
+      listener.onEvent(event);
     } catch (Throwable e) { // including errors, or later events would never be delivered
       if (FailStop.isFatal(e)) {
         failStop.onError("events", e);

@@ -54,12 +54,12 @@ final class FlightEvents {
   }
 
   /** An operation of a client, from the call to the result. */
-  abstract static class Operation extends OfNode {
+  abstract static class OperationEvent extends OfNode {
     @Label("Outcome")
     @Description("success, or why it failed")
     String outcome = "";
 
-    Operation(FlightRecording.Source source) {
+    OperationEvent(FlightRecording.Source source) {
       super(source);
     }
 
@@ -92,28 +92,28 @@ final class FlightEvents {
   @Label("Proposal")
   @Description("A slow proposal, from the call to the result")
   @Threshold("100 ms")
-  private static final class Proposal extends Operation {
-    Proposal(FlightRecording.Source source) {
+  private static final class ProposalEvent extends OperationEvent {
+    ProposalEvent(FlightRecording.Source source) {
       super(source);
     }
   }
 
-  static @Nullable Operation proposal(FlightRecording.Source source) {
-    return begun(new Proposal(source));
+  static @Nullable OperationEvent proposal(FlightRecording.Source source) {
+    return begun(new ProposalEvent(source));
   }
 
   @Name("io.github.multipaxos.Read")
   @Label("Read")
   @Description("A slow read, from the call to the result")
   @Threshold("100 ms")
-  private static final class Read extends Operation {
-    Read(FlightRecording.Source source) {
+  private static final class ReadEvent extends OperationEvent {
+    ReadEvent(FlightRecording.Source source) {
       super(source);
     }
   }
 
-  static @Nullable Operation read(FlightRecording.Source source) {
-    return begun(new Read(source));
+  static @Nullable OperationEvent read(FlightRecording.Source source) {
+    return begun(new ReadEvent(source));
   }
 
   @Name("io.github.multipaxos.LogSync")
@@ -245,7 +245,7 @@ final class FlightEvents {
   @Name("io.github.multipaxos.SnapshotTransfer")
   @Label("Snapshot Transfer")
   @Description("The node fetched a snapshot from a peer")
-  static final class Transfer extends OfNode {
+  static final class TransferEvent extends OfNode {
     @Label("Peer")
     final int peer;
 
@@ -260,13 +260,13 @@ final class FlightEvents {
     @Description("false if the snapshot was damaged or could not be stored")
     boolean isIntact;
 
-    private Transfer(FlightRecording.Source source, NodeId from) {
+    private TransferEvent(FlightRecording.Source source, NodeId from) {
       super(source);
       peer = from.value();
     }
 
-    static @Nullable Transfer begun(FlightRecording.Source source, NodeId from) {
-      return FlightEvents.begun(new Transfer(source, from));
+    static @Nullable TransferEvent begun(FlightRecording.Source source, NodeId from) {
+      return FlightEvents.begun(new TransferEvent(source, from));
     }
 
     void end(SnapshotId fetched, boolean intact) {

@@ -15,7 +15,7 @@ final class FlightJournal {
 
   private final FlightRecording recording;
   private FlightEvents.@Nullable Election election;
-  private FlightEvents.@Nullable Transfer transfer;
+  private FlightEvents.@Nullable TransferEvent transfer;
   private FlightEvents.@Nullable LeadershipTransferEvent leadershipTransfer;
 
   /** Creates a journal for a node that knows no leader yet. */
@@ -24,7 +24,7 @@ final class FlightJournal {
     this.election = recording.election();
   }
 
-  void look(NodeEvent event) {
+  void observe(NodeEvent event) {
     if (event instanceof NodeEvent.LeaderChanged changed) {
       FlightEvents.Election current = election == null ? recording.election() : election;
       boolean isElected = changed.leader().isPresent();
@@ -36,7 +36,7 @@ final class FlightJournal {
     }
   }
 
-  void look(Notice notice) {
+  void observe(Notice notice) {
     if (notice instanceof Notice.FetchesSnapshot fetches) {
       transfer = recording.snapshotTransfer(fetches.from());
     } else if (notice instanceof Notice.Installs installs) {

@@ -29,11 +29,11 @@ final class FlightRecording {
     return recorder.filter(FlightRecording.class.getModule()::canRead).isPresent();
   }
 
-  FlightEvents.@Nullable Operation proposal() {
+  FlightEvents.@Nullable OperationEvent proposal() {
     return IS_AVAILABLE ? FlightEvents.proposal(source) : null;
   }
 
-  FlightEvents.@Nullable Operation read() {
+  FlightEvents.@Nullable OperationEvent read() {
     return IS_AVAILABLE ? FlightEvents.read(source) : null;
   }
 
@@ -57,7 +57,7 @@ final class FlightRecording {
     return IS_AVAILABLE ? FlightEvents.SnapshotWrite.begun(source) : null;
   }
 
-  FlightEvents.@Nullable Transfer snapshotTransfer(NodeId from) {
-    return IS_AVAILABLE ? FlightEvents.Transfer.begun(source, from) : null;
+  FlightEvents.@Nullable TransferEvent snapshotTransfer(NodeId from) {
+    return IS_AVAILABLE ? FlightEvents.TransferEvent.begun(source, from) : null;
   }
 }

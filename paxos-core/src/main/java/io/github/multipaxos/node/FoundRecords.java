@@ -27,6 +27,6 @@ record FoundRecords(RecoveredState state, DurablePosition position, LogDamage da
   public void accept(LogRecord record) {
     state.add(record);
     position.found(record);
-    damage.look(record);
+    damage.onReplayed(record);
   }
 }

@@ -18,9 +18,9 @@ final class HistoryCheck {
   private final FailStop failStop;
 
   /** The hash of a peer, to be compared as soon as this node has applied the slot of the hash. */
-  private final AtomicReference<Claim> awaited = new AtomicReference<>();
+  private final AtomicReference<PeerHash> deferred = new AtomicReference<>();
 
-  private record Claim(NodeId peer, PrefixHash prefix) {}
+  private record PeerHash(NodeId peer, PrefixHash prefix) {}
 
   HistoryCheck(NodeId self, Supplier<PrefixHashes> own, FailStop failStop) {
     this.self = self;
@@ -34,12 +34,12 @@ final class HistoryCheck {
    * comparison is deferred until it has.
    */
   boolean isContinuedBy(NodeId peer, Decrees decrees) {
-    Claim claim = new Claim(peer, decrees.prefix());
-    if (claim.prefix().slot() > own.get().newest()) {
-      awaited.compareAndSet(null, claim);
+    PeerHash peerHash = new PeerHash(peer, decrees.prefix());
+    if (peerHash.prefix().slot() > own.get().newest()) {
+      deferred.compareAndSet(null, peerHash);
       return !refersToSnapshot(decrees);
     }
-    return compare(claim);
+    return compare(peerHash);
   }
 
   /**
@@ -57,10 +57,10 @@ final class HistoryCheck {
    * each applied slot, so it must be cheap.
    */
   void onApplied(long slot) {
-    Claim claim = awaited.get();
-    if (claim != null && claim.prefix().slot() <= slot) {
-      awaited.set(null);
-      compare(claim);
+    PeerHash peerHash = deferred.get();
+    if (peerHash != null && peerHash.prefix().slot() <= slot) {
+      deferred.set(null);
+      compare(peerHash);
     }
   }
 
@@ -68,29 +68,31 @@ final class HistoryCheck {
    * Returns whether a snapshot belongs to this node's own history. Called by a witness before the
    * snapshot replaces part of its log. Stops the node if the histories differ.
    */
-  boolean isThatOf(SnapshotId snapshot, Checkpoint content) {
+  boolean matches(SnapshotId snapshot, Checkpoint content) {
     PrefixHashes mine = own.get();
     long slot = mine.upTo(Math.min(snapshot.slot(), mine.newest())).slot();
     long hash = content.prefixes().after(slot);
-    return hash == 0 || compare(new Claim(NodeId.NOBODY, new PrefixHash(slot, hash)));
+    return hash == 0 || compare(new PeerHash(NodeId.NOBODY, new PrefixHash(slot, hash)));
   }
 
-  private boolean compare(Claim claim) {
-    long slot = claim.prefix().slot();
+  private boolean compare(PeerHash peerHash) {
+    long slot = peerHash.prefix().slot();
     long hash = own.get().after(slot);
-    boolean isSame = hash == 0 || hash == claim.prefix().hash();
+    boolean isSame = hash == 0 || hash == peerHash.prefix().hash();
     if (!isSame) {
       failStop.fail(
           "node "
               + self
               + " and "
-              + (claim.peer().equals(NodeId.NOBODY) ? "a fetched snapshot" : "node " + claim.peer())
+              + (peerHash.peer().equals(NodeId.NOBODY)
+                  ? "a fetched snapshot"
+                  : "node " + peerHash.peer())
               + " have different histories: the commands chosen up to slot "
               + slot
               + " are not the same, hash="
               + Long.toHexString(hash)
               + " peer="
-              + Long.toHexString(claim.prefix().hash())
+              + Long.toHexString(peerHash.prefix().hash())
               + ". If one of them is a new member that has reached another cluster, remove only that one. Otherwise a member was started with an older copy of its data directory while the members"
               + " that could have detected this were down. Stop all nodes and keep their"
               + " directories: each may hold acknowledged commands that the others lack. Compare"

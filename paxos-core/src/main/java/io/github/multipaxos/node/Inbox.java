@@ -16,25 +16,25 @@ import org.jspecify.annotations.Nullable;
 final class Inbox {
 
   /** The maximum number of events in one turn, so that turns stay short and ticks are not late. */
-  private static final int TURN_EVENTS = 4096;
+  private static final int MAX_EVENTS_PER_ITERATION = 4096;
 
-  private final AtomicReference<@Nullable Put> newest = new AtomicReference<>();
-  private @Nullable Put oldest; // head of the consumer's private list
+  private final AtomicReference<@Nullable QueuedEvent> newest = new AtomicReference<>();
+  private @Nullable QueuedEvent oldest; // head of the consumer's private list
   private final AtomicLong peerBytes = new AtomicLong();
   private final long maxPeerBytes;
   private final Runnable resumePeers;
-  private Runnable taker = () -> {};
+  private Runnable wakeup = () -> {};
   private volatile boolean isPaused;
 
   /**
    * An event in a linked list. {@code next} is the event added before this one, and after the
    * consumer thread has reversed the list, the event added after it.
    */
-  private static final class Put {
+  private static final class QueuedEvent {
     private final Event event;
-    private @Nullable Put next;
+    private @Nullable QueuedEvent next;
 
-    private Put(Event event) {
+    private QueuedEvent(Event event) {
       this.event = event;
     }
   }
@@ -54,19 +54,19 @@ final class Inbox {
    * Sets the callback that runs after each added event, on the thread that adds it. Called before
    * any event is added.
    */
-  void wakes(Runnable taker) {
-    this.taker = taker;
+  void setWakeup(Runnable wakeup) {
+    this.wakeup = wakeup;
   }
 
   void put(Event event) {
-    Put put = new Put(event);
-    Put before = newest.get();
+    QueuedEvent put = new QueuedEvent(event);
+    QueuedEvent before = newest.get();
     put.next = before;
     while (!newest.compareAndSet(before, put)) {
       before = newest.get();
       put.next = before;
     }
-    taker.run();
+    wakeup.run();
   }
 
   /**
@@ -77,7 +77,7 @@ final class Inbox {
     if (oldest == null && newest.get() != null) {
       oldest = reversed(newest.getAndSet(null));
     }
-    Put put = oldest;
+    QueuedEvent put = oldest;
     if (put == null) {
       return null;
     }
@@ -85,11 +85,11 @@ final class Inbox {
     return put.event;
   }
 
-  private static @Nullable Put reversed(@Nullable Put newestFirst) {
-    Put reversed = null;
-    Put rest = newestFirst;
+  private static @Nullable QueuedEvent reversed(@Nullable QueuedEvent newestFirst) {
+    QueuedEvent reversed = null;
+    QueuedEvent rest = newestFirst;
     while (rest != null) {
-      Put next = rest.next;
+      QueuedEvent next = rest.next;
       rest.next = reversed;
       reversed = rest;
       rest = next;
@@ -115,8 +115,8 @@ final class Inbox {
    * thread, and by the watchdog thread when it shuts down the node, even if the protocol thread is
    * stuck.
    */
-  synchronized void take(NodeId self, List<Event> events) {
-    for (int i = 0; i < TURN_EVENTS; i++) {
+  synchronized void drainTo(NodeId self, List<Event> events) {
+    for (int i = 0; i < MAX_EVENTS_PER_ITERATION; i++) {
       Event event = poll();
       if (event == null) {
         break;

@@ -21,7 +21,7 @@ final class InlineApply {
   private final boolean isApart;
   private final InlineBudget budget;
   private final Stopwatch stopwatch;
-  private final ReentrantLock turns = new ReentrantLock();
+  private final ReentrantLock applyLock = new ReentrantLock();
 
   /** Creates an instance. The settings say whether only the apply thread may apply commands. */
   InlineApply(
@@ -34,12 +34,12 @@ final class InlineApply {
   }
 
   /** Runs one turn on the apply thread. Returns false if there was nothing to do. */
-  boolean turn() {
-    turns.lock();
+  boolean runOnce() {
+    applyLock.lock();
     try {
-      return turn("apply");
+      return runOnce("apply");
     } finally {
-      turns.unlock();
+      applyLock.unlock();
     }
   }
 
@@ -48,14 +48,14 @@ final class InlineApply {
    * the other thread can begin a turn. That thread would otherwise continue with a state machine
    * whose state is unknown, and might write that state to a snapshot.
    */
-  private boolean turn(String thread) {
+  private boolean runOnce(String thread) {
     if (failStop.hasFailed()) {
       return false;
     }
     long before = applier.appliedThrough();
     stopwatch.applyBegins();
     try {
-      boolean isDone = applier.turn();
+      boolean isDone = applier.runOnce();
       stopwatch.applyEnds(before, applier.appliedThrough());
       return isDone;
     } catch (StateMachineFailure e) {
@@ -72,13 +72,13 @@ final class InlineApply {
    * Applies the decrees that were just submitted, or wakes the apply thread to do so. Called by the
    * protocol thread.
    */
-  void goOn() {
+  void applyOrWake() {
     boolean isDone = false;
-    if (!isApart && budget.isLeft() && turns.tryLock()) {
+    if (!isApart && budget.isAvailable() && applyLock.tryLock()) {
       try {
         isDone = apply();
       } finally {
-        turns.unlock();
+        applyLock.unlock();
       }
     }
     if (!isDone) {
@@ -87,11 +87,11 @@ final class InlineApply {
   }
 
   private boolean apply() {
-    long began = budget.began();
-    while (applier.isNextAtHand() && !budget.isSpent(began) && !failStop.hasFailed()) {
-      turn("protocol");
+    long began = budget.begin();
+    while (applier.isNextInMemory() && !budget.isExceeded(began) && !failStop.hasFailed()) {
+      runOnce("protocol");
     }
-    budget.ended(began);
+    budget.end(began);
     return applier.isUpToDate();
   }
 }

@@ -28,7 +28,7 @@ final class LogAlarm implements DurableLog.FailureListener {
    * value when the shortage ends. If a shortage was reported while the log was being opened, the
    * callback receives it at once.
    */
-  synchronized void tell(Consumer<Optional<String>> onShortage) {
+  synchronized void setShortageListener(Consumer<Optional<String>> onShortage) {
     this.onShortage = onShortage;
     if (shortage != null) {
       onShortage.accept(Optional.of(shortage));

@@ -9,7 +9,7 @@ final class LogDamage {
   private final AtomicLong found = new AtomicLong();
 
   /** Counts a record that was found when the log was opened, if it reports a loss. */
-  void look(LogRecord record) {
+  void onReplayed(LogRecord record) {
     if (record instanceof LogRecord.Lost) {
       found.incrementAndGet();
     }

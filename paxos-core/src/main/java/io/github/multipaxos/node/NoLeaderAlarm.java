@@ -12,8 +12,8 @@ import org.slf4j.Logger;
  */
 final class NoLeaderAlarm {
 
-  static final Duration FIRST = Duration.ofSeconds(15);
-  static final Duration AGAIN = Duration.ofMinutes(1);
+  static final Duration INITIAL_DELAY = Duration.ofSeconds(15);
+  static final Duration REPEAT_INTERVAL = Duration.ofMinutes(1);
 
   private static final Logger LOG = AsyncLogger.of("io.github.multipaxos.node");
 
@@ -23,7 +23,7 @@ final class NoLeaderAlarm {
    */
   private static final Duration PAUSE = Duration.ofSeconds(2);
 
-  private long lookedNanos;
+  private long lastCheckNanos;
   private long sinceNanos;
   private long nextNanos;
 
@@ -32,13 +32,13 @@ final class NoLeaderAlarm {
   }
 
   private void reset(long nowNanos) {
-    lookedNanos = nowNanos;
+    lastCheckNanos = nowNanos;
     sinceNanos = nowNanos;
-    nextNanos = nowNanos + FIRST.toNanos();
+    nextNanos = nowNanos + INITIAL_DELAY.toNanos();
   }
 
   /** Checks whether the node knows a leader, and logs the warning if it is due. */
-  void look(StatusView statusView, long nowNanos) {
+  void check(StatusView statusView, long nowNanos) {
     if (isDue(isMissing(statusView), nowNanos)) {
       warn(statusView.absent(), nowNanos);
     }
@@ -51,14 +51,14 @@ final class NoLeaderAlarm {
 
   /** Returns whether the warning is due. Called regularly, also while a leader is known. */
   boolean isDue(boolean isMissing, long nowNanos) {
-    if (!isMissing || nowNanos - lookedNanos > PAUSE.toNanos()) {
+    if (!isMissing || nowNanos - lastCheckNanos > PAUSE.toNanos()) {
       reset(nowNanos);
       return false;
     }
-    lookedNanos = nowNanos;
+    lastCheckNanos = nowNanos;
     boolean isDue = nowNanos - nextNanos >= 0;
     if (isDue) {
-      nextNanos = nowNanos + AGAIN.toNanos();
+      nextNanos = nowNanos + REPEAT_INTERVAL.toNanos();
     }
     return isDue;
   }

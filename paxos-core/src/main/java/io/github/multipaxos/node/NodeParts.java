@@ -13,9 +13,9 @@ import io.github.multipaxos.protocol.Effects.ReadBack;
 import io.github.multipaxos.protocol.Effects.VoteRead;
 import io.github.multipaxos.protocol.Event;
 import io.github.multipaxos.protocol.LogWrite;
+import io.github.multipaxos.protocol.ProtocolConfig;
+import io.github.multipaxos.protocol.ProtocolCore;
 import io.github.multipaxos.protocol.RecoveredState;
-import io.github.multipaxos.protocol.Replica;
-import io.github.multipaxos.protocol.ReplicaConfig;
 import io.github.multipaxos.protocol.StorageTask;
 import java.io.IOException;
 import java.util.Collections;
@@ -45,7 +45,7 @@ final class NodeParts<C, R> {
   private final NodeSettings<C, R> settings;
   private final FailStop failStop;
   private final Identity identity;
-  private final Environment outside;
+  private final Environment environment;
   private final Ticks ticks;
   private final RelayTransport relays;
   private final Inbox inbox;
@@ -56,7 +56,7 @@ final class NodeParts<C, R> {
   private final FoundRecords found;
   private final VotingAdmission votingAdmission;
   private final Applier<C, R> applier;
-  private final InlineApply applying;
+  private final InlineApply inlineApply;
   private final Compaction compaction;
   private final PeerReceiver receiver;
   private final ReadBacks readBacks;
@@ -70,20 +70,20 @@ final class NodeParts<C, R> {
    * @throws IOException if the log cannot be opened or the node cannot listen on its address
    * @throws IllegalStateException if the state machine has been started before
    */
-  static <C, R> NodeParts<C, R> open(NodeSettings<C, R> settings, Environment outside)
+  static <C, R> NodeParts<C, R> open(NodeSettings<C, R> settings, Environment environment)
       throws IOException {
     StartedMachines.add(settings.machine());
     try {
-      return openLog(settings, outside);
+      return openLog(settings, environment);
     } catch (IOException | RuntimeException e) {
       StartedMachines.removeUntouched(settings.machine());
       throw e;
     }
   }
 
-  private static <C, R> NodeParts<C, R> openLog(NodeSettings<C, R> settings, Environment outside)
-      throws IOException {
-    LogAlarm alarm = new LogAlarm(outside.failStop());
+  private static <C, R> NodeParts<C, R> openLog(
+      NodeSettings<C, R> settings, Environment environment) throws IOException {
+    LogAlarm alarm = new LogAlarm(environment.failStop());
     FoundRecords found = new FoundRecords(VOTE_WINDOWS * settings.config().windowBytes());
     Identity opened =
         settings
@@ -98,9 +98,10 @@ final class NodeParts<C, R> {
       if (!votingAdmission.isAdmitted()) {
         found.state().awaitAdmission();
       }
-      NodeParts<C, R> parts = new NodeParts<>(settings, identity, found, votingAdmission, outside);
+      NodeParts<C, R> parts =
+          new NodeParts<>(settings, identity, found, votingAdmission, environment);
       settings.log().reportSyncs(parts.clientOperations.stopwatch());
-      alarm.tell(parts::onShortage);
+      alarm.setShortageListener(parts::onShortage);
       parts.relays.start(identity, settings.members(), settings.log().peers(), parts.receiver);
       return parts;
     } catch (IOException | RuntimeException e) {
@@ -114,16 +115,16 @@ final class NodeParts<C, R> {
       Identity identity,
       FoundRecords found,
       VotingAdmission votingAdmission,
-      Environment outside)
+      Environment environment)
       throws IOException {
     this.settings = settings;
-    this.failStop = outside.failStop();
+    this.failStop = environment.failStop();
     this.identity = identity;
     this.found = found;
     this.votingAdmission = votingAdmission;
-    this.outside = outside;
+    this.environment = environment;
     ticks = new Ticks(settings.config().tick(), settings.time());
-    ReplicaConfig config = settings.replicaConfig(identity, ticks);
+    ProtocolConfig config = settings.protocolConfig(identity, ticks);
     relays =
         new RelayTransport(
             settings.transport(),
@@ -135,7 +136,7 @@ final class NodeParts<C, R> {
     inbox = new Inbox(settings.config().inboxBytes(), relays::resume);
     clientOperations =
         new ClientOperations<>(settings, identity, ticks, inbox, votingAdmission::awaited);
-    statusView = new StatusView(settings.members(), settings.self(), outside.events());
+    statusView = new StatusView(settings.members(), settings.self(), environment.events());
     epochs =
         new EpochTracker(
             settings,
@@ -153,8 +154,8 @@ final class NodeParts<C, R> {
             clientOperations.stopwatch().recording(),
             settings.config().batchBytes(),
             ticks,
-            outside.reader(),
-            outside.writer(),
+            environment.reader(),
+            environment.writer(),
             inbox::put);
     ReplicatedState<C, R> state = restore(settings, found.state());
     ReadablePrefix readable = new ReadablePrefix(found.state().chosenThrough());
@@ -165,27 +166,27 @@ final class NodeParts<C, R> {
     applier =
         new Applier<>(
             settings, identity, clientOperations, state, history, readable, snapshots, inbox::put);
-    applying = new InlineApply(applier, failStop, settings, clientOperations.stopwatch());
-    compaction = new Compaction(settings.log(), failStop, outside.writer());
+    inlineApply = new InlineApply(applier, failStop, settings, clientOperations.stopwatch());
+    compaction = new Compaction(settings.log(), failStop, environment.writer());
     readBacks =
         new ReadBacks(
             settings.log(),
             found.damage(),
             relays,
-            outside.reader(),
+            environment.reader(),
             readable,
             state::prefixes,
             inbox::put);
-    protocol = protocolThread(new Replica(config, found.state()), new NodeEffects(readable));
-    inbox.wakes(protocol::wake);
+    protocol = protocolThread(new ProtocolCore(config, found.state()), new NodeEffects(readable));
+    inbox.setWakeup(protocol::wake);
   }
 
-  private ProtocolThread protocolThread(Replica replica, NodeEffects effects) {
+  private ProtocolThread protocolThread(ProtocolCore core, NodeEffects effects) {
     EffectDispatcher dispatcher =
-        new EffectDispatcher(settings.self(), replica, found.state(), effects);
-    NodeLoop loop = new NodeLoop(replica, dispatcher, settings.log(), this::observe);
+        new EffectDispatcher(settings.self(), core, found.state(), effects);
+    NodeLoop loop = new NodeLoop(core, dispatcher, settings.log(), this::observe);
     return new ProtocolThread(
-        settings.self(), loop, inbox, ticks, failStop, clientOperations.userCode().turns());
+        settings.self(), loop, inbox, ticks, failStop, clientOperations.userCode().iterations());
   }
 
   private ReplicatedState<C, R> restore(NodeSettings<C, R> settings, RecoveredState recovered)
@@ -275,15 +276,15 @@ final class NodeParts<C, R> {
           || !effects.leasedReads().isEmpty()) {
         clientOperations.stopwatch().onChosen(effects.chosen());
         applier.submit(effects.chosen(), effects.reads(), effects.leasedReads());
-        if (outside.appliesInline().getAsBoolean()) {
-          applying.goOn();
+        if (environment.appliesInline().getAsBoolean()) {
+          inlineApply.applyOrWake();
         }
       }
     }
 
     @Override
-    public void settle(Effects effects) {
-      clientOperations.settle(effects);
+    public void reportFailures(Effects effects) {
+      clientOperations.reportFailures(effects);
     }
 
     @Override
@@ -301,11 +302,11 @@ final class NodeParts<C, R> {
    * Propagates the state of the replica after a turn to log lines, events, the status and the
    * routes.
    */
-  private void observe(Replica replica, List<Event> events, Effects effects, long tick) {
-    outside.observer().onStep(replica, events, effects);
-    statusView.look(replica);
-    statusView.lookAtProgress(replica, tick);
-    epochs.look(replica, effects, tick);
+  private void observe(ProtocolCore core, List<Event> events, Effects effects, long tick) {
+    environment.observer().onStep(core, events, effects);
+    statusView.update(core);
+    statusView.updateProgress(core, tick);
+    epochs.afterStep(core, effects, tick);
     relays.onTick(tick);
     if (!relays.isolated().equals(isolated)) {
       isolated = relays.isolated();
@@ -349,8 +350,8 @@ final class NodeParts<C, R> {
     return applier;
   }
 
-  InlineApply applying() {
-    return applying;
+  InlineApply inlineApply() {
+    return inlineApply;
   }
 
   ProtocolThread protocol() {
@@ -384,7 +385,7 @@ final class NodeParts<C, R> {
         statusView.peers(epochs::address, relays),
         statusView.supported(),
         votingAdmission.awaited(),
-        settings.config().tick().multipliedBy(protocol.ticksSinceTurn()),
+        settings.config().tick().multipliedBy(protocol.ticksSinceIteration()),
         clientOperations.admission().shortage(),
         found.damage().found(),
         relays.certificateValidity(),

@@ -12,9 +12,9 @@ import io.github.multipaxos.model.Membership;
 import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.model.Versions;
 import io.github.multipaxos.protocol.LeaseTerms;
-import io.github.multipaxos.protocol.ReplicaConfig;
-import io.github.multipaxos.protocol.ReplicaLimits;
-import io.github.multipaxos.protocol.ReplicaTiming;
+import io.github.multipaxos.protocol.ProtocolConfig;
+import io.github.multipaxos.protocol.ProtocolLimits;
+import io.github.multipaxos.protocol.ProtocolTiming;
 import io.github.multipaxos.protocol.UpgradeTerms;
 import io.github.multipaxos.spi.DurableLog;
 import io.github.multipaxos.spi.Transport;
@@ -63,7 +63,7 @@ public record NodeSettings<C, R>(
    * The upper bound for the rate of a snapshot transfer: high enough not to slow down any transfer,
    * and low enough that sums do not overflow a long.
    */
-  private static final long MOST_BYTES_PER_TICK = 1L << 30;
+  private static final long MAX_BYTES_PER_TICK = 1L << 30;
 
   /** Checks that the members include this node. */
   public NodeSettings {
@@ -110,7 +110,7 @@ public record NodeSettings<C, R>(
    *
    * @throws IllegalArgumentException if it is missing
    */
-  public static <T> T given(@Nullable T value, String what) {
+  public static <T> T required(@Nullable T value, String what) {
     if (value == null) {
       throw new IllegalArgumentException(
           "the node builder needs " + what + ", which is missing or null");
@@ -189,13 +189,13 @@ public record NodeSettings<C, R>(
   }
 
   /** Returns the part of these settings that the protocol needs. */
-  ReplicaConfig replicaConfig(Identity identity, Ticks ticks) {
-    return new ReplicaConfig(
+  ProtocolConfig protocolConfig(Identity identity, Ticks ticks) {
+    return new ProtocolConfig(
         self,
         identity.boot(),
         initialMembership(),
         timing(ticks),
-        new ReplicaLimits(
+        new ProtocolLimits(
             config.windowSlots(),
             config.windowBytes(),
             config.batchBytes(),
@@ -205,9 +205,9 @@ public record NodeSettings<C, R>(
         new UpgradeTerms(supported(), upgradeTicks(ticks)));
   }
 
-  private ReplicaTiming timing(Ticks ticks) {
+  private ProtocolTiming timing(Ticks ticks) {
     int heartbeatTicks = ticks.of(config.heartbeat());
-    return new ReplicaTiming(
+    return new ProtocolTiming(
         heartbeatTicks,
         Math.max(ticks.of(config.electionTimeout()), heartbeatTicks + 1),
         ticks.of(config.retransmit()),
@@ -222,11 +222,11 @@ public record NodeSettings<C, R>(
   private long transferBytesPerTick() {
     double seconds = config.tick().toNanos() / 1e9;
     double bytes = config.transferBytesPerSecond() * seconds; // as a long it could overflow
-    return (long) Math.max(1, Math.min(bytes, MOST_BYTES_PER_TICK));
+    return (long) Math.max(1, Math.min(bytes, MAX_BYTES_PER_TICK));
   }
 
   /** Returns the name of one of this node's threads. */
-  String threadName(String duty) {
-    return "paxos-" + cluster + "-" + self + "-" + duty;
+  String threadName(String threadRole) {
+    return "paxos-" + cluster + "-" + self + "-" + threadRole;
   }
 }

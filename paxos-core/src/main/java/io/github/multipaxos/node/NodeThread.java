@@ -8,8 +8,8 @@ final class NodeThread extends Thread {
 
   private final NodeSettings<?, ?> node;
 
-  NodeThread(NodeSettings<?, ?> node, String duty, Runnable task) {
-    super(task, node.threadName(duty));
+  NodeThread(NodeSettings<?, ?> node, String threadRole, Runnable task) {
+    super(task, node.threadName(threadRole));
     this.node = node;
   }
 

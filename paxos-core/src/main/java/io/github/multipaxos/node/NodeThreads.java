@@ -28,23 +28,23 @@ final class NodeThreads {
   private static final Duration THREAD_TIMEOUT = Duration.ofSeconds(5);
 
   /**
-   * How long a caller waits for the shutdown: longer than {@link #takeDown} takes if every thread
+   * How long a caller waits for the shutdown: longer than {@link #shutDown} takes if every thread
    * is blocked.
    */
-  private static final Duration SHUTDOWN = THREAD_TIMEOUT.multipliedBy(8);
+  private static final Duration SHUTDOWN_TIMEOUT = THREAD_TIMEOUT.multipliedBy(8);
 
   /**
    * How long the shutdown waits until the last log lines are written: the process may end directly
    * after it.
    */
-  static final Duration LAST_LINES = Duration.ofSeconds(1);
+  static final Duration LOG_FLUSH_TIMEOUT = Duration.ofSeconds(1);
 
   private final Parts parts;
-  private final Watchdog watch;
+  private final Watchdog watchdog;
   private final @Nullable ScheduledExecutorService ownProtocol;
   private final Thread applyThread;
   private final Thread publisherThread;
-  private final Thread watchThread;
+  private final Thread watchdogThread;
 
   /** The components that are started and shut down together. */
   record Parts(
@@ -72,15 +72,15 @@ final class NodeThreads {
             (message, cause) -> LOG.warn(message, cause));
     NoLeaderAlarm noLeaderAlarm = new NoLeaderAlarm(System.nanoTime());
     PauseAlarm pauseAlarm = new PauseAlarm(LOG::warn);
-    this.watch =
+    this.watchdog =
         new Watchdog(
             parts.failStop(),
             List.of(
-                () -> pauseAlarm.look(System.nanoTime()),
-                userCodeWatch::look,
+                () -> pauseAlarm.check(System.nanoTime()),
+                userCodeWatch::check,
                 parts.node().clientOperations()::failOverdue,
-                () -> noLeaderAlarm.look(parts.node().statusView(), System.nanoTime())),
-            this::takeDown);
+                () -> noLeaderAlarm.check(parts.node().statusView(), System.nanoTime())),
+            this::shutDown);
     this.ownProtocol =
         parts.settings().transport().eventLoop().isPresent()
             ? null
@@ -91,35 +91,36 @@ final class NodeThreads {
             parts.settings(),
             parts.failStop(),
             "apply",
-            new ApplyLoop(parts.node().applier(), parts.node().applying(), parts.failStop()));
+            new ApplyLoop(parts.node().applier(), parts.node().inlineApply(), parts.failStop()));
     this.publisherThread = // not a NodeThread, because a listener may wait for the node
         supervised(
             new Thread(parts.publisher(), parts.settings().threadName("events")),
             parts.failStop(),
             "events");
-    this.watchThread = thread(parts.settings(), parts.failStop(), "watch", watch);
+    this.watchdogThread = thread(parts.settings(), parts.failStop(), "watch", watchdog);
   }
 
   /** Creates a thread that the node needs to make progress. */
-  static Thread thread(NodeSettings<?, ?> settings, FailStop failStop, String duty, Runnable task) {
-    return supervised(new NodeThread(settings, duty, task), failStop, duty);
+  static Thread thread(
+      NodeSettings<?, ?> settings, FailStop failStop, String threadRole, Runnable task) {
+    return supervised(new NodeThread(settings, threadRole, task), failStop, threadRole);
   }
 
   /**
    * Makes the thread a daemon thread, and stops the node if the thread terminates with an {@link
    * Error}.
    */
-  private static Thread supervised(Thread thread, FailStop failStop, String duty) {
-    thread.setUncaughtExceptionHandler((ended, e) -> onUncaught(failStop, duty, e));
+  private static Thread supervised(Thread thread, FailStop failStop, String threadRole) {
+    thread.setUncaughtExceptionHandler((ended, e) -> onUncaught(failStop, threadRole, e));
     thread.setDaemon(true);
     return thread;
   }
 
-  private static void onUncaught(FailStop failStop, String duty, Throwable thrown) {
+  private static void onUncaught(FailStop failStop, String threadRole, Throwable thrown) {
     if (thrown instanceof Error) {
-      failStop.onError(duty, thrown);
+      failStop.onError(threadRole, thrown);
     } else {
-      LOG.error("a task failed thread={}", duty, thrown);
+      LOG.error("a task failed thread={}", threadRole, thrown);
     }
   }
 
@@ -127,7 +128,7 @@ final class NodeThreads {
     publisherThread.start();
     applyThread.start();
     startProtocol();
-    watchThread.start();
+    watchdogThread.start();
   }
 
   /**
@@ -148,8 +149,8 @@ final class NodeThreads {
 
   /** Starts the shutdown, and returns at once. */
   void close() {
-    watch.close();
-    LockSupport.unpark(watchThread);
+    watchdog.close();
+    LockSupport.unpark(watchdogThread);
   }
 
   /**
@@ -158,10 +159,10 @@ final class NodeThreads {
    */
   void join() {
     boolean isInterrupted = Thread.interrupted();
-    joinFor(watchThread, SHUTDOWN);
-    while (watchThread.isAlive() && Thread.interrupted()) {
+    joinFor(watchdogThread, SHUTDOWN_TIMEOUT);
+    while (watchdogThread.isAlive() && Thread.interrupted()) {
       isInterrupted = true;
-      joinFor(watchThread, SHUTDOWN);
+      joinFor(watchdogThread, SHUTDOWN_TIMEOUT);
     }
     if (isInterrupted) {
       Thread.currentThread().interrupt();
@@ -175,18 +176,18 @@ final class NodeThreads {
           "awaitStop() was called from a callback, a query or a listener of the node, which could"
               + " then never stop; call it from a thread of your own");
     }
-    watchThread.join();
+    watchdogThread.join();
   }
 
   boolean hasEnded() {
-    return !watchThread.isAlive();
+    return !watchdogThread.isAlive();
   }
 
   /**
    * Shuts the node down, beginning with the components that create work. The transport is closed
    * before the log, so that the node sends nothing more when closing the log blocks.
    */
-  private void takeDown() {
+  private void shutDown() {
     parts
         .node()
         .clientOperations()
@@ -194,7 +195,7 @@ final class NodeThreads {
         .close(parts.failStop().reason().orElse("the node is closed"));
     closeProtocol();
     parts.node().statusView().stop();
-    rejectWhatWasNeverTaken();
+    rejectQueuedProposals();
     parts.node().applier().close();
     joinFor(applyThread, THREAD_TIMEOUT);
     closeTransport();
@@ -208,7 +209,7 @@ final class NodeThreads {
     parts.transfer().fail(Reason.STOPPED, why);
     NodeEvent.Stopped last = new NodeEvent.Stopped(parts.failStop().reason());
     NodeLog.write(last);
-    AsyncLogger.flush(LAST_LINES); // first, because a listener may end the process
+    AsyncLogger.flush(LOG_FLUSH_TIMEOUT); // first, because a listener may end the process
     parts.publisher().close(last);
     joinFor(publisherThread, THREAD_TIMEOUT);
   }
@@ -226,11 +227,11 @@ final class NodeThreads {
     }
   }
 
-  private void rejectWhatWasNeverTaken() {
+  private void rejectQueuedProposals() {
     List<Event> left = new ArrayList<>();
     do {
       left.clear();
-      parts.node().inbox().take(parts.settings().self(), left);
+      parts.node().inbox().drainTo(parts.settings().self(), left);
       left.forEach(
           event ->
               parts
@@ -240,13 +241,13 @@ final class NodeThreads {
     } while (!left.isEmpty());
   }
 
-  private void end(ExecutorService executor, String duty) {
+  private void end(ExecutorService executor, String threadRole) {
     executor.shutdown();
     try {
       if (!executor.awaitTermination(THREAD_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)) {
         LOG.warn(
             "a thread did not end in time, the shutdown continues name={}",
-            parts.settings().threadName(duty));
+            parts.settings().threadName(threadRole));
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();

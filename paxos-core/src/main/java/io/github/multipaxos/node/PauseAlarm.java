@@ -10,11 +10,11 @@ import java.util.function.Consumer;
  */
 final class PauseAlarm {
 
-  static final Duration LEAST = Duration.ofSeconds(1);
+  static final Duration THRESHOLD = Duration.ofSeconds(1);
 
   private final Consumer<String> log;
-  private boolean hasLooked;
-  private long lookedNanos;
+  private boolean hasChecked;
+  private long lastCheckNanos;
 
   /**
    * Creates an alarm.
@@ -29,11 +29,11 @@ final class PauseAlarm {
    * Measures the time since the last call, and reports a pause if it was long. Called about ten
    * times a second.
    */
-  void look(long nowNanos) {
-    long passed = nowNanos - lookedNanos;
-    boolean isPause = hasLooked && passed >= LEAST.toNanos();
-    hasLooked = true;
-    lookedNanos = nowNanos;
+  void check(long nowNanos) {
+    long passed = nowNanos - lastCheckNanos;
+    boolean isPause = hasChecked && passed >= THRESHOLD.toNanos();
+    hasChecked = true;
+    lastCheckNanos = nowNanos;
     if (isPause) {
       log.accept(
           String.format(

@@ -90,9 +90,9 @@ final class PeerReceiver implements Transport.Receiver {
   }
 
   @Override
-  public void rejected(NodeId peer, String sentence) {
+  public void rejected(NodeId peer, String detail) {
     if (epochs.mustStopFor(peer)) {
-      failStop.fail("node " + peer + " permanently rejects this node: " + sentence);
+      failStop.fail("node " + peer + " permanently rejects this node: " + detail);
     }
   }
 }

@@ -34,8 +34,8 @@ final class PendingMembershipChange {
   private CompletableFuture<ClusterConfiguration> future = new CompletableFuture<>();
   private Ballot leader = Ballot.NONE;
   private boolean hadOtherLeader;
-  private long askedTick;
-  private long ledTick = NOT_YET; // the last tick with progress, or of the first check
+  private long requestTick;
+  private long progressTick = NOT_YET; // the last tick with progress, or of the first check
 
   /**
    * Creates a tracker with no pending change.
@@ -59,11 +59,11 @@ final class PendingMembershipChange {
       return CompletableFuture.failedFuture(
           new RejectedException(RejectedException.Reason.MEMBERS_UNCHANGED, CONFLICT));
     }
-    giveUp("another membership change was requested on this node");
+    failAsUnknown("another membership change was requested on this node");
     request = wanted;
     hadOtherLeader = false;
-    askedTick = Long.MIN_VALUE / 2;
-    ledTick = NOT_YET;
+    requestTick = Long.MIN_VALUE / 2;
+    progressTick = NOT_YET;
     future = new CompletableFuture<>();
     inbox.accept(new Event.MembershipRequested(wanted));
     return future;
@@ -79,35 +79,36 @@ final class PendingMembershipChange {
    * @param now the ballot of the leader; {@link Ballot#NONE} if none is known
    * @param tick the current tick
    */
-  synchronized void look(ClusterConfiguration members, boolean isServing, Ballot now, long tick) {
+  synchronized void observe(
+      ClusterConfiguration members, boolean isServing, Ballot now, long tick) {
     if (!now.equals(Ballot.NONE) && !now.equals(leader)) {
       hadOtherLeader |= !leader.equals(Ballot.NONE);
       leader = now;
     }
-    MembershipRequest asked = request;
-    if (asked == null) {
+    MembershipRequest pending = request;
+    if (pending == null) {
       return;
     }
-    boolean isBegun = members.request().equals(asked.next().request());
-    if (ledTick == NOT_YET || (isBegun && !now.equals(Ballot.NONE))) {
-      ledTick = tick;
+    boolean isBegun = members.request().equals(pending.next().request());
+    if (progressTick == NOT_YET || (isBegun && !now.equals(Ballot.NONE))) {
+      progressTick = tick;
     }
     if (isBegun) {
       if (isServing && !members.isChanging()) {
         request = null;
         future.complete(members);
       }
-    } else if (members.epoch() == asked.next().epoch()) {
+    } else if (members.epoch() == pending.next().epoch()) {
       reject(CONFLICT);
-    } else if (members.epoch() > asked.next().epoch()) {
-      giveUp("the members have changed several times since the request");
-    } else if (tick - askedTick >= retransmitTicks) {
-      askedTick = tick;
-      inbox.accept(new Event.MembershipRequested(asked));
+    } else if (members.epoch() > pending.next().epoch()) {
+      failAsUnknown("the members have changed several times since the request");
+    } else if (tick - requestTick >= retransmitTicks) {
+      requestTick = tick;
+      inbox.accept(new Event.MembershipRequested(pending));
     }
     // A callback of the completed future may have requested the next change.
-    if (request == asked && tick - ledTick >= leaderlessTicks) {
-      giveUp(
+    if (request == pending && tick - progressTick >= leaderlessTicks) {
+      failAsUnknown(
           now.equals(Ballot.NONE)
               ? "this node has found no leader for a long time; start the missing members"
               : "no leader has answered for a long time; check whether node "
@@ -117,12 +118,13 @@ final class PendingMembershipChange {
   }
 
   /** Fails the future if the leader refuses the request. */
-  synchronized void look(Notice notice) {
-    if (notice instanceof Notice.MembershipRefused refused
+  synchronized void observe(Notice notice) {
+    if (notice instanceof Notice.ChangeRefused refused
         && request != null
         && refused.request().equals(request.next().request())) {
       if (hadOtherLeader) {
-        giveUp("an earlier leader may have proposed it; this one refuses: " + refused.reason());
+        failAsUnknown(
+            "an earlier leader may have proposed it; this one refuses: " + refused.reason());
       } else {
         reject(refused.reason());
       }
@@ -133,7 +135,7 @@ final class PendingMembershipChange {
     fail(new RejectedException(RejectedException.Reason.MEMBERS_UNCHANGED, why));
   }
 
-  private void giveUp(String why) {
+  private void failAsUnknown(String why) {
     fail(
         new OutcomeUnknownException(
             OutcomeUnknownException.Reason.MEMBERS_CHANGED,

@@ -58,7 +58,7 @@ class PendingOperation<T> {
    * Sets the number that identifies the operation. Called before any other thread sees the
    * operation.
    */
-  void giveNumber(long number) {
+  void setNumber(long number) {
     this.number = number;
   }
 

@@ -28,12 +28,12 @@ final class PendingOperations<O extends PendingOperation<?>> {
    * The size of the array; a power of two. With twice as many operations in flight, half of them
    * are in the map.
    */
-  private static final int PLACES = 1 << 13;
+  private static final int TABLE_SIZE = 1 << 13;
 
   private final Admission admission;
   private final AtomicLong lastNumber = new AtomicLong();
-  private final AtomicReferenceArray<@Nullable O> places = new AtomicReferenceArray<>(PLACES);
-  private final Map<Long, O> aside = new ConcurrentHashMap<>();
+  private final AtomicReferenceArray<@Nullable O> table = new AtomicReferenceArray<>(TABLE_SIZE);
+  private final Map<Long, O> overflow = new ConcurrentHashMap<>();
   private volatile @Nullable Supplier<PaxosException> failure;
 
   PendingOperations(Admission admission) {
@@ -43,9 +43,9 @@ final class PendingOperations<O extends PendingOperation<?>> {
   /** Adds an admitted operation and returns its number, counted from 1. */
   long add(O operation) {
     long number = lastNumber.incrementAndGet();
-    operation.giveNumber(number);
-    if (!places.compareAndSet(place(number), null, operation)) {
-      aside.put(number, operation);
+    operation.setNumber(number);
+    if (!table.compareAndSet(indexOf(number), null, operation)) {
+      overflow.put(number, operation);
     }
     Supplier<PaxosException> why = failure;
     if (why != null) { // failAll may have missed this operation
@@ -54,20 +54,20 @@ final class PendingOperations<O extends PendingOperation<?>> {
     return number;
   }
 
-  private static int place(long number) {
-    return (int) number & PLACES - 1;
+  private static int indexOf(long number) {
+    return (int) number & TABLE_SIZE - 1;
   }
 
   /** Returns an operation without removing it, or null if it is completed already. */
   @Nullable O get(long number) {
-    O operation = places.get(place(number));
-    return operation != null && operation.number() == number ? operation : aside.get(number);
+    O operation = table.get(indexOf(number));
+    return operation != null && operation.number() == number ? operation : overflow.get(number);
   }
 
   /** Removes and returns an operation, or returns null if it is completed already. */
   @Nullable O take(long number) {
     O operation = get(number);
-    if (operation == null || !isTaken(operation)) {
+    if (operation == null || !tryRemove(operation)) {
       return null;
     }
     admission.release(operation.bytes());
@@ -75,9 +75,10 @@ final class PendingOperations<O extends PendingOperation<?>> {
   }
 
   /** Removes an operation. If several threads try, only one of them gets true. */
-  private boolean isTaken(O operation) {
+  private boolean tryRemove(O operation) {
     long number = operation.number();
-    return places.compareAndSet(place(number), operation, null) || aside.remove(number, operation);
+    return table.compareAndSet(indexOf(number), operation, null)
+        || overflow.remove(number, operation);
   }
 
   /** Fails an operation unless it is completed already. */
@@ -121,22 +122,22 @@ final class PendingOperations<O extends PendingOperation<?>> {
   }
 
   boolean isEmpty() {
-    for (int place = 0; place < PLACES; place++) {
-      if (places.get(place) != null) {
+    for (int index = 0; index < TABLE_SIZE; index++) {
+      if (table.get(index) != null) {
         return false;
       }
     }
-    return aside.isEmpty();
+    return overflow.isEmpty();
   }
 
   private void forEach(Consumer<O> visitor) {
-    long used = Math.min(PLACES, lastNumber.get() + 1);
-    for (int place = 0; place < used; place++) {
-      O operation = places.get(place);
+    long used = Math.min(TABLE_SIZE, lastNumber.get() + 1);
+    for (int index = 0; index < used; index++) {
+      O operation = table.get(index);
       if (operation != null) {
         visitor.accept(operation);
       }
     }
-    aside.values().forEach(visitor);
+    overflow.values().forEach(visitor);
   }
 }

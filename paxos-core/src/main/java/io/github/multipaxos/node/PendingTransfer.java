@@ -32,7 +32,7 @@ final class PendingTransfer {
    * Completes or fails the future when a new leader is known. Ignores leader changes with a ballot
    * at or below {@code since}, such as a late event for this node's own election.
    */
-  synchronized void look(NodeEvent event) {
+  synchronized void observe(NodeEvent event) {
     if (event instanceof NodeEvent.LeaderChanged changed
         && changed.leader().isPresent()
         && changed.ballot().isAbove(since)
@@ -48,7 +48,7 @@ final class PendingTransfer {
   }
 
   /** Fails the future if the leader refuses or aborts the transfer. */
-  synchronized void look(Notice notice) {
+  synchronized void observe(Notice notice) {
     if (notice instanceof Notice.RefusesTransfer refused && refused.target().equals(target)) {
       fail(
           Reason.TARGET_BEHIND,

@@ -33,7 +33,7 @@ final class ProtocolThread {
   private final Inbox inbox;
   private final Ticks ticks;
   private final FailStop failStop;
-  private final Activity turns;
+  private final Activity iterations;
   private final AtomicBoolean isAwake = new AtomicBoolean();
   private final AtomicLong lastTick = new AtomicLong(-1); // written by the protocol thread
   private final CountDownLatch hasEnded = new CountDownLatch(1);
@@ -43,8 +43,13 @@ final class ProtocolThread {
   private @Nullable ScheduledFuture<?> ticking;
 
   ProtocolThread(
-      NodeId self, NodeLoop loop, Inbox inbox, Ticks ticks, FailStop failStop, Activity turns) {
-    this.turns = turns;
+      NodeId self,
+      NodeLoop loop,
+      Inbox inbox,
+      Ticks ticks,
+      FailStop failStop,
+      Activity iterations) {
+    this.iterations = iterations;
     this.self = self;
     this.loop = loop;
     this.inbox = inbox;
@@ -66,14 +71,14 @@ final class ProtocolThread {
     ScheduledExecutorService on = executor;
     if (on != null && !isAwake.get() && isAwake.compareAndSet(false, true)) {
       try {
-        on.execute(this::wakened);
+        on.execute(this::onWakeup);
       } catch (RejectedExecutionException e) {
         hasEnded.countDown(); // the executor has ended, and no turn can run any more
       }
     }
   }
 
-  private void wakened() {
+  private void onWakeup() {
     isAwake.set(false); // first, so that events put from now on are not missed
     runSafely();
     if (hasEvents() && hasEnded.getCount() > 0) {
@@ -96,7 +101,7 @@ final class ProtocolThread {
     }
     thread = Thread.currentThread();
     boolean isLast = isClosed;
-    turns.begin();
+    iterations.begin();
     try {
       run(isLast);
     } catch (SafetyViolation e) { // its message is a complete sentence
@@ -104,7 +109,7 @@ final class ProtocolThread {
     } catch (Throwable e) {
       failStop.onError("protocol", e);
     } finally {
-      turns.end();
+      iterations.end();
     }
     if (isLast || failStop.hasFailed()) {
       end();
@@ -116,9 +121,9 @@ final class ProtocolThread {
       return;
     }
     if (isLast) {
-      loop.turn(List.of(new Event.Closing()));
+      loop.runOnce(List.of(new Event.Closing()));
     } else {
-      turn();
+      runOnce();
     }
   }
 
@@ -134,18 +139,18 @@ final class ProtocolThread {
    * the events were taken out of the inbox. Otherwise, if this thread was delayed in between, the
    * tick would be older than the events (rule R6).
    */
-  void turn() {
-    if (!loop.canTurn()) {
+  void runOnce() {
+    if (!loop.canRun()) {
       lastTick.lazySet(ticks.now());
       return; // the next tick tries again
     }
     List<Event> events = new ArrayList<>();
     events.add(NO_TIME);
-    inbox.take(self, events);
+    inbox.drainTo(self, events);
     Event.Tick now = ticks.event();
     lastTick.lazySet(now.tick());
     events.set(0, now);
-    loop.turn(events);
+    loop.runOnce(events);
   }
 
   /**
@@ -153,7 +158,7 @@ final class ProtocolThread {
    * by the protocol thread.
    */
   boolean hasEvents() {
-    return !inbox.isEmpty() && loop.canTurn();
+    return !inbox.isEmpty() && loop.canRun();
   }
 
   /**
@@ -161,7 +166,7 @@ final class ProtocolThread {
    * blocked. A turn that is skipped because the log is stalled also counts as a turn. Called by any
    * thread.
    */
-  long ticksSinceTurn() {
+  long ticksSinceIteration() {
     return Math.max(0, ticks.now() - lastTick.get());
   }
 

@@ -35,7 +35,7 @@ final class ReadBacks {
   /**
    * The approximate maximum size of a response. A larger one would delay heartbeats for too long.
    */
-  private static final long ANSWER_BYTES = 1L << 20;
+  private static final long MAX_RESPONSE_BYTES = 1L << 20;
 
   private final DurableLog log;
   private final LogDamage damage;
@@ -44,8 +44,8 @@ final class ReadBacks {
   private final ReadablePrefix readable;
   private final Consumer<Event> inbox;
   private final Supplier<PrefixHashes> hashes;
-  private final Set<NodeId> served = ConcurrentHashMap.newKeySet();
-  private final Set<NodeId> promised = ConcurrentHashMap.newKeySet();
+  private final Set<NodeId> decreeRequesters = ConcurrentHashMap.newKeySet();
+  private final Set<NodeId> voteRequesters = ConcurrentHashMap.newKeySet();
 
   ReadBacks(
       DurableLog log,
@@ -66,14 +66,14 @@ final class ReadBacks {
 
   /** Reads decrees and sends them to the peer that requested them. */
   void serve(ReadBack request) {
-    execute(served, request.to(), () -> answer(request));
+    execute(decreeRequesters, request.to(), () -> readDecrees(request));
   }
 
   /**
    * Reads votes for a promise and passes them to the protocol, which sends the promise (rule A9).
    */
   void read(VoteRead request) {
-    execute(promised, request.to(), () -> readVotes(request));
+    execute(voteRequesters, request.to(), () -> readVotes(request));
   }
 
   /**
@@ -107,7 +107,7 @@ final class ReadBacks {
               request.firstSlot(),
               request.throughSlot(),
               (first, through) -> log.readVotes(first, through, request.maxBytes()));
-      return () -> tell(request, votes);
+      return () -> deliverVotes(request, votes);
     } catch (ShortageException e) { // the candidate asks again
       LOG.warn(
           "cannot read votes now, sends no promise to={} cause={}", request.to(), e.getMessage());
@@ -120,17 +120,17 @@ final class ReadBacks {
           request.to(),
           request.firstSlot(),
           e.getMessage());
-      return () -> tell(request, List.of());
+      return () -> deliverVotes(request, List.of());
     }
   }
 
-  private void tell(VoteRead request, List<Vote> votes) {
+  private void deliverVotes(VoteRead request, List<Vote> votes) {
     inbox.accept(new VotesRead(request.to(), request.prepare(), request.firstSlot(), votes));
   }
 
   /** Reads the records of consecutive slots. */
   @FunctionalInterface
-  private interface Reading<T> {
+  private interface RangeReader<T> {
     List<T> read(long firstSlot, long throughSlot) throws IOException;
   }
 
@@ -138,7 +138,7 @@ final class ReadBacks {
    * Reads a range of slots, or only its first slot if that fails, so that a damaged record does not
    * prevent the peer from getting those before it.
    */
-  private static <T> List<T> read(long firstSlot, long throughSlot, Reading<T> log)
+  private static <T> List<T> read(long firstSlot, long throughSlot, RangeReader<T> log)
       throws IOException {
     if (throughSlot < firstSlot) {
       return List.of();
@@ -159,7 +159,7 @@ final class ReadBacks {
    * Tells the peer that this node has lost the first slot requested, so that it asks another peer
    * (rule D5).
    */
-  private void answerLacking(ReadBack request) {
+  private void sendUnavailable(ReadBack request) {
     send(request, List.of(), Math.max(request.firstRetained(), request.firstSlot() + 1));
   }
 
@@ -175,13 +175,13 @@ final class ReadBacks {
     transport.flush();
   }
 
-  private Runnable answer(ReadBack request) {
+  private Runnable readDecrees(ReadBack request) {
     try {
       List<Decree> decrees =
           read(
               request.firstSlot(),
               Math.min(request.throughSlot(), readable.throughSlot()),
-              (first, through) -> log.read(first, through, ANSWER_BYTES));
+              (first, through) -> log.read(first, through, MAX_RESPONSE_BYTES));
       return () -> send(request, decrees, request.firstRetained());
     } catch (ShortageException e) { // the peer asks again
       LOG.warn("cannot read decrees now, sends none to={} cause={}", request.to(), e.getMessage());
@@ -194,7 +194,7 @@ final class ReadBacks {
           request.to(),
           request.firstSlot(),
           e.getMessage());
-      return () -> answerLacking(request);
+      return () -> sendUnavailable(request);
     }
   }
 }

@@ -101,14 +101,14 @@ final class RelayTransport extends ForwardingTransport {
     }
     tick = now;
     Reachability reached = routes.update(now);
-    boolean isNews = !reached.equals(reported);
-    if (isNews || now - reportedTick >= heartbeatTicks) {
+    boolean hasChanged = !reached.equals(reported);
+    if (hasChanged || now - reportedTick >= heartbeatTicks) {
       reported = reached;
       reportedTick = now;
       report();
       logBrokenLinks();
     }
-    if (isNews || now - introducedTick >= electionTicks) {
+    if (hasChanged || now - introducedTick >= electionTicks) {
       introducedTick = now;
       introduce();
     }
@@ -168,12 +168,12 @@ final class RelayTransport extends ForwardingTransport {
 
     @Override
     public boolean receive(NodeId from, Message message) {
-      routes.onHeard(from);
+      routes.onContact(from);
       if (!(message instanceof Message.Routing)) {
         return receiver.receive(from, message);
       }
-      if (message instanceof Reachability told) {
-        routes.onTold(from, told);
+      if (message instanceof Reachability advertised) {
+        routes.onAdvertisement(from, advertised);
       } else if (message instanceof Relayed relayed) {
         return receive(relayed);
       }
@@ -182,9 +182,9 @@ final class RelayTransport extends ForwardingTransport {
 
     private boolean receive(Relayed relayed) {
       if (!relayed.to().equals(self.node())) {
-        pass(relayed);
+        relay(relayed);
       } else if (relayed.message() instanceof Introduction introduction) {
-        meet(introduction.identity());
+        onIntroduction(introduction.identity());
       } else if (isKnown(relayed)) {
         return receiver.receive(relayed.from(), relayed.message());
       }
@@ -195,7 +195,7 @@ final class RelayTransport extends ForwardingTransport {
      * Relays a message. Each hop must bring it closer to its target, which prevents routing loops
      * (rule K2).
      */
-    private void pass(Relayed relayed) {
+    private void relay(Relayed relayed) {
       Routes.Route route = routes.to(relayed.to());
       if (route != null && route.hops() <= relayed.hops()) {
         transport.send(
@@ -221,25 +221,26 @@ final class RelayTransport extends ForwardingTransport {
      * link, so a different process with the same id must be running on a copy of the data
      * directory. The copy is rejected when it connects directly.
      */
-    private void meet(Identity shown) {
-      NodeId node = shown.node();
+    private void onIntroduction(Identity presented) {
+      NodeId node = presented.node();
       Routes.Route route = routes.to(node);
       if (route != null && route.isDirect()) {
         return;
       }
-      KnownPeer now = KnownPeer.of(shown);
-      Optional<KnownPeer> met = peers.of(node);
+      KnownPeer now = KnownPeer.of(presented);
+      Optional<KnownPeer> recorded = peers.of(node);
       Long known = processes.get(node);
-      boolean isNews = known == null || known != now.process();
-      if (isNews && met.flatMap(it -> it.amnesiaOf(shown)).isEmpty()) {
-        peers.note(
-            met.filter(now::isSameProcess).orElse(now), () -> processes.put(node, now.process()));
+      boolean hasChanged = known == null || known != now.process();
+      if (hasChanged && recorded.flatMap(it -> it.amnesiaOf(presented)).isEmpty()) {
+        peers.put(
+            recorded.filter(now::isSameProcess).orElse(now),
+            () -> processes.put(node, now.process()));
       }
     }
 
     @Override
     public void connected(NodeId peer) {
-      peers.of(peer).ifPresent(met -> processes.put(peer, met.process()));
+      peers.of(peer).ifPresent(recorded -> processes.put(peer, recorded.process()));
       receiver.connected(peer);
     }
 

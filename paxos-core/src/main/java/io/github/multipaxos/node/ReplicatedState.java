@@ -61,7 +61,7 @@ final class ReplicatedState<C, R> {
     void applied(CommandId id, R result);
 
     /** Handles a command that was not applied, because it had been applied before or is too old. */
-    void passedOver(CommandId id);
+    void skipped(CommandId id);
   }
 
   /** Returns the last slot applied. Called by any thread. */
@@ -95,7 +95,7 @@ final class ReplicatedState<C, R> {
       Moment at = at(next);
       for (Command command : batch.commands()) {
         if (!applied.add(command.id())) { // rule C6
-          outcomes.passedOver(command.id());
+          outcomes.skipped(command.id());
         } else if (!isWitness) {
           outcomes.applied(command.id(), apply(command, at));
         }
@@ -182,7 +182,7 @@ final class ReplicatedState<C, R> {
 
   private StateHash hash(long digest) {
     boolean hasDigest = digest != StateMachine.NO_DIGEST;
-    long basis = results.version() << 2 | (hasDigest ? 2 : 0) | (results.isWhole() ? 1 : 0);
+    long basis = results.version() << 2 | (hasDigest ? 2 : 0) | (results.isComplete() ? 1 : 0);
     long state = RollingHash.mix(hash.value() ^ results.value());
     return new StateHash(slot, basis, RollingHash.mix(state ^ digest));
   }

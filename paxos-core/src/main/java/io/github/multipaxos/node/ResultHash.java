@@ -35,9 +35,9 @@ final class ResultHash {
    * The maximum number of elements hashed. For a longer list, only the size and the first elements
    * are hashed; for a larger set or map, only the size.
    */
-  private static final int MOST_ELEMENTS = 16;
+  private static final int MAX_ELEMENTS = 16;
 
-  private static final int MOST_LEVELS = 4;
+  private static final int MAX_DEPTH = 4;
 
   /** The hash of null and of values nested too deeply; unlikely to collide with other hashes. */
   private static final long ABSENT = 0x6E756C6C;
@@ -60,7 +60,7 @@ final class ResultHash {
   /** Returns the hash of a result; 0 for one that cannot be compared between processes. */
   static long of(@Nullable Object result) {
     try {
-      return hash(result, MOST_LEVELS);
+      return hash(result, MAX_DEPTH);
     } catch (ReflectiveOperationException | RuntimeException e) { // thrown by the result's own code
       return 0;
     }
@@ -107,7 +107,7 @@ final class ResultHash {
   private static long hashArray(Object array, int levels) throws ReflectiveOperationException {
     int length = Array.getLength(array);
     long hash = length;
-    for (int i = 0; i < Math.min(length, MOST_ELEMENTS); i++) {
+    for (int i = 0; i < Math.min(length, MAX_ELEMENTS); i++) {
       hash = 31 * hash + hash(Array.get(array, i), levels - 1);
     }
     return hash;
@@ -117,7 +117,7 @@ final class ResultHash {
       throws ReflectiveOperationException {
     long hash = values.size();
     Iterator<?> each = values.iterator();
-    for (int i = 0; i < MOST_ELEMENTS && each.hasNext(); i++) {
+    for (int i = 0; i < MAX_ELEMENTS && each.hasNext(); i++) {
       hash = 31 * hash + hash(each.next(), levels - 1);
     }
     return hash;
@@ -127,7 +127,7 @@ final class ResultHash {
   private static long hashInAnyOrder(Set<?> values, int levels)
       throws ReflectiveOperationException {
     long hash = values.size();
-    if (hash <= MOST_ELEMENTS) {
+    if (hash <= MAX_ELEMENTS) {
       for (Object value : values) {
         hash += RollingHash.mix(hash(value, levels - 1));
       }
@@ -137,7 +137,7 @@ final class ResultHash {
 
   private static long hashMap(Map<?, ?> map, int levels) throws ReflectiveOperationException {
     long hash = map.size();
-    if (hash <= MOST_ELEMENTS) {
+    if (hash <= MAX_ELEMENTS) {
       for (Map.Entry<?, ?> entry : map.entrySet()) {
         long value = hash(entry.getValue(), levels - 1);
         hash += RollingHash.mix(31 * hash(entry.getKey(), levels - 1) + value);

@@ -22,7 +22,7 @@ final class Routes {
 
   private final NodeId self;
   private final Membership membership;
-  private final int silentTicks;
+  private final int linkTimeoutTicks;
   private final SortedMap<NodeId, Neighbour> neighbours = new TreeMap<>();
   private volatile SortedMap<NodeId, Route> routes = Collections.emptySortedMap();
   private volatile long tick;
@@ -43,20 +43,20 @@ final class Routes {
 
   /** The latest reachability report of another member, and the time of the last message from it. */
   private static final class Neighbour {
-    private volatile long heardTick = NEVER;
-    private volatile Reachability told = Reachability.NONE;
+    private volatile long lastContactTick = NEVER;
+    private volatile Reachability advertised = Reachability.NONE;
   }
 
   /**
    * Creates a table without routes.
    *
-   * @param silentTicks after how many ticks without a message the link with a member counts as
+   * @param linkTimeoutTicks after how many ticks without a message the link with a member counts as
    *     broken
    */
-  Routes(NodeId self, Membership membership, int silentTicks) {
+  Routes(NodeId self, Membership membership, int linkTimeoutTicks) {
     this.self = self;
     this.membership = membership;
-    this.silentTicks = silentTicks;
+    this.linkTimeoutTicks = linkTimeoutTicks;
     for (NodeId member : membership.all()) {
       if (!member.equals(self)) {
         neighbours.put(member, new Neighbour());
@@ -65,19 +65,19 @@ final class Routes {
   }
 
   /** Records that a message came from a member over the direct link. */
-  void onHeard(NodeId from) {
+  void onContact(NodeId from) {
     Neighbour neighbour = neighbours.get(from);
     long now = tick;
-    if (neighbour != null && neighbour.heardTick != now) { // a write costs more than a read
-      neighbour.heardTick = now;
+    if (neighbour != null && neighbour.lastContactTick != now) { // a write costs more than a read
+      neighbour.lastContactTick = now;
     }
   }
 
   /** Stores the report of a member about the members that it reaches. */
-  void onTold(NodeId from, Reachability told) {
+  void onAdvertisement(NodeId from, Reachability advertised) {
     Neighbour neighbour = neighbours.get(from);
     if (neighbour != null) {
-      neighbour.told = told;
+      neighbour.advertised = advertised;
     }
   }
 
@@ -85,7 +85,7 @@ final class Routes {
   void onLost(NodeId member) {
     Neighbour neighbour = neighbours.get(member);
     if (neighbour != null) {
-      neighbour.heardTick = NEVER;
+      neighbour.lastContactTick = NEVER;
     }
   }
 
@@ -97,26 +97,30 @@ final class Routes {
   /** Computes the current routes, and returns the report for the other members. */
   Reachability update(long now) {
     tick = now;
-    SortedSet<NodeId> heard = new TreeSet<>();
+    SortedSet<NodeId> receivesFrom = new TreeSet<>();
     SortedMap<NodeId, Route> found = new TreeMap<>();
     neighbours.forEach(
         (member, neighbour) -> {
-          if (now - neighbour.heardTick < silentTicks) {
-            heard.add(member);
-            if (neighbour.told.heard().contains(self)) {
+          if (now - neighbour.lastContactTick < linkTimeoutTicks) {
+            receivesFrom.add(member);
+            if (neighbour.advertised.receivesFrom().contains(self)) {
               found.put(member, new Route(member, 1));
             }
           }
         });
     SortedSet<NodeId> direct = new TreeSet<>(found.keySet());
     for (NodeId via : direct) {
-      neighbours.get(via).told.hops().forEach((to, hops) -> consider(found, to, via, hops + 1));
+      neighbours
+          .get(via)
+          .advertised
+          .hops()
+          .forEach((to, hops) -> consider(found, to, via, hops + 1));
     }
     routes = found;
     isolated = findIsolated(direct, new TreeSet<>(found.keySet()));
     SortedMap<NodeId, Integer> hops = new TreeMap<>();
     found.forEach((to, route) -> hops.put(to, route.hops));
-    return new Reachability(heard, hops);
+    return new Reachability(receivesFrom, hops);
   }
 
   /**
@@ -146,7 +150,7 @@ final class Routes {
         it ->
             membership.mayLead(it)
                 && direct.contains(it)
-                && isQuorum(it, neighbours.get(it).told.direct()));
+                && isQuorum(it, neighbours.get(it).advertised.direct()));
     boolean hasBetterNeighbour = isolated.size() < reached.size();
     if (hasBetterNeighbour && !isQuorum(self, direct)) {
       isolated.add(self);

@@ -20,7 +20,7 @@ final class SnapshotSchedule {
    * The minimum number of slots between two calls of {@code storedBytes}, which searches an index
    * of the log.
    */
-  private static final int SLOTS_BETWEEN_QUESTIONS = 16;
+  private static final int MIN_SIZE_CHECK_INTERVAL = 16;
 
   /** The maximum space that a log is expected to use for a slot, in addition to its decree. */
   private static final int SLOT_OVERHEAD_BYTES = 1 << 15;
@@ -36,8 +36,8 @@ final class SnapshotSchedule {
   private long dueBytes; // the next snapshot is due when bytes reaches this value
   private long slotBefore; // lastSlot and bytes when the last snapshot was begun
   private long bytesBefore;
-  private long askedSlot; // the slot at which the log was last queried
-  private volatile @Nullable CompletableFuture<Long> asked;
+  private long sizeCheckSlot; // the slot at which the log was last queried
+  private volatile @Nullable CompletableFuture<Long> requested;
   private @Nullable RejectedException closed; // guarded by this
 
   /**
@@ -56,14 +56,14 @@ final class SnapshotSchedule {
   }
 
   /** Requests a snapshot. All requests made before it starts are served by the same snapshot. */
-  synchronized CompletableFuture<Long> ask() {
+  synchronized CompletableFuture<Long> request() {
     if (closed != null) {
       return CompletableFuture.failedFuture(closed);
     }
-    CompletableFuture<Long> waiting = asked;
+    CompletableFuture<Long> waiting = requested;
     if (waiting == null) {
       waiting = new CompletableFuture<>();
-      asked = waiting;
+      requested = waiting;
     }
     return waiting.copy();
   }
@@ -79,8 +79,8 @@ final class SnapshotSchedule {
       onFailed();
     }
     bytes += decreeBytes;
-    if (everyBytes > 0 && slot - askedSlot >= slotsBetweenQuestions()) {
-      askedSlot = slot;
+    if (everyBytes > 0 && slot - sizeCheckSlot >= sizeCheckInterval()) {
+      sizeCheckSlot = slot;
       long stored = storedBytes.applyAsLong(lastSlot + 1, slot);
       bytes = stored > 0 ? stored : bytes;
     }
@@ -97,8 +97,8 @@ final class SnapshotSchedule {
     dueBytes = Math.max(everyBytes, bytes + everyBytes / RETRIES_PER_LIMIT);
   }
 
-  private long slotsBetweenQuestions() {
-    return Math.max(SLOTS_BETWEEN_QUESTIONS, (dueBytes - bytes) / SLOT_OVERHEAD_BYTES);
+  private long sizeCheckInterval() {
+    return Math.max(MIN_SIZE_CHECK_INTERVAL, (dueBytes - bytes) / SLOT_OVERHEAD_BYTES);
   }
 
   /** Restarts the count at the slot of a snapshot that was fetched from a peer. */
@@ -112,7 +112,7 @@ final class SnapshotSchedule {
 
   /** Returns whether a snapshot should be taken now. */
   boolean isDue() {
-    return (asked != null || (everyBytes > 0 && bytes >= dueBytes)) && writing.isDone();
+    return (requested != null || (everyBytes > 0 && bytes >= dueBytes)) && writing.isDone();
   }
 
   /**
@@ -145,8 +145,8 @@ final class SnapshotSchedule {
   }
 
   private synchronized CompletableFuture<Long> take() {
-    CompletableFuture<Long> waiting = asked;
-    asked = null;
+    CompletableFuture<Long> waiting = requested;
+    requested = null;
     return waiting == null ? new CompletableFuture<>() : waiting;
   }
 

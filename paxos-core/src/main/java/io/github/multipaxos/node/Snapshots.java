@@ -46,7 +46,7 @@ import org.slf4j.Logger;
 final class Snapshots {
 
   private static final Logger LOG = AsyncLogger.of("io.github.multipaxos.node");
-  private static final int KEPT = 2;
+  private static final int RETAINED = 2;
   private static final int BUFFER_BYTES = 64 << 10;
 
   /**
@@ -54,7 +54,7 @@ final class Snapshots {
    * the transfer had been running for longer than this, its duration is used instead: the peer may
    * be restarting, and will need the rest of the same snapshot.
    */
-  private static final long LEAST_PIN_NANOS = 10_000_000_000L;
+  private static final long MIN_PIN_NANOS = 10_000_000_000L;
 
   private final SnapshotStore store;
   private final Transport transport;
@@ -89,8 +89,8 @@ final class Snapshots {
      * Returns whether the peer has requested no part for so long that the snapshot need not be kept
      * for it.
      */
-    boolean isOver(long nanos) {
-      return nanos - lastNanos >= Math.max(LEAST_PIN_NANOS, lastNanos - firstNanos);
+    boolean isExpired(long nanos) {
+      return nanos - lastNanos >= Math.max(MIN_PIN_NANOS, lastNanos - firstNanos);
     }
   }
 
@@ -230,7 +230,7 @@ final class Snapshots {
         () -> {
           try (InputStream in =
               store.open(snapshot).orElseThrow(() -> new IOException("damaged"))) {
-            if (history.isThatOf(snapshot, Checkpoint.readFrom(new DataInputStream(in)))) {
+            if (history.matches(snapshot, Checkpoint.readFrom(new DataInputStream(in)))) {
               LOG.info("keeps snapshot slot={} bytes={}", snapshot.slot(), snapshot.bytes());
               newest = snapshot;
               // Slots that have not been applied yet must stay in the log.
@@ -261,10 +261,10 @@ final class Snapshots {
    */
   private long retain() throws IOException {
     List<SnapshotId> all = readable();
-    pins.values().removeIf(pin -> pin.isOver(ticks.nanos()));
+    pins.values().removeIf(pin -> pin.isExpired(ticks.nanos()));
     Set<SnapshotId> pinned = pins.values().stream().map(Pin::snapshot).collect(toSet());
-    long compactThrough = all.size() < KEPT ? 0 : all.get(KEPT - 1).slot();
-    for (int i = KEPT; i < all.size(); i++) {
+    long compactThrough = all.size() < RETAINED ? 0 : all.get(RETAINED - 1).slot();
+    for (int i = RETAINED; i < all.size(); i++) {
       if (pinned.contains(all.get(i))) {
         compactThrough = all.get(i).slot(); // the peer will need the log after this slot
       } else {
@@ -298,14 +298,14 @@ final class Snapshots {
    * Sends a part of a snapshot to a peer (rule L9). If the snapshot cannot be read, the peer is
    * told that there is none; the node continues, because its log is not affected.
    */
-  private void sendPart(StorageTask.SendPart asked) {
+  private void sendPart(StorageTask.SendPart request) {
     try {
-      SnapshotPart part = partFor(asked);
-      pin(part.snapshot(), asked.to());
-      transport.send(asked.to(), part);
+      SnapshotPart part = partFor(request);
+      pin(part.snapshot(), request.to());
+      transport.send(request.to(), part);
     } catch (IOException | RuntimeException e) {
-      LOG.warn("cannot send a snapshot to={} slot={} cause={}", asked.to(), asked.slot(), e, e);
-      transport.send(asked.to(), new SnapshotPart(SnapshotId.NONE, 0, Bytes.EMPTY));
+      LOG.warn("cannot send a snapshot to={} slot={} cause={}", request.to(), request.slot(), e, e);
+      transport.send(request.to(), new SnapshotPart(SnapshotId.NONE, 0, Bytes.EMPTY));
     }
     transport.flush();
   }
@@ -317,13 +317,13 @@ final class Snapshots {
     pins.put(peer, new Pin(snapshot, isSame ? pin.firstNanos() : now, now));
   }
 
-  private SnapshotPart partFor(StorageTask.SendPart asked) throws IOException {
+  private SnapshotPart partFor(StorageTask.SendPart request) throws IOException {
     List<SnapshotId> all = readable();
     for (SnapshotId snapshot : all) {
-      if (snapshot.slot() == asked.slot() && asked.offset() < snapshot.bytes()) {
-        Optional<Bytes> part = store.read(snapshot, asked.offset(), partBytes);
+      if (snapshot.slot() == request.slot() && request.offset() < snapshot.bytes()) {
+        Optional<Bytes> part = store.read(snapshot, request.offset(), partBytes);
         if (part.isPresent()) {
-          return new SnapshotPart(snapshot, asked.offset(), part.get());
+          return new SnapshotPart(snapshot, request.offset(), part.get());
         }
       }
     }
@@ -347,20 +347,21 @@ final class Snapshots {
     return store.incompleteDownload();
   }
 
-  private void storePart(StorageTask.StorePart asked) {
+  private void storePart(StorageTask.StorePart request) {
     long bytes = 0;
     boolean isFailed = true;
     ClusterConfiguration configuration = ClusterConfiguration.UNKNOWN;
     try {
-      bytes = store.assemble(asked.snapshot(), asked.offset(), asked.part());
-      if (bytes == asked.snapshot().bytes()) {
-        configuration = configurationOf(asked.snapshot());
+      bytes = store.assemble(request.snapshot(), request.offset(), request.part());
+      if (bytes == request.snapshot().bytes()) {
+        configuration = configurationOf(request.snapshot());
       }
-      isFailed = bytes == 0 && asked.part().size() > 0;
+      isFailed = bytes == 0 && request.part().size() > 0;
     } catch (IOException | RuntimeException e) {
-      LOG.warn("cannot store a part of a snapshot slot={} cause={}", asked.snapshot().slot(), e, e);
+      LOG.warn(
+          "cannot store a part of a snapshot slot={} cause={}", request.snapshot().slot(), e, e);
     } finally { // even after a failure: the protocol waits for this event to continue
-      inbox.accept(new Event.PartStored(asked.snapshot(), bytes, isFailed, configuration));
+      inbox.accept(new Event.PartStored(request.snapshot(), bytes, isFailed, configuration));
     }
   }
 

@@ -17,7 +17,7 @@ final class StartedMachines {
   private static final ReferenceQueue<Object> COLLECTED = new ReferenceQueue<>();
 
   /** Maps each started state machine to whether its state may have been changed. */
-  private static final Map<Identity, Boolean> STARTED = new ConcurrentHashMap<>();
+  private static final Map<MachineKey, Boolean> STARTED = new ConcurrentHashMap<>();
 
   private StartedMachines() {}
 
@@ -25,10 +25,10 @@ final class StartedMachines {
    * A weak reference that equals another one if both refer to the same object, whatever the
    * object's own {@code equals} says.
    */
-  private static final class Identity extends WeakReference<Object> {
+  private static final class MachineKey extends WeakReference<Object> {
     private final int hash;
 
-    private Identity(StateMachine<?, ?> machine) {
+    private MachineKey(StateMachine<?, ?> machine) {
       super(machine.innermost(), COLLECTED);
       this.hash = System.identityHashCode(machine.innermost());
     }
@@ -36,7 +36,7 @@ final class StartedMachines {
     @Override
     public boolean equals(Object other) {
       return this == other
-          || other instanceof Identity that && get() != null && get() == that.get();
+          || other instanceof MachineKey that && get() != null && get() == that.get();
     }
 
     @Override
@@ -54,7 +54,7 @@ final class StartedMachines {
     for (Reference<?> old = COLLECTED.poll(); old != null; old = COLLECTED.poll()) {
       STARTED.remove(old);
     }
-    if (STARTED.putIfAbsent(new Identity(machine), false) != null) {
+    if (STARTED.putIfAbsent(new MachineKey(machine), false) != null) {
       throw new IllegalStateException(
           "this "
               + machine.innermost().getClass().getName()
@@ -65,7 +65,7 @@ final class StartedMachines {
 
   /** Marks a state machine as possibly modified, so that it cannot be reused if the start fails. */
   static void touch(StateMachine<?, ?> machine) {
-    STARTED.replace(new Identity(machine), true);
+    STARTED.replace(new MachineKey(machine), true);
   }
 
   /**
@@ -73,6 +73,6 @@ final class StartedMachines {
    * been changed.
    */
   static void removeUntouched(StateMachine<?, ?> machine) {
-    STARTED.remove(new Identity(machine), false);
+    STARTED.remove(new MachineKey(machine), false);
   }
 }

@@ -10,7 +10,7 @@ import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.model.Role;
 import io.github.multipaxos.model.SnapshotId;
 import io.github.multipaxos.model.Versions;
-import io.github.multipaxos.protocol.Replica;
+import io.github.multipaxos.protocol.ProtocolCore;
 import io.github.multipaxos.protocol.ReplicationProgress;
 import io.github.multipaxos.spi.Transport;
 import java.util.Collection;
@@ -97,44 +97,43 @@ final class StatusView {
   }
 
   /** Updates the view after a turn. Called by the protocol thread. */
-  void look(Replica replica) {
+  void update(ProtocolCore core) {
     View before = view;
-    Role role = replica.role();
+    Role role = core.role();
     boolean isSameLeadership =
         before.role == role
-            && before.leader.equals(replica.leader())
-            && before.promised.equals(replica.promised());
-    Optional<SnapshotTransfer> transfer = transferOf(replica);
+            && before.leader.equals(core.leader())
+            && before.promised.equals(core.promised());
+    Optional<SnapshotTransfer> transfer = transferOf(core);
     if (isSameLeadership
-        && before.chosenThrough == replica.chosenThrough()
+        && before.chosenThrough == core.chosenThrough()
         && before.transfer.equals(transfer)) {
       return;
     }
-    view = new View(role, replica.leader(), replica.promised(), replica.chosenThrough(), transfer);
+    view = new View(role, core.leader(), core.promised(), core.chosenThrough(), transfer);
     if (before.role != role) {
-      Ballot ballot = role == Role.FOLLOWER ? replica.leader() : view.ballot();
+      Ballot ballot = role == Role.FOLLOWER ? core.leader() : view.ballot();
       listener.accept(new NodeEvent.RoleChanged(role, ballot));
     }
-    if (!before.leader.equals(replica.leader())) {
+    if (!before.leader.equals(core.leader())) {
       progressTick = Long.MIN_VALUE; // a new leader may know of many more slots
       listener.accept(new NodeEvent.LeaderChanged(view.leaderNode(), view.ballot()));
     }
   }
 
   /** Updates the progress of the members, if that is due. Called by the protocol thread. */
-  void lookAtProgress(Replica replica, long tick) {
+  void updateProgress(ProtocolCore core, long tick) {
     if (tick >= progressTick) {
       progressTick = tick + PROGRESS_TICKS;
-      progress = replica.progress();
+      progress = core.progress();
     }
   }
 
-  private static Optional<SnapshotTransfer> transferOf(Replica replica) {
-    SnapshotId fetching = replica.fetching();
+  private static Optional<SnapshotTransfer> transferOf(ProtocolCore core) {
+    SnapshotId fetching = core.fetching();
     return fetching.isNone()
         ? Optional.empty()
-        : Optional.of(
-            new SnapshotTransfer(fetching.slot(), replica.fetchedBytes(), fetching.bytes()));
+        : Optional.of(new SnapshotTransfer(fetching.slot(), core.fetchedBytes(), fetching.bytes()));
   }
 
   /** Reports the node as stopped from now on, whatever the last state of the replica was. */

@@ -2,7 +2,7 @@ package io.github.multipaxos.node;
 
 import io.github.multipaxos.protocol.Effects;
 import io.github.multipaxos.protocol.Event;
-import io.github.multipaxos.protocol.Replica;
+import io.github.multipaxos.protocol.ProtocolCore;
 import java.util.List;
 
 /** Observes the steps of a replica, on the protocol thread. Must not block. */
@@ -10,5 +10,5 @@ import java.util.List;
 public interface StepObserver {
 
   /** Handles a step whose effects have been carried out. */
-  void onStep(Replica replica, List<Event> events, Effects effects);
+  void onStep(ProtocolCore core, List<Event> events, Effects effects);
 }

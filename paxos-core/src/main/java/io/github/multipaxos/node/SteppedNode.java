@@ -58,7 +58,7 @@ public final class SteppedNode<C, R> {
                 new FailStop(),
                 reader,
                 reader,
-                settings.listener()::happened,
+                settings.listener()::onEvent,
                 observer,
                 appliesInline));
     parts.ticks().start();
@@ -96,21 +96,22 @@ public final class SteppedNode<C, R> {
   }
 
   /**
-   * Returns whether the inbox has events, so that {@link #turn} would process more than the tick.
+   * Returns whether the inbox has events, so that {@link #runOnce} would process more than the
+   * tick.
    */
   public boolean hasEvents() {
     return parts.protocol().hasEvents();
   }
 
   /** Runs one turn of the protocol with the current tick and the events in the inbox. */
-  public void turn() {
-    parts.protocol().turn();
+  public void runOnce() {
+    parts.protocol().runOnce();
   }
 
   /** Runs one turn of the applier. Returns false if there was nothing that could be done. */
   public boolean apply() {
     try {
-      return parts.applier().turn();
+      return parts.applier().runOnce();
     } catch (StateMachineFailure e) {
       parts.failStop().fail(e.getMessage(), e.getCause());
     } catch (IOException e) {
@@ -125,7 +126,7 @@ public final class SteppedNode<C, R> {
   }
 
   /** Fails the operations whose deadline has passed, as the watchdog thread does. */
-  public void watch() {
+  public void failOverdue() {
     parts.clientOperations().failOverdue();
   }
 
@@ -169,7 +170,7 @@ public final class SteppedNode<C, R> {
   }
 
   /** Simulates a crash of the process: fails all operations in flight, and closes nothing. */
-  public void die(String why) {
+  public void crash(String why) {
     parts.clientOperations().failAll(why);
     parts.epochs().close(why);
   }

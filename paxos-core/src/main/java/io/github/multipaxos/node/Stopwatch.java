@@ -124,7 +124,7 @@ final class Stopwatch implements DurableLog.SyncListener {
    * Begins to measure how long a chosen slot waits for the state machine. Samples one slot at a
    * time, so that a backlog needs no memory. Called by the protocol thread.
    */
-  void onChosen(List<Effects.Chosen> chosen) {
+  void onChosen(List<Effects.ChosenDecree> chosen) {
     if (waiting == null && !chosen.isEmpty() && !receivers.isEmpty()) {
       waiting = new WaitingSlot(chosen.get(0).slot(), time.nanos());
     }

@@ -58,7 +58,7 @@ public final class ThreadedNode<C, R> implements AutoCloseable {
     EventPublisher publisher = new EventPublisher(settings.listener(), failStop);
     PendingTransfer transfer = new PendingTransfer();
     FlightJournal journal = new FlightJournal(new FlightRecording(settings));
-    Environment outside =
+    Environment environment =
         new Environment(
             failStop,
             reader,
@@ -66,20 +66,20 @@ public final class ThreadedNode<C, R> implements AutoCloseable {
             event -> { // on the protocol thread or a thread of the transport
               NodeLog.write(event);
               publisher.publish(event);
-              transfer.look(event);
-              journal.look(event);
+              transfer.observe(event);
+              journal.observe(event);
             },
-            (replica, inputs, effects) ->
+            (core, inputs, effects) ->
                 effects
                     .notices()
                     .forEach(
                         notice -> {
                           NodeLog.write(notice);
-                          transfer.look(notice);
-                          journal.look(notice);
+                          transfer.observe(notice);
+                          journal.observe(notice);
                         }),
             () -> true);
-    NodeParts<C, R> parts = open(settings, outside);
+    NodeParts<C, R> parts = open(settings, environment);
     NodeThreads threads =
         new NodeThreads(new NodeThreads.Parts(parts, transfer, publisher, reader, writer));
     parts.ticks().start();
@@ -87,12 +87,12 @@ public final class ThreadedNode<C, R> implements AutoCloseable {
     return new ThreadedNode<>(parts, transfer, threads, publisher);
   }
 
-  private static <C, R> NodeParts<C, R> open(NodeSettings<C, R> settings, Environment outside)
+  private static <C, R> NodeParts<C, R> open(NodeSettings<C, R> settings, Environment environment)
       throws IOException {
     try {
-      return NodeParts.open(settings, outside);
+      return NodeParts.open(settings, environment);
     } catch (IOException | RuntimeException e) {
-      AsyncLogger.flush(NodeThreads.LAST_LINES);
+      AsyncLogger.flush(NodeThreads.LOG_FLUSH_TIMEOUT);
       throw e;
     }
   }
@@ -111,7 +111,7 @@ public final class ThreadedNode<C, R> implements AutoCloseable {
   /** Proposes a command; see {@code PaxosNode}. */
   public CompletableFuture<R> propose(C command, Duration timeout) {
     ClientOperations<C, R> operations = parts.clientOperations();
-    FlightEvents.Operation event = operations.stopwatch().recording().proposal();
+    FlightEvents.OperationEvent event = operations.stopwatch().recording().proposal();
     return recorded(event, operations.propose(command, timeout));
   }
 
@@ -119,13 +119,13 @@ public final class ThreadedNode<C, R> implements AutoCloseable {
   public <T> CompletableFuture<T> read(
       Consistency consistency, Function<Moment, T> query, Duration timeout) {
     ClientOperations<C, R> operations = parts.clientOperations();
-    FlightEvents.Operation event = operations.stopwatch().recording().read();
+    FlightEvents.OperationEvent event = operations.stopwatch().recording().read();
     return recorded(
         event, operations.read(consistency, query, timeout, parts.applier()::submitLocal));
   }
 
   private static <T> CompletableFuture<T> recorded(
-      FlightEvents.@Nullable Operation event, CompletableFuture<T> future) {
+      FlightEvents.@Nullable OperationEvent event, CompletableFuture<T> future) {
     if (event != null) {
       event.endWith(future);
     }
@@ -162,10 +162,10 @@ public final class ThreadedNode<C, R> implements AutoCloseable {
     parts.inbox().put(new Event.TransferLeadership(target));
     return NodeFuture.of(future, parts.clientOperations().userCode())
         .orTimeout(parts.settings().config().operationTimeout().toNanos(), TimeUnit.NANOSECONDS)
-        .exceptionallyCompose(e -> CompletableFuture.failedFuture(notTakenOver(target, e)));
+        .exceptionallyCompose(e -> CompletableFuture.failedFuture(transferFailure(target, e)));
   }
 
-  private static Throwable notTakenOver(NodeId target, Throwable cause) {
+  private static Throwable transferFailure(NodeId target, Throwable cause) {
     return cause instanceof TimeoutException
         ? new RejectedException(
             Reason.DEADLINE,
@@ -217,13 +217,14 @@ public final class ThreadedNode<C, R> implements AutoCloseable {
    * Takes a snapshot after a linearizable read, so that it contains every command whose result was
    * returned before this call.
    */
-  private <T> CompletableFuture<T> backup(BackupTask.Receiver<T> receiver) {
+  private <T> CompletableFuture<T> backup(BackupTask.BackupConsumer<T> receiver) {
     return read(Consistency.LINEARIZABLE, at -> at, parts.settings().config().operationTimeout())
         .thenCompose(at -> snapshot())
-        .thenCompose(slot -> pass(slot, receiver));
+        .thenCompose(slot -> startBackupTask(slot, receiver));
   }
 
-  private <T> CompletableFuture<T> pass(long slot, BackupTask.Receiver<T> receiver) {
+  private <T> CompletableFuture<T> startBackupTask(
+      long slot, BackupTask.BackupConsumer<T> receiver) {
     CompletableFuture<T> result = new CompletableFuture<>();
     BackupTask<T> task =
         new BackupTask<>(

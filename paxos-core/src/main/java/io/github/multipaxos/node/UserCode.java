@@ -16,12 +16,12 @@ final class UserCode {
   private final Activity queries = new Activity();
   private final Activity callbacks = new Activity();
   private final Activity snapshots = new Activity();
-  private final Activity turns = new Activity();
+  private final Activity iterations = new Activity();
 
   /** The stack trace of the first proposal made inside the state machine or a query. */
   private final AtomicReference<@Nullable Throwable> proposedInside = new AtomicReference<>();
 
-  private boolean hasToldProposedInside; // used only by the watchdog thread
+  private boolean hasReportedProposedInside; // used only by the watchdog thread
 
   UserCode(NodeSettings<?, ?> node) {
     this.node = node;
@@ -51,13 +51,13 @@ final class UserCode {
   }
 
   /** Returns the activity that tracks protocol turns, which also run callbacks. */
-  Activity turns() {
-    return turns;
+  Activity iterations() {
+    return iterations;
   }
 
   /** Returns whether the node needs the calling thread to complete its futures. */
   boolean isOnNodeThread() {
-    return turns.isCurrent()
+    return iterations.isCurrent()
         || Thread.currentThread() instanceof NodeThread thread && thread.isOf(node);
   }
 
@@ -78,8 +78,8 @@ final class UserCode {
    * machine or a query; null if there is none.
    */
   @Nullable Throwable takeProposedInside() {
-    Throwable first = hasToldProposedInside ? null : proposedInside.get();
-    hasToldProposedInside |= first != null;
+    Throwable first = hasReportedProposedInside ? null : proposedInside.get();
+    hasReportedProposedInside |= first != null;
     return first;
   }
 

@@ -62,7 +62,7 @@ final class UserCodeWatch {
             new Stall(userCode.queries(), () -> "a query has been running", nanos),
             new Stall(userCode.callbacks(), () -> "a callback of a result has been running", nanos),
             new Stall(
-                userCode.turns(),
+                userCode.iterations(),
                 () -> "a callback or the disk has held up the protocol thread",
                 nanos),
             new Stall(
@@ -73,13 +73,13 @@ final class UserCodeWatch {
   }
 
   /** Checks once for blocked threads. Called about ten times a second. */
-  void look() {
+  void check() {
     Throwable proposedInside = userCode.takeProposedInside();
     if (proposedInside != null) {
       log.accept(ClientOperations.PROPOSED_INSIDE, proposedInside);
     }
     for (Stall stall : stalls) {
-      if (stall.look(log)) {
+      if (stall.check(log)) {
         return; // this also explains why the protocol thread is blocked
       }
     }
@@ -94,7 +94,7 @@ final class UserCodeWatch {
     private final int firstReport;
     private long changes;
     private long sinceNanos;
-    private int looks;
+    private int checks;
     private int nextReport;
 
     Stall(Activity activity, Supplier<String> what, LongSupplier nanos) {
@@ -109,18 +109,18 @@ final class UserCodeWatch {
     }
 
     /** Returns whether the current call is stalled, and logs the stall at increasing intervals. */
-    boolean look(BiConsumer<String, Throwable> log) {
+    boolean check(BiConsumer<String, Throwable> log) {
       long now = activity.changes();
       if (now != changes || now % 2 == 0) {
         changes = now;
         sinceNanos = nanos.getAsLong();
-        looks = 0;
+        checks = 0;
         nextReport = firstReport;
         return false;
       }
-      looks++;
+      checks++;
       @Nullable Thread worker = activity.worker();
-      if (looks >= nextReport && worker != null) {
+      if (checks >= nextReport && worker != null) {
         nextReport *= 2;
         String seconds = String.format("%.1f", (nanos.getAsLong() - sinceNanos) / 1e9);
         Throwable stack = new Throwable("stack trace of " + worker.getName());
@@ -128,7 +128,7 @@ final class UserCodeWatch {
         String advice = isWaitingForFuture(stack) ? WAITS_FOR_FUTURE : "";
         log.accept(what.get() + " for " + seconds + " seconds" + advice, stack);
       }
-      return looks >= firstReport;
+      return checks >= firstReport;
     }
 
     /** Returns whether the thread is in a call such as {@code CompletableFuture.join}. */

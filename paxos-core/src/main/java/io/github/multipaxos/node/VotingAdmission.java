@@ -42,7 +42,7 @@ final class VotingAdmission {
     if (!isAdmitted && !isJoining) {
       awaited.addAll(members.ids());
       awaited.remove(self.node());
-      show();
+      publish();
       LOG.info(
           "waiting for peers to confirm the new data directory before voting missing={}", view);
     }
@@ -93,19 +93,19 @@ final class VotingAdmission {
       return;
     }
     if (!awaited.isEmpty()) {
-      show();
+      publish();
       LOG.info("new data directory confirmed by={} still missing={}", peer, view);
       return;
     }
     memory.admit(
         () -> {
-          show();
+          publish();
           LOG.info("new data directory confirmed by every other member, this node votes now");
           whenAdmitted.run();
         });
   }
 
-  private synchronized void show() {
+  private synchronized void publish() {
     view = Collections.unmodifiableSortedSet(new TreeSet<>(awaited));
   }
 

@@ -12,28 +12,28 @@ final class Watchdog implements Runnable {
   private static final long PERIOD_NANOS = 100_000_000;
 
   private final FailStop failStop;
-  private final List<Runnable> duties;
-  private final Runnable takeDown;
+  private final List<Runnable> checks;
+  private final Runnable shutDown;
   private volatile boolean isClosed;
 
-  Watchdog(FailStop failStop, List<Runnable> duties, Runnable takeDown) {
+  Watchdog(FailStop failStop, List<Runnable> checks, Runnable shutDown) {
     this.failStop = failStop;
-    this.duties = List.copyOf(duties);
-    this.takeDown = takeDown;
+    this.checks = List.copyOf(checks);
+    this.shutDown = shutDown;
   }
 
   @Override
   public void run() {
     while (!isClosed && !failStop.hasFailed()) {
       LockSupport.parkNanos(this, PERIOD_NANOS);
-      doDuties();
+      runChecks();
     }
-    takeDown.run();
+    shutDown.run();
   }
 
-  private void doDuties() {
+  private void runChecks() {
     try {
-      duties.forEach(Runnable::run);
+      checks.forEach(Runnable::run);
     } catch (Throwable e) { // this thread must continue, because it shuts the node down
       failStop.onError("watch", e);
     }

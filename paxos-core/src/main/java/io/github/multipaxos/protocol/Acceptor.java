@@ -27,7 +27,7 @@ final class Acceptor {
   /**
    * How far a ballot's round may exceed the promised round. Correct nodes increase the round by 1.
    */
-  static final long ROUND_LEAP_LIMIT = 1L << 32;
+  static final long MAX_COUNTER_JUMP = 1L << 32;
 
   private final Outbox outbox;
   private final Clock clock;
@@ -58,7 +58,7 @@ final class Acceptor {
    * are void.
    */
   void enter(long epoch) {
-    Ballot beginning = Ballot.beginning(epoch);
+    Ballot beginning = Ballot.lowestOf(epoch);
     if (promised.isBelow(beginning)) { // otherwise it has voted in this epoch and lost records
       faultyThrough = 0;
       raise(beginning);
@@ -81,8 +81,8 @@ final class Acceptor {
    */
   boolean isPlausible(Ballot ballot) {
     boolean isLater = ballot.epoch() > promised.epoch();
-    Ballot base = isLater ? Ballot.beginning(ballot.epoch()) : promised;
-    return ballot.round() - base.round() <= ROUND_LEAP_LIMIT;
+    Ballot base = isLater ? Ballot.lowestOf(ballot.epoch()) : promised;
+    return ballot.counter() - base.counter() <= MAX_COUNTER_JUMP;
   }
 
   /**
@@ -116,7 +116,7 @@ final class Acceptor {
     SortedMap<Long, Vote> page = new TreeMap<>();
     long throughSlot = firstInLog == Long.MAX_VALUE ? firstInLog : firstInLog - 1;
     long bytes = 0;
-    for (var entry : votes.held().subMap(firstSlot, firstInLog).entrySet()) {
+    for (var entry : votes.inMemory().subMap(firstSlot, firstInLog).entrySet()) {
       bytes += entry.getValue().bytes();
       if (!page.isEmpty() && bytes > pageBytes) {
         throughSlot = page.lastKey();
@@ -134,9 +134,9 @@ final class Acceptor {
    * the candidate will repeat its request, and be refused.
    */
   void onVotesRead(Event.VotesRead read, long chosenThrough, long firstRetained) {
-    Ballot asked = read.prepare().ballot();
+    Ballot requested = read.prepare().ballot();
     long firstSlot = read.firstSlot();
-    if (!asked.equals(promised)) {
+    if (!requested.equals(promised)) {
       return;
     }
     Ballot voted = firstSlot <= chosenThrough ? null : votes.inLog().get(firstSlot);
@@ -153,11 +153,11 @@ final class Acceptor {
       page.put(slot++, vote);
     }
     if (page.isEmpty()) {
-      if (voted.equals(asked)) {
+      if (voted.equals(requested)) {
         return; // a new vote, in this ballot: the candidate already leads
       }
       if (!read.votes().isEmpty()) {
-        lose(firstSlot);
+        markFaulty(firstSlot);
       }
     }
     long throughSlot = Math.max(firstSlot, slot - 1);
@@ -174,7 +174,7 @@ final class Acceptor {
    * Marks a slot as faulty, because the vote in the log is not this node's latest vote in that slot
    * (rule A8).
    */
-  private void lose(long slot) {
+  private void markFaulty(long slot) {
     votes.remove(slot);
     faultyThrough = Math.max(faultyThrough, slot);
   }
@@ -219,7 +219,7 @@ final class Acceptor {
       return;
     }
     if (ballot.equals(votes.ballot(accept.slot()))) { // recorded when it was first cast
-      requireSameDecree(accept.slot(), votes.held(accept.slot()), accept.decree());
+      requireSameDecree(accept.slot(), votes.inMemory(accept.slot()), accept.decree());
     } else if (isChosen) {
       raise(ballot); // rule A7: a late vote for another decree must not be the slot's latest record
     } else {
@@ -257,12 +257,12 @@ final class Acceptor {
   }
 
   /** Records the promise again, because the log is about to remove older records (rule L8). */
-  void promiseAgain() {
+  void persistPromise() {
     outbox.persist(new LogRecord.Promised(promised));
   }
 
   /** Removes the votes up to this slot, which is chosen, from memory. They stay on disk. */
-  void forgetThrough(long slot) {
+  void removeThrough(long slot) {
     votes.removeThrough(slot);
   }
 }

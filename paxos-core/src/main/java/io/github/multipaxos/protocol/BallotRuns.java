@@ -13,9 +13,9 @@ import org.jspecify.annotations.Nullable;
  */
 final class BallotRuns {
 
-  private final TreeMap<Long, Run> byFirstSlot = new TreeMap<>();
+  private final TreeMap<Long, BallotRun> byFirstSlot = new TreeMap<>();
 
-  private record Run(long throughSlot, Ballot ballot) {}
+  private record BallotRun(long throughSlot, Ballot ballot) {}
 
   /** Receives a run of consecutive slots. */
   @FunctionalInterface
@@ -36,7 +36,7 @@ final class BallotRuns {
 
   /** Returns the ballot of that slot, or null if the slot has none. */
   @Nullable Ballot get(long slot) {
-    Map.Entry<Long, Run> run = byFirstSlot.floorEntry(slot);
+    Map.Entry<Long, BallotRun> run = byFirstSlot.floorEntry(slot);
     return run == null || run.getValue().throughSlot() < slot ? null : run.getValue().ballot();
   }
 
@@ -44,27 +44,27 @@ final class BallotRuns {
   void add(long slot, Ballot ballot) {
     long first = slot;
     long through = slot;
-    Map.Entry<Long, Run> lower = byFirstSlot.lowerEntry(slot);
-    if (lower != null && lower.getValue().equals(new Run(slot - 1, ballot))) {
+    Map.Entry<Long, BallotRun> lower = byFirstSlot.lowerEntry(slot);
+    if (lower != null && lower.getValue().equals(new BallotRun(slot - 1, ballot))) {
       first = lower.getKey();
     }
-    Run upper = byFirstSlot.get(slot + 1);
+    BallotRun upper = byFirstSlot.get(slot + 1);
     if (upper != null && upper.ballot().equals(ballot)) {
       byFirstSlot.remove(slot + 1);
       through = upper.throughSlot();
     }
-    byFirstSlot.put(first, new Run(through, ballot));
+    byFirstSlot.put(first, new BallotRun(through, ballot));
   }
 
   void remove(long slot) {
-    Map.Entry<Long, Run> entry = byFirstSlot.floorEntry(slot);
+    Map.Entry<Long, BallotRun> entry = byFirstSlot.floorEntry(slot);
     if (entry == null || entry.getValue().throughSlot() < slot) {
       return;
     }
-    Run run = entry.getValue();
+    BallotRun run = entry.getValue();
     byFirstSlot.remove(entry.getKey());
     if (entry.getKey() < slot) {
-      byFirstSlot.put(entry.getKey(), new Run(slot - 1, run.ballot()));
+      byFirstSlot.put(entry.getKey(), new BallotRun(slot - 1, run.ballot()));
     }
     if (slot < run.throughSlot()) {
       byFirstSlot.put(slot + 1, run);
@@ -72,7 +72,7 @@ final class BallotRuns {
   }
 
   void removeThrough(long slot) {
-    Map.Entry<Long, Run> last = byFirstSlot.floorEntry(slot);
+    Map.Entry<Long, BallotRun> last = byFirstSlot.floorEntry(slot);
     SortedMaps.removeThrough(byFirstSlot, slot);
     if (last != null && last.getValue().throughSlot() > slot) {
       byFirstSlot.put(slot + 1, last.getValue());
@@ -117,7 +117,7 @@ final class BallotRuns {
   void forEach(long firstSlot, long throughSlot, Visitor visitor) {
     long slot = firstFrom(firstSlot);
     while (slot <= throughSlot) {
-      Run run = byFirstSlot.floorEntry(slot).getValue();
+      BallotRun run = byFirstSlot.floorEntry(slot).getValue();
       visitor.visit(slot, Math.min(run.throughSlot(), throughSlot), run.ballot());
       Long next = byFirstSlot.higherKey(slot);
       slot = next == null ? Long.MAX_VALUE : next;

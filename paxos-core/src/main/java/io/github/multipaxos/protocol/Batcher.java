@@ -21,12 +21,12 @@ final class Batcher {
   private boolean isForwardedFirst;
 
   /** A batch being filled. */
-  private static final class Batch {
+  private static final class OpenBatch {
     private final List<Command> commands = new ArrayList<>();
     private long bytes;
   }
 
-  Batcher(ReplicaConfig config, Proposals proposals, ForwardedCommands forwardedCommands) {
+  Batcher(ProtocolConfig config, Proposals proposals, ForwardedCommands forwardedCommands) {
     this.proposals = proposals;
     this.forwardedCommands = forwardedCommands;
     this.batchBytes = config.limits().batchBytes();
@@ -35,7 +35,7 @@ final class Batcher {
 
   /** Returns the commands for this leader's next slot; empty if none are queued. */
   List<Command> forSlot(Ballot ballot, long tick) {
-    Batch batch = new Batch();
+    OpenBatch batch = new OpenBatch();
     isForwardedFirst = !isForwardedFirst;
     if (isForwardedFirst) {
       takeForwarded(batch);
@@ -54,20 +54,20 @@ final class Batcher {
    * waiting here.
    */
   List<Command> forLeader(Ballot ballot, long tick) {
-    Batch batch = new Batch();
-    if (proposals.givenBytes() < windowBytes) {
+    OpenBatch batch = new OpenBatch();
+    if (proposals.inFlightBytes() < windowBytes) {
       takeOwn(batch, ballot, tick);
     }
     return batch.commands;
   }
 
-  private void takeOwn(Batch batch, Ballot ballot, long tick) {
+  private void takeOwn(OpenBatch batch, Ballot ballot, long tick) {
     while (fits(batch, proposals.peekWaiting())) {
-      add(batch, proposals.give(ballot, tick));
+      add(batch, proposals.submit(ballot, tick));
     }
   }
 
-  private void takeForwarded(Batch batch) {
+  private void takeForwarded(OpenBatch batch) {
     Command next = forwardedCommands.peek();
     while (fits(batch, next)) {
       add(batch, next);
@@ -76,11 +76,11 @@ final class Batcher {
     }
   }
 
-  private boolean fits(Batch batch, @Nullable Command next) {
+  private boolean fits(OpenBatch batch, @Nullable Command next) {
     return next != null && (batch.commands.isEmpty() || batch.bytes + next.bytes() <= batchBytes);
   }
 
-  private static void add(Batch batch, Command command) {
+  private static void add(OpenBatch batch, Command command) {
     batch.commands.add(command);
     batch.bytes += command.bytes();
   }

@@ -30,21 +30,21 @@ final class CatchUp {
   private final int retransmitTicks;
   private final int probeTicks;
   private boolean isMember;
-  private long wantedThrough;
+  private long targetSlot;
   private NodeId source = NodeId.NOBODY;
 
   /**
-   * The source of the snapshot transfer. {@code givenFrom} is the last slot of this node's chosen
-   * prefix when the transfer began.
+   * The source of the snapshot transfer. {@code prefixAtTransferStart} is the last slot of this
+   * node's chosen prefix when the transfer began.
    */
-  private NodeId giver = NodeId.NOBODY;
+  private NodeId snapshotSource = NodeId.NOBODY;
 
-  private long givenFrom;
+  private long prefixAtTransferStart;
   private long gapSlot;
   private long gapTick;
-  private boolean isAsking;
-  private boolean isFlowing;
-  private long askedTick;
+  private boolean isInFlight;
+  private boolean skipsGracePeriod;
+  private long requestTick;
   private long probedTick;
 
   /**
@@ -52,10 +52,10 @@ final class CatchUp {
    *
    * @param settledThrough the slot up to which all slots are known to be chosen
    */
-  CatchUp(Outbox outbox, ReplicaConfig config, SnapshotFetch snapshots, long settledThrough) {
+  CatchUp(Outbox outbox, ProtocolConfig config, SnapshotFetch snapshots, long settledThrough) {
     this.outbox = outbox;
     this.snapshots = snapshots;
-    this.wantedThrough = settledThrough;
+    this.targetSlot = settledThrough;
     this.retransmitTicks = config.timing().retransmitTicks();
     this.probeTicks = 2 * config.timing().electionTicks();
     this.self = config.self();
@@ -96,8 +96,8 @@ final class CatchUp {
 
   /** Records how far a peer's chosen prefix reaches. */
   void onPrefix(NodeId peer, long chosenThrough) {
-    boolean isFurthest = chosenThrough > wantedThrough;
-    wantedThrough = Math.max(wantedThrough, chosenThrough);
+    boolean isFurthest = chosenThrough > targetSlot;
+    targetSlot = Math.max(targetSlot, chosenThrough);
     boolean isPeer = peers.contains(peer); // messages of this node to itself arrive here too
     if (isPeer && (isFurthest || source.equals(NodeId.NOBODY))) {
       source = peer;
@@ -110,7 +110,7 @@ final class CatchUp {
    */
   void onPrefixNeeded(NodeId peer, long chosenThrough) {
     onPrefix(peer, chosenThrough);
-    isFlowing = true;
+    skipsGracePeriod = true;
   }
 
   /**
@@ -120,7 +120,7 @@ final class CatchUp {
   void probe(boolean isLeaderKnown, long chosenThrough, long tick) {
     if (isLeaderKnown) {
       probedTick = tick;
-    } else if (tick - probedTick >= probeTicks && !isAsking && !peers.isEmpty()) {
+    } else if (tick - probedTick >= probeTicks && !isInFlight && !peers.isEmpty()) {
       probedTick = tick;
       rotate();
       outbox.send(source, new Fetch(chosenThrough + 1, chosenThrough + 1));
@@ -132,15 +132,15 @@ final class CatchUp {
    * gets the next request in this step. Otherwise the next peer gets the request; when all peers
    * have been asked, the next request waits for the retransmission timeout.
    *
-   * @param hasHelped whether the response has extended the prefix
+   * @param madeProgress whether the response has extended the prefix
    */
-  void onDecrees(boolean hasHelped) {
-    isAsking = false;
-    isFlowing = hasHelped;
-    if (hasHelped) {
+  void onDecrees(boolean madeProgress) {
+    isInFlight = false;
+    skipsGracePeriod = madeProgress;
+    if (madeProgress) {
       lacking.clear();
     } else if (peers.indexOf(source) == peers.size() - 1) {
-      isAsking = true; // every peer was asked: start again after the timeout
+      isInFlight = true; // every peer was asked: start again after the timeout
     } else {
       rotate();
     }
@@ -150,8 +150,8 @@ final class CatchUp {
    * Switches to the next peer, because the log of this peer no longer contains the requested slot.
    */
   void onLacking(NodeId peer) {
-    isAsking = false;
-    isFlowing = true; // ask the next peer without a grace period
+    isInFlight = false;
+    skipsGracePeriod = true; // ask the next peer without a grace period
     lacking.add(peer);
     rotate();
   }
@@ -162,20 +162,20 @@ final class CatchUp {
    *
    * @param gapThrough the last slot of the first gap
    */
-  void pursue(long chosenThrough, long gapThrough, long tick) {
-    snapshots.pursue(tick);
+  void requestMissing(long chosenThrough, long gapThrough, long tick) {
+    snapshots.requestNextPart(tick);
     watchSnapshot(chosenThrough);
-    if (chosenThrough >= wantedThrough || peers.isEmpty() || snapshots.isCatchingUp()) {
-      isAsking = false;
-      isFlowing = false;
+    if (chosenThrough >= targetSlot || peers.isEmpty() || snapshots.isCatchingUp()) {
+      isInFlight = false;
+      skipsGracePeriod = false;
       return;
     }
-    if (isAsking) {
-      if (tick - askedTick < retransmitTicks) {
+    if (isInFlight) {
+      if (tick - requestTick < retransmitTicks) {
         return;
       }
       rotate();
-    } else if (!isFlowing && isYoung(chosenThrough + 1, tick)) {
+    } else if (!skipsGracePeriod && isInGracePeriod(chosenThrough + 1, tick)) {
       return;
     }
     if (source.equals(NodeId.NOBODY)) {
@@ -185,33 +185,33 @@ final class CatchUp {
       beginSnapshot(chosenThrough, tick);
       return;
     }
-    isAsking = true;
-    askedTick = tick;
-    outbox.send(source, new Fetch(chosenThrough + 1, Math.min(gapThrough, wantedThrough)));
+    isInFlight = true;
+    requestTick = tick;
+    outbox.send(source, new Fetch(chosenThrough + 1, Math.min(gapThrough, targetSlot)));
   }
 
   private void beginSnapshot(long chosenThrough, long tick) {
-    isAsking = false; // if a transfer has just failed, this peer is asked again later
-    isFlowing = true;
+    isInFlight = false; // if a transfer has just failed, this peer is asked again later
+    skipsGracePeriod = true;
     snapshots.begin(source, tick);
-    if (snapshots.isUnderway()) {
-      giver = source;
-      givenFrom = chosenThrough;
+    if (snapshots.isInProgress()) {
+      snapshotSource = source;
+      prefixAtTransferStart = chosenThrough;
     }
   }
 
   private void watchSnapshot(long chosenThrough) {
-    if (snapshots.isUnderway()) {
+    if (snapshots.isInProgress()) {
       lacking.clear(); // outdated by the time the transfer ends
-    } else if (!giver.equals(NodeId.NOBODY)) {
-      if (source.equals(giver) && chosenThrough == givenFrom) {
+    } else if (!snapshotSource.equals(NodeId.NOBODY)) {
+      if (source.equals(snapshotSource) && chosenThrough == prefixAtTransferStart) {
         rotate(); // the transfer failed; try another peer
       }
-      giver = NodeId.NOBODY;
+      snapshotSource = NodeId.NOBODY;
     }
   }
 
-  private boolean isYoung(long slot, long tick) {
+  private boolean isInGracePeriod(long slot, long tick) {
     if (slot != gapSlot) {
       gapSlot = slot;
       gapTick = tick;
@@ -225,7 +225,7 @@ final class CatchUp {
   }
 
   /** Returns the last slot of the longest chosen prefix known locally or reported by a peer. */
-  long wantedThrough() {
-    return wantedThrough;
+  long targetSlot() {
+    return targetSlot;
   }
 }

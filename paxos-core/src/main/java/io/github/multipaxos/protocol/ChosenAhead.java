@@ -78,7 +78,7 @@ final class ChosenAhead {
    */
   long bytesWith(Votes votes) {
     SortedMap<Long, Decree> held = new TreeMap<>(decrees);
-    votes.held().forEach((slot, vote) -> held.put(slot, vote.decree()));
+    votes.inMemory().forEach((slot, vote) -> held.put(slot, vote.decree()));
     return held.values().stream().mapToLong(Decree::bytes).sum();
   }
 }

@@ -37,7 +37,7 @@ final class ChosenBallots {
   }
 
   /** Removes the slots up to this one. */
-  void forgetThrough(long slot) {
+  void removeThrough(long slot) {
     throughInLatest = throughInLatest > slot ? throughInLatest : 0;
     throughBefore = throughBefore > slot ? throughBefore : 0;
   }

@@ -16,7 +16,7 @@ import java.util.List;
  */
 final class ClientRequests {
 
-  private final ReplicaConfig config;
+  private final ProtocolConfig config;
   private final Outbox outbox;
   private final Proposals proposals;
   private final Reads reads;
@@ -25,7 +25,7 @@ final class ClientRequests {
   private final Batcher batcher;
   private Ballot recoveredIn = Ballot.NONE;
 
-  ClientRequests(ReplicaConfig config, Outbox outbox) {
+  ClientRequests(ProtocolConfig config, Outbox outbox) {
     this.config = config;
     this.outbox = outbox;
     this.proposals = new Proposals(outbox, config);
@@ -43,13 +43,13 @@ final class ClientRequests {
    * Queues a read. If leases are disabled, a read that allows a lease is handled as a linearizable
    * read.
    */
-  void onRead(Event.Read asked, long tick) {
-    if (asked instanceof Event.StaleReadAsked stale) {
-      reads.onReadAsked(stale, tick);
-    } else if (asked instanceof Event.LeasedReadAsked && config.timing().lease().isOn()) {
-      leasedReads.onReadAsked(asked.read(), asked.deadlineTick());
+  void onRead(Event.ClientRead request, long tick) {
+    if (request instanceof Event.StaleReadRequested stale) {
+      reads.onReadRequested(stale, tick);
+    } else if (request instanceof Event.LeasedReadRequested && config.timing().lease().isOn()) {
+      leasedReads.onReadRequested(request.read(), request.deadlineTick());
     } else {
-      reads.onReadAsked(asked.read(), asked.deadlineTick());
+      reads.onReadRequested(request.read(), request.deadlineTick());
     }
   }
 
@@ -87,8 +87,8 @@ final class ClientRequests {
   /**
    * Delivers newly chosen decrees to the state machine, and stops waiting for the commands in them.
    */
-  void onChosen(List<Effects.Chosen> chosen) {
-    for (Effects.Chosen one : chosen) {
+  void onChosen(List<Effects.ChosenDecree> chosen) {
+    for (Effects.ChosenDecree one : chosen) {
       outbox.chosen(one);
       proposals.onChosen(one.decree());
     }
@@ -141,9 +141,9 @@ final class ClientRequests {
   }
 
   /** Requests a read index from the leader of that ballot, which may be this node itself. */
-  void askIndex(Ballot leader, long tick) {
-    reads.ask(leader, tick);
-    leasedReads.ask(leader, tick);
+  void requestReadIndex(Ballot leader, long tick) {
+    reads.requestReadIndex(leader, tick);
+    leasedReads.requestReadIndex(leader, tick);
   }
 
   /** Runs the reads that may use a lease, because this node leads and holds one (rule R8). */

@@ -33,7 +33,7 @@ final class CurrentEpoch {
    * @param recovered the configuration that the node's log and snapshot contain; empty in the first
    *     epoch
    */
-  CurrentEpoch(ReplicaConfig config, Optional<ClusterConfiguration> recovered) {
+  CurrentEpoch(ProtocolConfig config, Optional<ClusterConfiguration> recovered) {
     this.self = config.self();
     this.configuration =
         recovered.orElseGet(() -> ClusterConfiguration.first(config.membership().voters()));
@@ -87,7 +87,7 @@ final class CurrentEpoch {
    * other node had campaigned in this epoch when this node reached it.
    */
   boolean isSuccessor() {
-    return isSuccessor && !latest.isAbove(Ballot.beginning(configuration.epoch()));
+    return isSuccessor && !latest.isAbove(Ballot.lowestOf(configuration.epoch()));
   }
 
   /** Removes and returns the buffered prepare, if this node has reached its epoch. */
@@ -106,7 +106,7 @@ final class CurrentEpoch {
    * it is to be added, the leader will contact it. While other members join, this node continues to
    * ask, because one of its clients may be waiting for the membership change to complete.
    */
-  boolean isLeft(long chosenThrough) {
+  boolean isOutsideCluster(long chosenThrough) {
     return !membership.all().contains(self)
         && !configuration.isChanging()
         && chosenThrough >= firstSlot;

@@ -13,17 +13,17 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Delays {@code Chosen} messages for which no node is waiting. If the next proposal follows soon,
- * its {@code Accept} contains the watermark as well. Otherwise the message is sent at the next
- * tick. When commands come one at a time, this saves one message to each peer per command.
+ * Delays {@code ChosenDecree} messages for which no node is waiting. If the next proposal follows
+ * soon, its {@code Accept} contains the watermark as well. Otherwise the message is sent at the
+ * next tick. When commands come one at a time, this saves one message to each peer per command.
  *
  * <p>Delaying or dropping these messages is safe, because any message may be lost.
  */
 final class DeferredWatermarks {
 
   private final NodeId self;
-  private List<Envelope<Message>> held = List.of();
-  private long heldTick;
+  private List<Envelope<Message>> deferred = List.of();
+  private long deferredTick;
 
   DeferredWatermarks(NodeId self) {
     this.self = self;
@@ -33,18 +33,18 @@ final class DeferredWatermarks {
    * Returns the messages to send now: those of the current step, unless they are delayed, and
    * earlier ones that are due.
    */
-  List<Envelope<Message>> pass(Effects effects, long tick) {
+  List<Envelope<Message>> filter(Effects effects, long tick) {
     List<Envelope<Message>> messages = effects.messages();
-    if (isAnnouncement(messages) && !isAwaited(effects.chosen())) {
-      heldTick = held.isEmpty() ? tick : heldTick;
-      held = messages; // replaces an older watermark
+    if (areAllWatermarks(messages) && !isAwaited(effects.chosen())) {
+      deferredTick = deferred.isEmpty() ? tick : deferredTick;
+      deferred = messages; // replaces an older watermark
       messages = List.of();
     }
-    boolean isDue = !messages.isEmpty() || tick > heldTick;
-    return isDue && !held.isEmpty() ? release(messages) : messages;
+    boolean isDue = !messages.isEmpty() || tick > deferredTick;
+    return isDue && !deferred.isEmpty() ? release(messages) : messages;
   }
 
-  private static boolean isAnnouncement(List<Envelope<Message>> messages) {
+  private static boolean areAllWatermarks(List<Envelope<Message>> messages) {
     for (Envelope<Message> envelope : messages) {
       if (!(envelope.message() instanceof Chosen)) {
         return false;
@@ -57,8 +57,8 @@ final class DeferredWatermarks {
    * Returns whether another node waits for the watermark: to answer a client of its own, or to
    * learn that the first no-op of a new leader is chosen.
    */
-  private boolean isAwaited(List<Effects.Chosen> chosen) {
-    for (Effects.Chosen one : chosen) {
+  private boolean isAwaited(List<Effects.ChosenDecree> chosen) {
+    for (Effects.ChosenDecree one : chosen) {
       if (!isOwn(one.decree())) {
         return true;
       }
@@ -83,13 +83,13 @@ final class DeferredWatermarks {
    * same peer already contains a newer one.
    */
   private List<Envelope<Message>> release(List<Envelope<Message>> messages) {
-    List<Envelope<Message>> all = new ArrayList<>(held.size() + messages.size());
-    for (Envelope<Message> announcement : held) {
-      if (!isTold(announcement.to(), messages)) {
+    List<Envelope<Message>> all = new ArrayList<>(deferred.size() + messages.size());
+    for (Envelope<Message> announcement : deferred) {
+      if (!carriesWatermark(announcement.to(), messages)) {
         all.add(announcement);
       }
     }
-    held = List.of();
+    deferred = List.of();
     if (all.isEmpty()) {
       return messages;
     }
@@ -97,7 +97,7 @@ final class DeferredWatermarks {
     return all;
   }
 
-  private static boolean isTold(NodeId peer, List<Envelope<Message>> messages) {
+  private static boolean carriesWatermark(NodeId peer, List<Envelope<Message>> messages) {
     for (Envelope<Message> envelope : messages) {
       Message message = envelope.message();
       if (envelope.to().equals(peer)

@@ -21,14 +21,14 @@ import java.util.function.Predicate;
  */
 final class DivergenceDetector {
 
-  private static final int KEPT = 32;
+  private static final int MAX_HASHES = 32;
 
   private final NodeId self;
   private final Membership membership;
   private final Outbox outbox;
-  private final long mostUndecidableTicks;
+  private final long maxUndecidableTicks;
   private final TreeMap<Long, StateHash> own = new TreeMap<>();
-  private final TreeMap<Long, SortedMap<NodeId, StateHash>> told = new TreeMap<>();
+  private final TreeMap<Long, SortedMap<NodeId, StateHash>> reported = new TreeMap<>();
   private StateHash newest = StateHash.NONE;
   private StateHash agreed = StateHash.NONE;
 
@@ -43,11 +43,11 @@ final class DivergenceDetector {
   /** The last tick in which a reachable voter could still break the tie. */
   private long undecidableTick;
 
-  DivergenceDetector(ReplicaConfig config, Outbox outbox) {
+  DivergenceDetector(ProtocolConfig config, Outbox outbox) {
     this.self = config.self();
     this.membership = config.membership();
     this.outbox = outbox;
-    this.mostUndecidableTicks = 2L * config.timing().electionTicks();
+    this.maxUndecidableTicks = 2L * config.timing().electionTicks();
   }
 
   /** Records the hash of this node's own state, and compares it with the hash of the majority. */
@@ -56,18 +56,18 @@ final class DivergenceDetector {
     own.put(hash.slot(), hash);
     trim(own);
     compare();
-    onTold(self, hash);
+    onReported(self, hash);
   }
 
   /** Records a node's hash. Stops this node if all voters have reported and no majority agrees. */
-  void onTold(NodeId from, StateHash hash) {
+  void onReported(NodeId from, StateHash hash) {
     if (hash.slot() <= agreed.slot() || !membership.mayLead(from)) {
       return;
     }
     SortedMap<NodeId, StateHash> hashes =
-        told.computeIfAbsent(hash.slot(), slot -> new TreeMap<>());
+        reported.computeIfAbsent(hash.slot(), slot -> new TreeMap<>());
     hashes.put(from, hash);
-    trim(told);
+    trim(reported);
     if (isMajority(hashes, hash::equals)) {
       onAgreed(hash);
       return;
@@ -107,22 +107,22 @@ final class DivergenceDetector {
    * election timeouts, because its own state may lack acknowledged commands, and reads would return
    * wrong results. A divergence that lasts for one election timeout is reported once.
    *
-   * @param isHeard returns whether a voter is reachable
+   * @param isActive returns whether a voter is reachable
    */
-  void onTick(long tick, Predicate<NodeId> isHeard) {
+  void onTick(long tick, Predicate<NodeId> isActive) {
     if (undecided.isEmpty()) {
       undecidedTick = tick;
       undecidableTick = tick;
       isReported = false;
       return;
     }
-    if (!isReported && tick - undecidedTick >= mostUndecidableTicks / 2) {
+    if (!isReported && tick - undecidedTick >= maxUndecidableTicks / 2) {
       isReported = true;
       outbox.notice(new MachineNotice.StatesDiffer(new TreeMap<>(undecided)));
     }
-    if (canBeDecided(isHeard)) {
+    if (canBeDecided(isActive)) {
       undecidableTick = tick;
-    } else if (tick - undecidableTick >= mostUndecidableTicks) {
+    } else if (tick - undecidableTick >= maxUndecidableTicks) {
       throw new SafetyViolation(
           "the states of the reachable replicas differ, and no majority can be reached to decide: "
               + undecided
@@ -132,10 +132,10 @@ final class DivergenceDetector {
     }
   }
 
-  private boolean canBeDecided(Predicate<NodeId> isHeard) {
+  private boolean canBeDecided(Predicate<NodeId> isActive) {
     return membership.leaders().stream()
         .filter(voter -> !undecided.containsKey(voter))
-        .anyMatch(voter -> voter.equals(self) || isHeard.test(voter));
+        .anyMatch(voter -> voter.equals(self) || isActive.test(voter));
   }
 
   private boolean isMajority(SortedMap<NodeId, StateHash> hashes, Predicate<StateHash> which) {
@@ -151,7 +151,7 @@ final class DivergenceDetector {
     if (hash.slot() > agreed.slot()) {
       agreed = hash;
       undecided = SortedMaps.empty();
-      SortedMaps.removeThrough(told, hash.slot());
+      SortedMaps.removeThrough(reported, hash.slot());
       compare();
     }
   }
@@ -179,7 +179,7 @@ final class DivergenceDetector {
   }
 
   private static void trim(TreeMap<Long, ?> map) {
-    while (map.size() > KEPT) {
+    while (map.size() > MAX_HASHES) {
       map.pollFirstEntry();
     }
   }

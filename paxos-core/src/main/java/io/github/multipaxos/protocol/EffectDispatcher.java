@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
 public final class EffectDispatcher {
 
   private final NodeId self;
-  private final Replica replica;
+  private final ProtocolCore core;
   private final EffectHandler handler;
   private final @Nullable DeferredWatermarks watermarks;
   private long chosenThrough;
@@ -42,18 +42,18 @@ public final class EffectDispatcher {
    * @param recovered the state with which the replica was created
    */
   public EffectDispatcher(
-      NodeId self, Replica replica, RecoveredState recovered, EffectHandler handler) {
-    this(self, replica, recovered, handler, new DeferredWatermarks(self));
+      NodeId self, ProtocolCore core, RecoveredState recovered, EffectHandler handler) {
+    this(self, core, recovered, handler, new DeferredWatermarks(self));
   }
 
   private EffectDispatcher(
       NodeId self,
-      Replica replica,
+      ProtocolCore core,
       RecoveredState recovered,
       EffectHandler handler,
       @Nullable DeferredWatermarks watermarks) {
     this.self = self;
-    this.replica = replica;
+    this.core = core;
     this.handler = handler;
     this.watermarks = watermarks;
     this.chosenThrough = recovered.chosenThrough();
@@ -65,8 +65,8 @@ public final class EffectDispatcher {
    * new behaviour.
    */
   public static EffectDispatcher withoutDelay(
-      NodeId self, Replica replica, RecoveredState recovered, EffectHandler handler) {
-    return new EffectDispatcher(self, replica, recovered, handler, null);
+      NodeId self, ProtocolCore core, RecoveredState recovered, EffectHandler handler) {
+    return new EffectDispatcher(self, core, recovered, handler, null);
   }
 
   /**
@@ -75,7 +75,7 @@ public final class EffectDispatcher {
    * @param tick the tick in which the step ran
    */
   public void dispatch(Effects effects, long tick) {
-    send(watermarks == null ? effects.messages() : watermarks.pass(effects, tick));
+    send(watermarks == null ? effects.messages() : watermarks.filter(effects, tick));
     boolean isAwaitedByPeers = isAwaitedByPeers(effects.vows());
     if (isAwaitedByPeers) {
       append(effects);
@@ -86,7 +86,7 @@ public final class EffectDispatcher {
       }
     }
     handler.apply(effects);
-    handler.settle(effects);
+    handler.reportFailures(effects);
     for (Effects.ReadBack request : effects.readBacks()) {
       handler.readBack(request);
     }
@@ -118,7 +118,7 @@ public final class EffectDispatcher {
    * records (rules D1, D4 and A9).
    */
   private void append(Effects effects) {
-    long prefix = replica.chosenThrough();
+    long prefix = core.chosenThrough();
     boolean isPrefixLonger = prefix > chosenThrough;
     if (isPrefixLonger
         || !effects.records().isEmpty()

@@ -51,7 +51,7 @@ public interface EffectHandler {
    * Fails the proposals that were rejected or whose outcome is unknown, and the reads that timed
    * out.
    */
-  void settle(Effects effects);
+  void reportFailures(Effects effects);
 
   /** Reads decrees from the log, up to the durable chosen prefix, and sends them to a peer. */
   void readBack(Effects.ReadBack request);

@@ -36,7 +36,7 @@ public record Effects(
     List<Envelope<Message>> messages,
     List<LogRecord> records,
     List<Envelope<Vow>> vows,
-    List<Chosen> chosen,
+    List<ChosenDecree> chosen,
     List<Long> reads,
     List<LeasedRead> leasedReads,
     List<Long> failedReads,
@@ -52,7 +52,7 @@ public record Effects(
    * @param slot its slot
    * @param decree the decree
    */
-  public record Chosen(long slot, Decree decree) {}
+  public record ChosenDecree(long slot, Decree decree) {}
 
   /**
    * A read that a leader runs under its lease (rule R8).

@@ -13,24 +13,24 @@ final class ElectionTimer {
   private static final int BACKOFF_DOUBLINGS = 3;
 
   private final int electionTicks;
-  private final boolean isAlone;
+  private final boolean isOnlyVoter;
   private final Jitter jitter;
   private Ballot leader = Ballot.NONE;
-  private Ballot gone = Ballot.NONE;
+  private Ballot resigned = Ballot.NONE;
   private Ballot promised = Ballot.NONE;
   private long promisedTick;
   private long promisedFrom;
   private long barrierSlot;
-  private long heardTick;
+  private long lastContactTick;
   private long campaignTick;
   private int failures;
 
   /** Creates the timer of a node that knows no leader yet. */
-  ElectionTimer(ReplicaConfig config, long tick) {
+  ElectionTimer(ProtocolConfig config, long tick) {
     this.electionTicks = config.timing().electionTicks();
-    this.isAlone = config.membership().voters().size() == 1;
+    this.isOnlyVoter = config.membership().voters().size() == 1;
     this.jitter = new Jitter(config.seed());
-    waitAnew(tick);
+    reset(tick);
   }
 
   /** Returns the ballot of the leader followed, or {@link Ballot#NONE}. */
@@ -54,8 +54,8 @@ final class ElectionTimer {
       barrierSlot = 0;
     }
     failures = 0;
-    heardTick = tick;
-    waitAnew(tick);
+    lastContactTick = tick;
+    reset(tick);
     return isNew;
   }
 
@@ -63,17 +63,17 @@ final class ElectionTimer {
    * Returns whether the leadership of that ballot has ended: this node follows a later leader, or
    * the leader of that ballot has reported that it no longer leads.
    */
-  boolean isPast(Ballot ballot) {
-    return ballot.isBelow(leader) || !ballot.isAbove(gone);
+  boolean isStale(Ballot ballot) {
+    return ballot.isBelow(leader) || !ballot.isAbove(resigned);
   }
 
   /** Records that the leader of that ballot has reported that it no longer leads. */
-  void onLeaderGone(Ballot ballot) {
-    if (gone.isBelow(ballot)) {
-      gone = ballot;
+  void onLeaderResigned(Ballot ballot) {
+    if (resigned.isBelow(ballot)) {
+      resigned = ballot;
     }
-    if (!leader.isAbove(gone)) {
-      forgetLeader();
+    if (!leader.isAbove(resigned)) {
+      clearLeader();
     }
   }
 
@@ -90,7 +90,7 @@ final class ElectionTimer {
       promised = ballot;
       promisedFrom = firstSlot;
       promisedTick = tick;
-      waitAnew(tick);
+      reset(tick);
     }
   }
 
@@ -100,7 +100,7 @@ final class ElectionTimer {
   }
 
   /** Stops following the leader. The time of the next campaign does not change. */
-  void forgetLeader() {
+  void clearLeader() {
     leader = Ballot.NONE;
     barrierSlot = 0;
   }
@@ -110,8 +110,8 @@ final class ElectionTimer {
    * another candidate has time to win.
    */
   void loseLeader(long tick) {
-    forgetLeader();
-    waitAnew(tick);
+    clearLeader();
+    reset(tick);
   }
 
   /**
@@ -119,8 +119,8 @@ final class ElectionTimer {
    * leads, or this node has promised a ballot of another node so recently that the other node may
    * be about to lead.
    */
-  boolean isContentWith(long tick, NodeId candidate) {
-    return isRecent(leader, heardTick, candidate, tick)
+  boolean rejectsPreVote(long tick, NodeId candidate) {
+    return isRecent(leader, lastContactTick, candidate, tick)
         || isRecent(promised, promisedTick, candidate, tick);
   }
 
@@ -130,19 +130,19 @@ final class ElectionTimer {
         && tick - sinceTick < electionTicks;
   }
 
-  boolean isSilent(long tick) {
-    return !leader.equals(Ballot.NONE) && tick - heardTick >= electionTicks;
+  boolean isLeaderTimedOut(long tick) {
+    return !leader.equals(Ballot.NONE) && tick - lastContactTick >= electionTicks;
   }
 
   /** Returns whether it is time to campaign. */
-  boolean isOver(long tick) {
+  boolean isExpired(long tick) {
     return tick >= campaignTick;
   }
 
   /** Doubles the election timeout's jitter after a failed attempt (rule E3). */
   void backOff(long tick) {
     failures = Math.min(failures + 1, BACKOFF_DOUBLINGS);
-    waitAnew(tick);
+    reset(tick);
   }
 
   /**
@@ -156,9 +156,9 @@ final class ElectionTimer {
   /**
    * Draws the next campaign time at random, so that two nodes rarely campaign together (rule E3).
    */
-  private void waitAnew(long tick) {
+  private void reset(long tick) {
     campaignTick =
-        isAlone
+        isOnlyVoter
             ? tick + 1 // no other node can campaign
             : tick + electionTicks + jitter.below(electionTicks << failures);
   }

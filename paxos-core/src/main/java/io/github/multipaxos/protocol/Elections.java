@@ -17,18 +17,18 @@ import java.util.OptionalLong;
  */
 final class Elections {
 
-  private final ReplicaConfig config;
+  private final ProtocolConfig config;
   private final Outbox outbox;
   private final Clock clock;
   private final Proposer proposer;
   private final ForwardedCommands forwardedCommands;
-  private final ElectionTimer watch;
+  private final ElectionTimer timer;
   private final LeaseGuard guard;
   private final LeaderPlacement placement;
   private final PreferredLeader preference;
 
   Elections(
-      ReplicaConfig config,
+      ProtocolConfig config,
       Outbox outbox,
       Clock clock,
       Proposer proposer,
@@ -38,7 +38,7 @@ final class Elections {
     this.clock = clock;
     this.proposer = proposer;
     this.forwardedCommands = forwardedCommands;
-    this.watch = new ElectionTimer(config, clock.tick());
+    this.timer = new ElectionTimer(config, clock.tick());
     this.guard = new LeaseGuard(config);
     this.placement = new LeaderPlacement(config);
     this.preference = new PreferredLeader(config);
@@ -49,12 +49,12 @@ final class Elections {
    * leader is known.
    */
   Ballot leader() {
-    return watch.leader();
+    return timer.leader();
   }
 
   /** Returns the slot of the leader's barrier; 0 while it is not known. */
   long barrierSlot() {
-    return watch.barrierSlot();
+    return timer.barrierSlot();
   }
 
   /**
@@ -63,22 +63,22 @@ final class Elections {
    */
   void onLeader(Ballot ballot, Ballot promised) {
     proposer.onBallotSeen(ballot); // rule P1: a heartbeat does not raise the promise
-    if (ballot.isBelow(promised) || watch.isPast(ballot)) {
+    if (ballot.isBelow(promised) || timer.isStale(ballot)) {
       return;
     }
     boolean isSelf = ballot.node().equals(config.self());
     if (!isSelf && !(proposer.state() instanceof Following)) {
       stepDown("follows " + ballot);
     }
-    if (watch.onLeader(ballot, clock.tick()) && !isSelf) {
+    if (timer.onLeader(ballot, clock.tick()) && !isSelf) {
       outbox.notice(new Notice.Follows(ballot));
     }
   }
 
   /** Records the barrier of the leader of that ballot, if this node follows it (rule C4). */
   void onBarrier(Ballot ballot, long slot) {
-    if (ballot.equals(watch.leader())) {
-      watch.onBarrier(slot);
+    if (ballot.equals(timer.leader())) {
+      timer.onBarrier(slot);
     }
   }
 
@@ -86,8 +86,8 @@ final class Elections {
    * Returns the barrier of that ballot, if this node follows its leader and the barrier is chosen.
    */
   OptionalLong chosenBarrier(Ballot ballot, long chosenThrough) {
-    long slot = watch.barrierSlot();
-    boolean isChosen = slot > 0 && chosenThrough >= slot && ballot.equals(watch.leader());
+    long slot = timer.barrierSlot();
+    boolean isChosen = slot > 0 && chosenThrough >= slot && ballot.equals(timer.leader());
     return isChosen ? OptionalLong.of(slot) : OptionalLong.empty();
   }
 
@@ -96,10 +96,10 @@ final class Elections {
     if (proposer.ballot().filter(mine -> mine.isBelow(promised)).isPresent()) {
       stepDown("promised " + promised);
     }
-    Ballot followed = watch.leader();
+    Ballot followed = timer.leader();
     if (!followed.equals(Ballot.NONE) && followed.isBelow(promised)) {
       outbox.notice(new Notice.LosesLeader(followed));
-      watch.loseLeader(clock.tick());
+      timer.loseLeader(clock.tick());
     }
   }
 
@@ -113,9 +113,9 @@ final class Elections {
     if (proposer.isDeposedBy(nack)) {
       stepDown("refused for " + nack.promised());
       if (hasLed) {
-        watch.campaignSoon(clock.tick());
+        timer.campaignSoon(clock.tick());
       } else {
-        watch.backOff(clock.tick());
+        timer.backOff(clock.tick());
       }
     }
   }
@@ -147,9 +147,9 @@ final class Elections {
    */
   void onRefused(Refused refused) {
     if (refused.reason() != Refused.Cause.OVERLOADED) {
-      Ballot followed = watch.leader();
-      watch.onLeaderGone(refused.ballot());
-      if (!followed.equals(watch.leader())) {
+      Ballot followed = timer.leader();
+      timer.onLeaderResigned(refused.ballot());
+      if (!followed.equals(timer.leader())) {
         outbox.notice(new Notice.LosesLeader(followed));
       }
     }
@@ -164,7 +164,7 @@ final class Elections {
     guard.onPromised(promised, clock.tick());
     if (!promised.node().equals(config.self())) {
       long firstSlot = prepare.ballot().equals(promised) ? prepare.firstSlot() : 0;
-      watch.onPromised(promised, firstSlot, clock.tick());
+      timer.onPromised(promised, firstSlot, clock.tick());
     }
   }
 
@@ -197,7 +197,7 @@ final class Elections {
     proposer.stepDown(reason);
     if (hasLed) {
       forwardedCommands.end();
-      watch.loseLeader(clock.tick());
+      timer.loseLeader(clock.tick());
     }
   }
 
@@ -205,7 +205,7 @@ final class Elections {
   void onPreVoteRequest(NodeId from, Message.PreVoteRequest request, Ballot promised) {
     boolean granted =
         request.ballot().isAbove(promised)
-            && !watch.isContentWith(clock.tick(), from)
+            && !timer.rejectsPreVote(clock.tick(), from)
             && !proposer.isReceivingPromises(clock.tick())
             && !guard.refuses(from, Ballot.NONE, clock.tick());
     outbox.send(
@@ -216,12 +216,12 @@ final class Elections {
    * Campaigns at once when a leader transfers its leadership to this node (rules E5 and R7). Skips
    * the pre-vote, and ignores the lease guard, because that leader has given up its lease.
    */
-  void onTimeoutNow(Message.TimeoutNow takeOver, Ballot promised, long chosenThrough) {
-    Ballot released = takeOver.ballot();
-    if (released.equals(watch.leader())
+  void onTimeoutNow(Message.TimeoutNow timeoutNow, Ballot promised, long chosenThrough) {
+    Ballot released = timeoutNow.ballot();
+    if (released.equals(timer.leader())
         && proposer.state() instanceof Following
         && !guard.refuses(config.self(), released, clock.tick())) {
-      proposer.takeOver(released, promised, chosenThrough, clock.tick());
+      proposer.startPhaseOne(released, promised, chosenThrough, clock.tick());
     }
   }
 
@@ -229,7 +229,7 @@ final class Elections {
    * Campaigns at once in an epoch that has just begun, because its stop sign names this node as
    * successor. Skips the pre-vote, because no other node leads in the new epoch.
    */
-  void succeed(Ballot promised, long chosenThrough) {
+  void campaignAsSuccessor(Ballot promised, long chosenThrough) {
     boolean isIdle = proposer.state() instanceof Following && leader().equals(Ballot.NONE);
     if (isIdle && !guard.refusesSelf(clock.tick())) {
       proposer.campaign(promised, chosenThrough, clock.tick());
@@ -237,10 +237,10 @@ final class Elections {
   }
 
   /** Starts a leadership transfer if this node leads (rule E5). */
-  void onTransferLeadership(Event.TransferLeadership asked) {
+  void onTransferLeadership(Event.TransferLeadership request) {
     proposer
         .leadership()
-        .ifPresent(it -> it.transfer().start(asked.target(), asked.absent(), clock.tick()));
+        .ifPresent(it -> it.transfer().start(request.target(), request.absent(), clock.tick()));
   }
 
   void onLinksChanged(Event.LinksChanged links) {
@@ -253,13 +253,13 @@ final class Elections {
       onPause(passed);
     }
     if (config.timing().lease().isGap(passed)) { // rule R6
-      proposer.leadership().ifPresent(it -> it.lease().lose());
+      proposer.leadership().ifPresent(it -> it.lease().invalidate());
     }
     proposer
         .leadership()
         .ifPresentOrElse(
-            leadership -> goOnLeading(leadership, chosenThrough),
-            () -> goOnWaiting(promised, chosenThrough, isFarBehind));
+            leadership -> tickLeader(leadership, chosenThrough),
+            () -> tickElection(promised, chosenThrough, isFarBehind));
   }
 
   /**
@@ -271,15 +271,15 @@ final class Elections {
     if (!(proposer.state() instanceof Following)) {
       stepDown("paused");
     }
-    watch.loseLeader(clock.tick());
+    timer.loseLeader(clock.tick());
   }
 
-  private void goOnLeading(Leadership leadership, long chosenThrough) {
+  private void tickLeader(Leadership leadership, long chosenThrough) {
     long tick = clock.tick();
-    boolean isHeard = leadership.isQuorumHeard(tick);
+    boolean isActive = leadership.isQuorumActive(tick);
     boolean canMove = placement.isIsolated() && leadership.transfer().hasSuccessor(tick);
-    if (!isHeard || (canMove && placement.shouldStepDown(tick))) { // rules E4 and E7
-      stepDown(isHeard ? "no links with a quorum" : "no quorum heard");
+    if (!isActive || (canMove && placement.shouldStepDown(tick))) { // rules E4 and E7
+      stepDown(isActive ? "no links with a quorum" : "no quorum heard");
       return;
     }
     if (canMove && placement.shouldTransfer(tick)) {
@@ -289,24 +289,24 @@ final class Elections {
     if (!preferred.equals(NodeId.NOBODY)) {
       leadership.transfer().start(preferred, SortedSets.empty(), tick);
     }
-    watch.onLeader(leadership.ballot(), tick);
+    timer.onLeader(leadership.ballot(), tick);
     leadership.onTick(chosenThrough, tick);
   }
 
-  private void goOnWaiting(Ballot promised, long chosenThrough, boolean isFarBehind) {
+  private void tickElection(Ballot promised, long chosenThrough, boolean isFarBehind) {
     long tick = clock.tick();
     boolean isLast = isFarBehind || placement.isIsolated(); // rule E3
-    if (watch.isSilent(tick)) {
-      outbox.notice(new Notice.LosesLeader(watch.leader()));
-      watch.forgetLeader();
+    if (timer.isLeaderTimedOut(tick)) {
+      outbox.notice(new Notice.LosesLeader(timer.leader()));
+      timer.clearLeader();
     }
     if (proposer.hasFailed(tick)) {
       stepDown("not answered");
-      watch.backOff(tick);
+      timer.backOff(tick);
     } else if (proposer.state() instanceof Following
-        && watch.isOver(isLast ? tick - 2L * config.timing().electionTicks() : tick)
+        && timer.isExpired(isLast ? tick - 2L * config.timing().electionTicks() : tick)
         && !guard.refusesSelf(tick)) {
-      proposer.askForPreVotes(promised, tick);
+      proposer.startPreVote(promised, tick);
     } else {
       proposer.retransmit(chosenThrough, tick);
     }
@@ -329,10 +329,10 @@ final class Elections {
     }
     Leadership leadership = proposer.leadership().orElseThrow();
     forwardedCommands.begin(leadership.ballot());
-    watch.onLeader(leadership.ballot(), clock.tick());
-    watch.onBarrier(leadership.barrierSlot());
-    leadership.transfer().onLinks(placement.onLeads(clock.tick()));
-    preference.onLeads();
+    timer.onLeader(leadership.ballot(), clock.tick());
+    timer.onBarrier(leadership.barrierSlot());
+    leadership.transfer().onLinks(placement.onElected(clock.tick()));
+    preference.onElected();
     return true;
   }
 }

@@ -27,7 +27,7 @@ record EpochRoles(
 
   /** Creates the roles of an epoch that has no leader yet. */
   static EpochRoles begin(
-      ReplicaConfig config,
+      ProtocolConfig config,
       Outbox outbox,
       Clock clock,
       CurrentEpoch epoch,
@@ -59,10 +59,10 @@ record EpochRoles(
       proposer.onPromise(from, promise, clock.tick());
     } else if (message instanceof Message.Nack nack) {
       elections.onNack(nack);
-    } else if (message instanceof Message.TimeoutNow takeOver) {
-      elections.onTimeoutNow(takeOver, acceptor.promised(), log.chosenThrough());
-    } else if (message instanceof SupportedVersions told) {
-      proposer.leadership().ifPresent(it -> it.onSupported(from, told, clock.tick()));
+    } else if (message instanceof Message.TimeoutNow timeoutNow) {
+      elections.onTimeoutNow(timeoutNow, acceptor.promised(), log.chosenThrough());
+    } else if (message instanceof SupportedVersions reported) {
+      proposer.leadership().ifPresent(it -> it.onSupported(from, reported, clock.tick()));
     }
   }
 }

@@ -53,7 +53,7 @@ public sealed interface Event {
   record Proposed(Command command, long deadlineTick) implements Event {}
 
   /** A client of this node requests a read. */
-  sealed interface Read extends Event {
+  sealed interface ClientRead extends Event {
     /** Returns the id of the read, which is unique. A retry keeps the same id. */
     long read();
 
@@ -67,7 +67,7 @@ public sealed interface Event {
    * @param read the id of the read
    * @param deadlineTick the tick in which the operation times out
    */
-  record ReadAsked(long read, long deadlineTick) implements Read {}
+  record ReadRequested(long read, long deadlineTick) implements ClientRead {}
 
   /**
    * A client of this node requests a linearizable read that may use a lease.
@@ -75,7 +75,7 @@ public sealed interface Event {
    * @param read the id of the read
    * @param deadlineTick the tick in which the operation times out
    */
-  record LeasedReadAsked(long read, long deadlineTick) implements Read {}
+  record LeasedReadRequested(long read, long deadlineTick) implements ClientRead {}
 
   /**
    * A client of this node requests a read that may be stale (rule R9).
@@ -84,7 +84,7 @@ public sealed interface Event {
    * @param deadlineTick the tick in which the operation times out
    * @param staleTicks the maximum staleness in ticks
    */
-  record StaleReadAsked(long read, long deadlineTick, long staleTicks) implements Read {}
+  record StaleReadRequested(long read, long deadlineTick, long staleTicks) implements ClientRead {}
 
   /**
    * Reports which members should not lead, because they have no links with a quorum (rule E7).
@@ -193,9 +193,9 @@ public sealed interface Event {
    *
    * @param sequences the sequences of their ids
    */
-  record AppliedUnseen(List<Long> sequences) implements Event {
+  record AppliedFromStorage(List<Long> sequences) implements Event {
     /** Takes an unmodifiable copy of the list. */
-    public AppliedUnseen {
+    public AppliedFromStorage {
       sequences = List.copyOf(sequences);
     }
   }

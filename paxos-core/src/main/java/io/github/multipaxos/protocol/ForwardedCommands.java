@@ -78,7 +78,7 @@ final class ForwardedCommands {
     }
     List<CommandId> refused = new ArrayList<>();
     for (Command command : forward.commands()) {
-      if (isFirstCopy(command.id()) && !take(command)) {
+      if (isFirstCopy(command.id()) && !tryEnqueue(command)) {
         refused.add(command.id());
       }
     }
@@ -94,7 +94,7 @@ final class ForwardedCommands {
     return seen.computeIfAbsent(origin, key -> new SequenceSet()).add(id.sequence());
   }
 
-  private boolean take(Command command) {
+  private boolean tryEnqueue(Command command) {
     if (!isLeading || bytes + command.bytes() > backlogBytes) {
       return false;
     }
@@ -103,10 +103,11 @@ final class ForwardedCommands {
     return true;
   }
 
-  private void refuse(NodeId origin, Ballot asked, List<CommandId> ids, Refused.Cause reason) {
+  private void refuse(
+      NodeId origin, Ballot forwardedIn, List<CommandId> ids, Refused.Cause reason) {
     for (int from = 0; from < ids.size(); from += REFUSALS_PER_MESSAGE) {
       int to = Math.min(ids.size(), from + REFUSALS_PER_MESSAGE);
-      outbox.send(origin, new Refused(asked, ids.subList(from, to), reason));
+      outbox.send(origin, new Refused(forwardedIn, ids.subList(from, to), reason));
     }
   }
 

@@ -15,27 +15,27 @@ final class Freshness {
    * The maximum number of unanswered requests that are stored. Older requests are unlikely to be
    * answered.
    */
-  private static final int ASKS_LIMIT = 1024;
+  private static final int MAX_PENDING_REQUESTS = 1024;
 
-  private final TreeMap<Long, Long> tickByAsk = new TreeMap<>();
-  private long askedTick;
+  private final TreeMap<Long, Long> tickByRequest = new TreeMap<>();
+  private long requestTick;
   private long slot = -1;
 
   /** Records that a request for a read index is sent. */
-  void onAsked(long ask, long tick) {
-    tickByAsk.put(ask, tick);
-    if (tickByAsk.size() > ASKS_LIMIT) {
-      tickByAsk.pollFirstEntry();
+  void onRequestSent(long requestId, long tick) {
+    tickByRequest.put(requestId, tick);
+    if (tickByRequest.size() > MAX_PENDING_REQUESTS) {
+      tickByRequest.pollFirstEntry();
     }
   }
 
   /** Records the answer to a request. It also answers all earlier requests. */
-  void onReadIndexResponse(long ask, long index) {
-    Long tick = tickByAsk.get(ask);
+  void onReadIndexResponse(long requestId, long index) {
+    Long tick = tickByRequest.get(requestId);
     if (tick != null) {
-      SortedMaps.removeThrough(tickByAsk, ask);
-      if (slot < 0 || tick >= askedTick) {
-        askedTick = tick;
+      SortedMaps.removeThrough(tickByRequest, requestId);
+      if (slot < 0 || tick >= requestTick) {
+        requestTick = tick;
         slot = index;
       }
     }
@@ -48,7 +48,7 @@ final class Freshness {
    * earlier tick.
    */
   boolean isWithin(long staleTicks, long tick) {
-    return slot >= 0 && tick + 1 - askedTick <= staleTicks;
+    return slot >= 0 && tick + 1 - requestTick <= staleTicks;
   }
 
   /** Returns the slot that the prefix must reach. */

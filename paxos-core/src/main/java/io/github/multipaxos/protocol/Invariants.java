@@ -26,32 +26,31 @@ final class Invariants {
   }
 
   /** Checks the replica, and compares it with its state after the previous step. */
-  void check(Replica replica, Effects effects) {
-    promiseNeverSinks(replica);
-    votesAreWithinThePromise(replica);
-    vowsAreWithinThePromise(replica, effects);
-    prefixGrowsWithoutGaps(replica, effects);
-    replica.leadership().ifPresent(leadership -> leaderIsAllowedToLead(replica, leadership));
+  void check(ProtocolCore core, Effects effects) {
+    promiseNeverDecreases(core);
+    votesAreWithinThePromise(core);
+    vowsAreWithinThePromise(core, effects);
+    prefixGrowsWithoutGaps(core, effects);
+    core.leadership().ifPresent(leadership -> leaderIsAllowedToLead(core, leadership));
     hasChecked = true;
   }
 
   /** Checks that the promised ballot never decreases (rule A1). */
-  private void promiseNeverSinks(Replica replica) {
-    require(
-        !replica.promised().isBelow(promised), "the promised ballot decreased from %s", promised);
-    promised = replica.promised();
+  private void promiseNeverDecreases(ProtocolCore core) {
+    require(!core.promised().isBelow(promised), "the promised ballot decreased from %s", promised);
+    promised = core.promised();
   }
 
   /** Checks rule A2 for the vote in the highest slot only, so that the check stays cheap. */
-  private void votesAreWithinThePromise(Replica replica) {
-    long last = replica.votes().last();
-    Ballot ballot = replica.votes().ballot(last);
+  private void votesAreWithinThePromise(ProtocolCore core) {
+    long last = core.votes().last();
+    Ballot ballot = core.votes().ballot(last);
     boolean isWithin = ballot == null || !ballot.isAbove(promised);
     require(isWithin, "the vote in slot %s is above the promise", last);
   }
 
   /** Checks that no vow names a ballot above the promised one (rules A1 and A2). */
-  private void vowsAreWithinThePromise(Replica replica, Effects effects) {
+  private void vowsAreWithinThePromise(ProtocolCore core, Effects effects) {
     for (Envelope<Vow> vow : effects.vows()) {
       if (vow.message() instanceof Promise promise) {
         require(
@@ -68,7 +67,7 @@ final class Invariants {
   }
 
   /** Checks that the prefix grows in slot order, without gaps (rule L2). */
-  private void prefixGrowsWithoutGaps(Replica replica, Effects effects) {
+  private void prefixGrowsWithoutGaps(ProtocolCore core, Effects effects) {
     if (hasChecked) {
       boolean hasResumed = false;
       for (StorageTask task : effects.storageTasks()) {
@@ -78,7 +77,7 @@ final class Invariants {
           chosenThrough = Math.max(chosenThrough, install.snapshot().slot());
         }
       }
-      for (Effects.Chosen chosen : effects.chosen()) {
+      for (Effects.ChosenDecree chosen : effects.chosen()) {
         resume(effects);
         chosenThrough++;
         require(chosen.slot() == chosenThrough, "slot %s is delivered out of order", chosen.slot());
@@ -86,10 +85,10 @@ final class Invariants {
       resume(effects);
     }
     require(
-        !hasChecked || replica.chosenThrough() == chosenThrough,
+        !hasChecked || core.chosenThrough() == chosenThrough,
         "the chosen prefix is %s, which does not match the delivered decrees",
-        replica.chosenThrough());
-    chosenThrough = replica.chosenThrough();
+        core.chosenThrough());
+    chosenThrough = core.chosenThrough();
   }
 
   /** Skips slots whose decrees the state machine reads from the log (rule L11). */
@@ -105,7 +104,7 @@ final class Invariants {
    * Checks that a leader leads in a ballot of its own, that it has promised no higher ballot, and
    * that it uses no slot twice (rules P1, P6 and P10).
    */
-  private void leaderIsAllowedToLead(Replica replica, Leadership leadership) {
+  private void leaderIsAllowedToLead(ProtocolCore core, Leadership leadership) {
     Ballot ballot = leadership.ballot();
     require(ballot.node().equals(self), "leads in %s of another node", ballot);
     require(ballot.equals(promised), "leads in %s after promising another", ballot);
@@ -117,17 +116,17 @@ final class Invariants {
           leadership.nextSlot());
     }
     require(
-        leadership.nextSlot() > replica.chosenThrough(),
+        leadership.nextSlot() > core.chosenThrough(),
         "the next slot %s is already chosen",
         leadership.nextSlot());
     lastLed = ballot;
     nextSlot = leadership.nextSlot();
   }
 
-  private void require(boolean holds, String sentence, Object value) {
+  private void require(boolean holds, String detail, Object value) {
     if (!holds) {
       throw new SafetyViolation(
-          "node " + self + ": " + String.format(sentence, value) + "; promised " + promised);
+          "node " + self + ": " + String.format(detail, value) + "; promised " + promised);
     }
   }
 }

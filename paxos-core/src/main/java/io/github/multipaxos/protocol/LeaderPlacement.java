@@ -29,7 +29,7 @@ final class LeaderPlacement {
   private long sinceTick;
   private boolean hasTransferred;
 
-  LeaderPlacement(ReplicaConfig config) {
+  LeaderPlacement(ProtocolConfig config) {
     this.self = config.self();
     this.electionTicks = config.timing().electionTicks();
   }
@@ -46,7 +46,7 @@ final class LeaderPlacement {
    * Resets the isolation timer when this node becomes the leader. Returns the members that should
    * not lead.
    */
-  SortedSet<NodeId> onLeads(long tick) {
+  SortedSet<NodeId> onElected(long tick) {
     restart(tick);
     return isolated;
   }

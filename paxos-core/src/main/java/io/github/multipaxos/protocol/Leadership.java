@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class Leadership implements Proposing {
 
-  private final ReplicaConfig config;
+  private final ProtocolConfig config;
   private final Outbox outbox;
   private final Ballot ballot;
   private final OpenSlots open;
@@ -41,7 +41,7 @@ final class Leadership implements Proposing {
   private long heartbeatTick;
 
   Leadership(
-      ReplicaConfig config,
+      ProtocolConfig config,
       Outbox outbox,
       DivergenceDetector states,
       Ballot ballot,
@@ -102,7 +102,7 @@ final class Leadership implements Proposing {
     }
     if (decree instanceof Decree.StopSign) {
       change.onProposed();
-      lease.surrender(); // rule M7
+      lease.revoke(); // rule M7
     }
     long slot = nextSlot;
     nextSlot = Math.addExact(nextSlot, 1);
@@ -110,7 +110,7 @@ final class Leadership implements Proposing {
       return; // onTick sends it
     }
     ownDisk.onProposed(slot, tick);
-    announcedThrough = counted(chosenThrough);
+    announcedThrough = watermark(chosenThrough);
     Accept accept = new Accept(ballot, slot, decree, announcedThrough);
     for (NodeId voter : config.membership().voters()) {
       outbox.send(voter, accept); // also to its own acceptor, whose vote counts like any other
@@ -119,7 +119,7 @@ final class Leadership implements Proposing {
 
   /** Returns whether the window allows another open slot (rule P9). */
   boolean hasRoom(long chosenThrough) {
-    return !transfer.isUnderWay()
+    return !transfer.isInProgress()
         && !change.isStopping()
         && nextSlot - chosenThrough <= config.limits().windowSlots()
         && open.bytes() < config.limits().windowBytes();
@@ -127,7 +127,7 @@ final class Leadership implements Proposing {
 
   /** Counts a vote. Returns the decree if this vote makes it chosen, otherwise null (rule P7). */
   @Nullable Decree onVote(NodeId from, long slot, long tick) {
-    peers.onHeard(from, tick);
+    peers.onContact(from, tick);
     transfer.startForSlowDisk(ownDisk.onVote(from, slot, tick), tick);
     return open.onVote(from, slot);
   }
@@ -141,9 +141,9 @@ final class Leadership implements Proposing {
   }
 
   void onHeartbeatAck(NodeId from, Message.HeartbeatAck ack, long tick) {
-    peers.onHeard(from, tick);
+    peers.onContact(from, tick);
     peers.onConfirmed(from, ack.round(), ack.chosenThrough(), announcedThrough);
-    states.onTold(from, ack.state());
+    states.onReported(from, ack.state());
     if (config.timing().lease().isOn() && ack.guardMillis() >= config.timing().lease().millis()) {
       peers.onGuarded(from, ack.round());
       lease.onAcknowledged();
@@ -151,11 +151,12 @@ final class Leadership implements Proposing {
   }
 
   /** Answers a request for a read index, at once if this leader holds a lease (rules R1 and R4). */
-  void onReadIndexRequest(NodeId from, ReadIndexRequest ask, long chosenThrough, long tick) {
-    if (ask.mayLease() && isLeased(chosenThrough, tick)) {
-      outbox.send(from, new ReadIndexResponse(ask.boot(), ask.ask(), chosenThrough, true));
+  void onReadIndexRequest(NodeId from, ReadIndexRequest request, long chosenThrough, long tick) {
+    if (request.mayLease() && isLeased(chosenThrough, tick)) {
+      outbox.send(
+          from, new ReadIndexResponse(request.boot(), request.requestId(), chosenThrough, true));
     } else {
-      rounds.onReadIndexRequest(from, ask, chosenThrough, barrierSlot);
+      rounds.onReadIndexRequest(from, request, chosenThrough, barrierSlot);
     }
   }
 
@@ -174,8 +175,8 @@ final class Leadership implements Proposing {
   /** Sends a heartbeat, which begins a confirmation round. */
   private void heartbeat(long chosenThrough, long tick) {
     heartbeatTick = tick;
-    announcedThrough = counted(chosenThrough);
-    tellPeers(
+    announcedThrough = watermark(chosenThrough);
+    broadcast(
         new Heartbeat(ballot, rounds.beginRound(), barrierSlot, announcedThrough, states.agreed()));
     lease.onRound(rounds.round(), tick);
   }
@@ -184,11 +185,11 @@ final class Leadership implements Proposing {
    * Returns the last slot of the prefix that may be announced in this ballot (rule L1). A slot
    * counts if this leader has counted a quorum for it, not if a peer has reported it as chosen.
    */
-  private long counted(long chosenThrough) {
+  private long watermark(long chosenThrough) {
     return Math.min(chosenThrough, open.firstSlot() - 1);
   }
 
-  private void tellPeers(Message message) {
+  private void broadcast(Message message) {
     for (NodeId member : members) {
       if (!member.equals(config.self())) {
         outbox.send(member, message);
@@ -205,9 +206,9 @@ final class Leadership implements Proposing {
    * Records the versions that a member supports. Ignores a report that was sent to an earlier
    * leader (rule M11).
    */
-  void onSupported(NodeId from, SupportedVersions told, long tick) {
-    if (told.ballot().equals(ballot)) {
-      change.upgrade().onSupported(from, told, tick);
+  void onSupported(NodeId from, SupportedVersions reported, long tick) {
+    if (reported.ballot().equals(ballot)) {
+      change.upgrade().onSupported(from, reported, tick);
     }
   }
 
@@ -227,15 +228,16 @@ final class Leadership implements Proposing {
     for (OpenSlots.Resend resend :
         open.due(config.self(), tick, config.timing().retransmitTicks())) {
       outbox.send(
-          resend.to(), new Accept(ballot, resend.slot(), resend.decree(), counted(chosenThrough)));
+          resend.to(),
+          new Accept(ballot, resend.slot(), resend.decree(), watermark(chosenThrough)));
     }
     transfer.startForSlowDisk(ownDisk.onTick(tick), tick);
-    states.onTick(tick, voter -> peers.isHeard(voter, tick, config.timing().electionTicks()));
+    states.onTick(tick, voter -> peers.isActive(voter, tick, config.timing().electionTicks()));
     if (tick - heartbeatTick >= config.timing().heartbeatTicks()) {
       heartbeat(chosenThrough, tick);
     }
     transfer.onTick(tick);
-    if (chosenThrough >= barrierSlot && !transfer.isUnderWay()) {
+    if (chosenThrough >= barrierSlot && !transfer.isInProgress()) {
       change.onTick(tick).ifPresent(sign -> propose(sign, chosenThrough, tick));
     }
   }
@@ -246,7 +248,7 @@ final class Leadership implements Proposing {
       rounds.onBarrierChosen(chosenThrough);
     }
     rounds.answerConfirmed(peers);
-    if (rounds.wantsRound()) {
+    if (rounds.needsRound()) {
       heartbeat(chosenThrough, tick);
       rounds.answerConfirmed(peers); // a leader that is a quorum by itself does not wait
     }
@@ -258,12 +260,12 @@ final class Leadership implements Proposing {
    * open.
    */
   void announce(long chosenThrough, long tick) {
-    long through = counted(chosenThrough);
+    long through = watermark(chosenThrough);
     if (through > announcedThrough) {
       announcedThrough = through;
-      tellPeers(new Chosen(ballot, through));
+      broadcast(new Chosen(ballot, through));
     }
-    transfer.askTarget(open.isEmpty(), lease, tick);
+    transfer.sendTimeoutNow(open.isEmpty(), lease, tick);
   }
 
   LeadershipTransfer transfer() {
@@ -275,7 +277,7 @@ final class Leadership implements Proposing {
     SortedMap<NodeId, Long> behind = new TreeMap<>();
     for (NodeId member : members) {
       if (!member.equals(config.self())
-          && peers.isHeard(member, tick, config.timing().electionTicks())) {
+          && peers.isActive(member, tick, config.timing().electionTicks())) {
         behind.put(member, peers.behind(member));
       }
     }
@@ -288,8 +290,8 @@ final class Leadership implements Proposing {
   }
 
   /** Returns whether an accept quorum has answered within the last election timeout (rule E4). */
-  boolean isQuorumHeard(long tick) {
-    return peers.isQuorumHeard(tick, config.timing().electionTicks());
+  boolean isQuorumActive(long tick) {
+    return peers.isQuorumActive(tick, config.timing().electionTicks());
   }
 
   Ballot ballot() {

@@ -16,16 +16,16 @@ import java.util.TreeSet;
  */
 final class LeadershipTransfer {
 
-  private final ReplicaConfig config;
+  private final ProtocolConfig config;
   private final Outbox outbox;
   private final Ballot ballot;
   private final PeerProgress peers;
   private SortedSet<NodeId> isolated = SortedSets.empty();
   private NodeId target = NodeId.NOBODY;
   private long endTick;
-  private long askedTick;
+  private long requestTick;
 
-  LeadershipTransfer(ReplicaConfig config, Outbox outbox, Ballot ballot, PeerProgress peers) {
+  LeadershipTransfer(ProtocolConfig config, Outbox outbox, Ballot ballot, PeerProgress peers) {
     this.config = config;
     this.outbox = outbox;
     this.ballot = ballot;
@@ -39,7 +39,7 @@ final class LeadershipTransfer {
     this.isolated = isolated;
   }
 
-  boolean isUnderWay() {
+  boolean isInProgress() {
     return !target.equals(NodeId.NOBODY);
   }
 
@@ -54,7 +54,7 @@ final class LeadershipTransfer {
     boolean isNamed = !wanted.equals(NodeId.NOBODY);
     NodeId next = isNamed ? wanted : successor(absent, tick);
     boolean isOnlyLeader = config.membership().leaders().size() == 1;
-    if (isUnderWay() || isOnlyLeader || next.equals(config.self())) {
+    if (isInProgress() || isOnlyLeader || next.equals(config.self())) {
       return;
     }
     if (isNamed && isFarBehind(next)) {
@@ -62,12 +62,12 @@ final class LeadershipTransfer {
     } else if (isNamed && !isPossible(tick)) {
       outbox.notice(new Notice.CannotBeReplaced(ballot, next));
     } else if (config.membership().mayLead(next)
-        && peers.isHeard(next, tick, config.timing().electionTicks())
+        && peers.isActive(next, tick, config.timing().electionTicks())
         && isPossible(tick)) {
       outbox.notice(new Notice.TransfersLeadership(ballot, next));
       target = next;
       endTick = tick + 2L * config.timing().electionTicks();
-      askedTick = tick - config.timing().retransmitTicks();
+      requestTick = tick - config.timing().retransmitTicks();
     } else {
       outbox.notice(new Notice.KeepsLeading(ballot, next));
     }
@@ -80,7 +80,7 @@ final class LeadershipTransfer {
             .filter(it -> config.membership().mayLead(it) && !isolated.contains(it))
             .findFirst()
             .orElse(NodeId.NOBODY);
-    if (!isUnderWay() && !next.equals(NodeId.NOBODY)) {
+    if (!isInProgress() && !next.equals(NodeId.NOBODY)) {
       outbox.notice(new MachineNotice.FindsItsDiskSlow(ballot));
       start(next, SortedSets.empty(), tick);
     }
@@ -91,7 +91,7 @@ final class LeadershipTransfer {
    * not far behind (rule E7).
    */
   boolean hasSuccessor(long tick) {
-    return isPossible(tick) && !nearest(SortedSets.empty(), tick).equals(NodeId.NOBODY);
+    return isPossible(tick) && !bestReadyPeer(SortedSets.empty(), tick).equals(NodeId.NOBODY);
   }
 
   /**
@@ -99,39 +99,39 @@ final class LeadershipTransfer {
    * choose decrees (rule M10), but not to elect a new leader.
    */
   private boolean isPossible(long tick) {
-    return peers.isPrepareQuorumHeard(tick, config.timing().electionTicks());
+    return peers.isPrepareQuorumActive(tick, config.timing().electionTicks());
   }
 
   private NodeId successor(Set<NodeId> absent, long tick) {
-    NodeId nearest = nearest(absent, tick);
-    return nearest.equals(NodeId.NOBODY)
-        ? peers.furthest(absent, tick, config.timing().electionTicks())
-        : nearest;
+    NodeId bestReadyPeer = bestReadyPeer(absent, tick);
+    return bestReadyPeer.equals(NodeId.NOBODY)
+        ? peers.mostUpToDate(absent, tick, config.timing().electionTicks())
+        : bestReadyPeer;
   }
 
-  private NodeId nearest(Set<NodeId> absent, long tick) {
+  private NodeId bestReadyPeer(Set<NodeId> absent, long tick) {
     Set<NodeId> avoided = new TreeSet<>(absent);
     avoided.addAll(isolated);
-    NodeId furthest = peers.furthest(avoided, tick, config.timing().electionTicks());
-    return isFarBehind(furthest) ? NodeId.NOBODY : furthest;
+    NodeId mostUpToDate = peers.mostUpToDate(avoided, tick, config.timing().electionTicks());
+    return isFarBehind(mostUpToDate) ? NodeId.NOBODY : mostUpToDate;
   }
 
   /** Returns whether that member could lead at once; see {@link #hasSuccessor}. */
   boolean isReady(NodeId node, long tick) {
     return config.membership().mayLead(node)
         && !isolated.contains(node)
-        && peers.isHeard(node, tick, config.timing().electionTicks())
+        && peers.isActive(node, tick, config.timing().electionTicks())
         && isPossible(tick)
         && !isFarBehind(node);
   }
 
   private boolean isFarBehind(NodeId node) {
-    return peers.behind(node) > config.limits().mostSlotsBehind();
+    return peers.behind(node) > config.limits().maxSlotsBehind();
   }
 
   /** Aborts the transfer if it has timed out. */
   void onTick(long tick) {
-    if (isUnderWay() && tick >= endTick) {
+    if (isInProgress() && tick >= endTick) {
       outbox.notice(new Notice.KeepsLeading(ballot, target));
       target = NodeId.NOBODY;
     }
@@ -141,10 +141,12 @@ final class LeadershipTransfer {
    * Asks the target to campaign when no slot is open, and again after each retransmission timeout.
    * Ends the lease before the first request (rule R7).
    */
-  void askTarget(boolean isNothingOpen, Lease lease, long tick) {
-    if (isUnderWay() && isNothingOpen && tick - askedTick >= config.timing().retransmitTicks()) {
-      askedTick = tick;
-      lease.surrender();
+  void sendTimeoutNow(boolean isNothingOpen, Lease lease, long tick) {
+    if (isInProgress()
+        && isNothingOpen
+        && tick - requestTick >= config.timing().retransmitTicks()) {
+      requestTick = tick;
+      lease.revoke();
       outbox.send(target, new TimeoutNow(ballot));
     }
   }

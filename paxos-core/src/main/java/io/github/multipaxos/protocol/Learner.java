@@ -19,31 +19,31 @@ import java.util.List;
 final class Learner {
 
   private final Outbox outbox;
-  private final int markTicks;
+  private final int persistTicks;
   private final ChosenAhead ahead;
   private final SlotSet gaps;
-  private final long heldThrough;
+  private final long storedThrough;
   private final ChosenBallots chosenBallots;
   private final StopSigns stopSigns;
-  private List<Effects.Chosen> fresh = new ArrayList<>();
+  private List<Effects.ChosenDecree> undelivered = new ArrayList<>();
   private final List<StorageTask.Resume> resumed = new ArrayList<>();
   private long chosenThrough;
   private long settledThrough;
-  private long markedThrough;
+  private long persistedThrough;
   private long seenThrough;
   private long grownTick;
   private Ballot watermarkBallot = Ballot.NONE;
   private long watermark;
 
-  Learner(ReplicaConfig config, Outbox outbox, RecoveredState recovered) {
+  Learner(ProtocolConfig config, Outbox outbox, RecoveredState recovered) {
     this.outbox = outbox;
-    this.markTicks = config.timing().heartbeatTicks();
+    this.persistTicks = config.timing().heartbeatTicks();
     this.chosenThrough = recovered.chosenThrough();
     this.settledThrough = recovered.settledThrough();
-    this.markedThrough = settledThrough;
+    this.persistedThrough = settledThrough;
     this.ahead = new ChosenAhead(recovered.learnt());
     this.gaps = recovered.gaps();
-    this.heldThrough = recovered.heldThrough();
+    this.storedThrough = recovered.storedThrough();
     this.chosenBallots = recovered.chosenBallots();
     this.stopSigns = recovered.stopSigns();
     if (recovered.isSnapshotAhead()) { // rule L7: the snapshot may be lost later
@@ -63,7 +63,9 @@ final class Learner {
    */
   long gapThrough(long through) {
     long known = Math.min(through, ahead.firstAbove(chosenThrough) - 1);
-    return chosenThrough < heldThrough ? Math.min(known, gaps.throughOf(chosenThrough + 1)) : known;
+    return chosenThrough < storedThrough
+        ? Math.min(known, gaps.throughOf(chosenThrough + 1))
+        : known;
   }
 
   /**
@@ -77,10 +79,10 @@ final class Learner {
 
   /** Returns whether the slot is known to be chosen, even if its decree is not known. */
   boolean isKnownChosen(long slot) {
-    return slot <= settledThrough || knows(slot);
+    return slot <= settledThrough || hasDecree(slot);
   }
 
-  boolean knows(long slot) {
+  boolean hasDecree(long slot) {
     return slot <= chosenThrough || ahead.contains(slot);
   }
 
@@ -111,7 +113,7 @@ final class Learner {
     if (watermark <= before) {
       return;
     }
-    for (var entry : votes.held().subMap(before + 1, watermark + 1).entrySet()) {
+    for (var entry : votes.inMemory().subMap(before + 1, watermark + 1).entrySet()) {
       if (entry.getValue().ballot().equals(ballot)) {
         learnVoted(entry.getKey(), ballot, entry.getValue().decree());
       }
@@ -130,7 +132,7 @@ final class Learner {
   }
 
   private void learnVoted(long slot, Ballot ballot, Votes votes) {
-    Vote vote = votes.held(slot);
+    Vote vote = votes.inMemory(slot);
     if (vote == null) {
       learnInLog(slot, slot, ballot);
     } else {
@@ -188,7 +190,7 @@ final class Learner {
    * L12).
    */
   void learnFromPeer(long slot, Decree decree) {
-    if (!knows(slot)) {
+    if (!hasDecree(slot)) {
       outbox.persist(new LogRecord.Learnt(slot, decree));
     }
     learn(slot, decree); // also compares it with a known decree
@@ -214,11 +216,11 @@ final class Learner {
       Decree next = ahead.take(chosenThrough + 1);
       while (next != null) {
         chosenThrough++;
-        fresh.add(new Effects.Chosen(chosenThrough, next));
+        undelivered.add(new Effects.ChosenDecree(chosenThrough, next));
         stopSigns.onChosen(chosenThrough, next);
         next = ahead.take(chosenThrough + 1);
       }
-    } while (resume() || joinFromLog(ahead.inLogThrough(chosenThrough + 1)));
+    } while (resume() || extendFromLog(ahead.inLogThrough(chosenThrough + 1)));
   }
 
   /**
@@ -227,7 +229,7 @@ final class Learner {
    */
   private boolean resume() {
     long first = chosenThrough + 1;
-    boolean isJoined = joinFromLog(Math.min(heldThrough, gaps.firstAbove(chosenThrough) - 1));
+    boolean isJoined = extendFromLog(Math.min(storedThrough, gaps.firstAbove(chosenThrough) - 1));
     if (isJoined) {
       outbox.notice(new Notice.Resumes(first, chosenThrough));
       stopSigns.onResumed(first, chosenThrough);
@@ -235,7 +237,7 @@ final class Learner {
     return isJoined;
   }
 
-  private boolean joinFromLog(long through) {
+  private boolean extendFromLog(long through) {
     if (through <= chosenThrough) {
       return false;
     }
@@ -262,11 +264,11 @@ final class Learner {
     outbox.persist(new LogRecord.Installed(slot));
     outbox.task(new StorageTask.Install(snapshot));
     ahead.removeThrough(slot);
-    fresh.clear(); // the snapshot replaces them
+    undelivered.clear(); // the snapshot replaces them
     resumed.clear();
     chosenThrough = slot;
     settledThrough = Math.max(settledThrough, slot);
-    markedThrough = Math.max(markedThrough, slot);
+    persistedThrough = Math.max(persistedThrough, slot);
     stopSigns.onInstalled(slot, configuration);
     extend();
     return true;
@@ -281,23 +283,23 @@ final class Learner {
    * Records the chosen prefix now, before the log removes older records (rule L8), or before this
    * node promises a ballot of the epoch that the prefix has reached (rule M2).
    */
-  void markAgain() {
+  void persistPrefix() {
     outbox.persist(new LogRecord.ChosenThrough(settledThrough()));
-    markedThrough = settledThrough();
+    persistedThrough = settledThrough();
   }
 
   /**
    * Returns the decrees that have joined the prefix since the last call, in slot order. Omits
    * decrees that are only in the log, and creates {@link StorageTask.Resume} tasks for them.
    */
-  List<Effects.Chosen> takeChosen() {
+  List<Effects.ChosenDecree> takeChosen() {
     resumed.forEach(outbox::task);
     resumed.clear();
-    if (fresh.isEmpty()) {
+    if (undelivered.isEmpty()) {
       return List.of();
     }
-    List<Effects.Chosen> taken = fresh;
-    fresh = new ArrayList<>();
+    List<Effects.ChosenDecree> taken = undelivered;
+    undelivered = new ArrayList<>();
     return taken;
   }
 
@@ -306,14 +308,14 @@ final class Learner {
    * piggybacked on other records, which needs no extra sync, or written alone if the prefix has not
    * grown for a heartbeat interval.
    */
-  void mark(long tick) {
+  void persistPrefixIfDue(long tick) {
     if (chosenThrough > seenThrough) {
       seenThrough = chosenThrough;
       grownTick = tick;
     }
-    boolean isDue = outbox.persistsAnything() || tick - grownTick >= markTicks;
-    if (chosenThrough > markedThrough && isDue) {
-      markedThrough = chosenThrough;
+    boolean isDue = outbox.persistsAnything() || tick - grownTick >= persistTicks;
+    if (chosenThrough > persistedThrough && isDue) {
+      persistedThrough = chosenThrough;
       outbox.persist(new LogRecord.ChosenThrough(chosenThrough));
     }
   }

@@ -17,7 +17,7 @@ final class Lease {
   private final PeerProgress peers;
   private final TreeMap<Long, Long> tickByRound = new TreeMap<>(); // the first round of each tick
   private long confirmedTick = NEVER;
-  private boolean isSurrendered;
+  private boolean isRevoked;
 
   Lease(LeaseTerms terms, PeerProgress peers) {
     this.terms = terms;
@@ -29,10 +29,10 @@ final class Lease {
    * acknowledgement of a later round counts for it too.
    */
   void onRound(long round, long tick) {
-    if (!terms.isOn() || isSurrendered) {
+    if (!terms.isOn() || isRevoked) {
       return;
     }
-    while (!tickByRound.isEmpty() && tick - tickByRound.firstEntry().getValue() >= held()) {
+    while (!tickByRound.isEmpty() && tick - tickByRound.firstEntry().getValue() >= holdTicks()) {
       tickByRound.pollFirstEntry();
     }
     if (tickByRound.isEmpty() || tickByRound.lastEntry().getValue() < tick) {
@@ -41,7 +41,7 @@ final class Lease {
     onAcknowledged(); // a leader that is a quorum by itself does not wait
   }
 
-  private int held() {
+  private int holdTicks() {
     return Math.max(1, terms.holdTicks());
   }
 
@@ -60,7 +60,7 @@ final class Lease {
   }
 
   /** Ends the lease because the clock may be wrong (rule R6). Earlier rounds no longer count. */
-  void lose() {
+  void invalidate() {
     tickByRound.clear();
     confirmedTick = NEVER;
   }
@@ -70,9 +70,9 @@ final class Lease {
    * prepare overrides the guards of this lease (rule R7). The request may arrive at any time, so
    * there is no further lease in this ballot.
    */
-  void surrender() {
-    isSurrendered = true;
-    lose();
+  void revoke() {
+    isRevoked = true;
+    invalidate();
   }
 
   boolean isHeld(long tick) {

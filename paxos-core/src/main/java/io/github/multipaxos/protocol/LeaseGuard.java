@@ -21,7 +21,7 @@ final class LeaseGuard {
    * acknowledged the heartbeat of any leader, and it has no record of that. It therefore refuses
    * all candidates for one lease duration.
    */
-  LeaseGuard(ReplicaConfig config) {
+  LeaseGuard(ProtocolConfig config) {
     boolean isAlone = config.membership().voters().size() == 1;
     this.self = config.self();
     this.terms = isAlone ? LeaseTerms.OFF : config.timing().lease();

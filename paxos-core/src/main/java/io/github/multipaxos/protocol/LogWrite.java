@@ -62,16 +62,16 @@ public final class LogWrite implements Runnable {
 
   /** Sends the vows, whose records are durable now (rule D1). */
   private void sendVows() {
-    boolean isHeardByPeers = false;
+    boolean needsFlush = false;
     for (Envelope<Vow> vow : effects.vows()) {
       if (vow.to().equals(self)) {
         handler.receive(new Event.Received(self, vow.message()));
       } else {
         handler.send(vow.to(), vow.message());
-        isHeardByPeers = true;
+        needsFlush = true;
       }
     }
-    if (isHeardByPeers) {
+    if (needsFlush) {
       handler.flush();
     }
   }

@@ -21,21 +21,21 @@ final class MembershipChange {
   /** How many heartbeat intervals joining members must keep up before they may vote. */
   private static final int STEADY_HEARTBEATS = 3;
 
-  private final ReplicaConfig config;
+  private final ProtocolConfig config;
   private final Outbox outbox;
   private final CurrentEpoch epoch;
   private final PeerProgress peers;
   private final VersionUpgrade upgrade;
-  private @Nullable Asked asked;
+  private @Nullable PendingChange pending;
   private boolean isStopping;
-  private boolean isWaitTold;
+  private boolean isWaitReported;
   private long behindTick;
 
   /** A change that waits until enough voters of {@code next} are known to be ready. */
-  private record Asked(NodeId from, ClusterConfiguration next, long tick) {}
+  private record PendingChange(NodeId from, ClusterConfiguration next, long tick) {}
 
   MembershipChange(
-      ReplicaConfig config, Outbox outbox, CurrentEpoch epoch, PeerProgress peers, long tick) {
+      ProtocolConfig config, Outbox outbox, CurrentEpoch epoch, PeerProgress peers, long tick) {
     this.config = config;
     this.outbox = outbox;
     this.epoch = epoch;
@@ -70,24 +70,24 @@ final class MembershipChange {
   void onRequest(NodeId from, MembershipRequest request, long tick) {
     ClusterConfiguration next = request.next();
     long now = epoch.configuration().epoch();
-    if (next.request().equals(epoch.configuration().request()) || isStopping || asked != null) {
+    if (next.request().equals(epoch.configuration().request()) || isStopping || pending != null) {
       return; // already done, or the sender retries after the change in progress
     }
     if (next.epoch() == now + 1) {
-      Asked wanted = new Asked(from, next, tick);
+      PendingChange wanted = new PendingChange(from, next, tick);
       next.versions()
           .whyTooOld(from, epoch.configuration().versions()) // rule M11: versions only grow
-          .ifPresentOrElse(reason -> refuse(wanted, reason), () -> asked = wanted);
+          .ifPresentOrElse(reason -> refuse(wanted, reason), () -> pending = wanted);
     } else if (next.epoch() == now) {
       refuse(
-          new Asked(from, next, tick),
+          new PendingChange(from, next, tick),
           "the members have changed since the request was made: this is epoch "
               + now
               + "; look at the members and repeat the request");
     }
   }
 
-  private void refuse(Asked refused, String reason) {
+  private void refuse(PendingChange refused, String reason) {
     outbox.send(refused.from, new MembershipRefused(refused.next.request(), reason));
   }
 
@@ -99,16 +99,16 @@ final class MembershipChange {
     if (isStopping) {
       return Optional.empty();
     }
-    Asked request = asked;
+    PendingChange request = pending;
     if (request != null) {
-      return answer(request, tick);
+      return decide(request, tick);
     }
     long answeredTick = tick - config.timing().electionTicks();
     if (!epoch.configuration().isChanging()) {
       return upgrade
           .due(tick)
           .filter(next -> missing(next, answeredTick).isEmpty()) // wait for all voters
-          .map(next -> sign(next, tick));
+          .map(next -> stopSign(next, tick));
     }
     if (!epoch.configuration().all(Kind.JOINING).stream()
         .allMatch(it -> isReady(it, answeredTick))) {
@@ -121,24 +121,24 @@ final class MembershipChange {
     ClusterConfiguration next = epoch.completed();
     SortedSet<NodeId> missing = missing(next, tick - steadyTicks);
     if (canServeWithout(missing, next)) {
-      return Optional.of(sign(next, tick));
+      return Optional.of(stopSign(next, tick));
     }
-    if (!isWaitTold && tick - behindTick >= steadyTicks + config.timing().electionTicks()) {
-      isWaitTold = true;
+    if (!isWaitReported && tick - behindTick >= steadyTicks + config.timing().electionTicks()) {
+      isWaitReported = true;
       outbox.notice(new Notice.AwaitsVoters(missing));
     }
     return Optional.empty();
   }
 
-  private Optional<StopSign> answer(Asked request, long tick) {
+  private Optional<StopSign> decide(PendingChange request, long tick) {
     SortedSet<NodeId> missing = missing(request.next, request.tick);
     SortedSet<NodeId> tooOld = upgrade.tooOld(request.next, tick);
     if (tooOld.isEmpty() && canServeWithout(missing, request.next)) {
-      asked = null;
-      return Optional.of(sign(request.next, tick));
+      pending = null;
+      return Optional.of(stopSign(request.next, tick));
     }
     if (tick - request.tick >= config.timing().electionTicks()) {
-      asked = null;
+      pending = null;
       refuse(request, tooOld.isEmpty() ? whyNotReady(request.next, missing) : whyTooOld(tooOld));
     }
     return Optional.empty();
@@ -174,16 +174,16 @@ final class MembershipChange {
 
   /** Returns whether a member has answered after that tick, and has caught up. */
   private boolean isReady(NodeId node, long sinceTick) {
-    return peers.isHeardSince(node, sinceTick)
-        && peers.behind(node) <= config.limits().mostSlotsBehind();
+    return peers.isActiveSince(node, sinceTick)
+        && peers.behind(node) <= config.limits().maxSlotsBehind();
   }
 
-  private StopSign sign(ClusterConfiguration next, long tick) {
+  private StopSign stopSign(ClusterConfiguration next, long tick) {
     Set<NodeId> leaders = next.membership().leaders();
     NodeId successor =
         leaders.contains(config.self())
             ? config.self()
-            : peers.furthestOf(leaders, tick, config.timing().electionTicks());
+            : peers.mostUpToDateOf(leaders, tick, config.timing().electionTicks());
     return new StopSign(next, successor);
   }
 }

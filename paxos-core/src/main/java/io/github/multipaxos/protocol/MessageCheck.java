@@ -31,7 +31,7 @@ final class MessageCheck {
    * The largest distance between a leader's chosen prefix and a slot that it proposes in. A leader
    * proposes without gaps, so it would need this many decrees in memory to exceed the limit.
    */
-  static final long SLOT_LEAP_LIMIT = 1L << 32;
+  static final long MAX_SLOT_JUMP = 1L << 32;
 
   /**
    * The highest valid slot. At a million slots per second it is reached after two thousand years.
@@ -50,9 +50,9 @@ final class MessageCheck {
     if (owned != null && owned.epoch() == epoch.configuration().epoch() && !epoch.mayLead(from)) {
       return Optional.of("ballot " + owned + " of a node that may not lead");
     }
-    Ballot told = owned != null ? owned : ballotTold(message);
-    if (told != null && !acceptor.isPlausible(told)) {
-      return Optional.of("ballot " + told + " far above " + acceptor.promised());
+    Ballot reported = owned != null ? owned : reportedBallot(message);
+    if (reported != null && !acceptor.isPlausible(reported)) {
+      return Optional.of("ballot " + reported + " far above " + acceptor.promised());
     }
     long first = firstSlot(message);
     long last = lastSlot(message);
@@ -60,7 +60,7 @@ final class MessageCheck {
       return Optional.of("slot " + (first < 1 ? first : last));
     }
     return message instanceof Accept accept
-            && accept.slot() - accept.chosenThrough() > SLOT_LEAP_LIMIT
+            && accept.slot() - accept.chosenThrough() > MAX_SLOT_JUMP
         ? Optional.of("slot " + accept.slot() + " far above " + accept.chosenThrough())
         : Optional.empty();
   }
@@ -71,8 +71,8 @@ final class MessageCheck {
    */
   static Ballot promisedBySender(Message message) {
     Ballot owned = ballotOfSender(message);
-    Ballot told = owned != null ? owned : ballotTold(message);
-    return told == null ? Ballot.NONE : told;
+    Ballot reported = owned != null ? owned : reportedBallot(message);
+    return reported == null ? Ballot.NONE : reported;
   }
 
   /** Returns the ballot of a message that only the owner of the ballot may send; otherwise null. */
@@ -87,14 +87,14 @@ final class MessageCheck {
       return prepare.ballot();
     } else if (message instanceof PreVoteRequest preVote) {
       return preVote.ballot();
-    } else if (message instanceof TimeoutNow takeOver) {
-      return takeOver.ballot();
+    } else if (message instanceof TimeoutNow timeoutNow) {
+      return timeoutNow.ballot();
     }
     return null;
   }
 
   /** Returns the ballot that the sender says it has promised, or null. */
-  private static @Nullable Ballot ballotTold(Message message) {
+  private static @Nullable Ballot reportedBallot(Message message) {
     if (message instanceof Nack nack) {
       return nack.promised();
     } else if (message instanceof PreVoteResponse answer) {
@@ -119,8 +119,9 @@ final class MessageCheck {
       return fetch.firstSlot();
     } else if (message instanceof Decrees decrees) {
       return Math.min(decrees.firstSlot(), decrees.firstRetained());
-    } else if (message instanceof SnapshotRequest ask && (ask.slot() < 0 || ask.offset() < 0)) {
-      return Math.min(ask.slot(), ask.offset());
+    } else if (message instanceof SnapshotRequest request
+        && (request.slot() < 0 || request.offset() < 0)) {
+      return Math.min(request.slot(), request.offset());
     } else if (message instanceof SnapshotPart part && part.offset() < 0) {
       return part.offset();
     }

@@ -256,7 +256,7 @@ public interface Notice {
    * @param request the id of the request
    * @param reason the reason, as text for operators
    */
-  record MembershipRefused(CommandId request, String reason) implements Notice {
+  record ChangeRefused(CommandId request, String reason) implements Notice {
     @Override
     public String toString() {
       return "membership change refused request=" + request + " reason=" + reason;

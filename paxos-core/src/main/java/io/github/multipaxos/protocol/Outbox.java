@@ -22,7 +22,7 @@ final class Outbox {
   private List<Envelope<Message>> messages = new ArrayList<>();
   private List<LogRecord> records = new ArrayList<>();
   private List<Envelope<Vow>> vows = new ArrayList<>();
-  private List<Effects.Chosen> chosen = new ArrayList<>();
+  private List<Effects.ChosenDecree> chosen = new ArrayList<>();
   private List<Long> reads = new ArrayList<>();
   private List<Effects.LeasedRead> leasedReads = new ArrayList<>();
   private List<Long> failedReads = new ArrayList<>();
@@ -78,7 +78,7 @@ final class Outbox {
     return !records.isEmpty();
   }
 
-  void chosen(Effects.Chosen decree) {
+  void chosen(Effects.ChosenDecree decree) {
     chosen.add(decree);
   }
 
@@ -94,7 +94,7 @@ final class Outbox {
     failedReads.add(read);
   }
 
-  void settle(Outcome outcome) {
+  void outcome(Outcome outcome) {
     outcomes.add(outcome);
   }
 
@@ -118,18 +118,18 @@ final class Outbox {
   Effects drain() {
     Effects effects =
         new Effects(
-            give(messages),
-            give(records),
-            give(vows),
-            give(chosen),
-            give(reads),
-            give(leasedReads),
-            give(failedReads),
-            give(outcomes),
-            give(readBacks),
-            give(voteReads),
-            give(storageTasks),
-            give(notices));
+            orEmpty(messages),
+            orEmpty(records),
+            orEmpty(vows),
+            orEmpty(chosen),
+            orEmpty(reads),
+            orEmpty(leasedReads),
+            orEmpty(failedReads),
+            orEmpty(outcomes),
+            orEmpty(readBacks),
+            orEmpty(voteReads),
+            orEmpty(storageTasks),
+            orEmpty(notices));
     messages = renew(messages);
     records = renew(records);
     vows = renew(vows);
@@ -149,7 +149,7 @@ final class Outbox {
    * Returns the list, or a constant if it is empty. Most lists are empty in most steps; the outbox
    * keeps an empty list and uses it again.
    */
-  private static <T> List<T> give(List<T> list) {
+  private static <T> List<T> orEmpty(List<T> list) {
     return list.isEmpty() ? List.of() : list;
   }
 

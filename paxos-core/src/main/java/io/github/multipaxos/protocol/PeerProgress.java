@@ -14,10 +14,10 @@ final class PeerProgress {
 
   private final Membership membership;
   private final NodeId self;
-  private final TreeMap<NodeId, Peer> peers = new TreeMap<>();
+  private final TreeMap<NodeId, MemberProgress> peers = new TreeMap<>();
 
-  private static final class Peer {
-    private long heardTick;
+  private static final class MemberProgress {
+    private long lastContactTick;
     private long round;
     private long guardedRound;
     private long chosenThrough;
@@ -28,17 +28,17 @@ final class PeerProgress {
     this.membership = membership;
     this.self = self;
     for (NodeId member : membership.all()) {
-      Peer peer = new Peer();
-      peer.heardTick = membership.voters().contains(member) ? tick : Long.MIN_VALUE / 2;
+      MemberProgress peer = new MemberProgress();
+      peer.lastContactTick = membership.voters().contains(member) ? tick : Long.MIN_VALUE / 2;
       peers.put(member, peer);
     }
   }
 
   /** Records that a member answered a message of this ballot. */
-  void onHeard(NodeId from, long tick) {
-    Peer peer = peers.get(from);
+  void onContact(NodeId from, long tick) {
+    MemberProgress peer = peers.get(from);
     if (peer != null) {
-      peer.heardTick = tick;
+      peer.lastContactTick = tick;
     }
   }
 
@@ -50,7 +50,7 @@ final class PeerProgress {
    * @param ownThrough the last slot of the leader's chosen prefix
    */
   void onConfirmed(NodeId from, long round, long chosenThrough, long ownThrough) {
-    Peer peer = peers.get(from);
+    MemberProgress peer = peers.get(from);
     if (peer != null && round >= peer.round) { // answers may arrive out of order
       peer.round = round;
       peer.chosenThrough = Math.max(peer.chosenThrough, chosenThrough);
@@ -60,7 +60,7 @@ final class PeerProgress {
 
   /** Returns the member's lag, in slots, as of its last response; 0 if it has not responded. */
   long behind(NodeId node) {
-    Peer peer = peers.get(node);
+    MemberProgress peer = peers.get(node);
     return peer == null ? 0 : peer.behind;
   }
 
@@ -69,48 +69,48 @@ final class PeerProgress {
    * (rule R5).
    */
   void onGuarded(NodeId from, long round) {
-    Peer peer = peers.get(from);
+    MemberProgress peer = peers.get(from);
     if (peer != null) {
       peer.guardedRound = Math.max(peer.guardedRound, round);
     }
   }
 
   /** Returns whether the member answered within the last {@code withinTicks} ticks. */
-  boolean isHeard(NodeId node, long tick, int withinTicks) {
-    Peer peer = peers.get(node);
-    return peer != null && tick - peer.heardTick < withinTicks;
+  boolean isActive(NodeId node, long tick, int withinTicks) {
+    MemberProgress peer = peers.get(node);
+    return peer != null && tick - peer.lastContactTick < withinTicks;
   }
 
   /** Returns whether the member has answered after that tick. */
-  boolean isHeardSince(NodeId node, long tick) {
-    Peer peer = peers.get(node);
-    return peer != null && peer.heardTick > tick;
+  boolean isActiveSince(NodeId node, long tick) {
+    MemberProgress peer = peers.get(node);
+    return peer != null && peer.lastContactTick > tick;
   }
 
   /**
    * Returns whether an accept quorum that includes this node answered within the last {@code
    * withinTicks} ticks (rule E4).
    */
-  boolean isQuorumHeard(long tick, int withinTicks) {
-    return membership.isAcceptQuorum(heard(tick, withinTicks));
+  boolean isQuorumActive(long tick, int withinTicks) {
+    return membership.isAcceptQuorum(active(tick, withinTicks));
   }
 
   /**
    * Returns whether a prepare quorum that includes this node answered within the last {@code
    * withinTicks} ticks, so that another member could lead (rule E5).
    */
-  boolean isPrepareQuorumHeard(long tick, int withinTicks) {
-    return membership.isPrepareQuorum(heard(tick, withinTicks));
+  boolean isPrepareQuorumActive(long tick, int withinTicks) {
+    return membership.isPrepareQuorum(active(tick, withinTicks));
   }
 
-  private Set<NodeId> heard(long tick, int withinTicks) {
-    Set<NodeId> heard = new TreeSet<>();
+  private Set<NodeId> active(long tick, int withinTicks) {
+    Set<NodeId> active = new TreeSet<>();
     for (var entry : peers.entrySet()) {
-      if (entry.getKey().equals(self) || tick - entry.getValue().heardTick < withinTicks) {
-        heard.add(entry.getKey());
+      if (entry.getKey().equals(self) || tick - entry.getValue().lastContactTick < withinTicks) {
+        active.add(entry.getKey());
       }
     }
-    return heard;
+    return active;
   }
 
   /**
@@ -146,27 +146,27 @@ final class PeerProgress {
    * absent and answered within the last {@code withinTicks} ticks; {@link NodeId#NOBODY} if there
    * is none.
    */
-  NodeId furthest(Set<NodeId> absent, long tick, int withinTicks) {
+  NodeId mostUpToDate(Set<NodeId> absent, long tick, int withinTicks) {
     Set<NodeId> candidates = membership.leaders();
     candidates.removeAll(absent);
-    return furthestOf(candidates, tick, withinTicks);
+    return mostUpToDateOf(candidates, tick, withinTicks);
   }
 
-  /** Like {@link #furthest}, but considers only the given candidates. */
-  NodeId furthestOf(Set<NodeId> candidates, long tick, int withinTicks) {
-    NodeId furthest = NodeId.NOBODY;
+  /** Like {@link #mostUpToDate}, but considers only the given candidates. */
+  NodeId mostUpToDateOf(Set<NodeId> candidates, long tick, int withinTicks) {
+    NodeId mostUpToDate = NodeId.NOBODY;
     long through = -1;
     for (var entry : peers.entrySet()) {
-      Peer peer = entry.getValue();
+      MemberProgress peer = entry.getValue();
       boolean isEligible =
           !entry.getKey().equals(self)
               && candidates.contains(entry.getKey())
-              && tick - peer.heardTick < withinTicks;
+              && tick - peer.lastContactTick < withinTicks;
       if (isEligible && peer.chosenThrough > through) {
-        furthest = entry.getKey();
+        mostUpToDate = entry.getKey();
         through = peer.chosenThrough;
       }
     }
-    return furthest;
+    return mostUpToDate;
   }
 }

@@ -20,7 +20,7 @@ final class PreVote implements Proposing {
   private final long endTick;
   private final Set<NodeId> supporters = new TreeSet<>();
 
-  PreVote(ReplicaConfig config, Ballot ballot, long attempt, long tick) {
+  PreVote(ProtocolConfig config, Ballot ballot, long attempt, long tick) {
     this.membership = config.membership();
     this.request = new PreVoteRequest(ballot, attempt);
     this.endTick = tick + config.timing().electionTicks();
@@ -47,7 +47,7 @@ final class PreVote implements Proposing {
     return membership.isPrepareQuorum(supporters);
   }
 
-  boolean isOver(long tick) {
+  boolean isExpired(long tick) {
     return tick >= endTick;
   }
 }

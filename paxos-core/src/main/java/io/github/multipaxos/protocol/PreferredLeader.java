@@ -13,36 +13,36 @@ import java.util.function.Predicate;
 final class PreferredLeader {
 
   /** How long a member must be ready before the first transfer, in election timeouts. */
-  private static final int LEAST_TIMEOUTS = 3;
+  private static final int MIN_TIMEOUTS = 3;
 
   /**
    * The longest time for which a member must be ready before a later transfer, in election
    * timeouts: about an hour by default.
    */
-  private static final int MOST_TIMEOUTS = 3 << 10;
+  private static final int MAX_TIMEOUTS = 3 << 10;
 
   /** The backoff resets after this many backoff periods without a transfer. */
   private static final int STABLE_WAITS = 4;
 
   private final Membership membership;
   private final NodeId self;
-  private final long leastTicks;
-  private final long mostTicks;
+  private final long minTicks;
+  private final long maxTicks;
   private long waitTicks;
   private long transferredTick;
   private NodeId candidate = NodeId.NOBODY;
   private long sinceTick;
 
-  PreferredLeader(ReplicaConfig config) {
+  PreferredLeader(ProtocolConfig config) {
     this.membership = config.membership();
     this.self = config.self();
-    this.leastTicks = (long) LEAST_TIMEOUTS * config.timing().electionTicks();
-    this.mostTicks = (long) MOST_TIMEOUTS * config.timing().electionTicks();
-    this.waitTicks = leastTicks;
+    this.minTicks = (long) MIN_TIMEOUTS * config.timing().electionTicks();
+    this.maxTicks = (long) MAX_TIMEOUTS * config.timing().electionTicks();
+    this.waitTicks = minTicks;
   }
 
   /** Resets the readiness timer when this node becomes the leader. */
-  void onLeads() {
+  void onElected() {
     candidate = NodeId.NOBODY;
   }
 
@@ -65,14 +65,14 @@ final class PreferredLeader {
       return NodeId.NOBODY;
     }
     if (tick - transferredTick > STABLE_WAITS * waitTicks) {
-      waitTicks = leastTicks;
+      waitTicks = minTicks;
     }
     if (tick - sinceTick < waitTicks) {
       return NodeId.NOBODY;
     }
     candidate = NodeId.NOBODY;
     transferredTick = tick;
-    waitTicks = Math.min(2 * waitTicks, mostTicks);
+    waitTicks = Math.min(2 * waitTicks, maxTicks);
     return best;
   }
 

@@ -26,22 +26,22 @@ final class Preparation implements Proposing {
   private final SortedMap<NodeId, PromisePages> pages = new TreeMap<>();
   private final PromiseQuorum promisers;
   private final TreeMap<Long, Vote> highestVotes = new TreeMap<>();
-  private boolean isAwaitingTold;
-  private boolean isFaultTold;
+  private boolean isAwaitingReported;
+  private boolean isFaultReported;
   private long sentTick;
   private long pageTick = Long.MIN_VALUE;
   private long endTick;
   private long chosenThrough;
-  private NodeId furthest;
+  private NodeId mostUpToDate;
 
-  Preparation(ReplicaConfig config, Prepare prepare, long tick) {
+  Preparation(ProtocolConfig config, Prepare prepare, long tick) {
     this.membership = config.membership();
     this.promisers = new PromiseQuorum(membership);
     this.prepare = prepare;
     this.electionTicks = config.timing().electionTicks();
     this.endTick = tick + 2L * electionTicks;
     this.sentTick = tick;
-    this.furthest = config.self();
+    this.mostUpToDate = config.self();
   }
 
   Ballot ballot() {
@@ -79,7 +79,7 @@ final class Preparation implements Proposing {
     boolean isNew = promised.add(promise); // a repeated page triggers no request
     if (promise.chosenThrough() > chosenThrough) {
       chosenThrough = promise.chosenThrough();
-      furthest = from;
+      mostUpToDate = from;
     }
     if (promised.isComplete(chosenThrough)) {
       promisers.add(from, promised);
@@ -124,15 +124,15 @@ final class Preparation implements Proposing {
    * Returns, only once, a notice about the slot whose lost votes keep this candidate from leading
    * although a quorum has promised (rule A8).
    */
-  Optional<Notice> faultToTell(long prefix) {
-    if (isFaultTold || !membership.isPrepareQuorum(promisers.all())) {
+  Optional<Notice> faultToReport(long prefix) {
+    if (isFaultReported || !membership.isPrepareQuorum(promisers.all())) {
       return Optional.empty();
     }
     long slot = firstUnknown(prefix);
     if (slot == 0) {
       return Optional.empty();
     }
-    isFaultTold = true;
+    isFaultReported = true;
     return Optional.of(new Notice.AwaitsVotes(ballot(), slot, promisers.lostBy(slot)));
   }
 
@@ -142,15 +142,15 @@ final class Preparation implements Proposing {
   }
 
   /** Returns true on the first call only, so that {@link Notice.AwaitsDecrees} is emitted once. */
-  boolean shouldTellAwaiting() {
-    boolean should = !isAwaitingTold;
-    isAwaitingTold = true;
+  boolean shouldReportAwaiting() {
+    boolean should = !isAwaitingReported;
+    isAwaitingReported = true;
     return should;
   }
 
   /** Returns the node that knows the decrees up to {@link #chosenThrough}. */
-  NodeId furthest() {
-    return furthest;
+  NodeId mostUpToDate() {
+    return mostUpToDate;
   }
 
   /**
@@ -165,13 +165,13 @@ final class Preparation implements Proposing {
   SortedMap<Long, Vote> votesToRecover() {
     TreeMap<Long, Vote> recovered = new TreeMap<>(highestVotes);
     Ballot highestAbove = Ballot.NONE;
-    for (var told : highestVotes.descendingMap().entrySet()) {
-      Ballot voted = told.getValue().ballot();
-      if (told.getValue().decree() instanceof Decree.StopSign) {
+    for (var reported : highestVotes.descendingMap().entrySet()) {
+      Ballot voted = reported.getValue().ballot();
+      if (reported.getValue().decree() instanceof Decree.StopSign) {
         if (highestAbove.isAbove(voted)) {
-          recovered.put(told.getKey(), new Vote(voted, Decree.Noop.INSTANCE));
+          recovered.put(reported.getKey(), new Vote(voted, Decree.Noop.INSTANCE));
         } else {
-          SortedMaps.removeAbove(recovered, told.getKey());
+          SortedMaps.removeAbove(recovered, reported.getKey());
         }
       }
       highestAbove = highestAbove.isBelow(voted) ? voted : highestAbove;
@@ -179,7 +179,7 @@ final class Preparation implements Proposing {
     return recovered;
   }
 
-  boolean isOver(long tick) {
+  boolean isExpired(long tick) {
     return tick >= endTick;
   }
 

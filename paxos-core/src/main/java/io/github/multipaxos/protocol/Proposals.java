@@ -40,7 +40,7 @@ final class Proposals {
    * Commands to resubmit after a leader change, by sequence. They are sent before those in {@link
    * #waiting}.
    */
-  private final SortedMap<Long, Pending> again = new TreeMap<>();
+  private final SortedMap<Long, Pending> retries = new TreeMap<>();
 
   private long earliestDeadline = Long.MAX_VALUE;
 
@@ -61,15 +61,15 @@ final class Proposals {
    */
   private long lostThroughTick = NOTHING_LOST;
 
-  private long givenBytes;
+  private long inFlightBytes;
 
   private static final class Pending {
     private final Command command;
     private final long deadlineTick;
-    private Ballot givenIn = Ballot.NONE;
-    private long givenTick;
+    private Ballot submittedIn = Ballot.NONE;
+    private long sentTick;
     private boolean mayBeProposed;
-    private boolean isAnswered;
+    private boolean isDone;
 
     private Pending(Command command, long deadlineTick) {
       this.command = command;
@@ -77,7 +77,7 @@ final class Proposals {
     }
 
     private boolean isWaiting() {
-      return givenIn.equals(Ballot.NONE);
+      return submittedIn.equals(Ballot.NONE);
     }
 
     private long sequence() {
@@ -85,7 +85,7 @@ final class Proposals {
     }
   }
 
-  Proposals(Outbox outbox, ReplicaConfig config) {
+  Proposals(Outbox outbox, ProtocolConfig config) {
     this.outbox = outbox;
     this.self = config.self();
     this.boot = config.boot();
@@ -101,10 +101,10 @@ final class Proposals {
 
   /** Returns the command that has waited longest for a leader or a slot, or null. */
   @Nullable Command peekWaiting() {
-    if (!again.isEmpty()) {
-      return again.get(again.firstKey()).command;
+    if (!retries.isEmpty()) {
+      return retries.get(retries.firstKey()).command;
     }
-    while (!waiting.isEmpty() && waiting.peek().isAnswered) {
+    while (!waiting.isEmpty() && waiting.peek().isDone) {
       waiting.remove();
     }
     Pending next = waiting.peek();
@@ -115,12 +115,12 @@ final class Proposals {
    * Removes the command that {@link #peekWaiting} has returned, and marks it as submitted to the
    * leader of {@code ballot}.
    */
-  Command give(Ballot ballot, long tick) {
-    Pending pending = again.isEmpty() ? waiting.remove() : again.remove(again.firstKey());
-    pending.givenIn = ballot;
-    pending.givenTick = tick;
+  Command submit(Ballot ballot, long tick) {
+    Pending pending = retries.isEmpty() ? waiting.remove() : retries.remove(retries.firstKey());
+    pending.submittedIn = ballot;
+    pending.sentTick = tick;
     overdueTick = Math.min(overdueTick, tick + retransmitTicks);
-    givenBytes += pending.command.bytes();
+    inFlightBytes += pending.command.bytes();
     return pending.command;
   }
 
@@ -128,14 +128,14 @@ final class Proposals {
    * Returns the size of the commands that were submitted to a leader and are not known to be
    * chosen, in bytes.
    */
-  long givenBytes() {
-    return givenBytes;
+  long inFlightBytes() {
+    return inFlightBytes;
   }
 
-  /** Stops counting the command in {@link #givenBytes}. */
-  private void takeBack(Pending pending) {
+  /** Stops counting the command in {@link #inFlightBytes}. */
+  private void releaseBytes(Pending pending) {
     if (!pending.isWaiting()) {
-      givenBytes -= pending.command.bytes();
+      inFlightBytes -= pending.command.bytes();
     }
   }
 
@@ -162,9 +162,9 @@ final class Proposals {
         probe = null;
         lostThroughTick = probeTick;
       }
-      takeBack(pending);
-      pending.isAnswered = true;
-      again.remove(sequence);
+      releaseBytes(pending);
+      pending.isDone = true;
+      retries.remove(sequence);
     }
   }
 
@@ -172,46 +172,46 @@ final class Proposals {
   void onRefused(Refused refused) {
     for (CommandId id : refused.ids()) {
       Pending pending = id.boot() == boot ? bySequence.get(id.sequence()) : null;
-      if (pending != null && pending.givenIn.equals(refused.ballot())) {
+      if (pending != null && pending.submittedIn.equals(refused.ballot())) {
         switch (refused.reason()) {
           case OVERLOADED ->
-              settle(pending, Rejected.Reason.OVERLOADED, Unknown.Reason.LEADER_CHANGED);
-          case NOT_LEADING -> waitAgain(pending);
+              fail(pending, Rejected.Reason.OVERLOADED, Unknown.Reason.LEADER_CHANGED);
+          case NOT_LEADING -> requeue(pending);
           case UNKNOWN_BALLOT -> {
             pending.mayBeProposed = true;
-            waitAgain(pending);
+            requeue(pending);
           }
         }
       }
     }
   }
 
-  private void waitAgain(Pending pending) {
-    takeBack(pending);
-    pending.givenIn = Ballot.NONE;
-    again.put(pending.sequence(), pending);
+  private void requeue(Pending pending) {
+    releaseBytes(pending);
+    pending.submittedIn = Ballot.NONE;
+    retries.put(pending.sequence(), pending);
   }
 
   /**
    * Reports the failure of a command that is not known to be chosen. The command is rejected only
    * if no leader can have proposed it; otherwise its outcome is unknown (rules C1 and C3).
    */
-  private void settle(Pending pending, Rejected.Reason ifCertain, Unknown.Reason otherwise) {
+  private void fail(Pending pending, Rejected.Reason ifCertain, Unknown.Reason otherwise) {
     boolean isOverloaded = ifCertain == Rejected.Reason.OVERLOADED;
     boolean isCertain = (pending.isWaiting() || isOverloaded) && !pending.mayBeProposed;
-    settle(
+    fail(
         pending,
         isCertain
             ? new Rejected(pending.sequence(), ifCertain)
             : new Unknown(pending.sequence(), otherwise));
   }
 
-  private void settle(Pending pending, Outcome outcome) {
-    takeBack(pending);
-    pending.isAnswered = true;
+  private void fail(Pending pending, Outcome outcome) {
+    releaseBytes(pending);
+    pending.isDone = true;
     bySequence.remove(pending.sequence());
-    again.remove(pending.sequence());
-    outbox.settle(outcome);
+    retries.remove(pending.sequence());
+    outbox.outcome(outcome);
   }
 
   /**
@@ -222,9 +222,9 @@ final class Proposals {
    */
   void onRecovered(Ballot ballot) {
     for (Pending pending : bySequence.values()) {
-      if (!pending.isWaiting() && pending.givenIn.isBelow(ballot)) {
+      if (!pending.isWaiting() && pending.submittedIn.isBelow(ballot)) {
         pending.mayBeProposed = true;
-        waitAgain(pending);
+        requeue(pending);
       }
     }
   }
@@ -234,9 +234,9 @@ final class Proposals {
     if (tick < earliestDeadline) {
       return;
     }
-    settleAll(
+    failAll(
         pending -> pending.deadlineTick <= tick, Rejected.Reason.DEADLINE, Unknown.Reason.DEADLINE);
-    waiting.removeIf(pending -> pending.isAnswered); // only drained while there is a leader
+    waiting.removeIf(pending -> pending.isDone); // only drained while there is a leader
     earliestDeadline = Long.MAX_VALUE;
     for (Pending pending : bySequence.values()) {
       earliestDeadline = Math.min(earliestDeadline, pending.deadlineTick);
@@ -245,15 +245,15 @@ final class Proposals {
 
   /** Fails all commands, because the node is closing. */
   void close() {
-    settleAll(pending -> true, Rejected.Reason.STOPPED, Unknown.Reason.STOPPED);
+    failAll(pending -> true, Rejected.Reason.STOPPED, Unknown.Reason.STOPPED);
     waiting.clear();
   }
 
-  private void settleAll(
+  private void failAll(
       Predicate<Pending> which, Rejected.Reason ifCertain, Unknown.Reason otherwise) {
     for (Pending pending : bySequence.values()) {
       if (which.test(pending)) {
-        settle(pending, ifCertain, otherwise);
+        fail(pending, ifCertain, otherwise);
       }
     }
   }
@@ -275,17 +275,17 @@ final class Proposals {
     long throughTick = areLost ? lostThroughTick : tick - retransmitTicks;
     lostThroughTick = NOTHING_LOST;
     overdueTick = Long.MAX_VALUE;
-    List<List<Pending>> batches = givenThrough(throughTick, ballot, batchBytes);
+    List<List<Pending>> batches = sentThrough(throughTick, ballot, batchBytes);
     if (areLost && !batches.isEmpty()) {
       overdueTick = Math.min(overdueTick, tick + retransmitTicks);
     } else if (!batches.isEmpty()) {
       batches = batches.subList(batches.size() - 1, batches.size());
       List<Pending> newest = batches.get(0);
       probe = newest.get(newest.size() - 1);
-      probeTick = probe.givenTick;
+      probeTick = probe.sentTick;
       overdueTick = tick + retransmitTicks; // the older ones wait for its answer
     }
-    batches.forEach(batch -> batch.forEach(pending -> pending.givenTick = tick));
+    batches.forEach(batch -> batch.forEach(pending -> pending.sentTick = tick));
     return batches.stream()
         .map(batch -> batch.stream().map(pending -> pending.command).toList())
         .toList();
@@ -295,15 +295,15 @@ final class Proposals {
    * Returns the commands submitted in {@code ballot} up to {@code throughTick}, in batches. Updates
    * {@link #overdueTick} for the later ones.
    */
-  private List<List<Pending>> givenThrough(long throughTick, Ballot ballot, long batchBytes) {
+  private List<List<Pending>> sentThrough(long throughTick, Ballot ballot, long batchBytes) {
     List<List<Pending>> batches = new ArrayList<>();
     long bytes = batchBytes;
     for (Pending pending : bySequence.values()) {
-      if (!pending.givenIn.equals(ballot)) {
+      if (!pending.submittedIn.equals(ballot)) {
         continue;
       }
-      if (pending.givenTick > throughTick) {
-        overdueTick = Math.min(overdueTick, pending.givenTick + retransmitTicks);
+      if (pending.sentTick > throughTick) {
+        overdueTick = Math.min(overdueTick, pending.sentTick + retransmitTicks);
         continue;
       }
       if (bytes >= batchBytes) {

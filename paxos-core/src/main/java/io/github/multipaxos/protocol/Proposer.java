@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class Proposer {
 
-  private final ReplicaConfig config;
+  private final ProtocolConfig config;
   private final Outbox outbox;
   private final DivergenceDetector states;
   private final VotingRight votingRight;
@@ -33,7 +33,7 @@ final class Proposer {
   private long preVoteTick;
 
   Proposer(
-      ReplicaConfig config,
+      ProtocolConfig config,
       Outbox outbox,
       DivergenceDetector states,
       VotingRight votingRight,
@@ -77,7 +77,7 @@ final class Proposer {
    * Starts a pre-vote, which does not consume a ballot (rule E1). Does nothing while this node may
    * not vote (rule N4).
    */
-  void askForPreVotes(Ballot promised, long tick) {
+  void startPreVote(Ballot promised, long tick) {
     if (!votingRight.mayCampaign(promised)) {
       return;
     }
@@ -103,14 +103,14 @@ final class Proposer {
    * the ballot, is made in the same step, so it is durable before any {@code Prepare} is sent.
    */
   void campaign(Ballot promised, long chosenThrough, long tick) {
-    takeOver(Ballot.NONE, promised, chosenThrough, tick);
+    startPhaseOne(Ballot.NONE, promised, chosenThrough, tick);
   }
 
   /**
    * Prepares a ballot at the request of the leader of the ballot {@code released}, which has given
    * up its lease (rule R7). Does nothing if this node may not lead (rule M9).
    */
-  void takeOver(Ballot released, Ballot promised, long chosenThrough, long tick) {
+  void startPhaseOne(Ballot released, Ballot promised, long chosenThrough, long tick) {
     if (!votingRight.mayCampaign(promised)) {
       return;
     }
@@ -153,12 +153,12 @@ final class Proposer {
     if (state instanceof Preparation preparation && preparation.ballot().equals(promise.ballot())) {
       clocks.onReading(from, promise.clockMillis());
       if (preparation.onPromise(from, promise, tick)) {
-        ask(preparation, from);
+        sendPrepare(preparation, from);
       }
     }
   }
 
-  private void ask(Preparation preparation, NodeId voter) {
+  private void sendPrepare(Preparation preparation, NodeId voter) {
     if (voter.equals(config.self())) {
       outbox.deliverToSelf(preparation.prepareFor(voter));
     } else {
@@ -181,7 +181,7 @@ final class Proposer {
     if (state instanceof Preparation preparation
         && preparation.isPromised(chosenThrough)
         && preparation.chosenThrough() > chosenThrough) {
-      if (preparation.shouldTellAwaiting()) {
+      if (preparation.shouldReportAwaiting()) {
         outbox.notice(new Notice.AwaitsDecrees(preparation.ballot(), preparation.chosenThrough()));
       }
       return Optional.of(preparation);
@@ -215,12 +215,12 @@ final class Proposer {
         : null;
   }
 
-  void onReadIndexRequest(NodeId from, ReadIndexRequest ask, long chosenThrough, long tick) {
-    leadership().ifPresent(it -> it.onReadIndexRequest(from, ask, chosenThrough, tick));
+  void onReadIndexRequest(NodeId from, ReadIndexRequest request, long chosenThrough, long tick) {
+    leadership().ifPresent(it -> it.onReadIndexRequest(from, request, chosenThrough, tick));
   }
 
-  void onMembershipRequest(NodeId from, MembershipRequest ask, long tick) {
-    leadership().ifPresent(it -> it.onMembershipRequest(from, ask, tick));
+  void onMembershipRequest(NodeId from, MembershipRequest request, long tick) {
+    leadership().ifPresent(it -> it.onMembershipRequest(from, request, tick));
   }
 
   /** Returns the lease, if this node holds one and may serve reads locally (rule R8). */
@@ -243,7 +243,7 @@ final class Proposer {
   boolean isDeposedBy(Nack nack) {
     onBallotSeen(nack.promised());
     return ballot()
-        .filter(mine -> mine.equals(nack.asked()) && mine.isBelow(nack.promised()))
+        .filter(mine -> mine.equals(nack.rejected()) && mine.isBelow(nack.promised()))
         .isPresent();
   }
 
@@ -261,7 +261,7 @@ final class Proposer {
   void retransmit(long chosenThrough, long tick) {
     if (state instanceof Preparation preparation
         && preparation.isDue(tick, config.timing().retransmitTicks())) {
-      askAgain(preparation, chosenThrough);
+      resendPrepares(preparation, chosenThrough);
     } else if (state instanceof PreVote preVote
         && tick - preVoteTick >= config.timing().retransmitTicks()) {
       preVoteTick = tick;
@@ -273,17 +273,17 @@ final class Proposer {
     }
   }
 
-  private void askAgain(Preparation preparation, long chosenThrough) {
+  private void resendPrepares(Preparation preparation, long chosenThrough) {
     // Not reported earlier, because the missing promise may have been in flight.
-    preparation.faultToTell(chosenThrough).ifPresent(outbox::notice);
+    preparation.faultToReport(chosenThrough).ifPresent(outbox::notice);
     for (NodeId voter : preparation.missing()) {
-      ask(preparation, voter); // also this node: it may have been unable to read its votes
+      sendPrepare(preparation, voter); // also this node: it may have been unable to read its votes
     }
   }
 
   /** Returns whether the pre-vote or phase 1 has timed out. */
   boolean hasFailed(long tick) {
-    return (state instanceof PreVote preVote && preVote.isOver(tick))
-        || (state instanceof Preparation preparation && preparation.isOver(tick));
+    return (state instanceof PreVote preVote && preVote.isExpired(tick))
+        || (state instanceof Preparation preparation && preparation.isExpired(tick));
   }
 }

@@ -15,19 +15,21 @@ import java.util.List;
 final class ReadRounds {
 
   private final Outbox outbox;
-  private final List<Early> early = new ArrayList<>();
-  private List<Asked> waiting = new ArrayList<>();
-  private List<Asked> underway = new ArrayList<>();
-  private long underwayRound;
+  private final List<DeferredRequest> deferred = new ArrayList<>();
+  private List<PendingResponse> waiting = new ArrayList<>();
+  private List<PendingResponse> inFlight = new ArrayList<>();
+  private long inFlightRound;
   private long round;
 
-  private record Early(NodeId from, ReadIndexRequest ask) {
-    Asked at(long slot) {
-      return new Asked(from, new ReadIndexResponse(ask.boot(), ask.ask(), slot, ask.mayLease()));
+  private record DeferredRequest(NodeId from, ReadIndexRequest request) {
+    PendingResponse at(long slot) {
+      return new PendingResponse(
+          from,
+          new ReadIndexResponse(request.boot(), request.requestId(), slot, request.mayLease()));
     }
   }
 
-  private record Asked(NodeId from, ReadIndexResponse answer) {}
+  private record PendingResponse(NodeId from, ReadIndexResponse response) {}
 
   ReadRounds(Outbox outbox) {
     this.outbox = outbox;
@@ -38,12 +40,13 @@ final class ReadRounds {
    * the leader's prefix may lack decrees whose results clients have received from earlier leaders
    * (rule R1).
    */
-  void onReadIndexRequest(NodeId from, ReadIndexRequest ask, long chosenThrough, long barrierSlot) {
-    Early asked = new Early(from, ask);
+  void onReadIndexRequest(
+      NodeId from, ReadIndexRequest request, long chosenThrough, long barrierSlot) {
+    DeferredRequest pending = new DeferredRequest(from, request);
     if (chosenThrough < barrierSlot) {
-      early.add(asked);
+      deferred.add(pending);
     } else {
-      waiting.add(asked.at(chosenThrough));
+      waiting.add(pending.at(chosenThrough));
     }
   }
 
@@ -52,10 +55,10 @@ final class ReadRounds {
    * chosen.
    */
   void onBarrierChosen(long chosenThrough) {
-    for (Early asked : early) {
-      waiting.add(asked.at(chosenThrough));
+    for (DeferredRequest pending : deferred) {
+      waiting.add(pending.at(chosenThrough));
     }
-    early.clear();
+    deferred.clear();
   }
 
   /** Returns the number of the latest round. */
@@ -64,8 +67,8 @@ final class ReadRounds {
   }
 
   /** Returns whether a round should begin now instead of with the next heartbeat. */
-  boolean wantsRound() {
-    return underway.isEmpty() && !waiting.isEmpty();
+  boolean needsRound() {
+    return inFlight.isEmpty() && !waiting.isEmpty();
   }
 
   /**
@@ -74,10 +77,10 @@ final class ReadRounds {
    */
   long beginRound() {
     round++;
-    if (underway.isEmpty()) {
-      underway = waiting;
+    if (inFlight.isEmpty()) {
+      inFlight = waiting;
       waiting = new ArrayList<>();
-      underwayRound = round;
+      inFlightRound = round;
     }
     return round;
   }
@@ -86,13 +89,13 @@ final class ReadRounds {
    * Answers the requests in flight if their round is confirmed. Returns whether any were answered.
    */
   boolean answerConfirmed(PeerProgress peers) {
-    if (underway.isEmpty() || !peers.isConfirmed(underwayRound)) {
+    if (inFlight.isEmpty() || !peers.isConfirmed(inFlightRound)) {
       return false;
     }
-    for (Asked asked : underway) {
-      outbox.send(asked.from, asked.answer);
+    for (PendingResponse pending : inFlight) {
+      outbox.send(pending.from, pending.response);
     }
-    underway = new ArrayList<>();
+    inFlight = new ArrayList<>();
     return true;
   }
 }

@@ -23,25 +23,25 @@ final class Reads {
   private final int retransmitTicks;
   private final boolean mayLease;
   private final Freshness freshness = new Freshness();
-  private List<Read> waiting = new ArrayList<>();
-  private final TreeMap<Long, List<Read>> askedBy = new TreeMap<>();
-  private final TreeMap<Long, List<Read>> byIndex = new TreeMap<>();
-  private Ballot askedIn = Ballot.NONE;
-  private long askedTick;
-  private long asks;
+  private List<PendingRead> waiting = new ArrayList<>();
+  private final TreeMap<Long, List<PendingRead>> byRequest = new TreeMap<>();
+  private final TreeMap<Long, List<PendingRead>> byIndex = new TreeMap<>();
+  private Ballot requestBallot = Ballot.NONE;
+  private long requestTick;
+  private long lastRequestId;
   private long earliestDeadline = Long.MAX_VALUE;
 
-  private record Read(long id, long deadlineTick) {}
+  private record PendingRead(long id, long deadlineTick) {}
 
-  Reads(Outbox outbox, ReplicaConfig config, boolean mayLease) {
+  Reads(Outbox outbox, ProtocolConfig config, boolean mayLease) {
     this.outbox = outbox;
     this.boot = config.boot();
     this.retransmitTicks = config.timing().retransmitTicks();
     this.mayLease = mayLease;
   }
 
-  void onReadAsked(long read, long deadlineTick) {
-    waiting.add(new Read(read, deadlineTick));
+  void onReadRequested(long read, long deadlineTick) {
+    waiting.add(new PendingRead(read, deadlineTick));
     earliestDeadline = Math.min(earliestDeadline, deadlineTick);
   }
 
@@ -49,13 +49,13 @@ final class Reads {
    * Handles a read that may be stale. It needs no request if the prefix is known to be fresh enough
    * (rule R9).
    */
-  void onReadAsked(Event.StaleReadAsked asked, long tick) {
-    if (freshness.isWithin(asked.staleTicks(), tick)) {
-      Read read = new Read(asked.read(), asked.deadlineTick());
+  void onReadRequested(Event.StaleReadRequested request, long tick) {
+    if (freshness.isWithin(request.staleTicks(), tick)) {
+      PendingRead read = new PendingRead(request.read(), request.deadlineTick());
       byIndex.computeIfAbsent(freshness.slot(), slot -> new ArrayList<>()).add(read);
-      earliestDeadline = Math.min(earliestDeadline, asked.deadlineTick());
+      earliestDeadline = Math.min(earliestDeadline, request.deadlineTick());
     } else {
-      onReadAsked(asked.read(), asked.deadlineTick());
+      onReadRequested(request.read(), request.deadlineTick());
     }
   }
 
@@ -64,7 +64,7 @@ final class Reads {
    * (rule R8).
    */
   void release(Lease lease) {
-    for (Read read : waiting) {
+    for (PendingRead read : waiting) {
       outbox.ready(new Effects.LeasedRead(read.id, lease.endTick()));
     }
     waiting.clear();
@@ -75,21 +75,21 @@ final class Reads {
    * does not invalidate the answer to an earlier one: otherwise no read would ever run on a network
    * that is slower than the retransmission interval.
    */
-  void ask(Ballot leader, long tick) {
-    boolean isOverdue = !leader.equals(askedIn) || tick - askedTick >= retransmitTicks;
-    boolean isAgain = !askedBy.isEmpty() && isOverdue;
-    if (leader.equals(Ballot.NONE) || (waiting.isEmpty() && !isAgain)) {
+  void requestReadIndex(Ballot leader, long tick) {
+    boolean isOverdue = !leader.equals(requestBallot) || tick - requestTick >= retransmitTicks;
+    boolean isRetry = !byRequest.isEmpty() && isOverdue;
+    if (leader.equals(Ballot.NONE) || (waiting.isEmpty() && !isRetry)) {
       return;
     }
-    asks++;
-    askedIn = leader;
-    askedTick = tick;
+    lastRequestId++;
+    requestBallot = leader;
+    requestTick = tick;
     if (!waiting.isEmpty()) {
-      askedBy.put(asks, waiting);
+      byRequest.put(lastRequestId, waiting);
       waiting = new ArrayList<>();
     }
-    freshness.onAsked(asks, tick);
-    outbox.send(leader.node(), new ReadIndexRequest(boot, asks, mayLease));
+    freshness.onRequestSent(lastRequestId, tick);
+    outbox.send(leader.node(), new ReadIndexRequest(boot, lastRequestId, mayLease));
   }
 
   /**
@@ -100,12 +100,12 @@ final class Reads {
     if (index.boot() != boot || index.mayLease() != mayLease) {
       return;
     }
-    freshness.onReadIndexResponse(index.ask(), index.slot());
-    var answered = askedBy.headMap(index.ask(), true);
-    for (List<Read> reads : answered.values()) {
+    freshness.onReadIndexResponse(index.requestId(), index.slot());
+    var answered = byRequest.headMap(index.requestId(), true);
+    for (List<PendingRead> reads : answered.values()) {
       byIndex.computeIfAbsent(index.slot(), slot -> new ArrayList<>()).addAll(reads);
     }
-    SortedMaps.removeThrough(askedBy, index.ask());
+    SortedMaps.removeThrough(byRequest, index.requestId());
   }
 
   /** Runs the reads whose index the chosen prefix has reached (rule R3). */
@@ -114,7 +114,7 @@ final class Reads {
     if (reached.isEmpty()) {
       return;
     }
-    for (List<Read> reads : reached.values()) {
+    for (List<PendingRead> reads : reached.values()) {
       reads.forEach(read -> outbox.ready(read.id));
     }
     SortedMaps.removeThrough(byIndex, chosenThrough);
@@ -127,9 +127,9 @@ final class Reads {
     }
     earliestDeadline = Long.MAX_VALUE;
     expire(waiting, tick);
-    askedBy.values().forEach(reads -> expire(reads, tick));
+    byRequest.values().forEach(reads -> expire(reads, tick));
     byIndex.values().forEach(reads -> expire(reads, tick));
-    askedBy.values().removeIf(List::isEmpty);
+    byRequest.values().removeIf(List::isEmpty);
     byIndex.values().removeIf(List::isEmpty);
   }
 
@@ -138,9 +138,9 @@ final class Reads {
     expire(Long.MAX_VALUE);
   }
 
-  private void expire(List<Read> reads, long tick) {
-    List<Read> kept = new ArrayList<>();
-    for (Read read : reads) {
+  private void expire(List<PendingRead> reads, long tick) {
+    List<PendingRead> kept = new ArrayList<>();
+    for (PendingRead read : reads) {
       if (read.deadlineTick <= tick) {
         outbox.failed(read.id);
       } else {

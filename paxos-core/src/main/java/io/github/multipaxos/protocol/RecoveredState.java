@@ -119,9 +119,9 @@ public final class RecoveredState {
       firstRetained = Math.max(firstRetained, compacted.throughSlot() + 1);
       gaps.removeThrough(compacted.throughSlot());
     } else if (record instanceof LogRecord.Lost) {
-      lose();
+      onLost();
     } else if (record instanceof LogRecord.Reached reached) {
-      reach(reached);
+      onReached(reached);
     }
   }
 
@@ -129,7 +129,7 @@ public final class RecoveredState {
    * Handles a loss of records (rule D5). A lost record may have replaced a vote above the settled
    * slots, so such votes are no longer used. A decree that is known to be chosen is still valid.
    */
-  private void lose() {
+  private void onLost() {
     isReachedAwaited = true;
     votes.clear();
     gaps.add(settledThrough + 1, Long.MAX_VALUE);
@@ -137,10 +137,10 @@ public final class RecoveredState {
   }
 
   /**
-   * Narrows the loss recorded by {@link #lose} to the ballots and slots that the lost records could
-   * have contained (rule D6).
+   * Narrows the loss recorded by {@link #onLost} to the ballots and slots that the lost records
+   * could have contained (rule D6).
    */
-  private void reach(LogRecord.Reached reached) {
+  private void onReached(LogRecord.Reached reached) {
     raise(reached.promised());
     if (isReachedAwaited) {
       isReachedAwaited = false;
@@ -249,7 +249,7 @@ public final class RecoveredState {
    * Returns the last slot up to which the log holds every decree above {@link #chosenThrough},
    * except those in the gaps (rule L11).
    */
-  long heldThrough() {
+  long storedThrough() {
     return firstRetained > snapshotSlot + 1 ? 0 : settledThrough;
   }
 
@@ -271,9 +271,9 @@ public final class RecoveredState {
         .or(() -> Optional.ofNullable(restoredConfiguration));
   }
 
-  /** Returns the stop signs among the decrees up to {@link #heldThrough}. */
+  /** Returns the stop signs among the decrees up to {@link #storedThrough}. */
   StopSigns stopSigns() {
-    return stopSigns.copyThrough(heldThrough());
+    return stopSigns.copyThrough(storedThrough());
   }
 
   /** Returns the slots whose decrees the log lacks. */
@@ -313,7 +313,7 @@ public final class RecoveredState {
    */
   ChosenBallots chosenBallots() {
     ChosenBallots known = chosenBallots.copy();
-    known.forgetThrough(firstRetained - 1);
+    known.removeThrough(firstRetained - 1);
     return known;
   }
 
@@ -322,7 +322,7 @@ public final class RecoveredState {
    * are not in memory.
    */
   public SortedMap<Long, Vote> votes() {
-    return new TreeMap<>(votes.held());
+    return new TreeMap<>(votes.inMemory());
   }
 
   /**

@@ -34,7 +34,7 @@ final class RetainedLog {
   private long dueAbove = Long.MAX_VALUE;
 
   RetainedLog(
-      ReplicaConfig config,
+      ProtocolConfig config,
       Outbox outbox,
       Clock clock,
       Acceptor acceptor,
@@ -72,8 +72,8 @@ final class RetainedLog {
       onFetch(from, fetch);
     } else if (message instanceof Decrees decrees) {
       onDecrees(from, decrees);
-    } else if (message instanceof SnapshotRequest ask) {
-      onSnapshotRequest(from, ask);
+    } else if (message instanceof SnapshotRequest request) {
+      onSnapshotRequest(from, request);
     } else if (message instanceof SnapshotPart part) {
       onSnapshotPart(from, part);
     } else {
@@ -115,7 +115,7 @@ final class RetainedLog {
     long before = learner.chosenThrough();
     long slot = decrees.firstSlot();
     for (Decree decree : decrees.decrees()) {
-      if (!learner.knows(slot)) {
+      if (!learner.hasDecree(slot)) {
         elections.onChosenElsewhere(slot, decree);
       }
       if (slot <= learner.chosenThrough() + 1) { // higher slots were requested before a restart
@@ -135,8 +135,8 @@ final class RetainedLog {
    * Sends a part of the requested snapshot, or of the newest one if the requested snapshot no
    * longer exists (rule L9). Each part identifies its snapshot.
    */
-  private void onSnapshotRequest(NodeId from, SnapshotRequest ask) {
-    outbox.task(new StorageTask.SendPart(from, ask.slot(), ask.offset()));
+  private void onSnapshotRequest(NodeId from, SnapshotRequest request) {
+    outbox.task(new StorageTask.SendPart(from, request.slot(), request.offset()));
   }
 
   private void onSnapshotPart(NodeId from, SnapshotPart part) {
@@ -144,9 +144,9 @@ final class RetainedLog {
     snapshots.onPart(from, part, knownThrough, clock.tick());
   }
 
-  void onPartStored(Event.PartStored kept) {
-    if (snapshots.onKept(kept.snapshot(), kept.bytes(), kept.isFailed(), clock.tick())) {
-      install(kept.snapshot(), kept.configuration());
+  void onPartStored(Event.PartStored stored) {
+    if (snapshots.onStored(stored.snapshot(), stored.bytes(), stored.isFailed(), clock.tick())) {
+      install(stored.snapshot(), stored.configuration());
     }
   }
 
@@ -183,15 +183,15 @@ final class RetainedLog {
       firstRetained = throughSlot + 1;
       outbox.notice(new Notice.Compacts(throughSlot));
       outbox.persist(new LogRecord.Compacted(throughSlot));
-      acceptor.promiseAgain(); // must follow the Compacted record to survive compaction
-      learner.markAgain();
+      acceptor.persistPromise(); // must follow the Compacted record to survive compaction
+      learner.persistPrefix();
       outbox.task(new StorageTask.Compact(throughSlot));
     }
   }
 
   /** Fetches the chosen decrees that a candidate must learn before it can lead (rule P5). */
   void onCandidateBehind(Preparation candidate) {
-    catchUp.onPrefixNeeded(candidate.furthest(), candidate.chosenThrough());
+    catchUp.onPrefixNeeded(candidate.mostUpToDate(), candidate.chosenThrough());
   }
 
   /**
@@ -200,14 +200,14 @@ final class RetainedLog {
    * @param isLeaderKnown whether a leader is known. A leader announces its chosen prefix, so no
    *     peer has to be asked for it
    */
-  void pursue(boolean isLeaderKnown) {
+  void requestMissing(boolean isLeaderKnown) {
     long prefix = learner.chosenThrough();
     NodeId leader = elections.leader().node();
     if (dueAbove < prefix && !leader.equals(NodeId.NOBODY)) {
       snapshots.beginInBackground(leader, clock.tick());
     }
     catchUp.probe(isLeaderKnown, prefix, clock.tick());
-    catchUp.pursue(prefix, learner.gapThrough(catchUp.wantedThrough()), clock.tick());
+    catchUp.requestMissing(prefix, learner.gapThrough(catchUp.targetSlot()), clock.tick());
   }
 
   /**
@@ -215,12 +215,12 @@ final class RetainedLog {
    * to catch up before it could lead (rule E3).
    */
   boolean isFarBehind() {
-    return catchUp.wantedThrough() - learner.chosenThrough() > windowSlots;
+    return catchUp.targetSlot() - learner.chosenThrough() > windowSlots;
   }
 
   /** Returns the last slot that is known to be chosen, even if this node lacks its decree. */
   long knownThrough() {
-    return Math.max(catchUp.wantedThrough(), learner.chosenThrough());
+    return Math.max(catchUp.targetSlot(), learner.chosenThrough());
   }
 
   /** Returns the snapshot that is being fetched, or {@link SnapshotId#NONE}. */

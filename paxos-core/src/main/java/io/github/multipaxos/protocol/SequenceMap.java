@@ -19,51 +19,51 @@ import org.jspecify.annotations.Nullable;
  */
 final class SequenceMap<V> {
 
-  private static final int FEWEST_PLACES = 16;
+  private static final int INITIAL_CAPACITY = 16;
 
-  private long[] sequences = new long[FEWEST_PLACES];
-  private @Nullable Object[] values = new @Nullable Object[FEWEST_PLACES];
-  private final SortedMap<Long, V> aside = new TreeMap<>();
-  private int placed;
+  private long[] sequences = new long[INITIAL_CAPACITY];
+  private @Nullable Object[] values = new @Nullable Object[INITIAL_CAPACITY];
+  private final SortedMap<Long, V> overflow = new TreeMap<>();
+  private int occupied;
 
   /** Adds a value for a sequence that is not in the map yet. */
   void add(long sequence, V value) {
-    if (placed == values.length / 2) {
+    if (occupied == values.length / 2) {
       grow();
     }
-    int place = place(sequence);
-    if (values[place] == null) {
-      sequences[place] = sequence;
-      values[place] = value;
-      placed++;
+    int index = indexOf(sequence);
+    if (values[index] == null) {
+      sequences[index] = sequence;
+      values[index] = value;
+      occupied++;
     } else {
-      aside.put(sequence, value);
+      overflow.put(sequence, value);
     }
   }
 
   @Nullable V get(long sequence) {
-    int place = place(sequence);
-    return isAt(place, sequence) ? valueAt(place) : aside.get(sequence);
+    int index = indexOf(sequence);
+    return isAt(index, sequence) ? valueAt(index) : overflow.get(sequence);
   }
 
   @Nullable V remove(long sequence) {
-    int place = place(sequence);
-    if (!isAt(place, sequence)) {
-      return aside.isEmpty() ? null : aside.remove(sequence);
+    int index = indexOf(sequence);
+    if (!isAt(index, sequence)) {
+      return overflow.isEmpty() ? null : overflow.remove(sequence);
     }
-    V value = valueAt(place);
-    values[place] = null;
-    placed--;
+    V value = valueAt(index);
+    values[index] = null;
+    occupied--;
     return value;
   }
 
   /** Returns a copy of the current values, lowest sequence first. */
   List<V> values() {
-    SortedMap<Long, V> ordered = new TreeMap<>(aside);
-    for (int place = 0; place < values.length; place++) {
-      V value = valueAt(place);
+    SortedMap<Long, V> ordered = new TreeMap<>(overflow);
+    for (int index = 0; index < values.length; index++) {
+      V value = valueAt(index);
       if (value != null) {
-        ordered.put(sequences[place], value);
+        ordered.put(sequences[index], value);
       }
     }
     return new ArrayList<>(ordered.values());
@@ -76,23 +76,23 @@ final class SequenceMap<V> {
     values = new @Nullable Object[2 * oldValues.length];
     for (int i = 0; i < oldValues.length; i++) {
       if (oldValues[i] != null) { // distinct indexes stay distinct when the size doubles
-        int place = place(oldSequences[i]);
-        sequences[place] = oldSequences[i];
-        values[place] = oldValues[i];
+        int index = indexOf(oldSequences[i]);
+        sequences[index] = oldSequences[i];
+        values[index] = oldValues[i];
       }
     }
   }
 
-  private boolean isAt(int place, long sequence) {
-    return values[place] != null && sequences[place] == sequence;
+  private boolean isAt(int index, long sequence) {
+    return values[index] != null && sequences[index] == sequence;
   }
 
   @SuppressWarnings("unchecked") // only values of type V are stored there
-  private @Nullable V valueAt(int place) {
-    return (V) values[place];
+  private @Nullable V valueAt(int index) {
+    return (V) values[index];
   }
 
-  private int place(long sequence) {
+  private int indexOf(long sequence) {
     return (int) sequence & values.length - 1;
   }
 }

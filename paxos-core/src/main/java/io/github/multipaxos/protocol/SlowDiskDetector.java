@@ -16,7 +16,7 @@ import java.util.Set;
 final class SlowDiskDetector {
 
   private static final int TIMES_SLOWER = 3;
-  private static final int ROUNDS = 20;
+  private static final int SAMPLES = 20;
 
   private final Membership membership;
   private final NodeId self;
@@ -25,9 +25,9 @@ final class SlowDiskDetector {
   private long slot;
   private long sinceTick;
   private long othersTicks = -1;
-  private int slowRounds;
+  private int slowSamples;
 
-  SlowDiskDetector(ReplicaConfig config) {
+  SlowDiskDetector(ProtocolConfig config) {
     this.membership = config.membership();
     this.self = config.self();
     this.hangTicks = config.timing().electionTicks();
@@ -77,10 +77,10 @@ final class SlowDiskDetector {
     long ownTicks = tick - sinceTick;
     boolean isSlow = othersTicks >= 0 && ownTicks > TIMES_SLOWER * (othersTicks + 1);
     boolean isHung = isSlow && ownTicks >= hangTicks;
-    slowRounds = isSlow ? slowRounds + 1 : 0;
+    slowSamples = isSlow ? slowSamples + 1 : 0;
     slot = 0;
-    if (isHung || slowRounds >= ROUNDS) {
-      slowRounds = 0;
+    if (isHung || slowSamples >= SAMPLES) {
+      slowSamples = 0;
       boolean canElect = membership.isPrepareQuorum(voted); // without this node's promise
       return canElect ? List.copyOf(voted) : List.of();
     }

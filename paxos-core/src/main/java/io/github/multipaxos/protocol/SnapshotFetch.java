@@ -40,9 +40,9 @@ final class SnapshotFetch {
   private long offset;
 
   /** The tick in which the last part of the snapshot was stored. */
-  private long keptTick;
+  private long storedTick;
 
-  /** The peers that have responded since {@link #keptTick} and do not have this snapshot. */
+  /** The peers that have responded since {@link #storedTick} and do not have this snapshot. */
   private final TreeSet<NodeId> lacking = new TreeSet<>();
 
   /**
@@ -52,9 +52,9 @@ final class SnapshotFetch {
   private boolean isInBackground;
 
   private boolean hasBegun;
-  private boolean isKeeping;
+  private boolean isStoring;
   private boolean isDue;
-  private long askedTick;
+  private long requestTick;
   private int unanswered;
   private long notBeforeTick;
   private long budgetBytes;
@@ -65,7 +65,7 @@ final class SnapshotFetch {
    *
    * @param fetched how much of a snapshot an earlier process has fetched
    */
-  SnapshotFetch(Outbox outbox, ReplicaConfig config, PartialSnapshot fetched) {
+  SnapshotFetch(Outbox outbox, ProtocolConfig config, PartialSnapshot fetched) {
     this.outbox = outbox;
     this.retransmitTicks = config.timing().retransmitTicks();
     this.bytesPerTick = config.limits().transferBytesPerTick();
@@ -84,7 +84,7 @@ final class SnapshotFetch {
     peers.remove(self);
   }
 
-  boolean isUnderway() {
+  boolean isInProgress() {
     return !source.equals(NodeId.NOBODY);
   }
 
@@ -94,13 +94,13 @@ final class SnapshotFetch {
    */
   void begin(NodeId peer, long tick) {
     isInBackground = false; // even if a fetch is already in progress
-    if (!isUnderway() && tick >= notBeforeTick) {
+    if (!isInProgress() && tick >= notBeforeTick) {
       source = peer;
       hasBegun = false;
       unanswered = 0;
-      isKeeping = false;
+      isStoring = false;
       isDue = true;
-      pursue(tick);
+      requestNextPart(tick);
     }
   }
 
@@ -109,7 +109,7 @@ final class SnapshotFetch {
    * continues to fetch decrees during the transfer.
    */
   void beginInBackground(NodeId peer, long tick) {
-    if (!isUnderway() && tick >= notBeforeTick) {
+    if (!isInProgress() && tick >= notBeforeTick) {
       begin(peer, tick);
       isInBackground = true;
     }
@@ -120,7 +120,7 @@ final class SnapshotFetch {
    * has the snapshot.
    */
   boolean isCatchingUp() {
-    return isUnderway() && !isInBackground;
+    return isInProgress() && !isInBackground;
   }
 
   /**
@@ -131,11 +131,11 @@ final class SnapshotFetch {
    * @param knownThrough snapshots up to this slot contain nothing that this node needs
    */
   void onPart(NodeId from, SnapshotPart part, long knownThrough, long tick) {
-    if (!from.equals(source) || isKeeping) {
+    if (!from.equals(source) || isStoring) {
       return;
     }
     if (snapshot.slot() <= knownThrough) {
-      forget(); // this node has already caught up past the snapshot
+      discard(); // this node has already caught up past the snapshot
     }
     boolean isSame = part.snapshot().equals(snapshot);
     if (!isSame) {
@@ -162,7 +162,7 @@ final class SnapshotFetch {
     hasBegun = true;
     offset = part.offset();
     unanswered = 0;
-    isKeeping = true;
+    isStoring = true;
     budgetBytes -= part.part().size();
     outbox.task(new StorageTask.StorePart(snapshot, offset, part.part()));
   }
@@ -172,10 +172,10 @@ final class SnapshotFetch {
    * waiting for it costs less than fetching another snapshot from the beginning.
    */
   private boolean isWorthWaiting(long tick) {
-    return !lacking.containsAll(peers) && tick - keptTick < offset / bytesPerTick;
+    return !lacking.containsAll(peers) && tick - storedTick < offset / bytesPerTick;
   }
 
-  private void forget() {
+  private void discard() {
     snapshot = SnapshotId.NONE;
     offset = 0;
   }
@@ -187,45 +187,45 @@ final class SnapshotFetch {
    * @param isFailed whether a disk error or checksum mismatch caused the whole snapshot to be
    *     discarded
    */
-  boolean onKept(SnapshotId kept, long bytes, boolean isFailed, long tick) {
-    if (!isKeeping || !kept.equals(snapshot)) {
+  boolean onStored(SnapshotId stored, long bytes, boolean isFailed, long tick) {
+    if (!isStoring || !stored.equals(snapshot)) {
       return false;
     }
-    isKeeping = false;
+    isStoring = false;
     if (isFailed) {
       outbox.notice(new Notice.LosesSnapshot(source, snapshot));
       notBeforeTick = tick + (long) MAX_UNANSWERED * retransmitTicks;
-      forget();
+      discard();
       end();
       return false;
     }
     offset = bytes;
-    keptTick = tick;
+    storedTick = tick;
     lacking.clear();
     if (bytes == snapshot.bytes()) {
-      forget();
+      discard();
       end();
       return true;
     }
     isDue = true;
-    pursue(tick);
+    requestNextPart(tick);
     return false;
   }
 
   /**
    * Requests the next part if the rate limit allows it, and retries a request that has timed out.
    */
-  void pursue(long tick) {
-    if (!isUnderway() || isKeeping) {
+  void requestNextPart(long tick) {
+    if (!isInProgress() || isStoring) {
       return;
     }
     refill(tick);
-    boolean isOverdue = !isDue && tick - askedTick >= retransmitTicks;
+    boolean isOverdue = !isDue && tick - requestTick >= retransmitTicks;
     if (isOverdue && ++unanswered >= MAX_UNANSWERED) {
       end();
     } else if ((isDue && budgetBytes > 0) || isOverdue) {
       isDue = false;
-      askedTick = tick;
+      requestTick = tick;
       outbox.send(source, new SnapshotRequest(snapshot.slot(), offset));
     }
   }
@@ -244,7 +244,7 @@ final class SnapshotFetch {
 
   /** Returns the snapshot that is being fetched, or {@link SnapshotId#NONE}. */
   SnapshotId snapshot() {
-    return isUnderway() ? snapshot : SnapshotId.NONE;
+    return isInProgress() ? snapshot : SnapshotId.NONE;
   }
 
   /** Returns how many bytes of that snapshot are stored. */

@@ -15,7 +15,7 @@ final class UpgradeDelays {
   private final Outbox outbox;
   private SortedSet<NodeId> members = new TreeSet<>();
   private long sinceTick;
-  private boolean isTold;
+  private boolean isReported;
 
   UpgradeDelays(UpgradeTerms terms, Outbox outbox) {
     this.terms = terms;
@@ -27,11 +27,11 @@ final class UpgradeDelays {
     if (!now.equals(members)) {
       members = now;
       sinceTick = tick;
-      isTold = false;
+      isReported = false;
     }
     boolean isLong = terms.delayTicks() > 0 && tick - sinceTick >= terms.delayTicks();
-    if (isLong && !isTold && !members.isEmpty()) {
-      isTold = true;
+    if (isLong && !isReported && !members.isEmpty()) {
+      isReported = true;
       outbox.notice(new AwaitsUpgrade(members));
     }
   }

@@ -13,13 +13,13 @@ import io.github.multipaxos.model.Versions;
  */
 final class VersionReports {
 
-  private final ReplicaConfig config;
+  private final ProtocolConfig config;
   private final Outbox outbox;
   private final Versions used;
   private Ballot leader = Ballot.NONE;
-  private long toldTick;
+  private long reportTick;
 
-  VersionReports(ReplicaConfig config, Outbox outbox, Versions used) {
+  VersionReports(ProtocolConfig config, Outbox outbox, Versions used) {
     this.config = config;
     this.outbox = outbox;
     this.used = used;
@@ -29,11 +29,11 @@ final class VersionReports {
   void onHeartbeat(NodeId from, Heartbeat heartbeat, long tick) {
     boolean isDue =
         !heartbeat.ballot().equals(leader)
-            || tick - toldTick >= config.timing().electionTicks() / 2;
+            || tick - reportTick >= config.timing().electionTicks() / 2;
     Versions supported = config.upgrades().supported();
     if (isDue && !used.supports(supported) && !from.equals(config.self())) {
       leader = heartbeat.ballot();
-      toldTick = tick;
+      reportTick = tick;
       outbox.send(from, new SupportedVersions(leader, heartbeat.round(), supported));
     }
   }

@@ -20,27 +20,27 @@ final class VersionUpgrade {
   /** The time after which a report expires, in election timeouts. */
   private static final int REPORT_TIMEOUTS = 2;
 
-  private final ReplicaConfig config;
+  private final ProtocolConfig config;
   private final CurrentEpoch epoch;
   private final UpgradeDelays delays;
-  private final SortedMap<NodeId, Report> reports = new TreeMap<>();
+  private final SortedMap<NodeId, VersionReport> reports = new TreeMap<>();
   private Versions candidate = Versions.FIRST;
   private long sinceTick;
 
   /** The latest report of a member. A report with a lower round is older, and is ignored. */
-  private record Report(long round, long tick, Versions versions) {}
+  private record VersionReport(long round, long tick, Versions versions) {}
 
-  VersionUpgrade(ReplicaConfig config, Outbox outbox, CurrentEpoch epoch) {
+  VersionUpgrade(ProtocolConfig config, Outbox outbox, CurrentEpoch epoch) {
     this.config = config;
     this.epoch = epoch;
     this.delays = new UpgradeDelays(config.upgrades(), outbox);
   }
 
   /** Records the versions that a member supports. */
-  void onSupported(NodeId from, SupportedVersions told, long tick) {
-    Report last = reports.get(from);
-    if (last == null || told.round() > last.round) {
-      reports.put(from, new Report(told.round(), tick, told.versions()));
+  void onSupported(NodeId from, SupportedVersions reported, long tick) {
+    VersionReport last = reports.get(from);
+    if (last == null || reported.round() > last.round) {
+      reports.put(from, new VersionReport(reported.round(), tick, reported.versions()));
     }
   }
 
@@ -52,7 +52,7 @@ final class VersionUpgrade {
     if (member.equals(config.self())) {
       return config.upgrades().supported();
     }
-    Report report = reports.get(member);
+    VersionReport report = reports.get(member);
     boolean isRecent =
         report != null
             && tick - report.tick < (long) REPORT_TIMEOUTS * config.timing().electionTicks();

@@ -28,14 +28,14 @@ final class VoterClocks {
    */
   static final long TOLERATED_MILLIS = 5_000;
 
-  private final ReplicaConfig config;
+  private final ProtocolConfig config;
   private final Outbox outbox;
   private final Clock clock;
   private final SortedMap<NodeId, Long> aheadOfMonotonic = new TreeMap<>();
   private final SortedSet<NodeId> reported = new TreeSet<>();
   private long stampedMillis;
 
-  VoterClocks(ReplicaConfig config, Outbox outbox, Clock clock) {
+  VoterClocks(ProtocolConfig config, Outbox outbox, Clock clock) {
     this.config = config;
     this.outbox = outbox;
     this.clock = clock;

@@ -20,9 +20,9 @@ import org.jspecify.annotations.Nullable;
 final class Votes {
 
   private final long maxBytes;
-  private final TreeMap<Long, Vote> held;
+  private final TreeMap<Long, Vote> inMemory;
   private final BallotRuns inLog;
-  private long heldBytes;
+  private long memoryBytes;
 
   /**
    * Creates an empty collection.
@@ -33,16 +33,16 @@ final class Votes {
     this(maxBytes, new TreeMap<>(), new BallotRuns());
   }
 
-  Votes(long maxBytes, TreeMap<Long, Vote> held, BallotRuns inLog) {
+  Votes(long maxBytes, TreeMap<Long, Vote> inMemory, BallotRuns inLog) {
     this.maxBytes = maxBytes;
-    this.held = held;
+    this.inMemory = inMemory;
     this.inLog = inLog;
-    this.heldBytes = held.values().stream().mapToLong(Vote::bytes).sum();
+    this.memoryBytes = inMemory.values().stream().mapToLong(Vote::bytes).sum();
   }
 
   /** Returns an independent copy. */
   Votes copy() {
-    return new Votes(maxBytes, new TreeMap<>(held), inLog.copy());
+    return new Votes(maxBytes, new TreeMap<>(inMemory), inLog.copy());
   }
 
   /**
@@ -52,18 +52,18 @@ final class Votes {
    */
   void put(long slot, Vote vote) {
     remove(slot);
-    if (heldBytes + vote.bytes() <= maxBytes || vote.decree() instanceof Decree.StopSign) {
-      held.put(slot, vote);
-      heldBytes += vote.bytes();
+    if (memoryBytes + vote.bytes() <= maxBytes || vote.decree() instanceof Decree.StopSign) {
+      inMemory.put(slot, vote);
+      memoryBytes += vote.bytes();
     } else {
       inLog.add(slot, vote.ballot());
     }
   }
 
   void remove(long slot) {
-    Vote vote = held.remove(slot);
+    Vote vote = inMemory.remove(slot);
     if (vote != null) {
-      heldBytes -= vote.bytes();
+      memoryBytes -= vote.bytes();
     } else if (!inLog.isEmpty()) {
       inLog.remove(slot);
     }
@@ -79,9 +79,9 @@ final class Votes {
    * removed}.
    */
   void removeThrough(long slot, BallotRuns.Visitor removed) {
-    while (!held.isEmpty() && held.firstKey() <= slot) {
-      var first = held.pollFirstEntry();
-      heldBytes -= first.getValue().bytes();
+    while (!inMemory.isEmpty() && inMemory.firstKey() <= slot) {
+      var first = inMemory.pollFirstEntry();
+      memoryBytes -= first.getValue().bytes();
       removed.visit(first.getKey(), first.getKey(), first.getValue().ballot());
     }
     if (!inLog.isEmpty()) {
@@ -92,31 +92,31 @@ final class Votes {
 
   /** Removes the votes of earlier epochs, which are void above the stop sign (rule M6). */
   void removeBefore(long epoch) {
-    held.values().removeIf(vote -> vote.ballot().epoch() < epoch);
-    heldBytes = held.values().stream().mapToLong(Vote::bytes).sum();
+    inMemory.values().removeIf(vote -> vote.ballot().epoch() < epoch);
+    memoryBytes = inMemory.values().stream().mapToLong(Vote::bytes).sum();
     inLog.removeBefore(epoch);
   }
 
   void clear() {
-    held.clear();
-    heldBytes = 0;
+    inMemory.clear();
+    memoryBytes = 0;
     inLog.clear();
   }
 
   /** Returns the ballot of the vote in that slot, or null if there is no vote. */
   @Nullable Ballot ballot(long slot) {
-    Vote vote = held.get(slot);
+    Vote vote = inMemory.get(slot);
     return vote == null ? inLog.get(slot) : vote.ballot();
   }
 
   /** Returns the vote in that slot if its decree is in memory, otherwise null. */
-  @Nullable Vote held(long slot) {
-    return held.get(slot);
+  @Nullable Vote inMemory(long slot) {
+    return inMemory.get(slot);
   }
 
   /** Returns a view of the votes whose decrees are in memory. */
-  SortedMap<Long, Vote> held() {
-    return SortedMaps.readOnly(held);
+  SortedMap<Long, Vote> inMemory() {
+    return SortedMaps.readOnly(inMemory);
   }
 
   /** Returns the ballots of the votes whose decrees are only on disk. */
@@ -126,6 +126,6 @@ final class Votes {
 
   /** Returns the last slot with a vote; 0 if there is none. */
   long last() {
-    return Math.max(held.isEmpty() ? 0 : held.lastKey(), inLog.last());
+    return Math.max(inMemory.isEmpty() ? 0 : inMemory.lastKey(), inLog.last());
   }
 }

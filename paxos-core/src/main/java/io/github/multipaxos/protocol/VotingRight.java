@@ -52,7 +52,7 @@ final class VotingRight {
    * voter that is not yet admitted, this includes heartbeats, because an acknowledgement asserts
    * that no higher ballot was promised (rule R2).
    */
-  Optional<Message> heard(Message message) {
+  Optional<Message> filter(Message message) {
     if (isGranted && epoch.isVoter()) {
       return Optional.of(message);
     }
@@ -62,10 +62,10 @@ final class VotingRight {
     if (message instanceof Heartbeat heartbeat && epoch.isVoter()) {
       return Optional.of(new Chosen(heartbeat.ballot(), heartbeat.chosenThrough()));
     }
-    boolean asks =
+    boolean needsVotingRight =
         message instanceof Prepare
             || message instanceof PreVoteRequest
             || message instanceof TimeoutNow;
-    return asks ? Optional.empty() : Optional.of(message);
+    return needsVotingRight ? Optional.empty() : Optional.of(message);
   }
 }

@@ -1,29 +1,29 @@
 /**
  * Implements Multi-Paxos as a pure function of its inputs.
  *
- * <p>A {@link io.github.multipaxos.protocol.Replica} takes a batch of events and returns the {@link
- * io.github.multipaxos.protocol.Effects} that the node must carry out. No class here reads a clock,
- * opens a file, starts a thread, writes a log line or uses a random source other than a seed, and
- * nothing depends on hash order. The same events therefore always cause the same effects. {@code
- * PurityTest} enforces this.
+ * <p>A {@link io.github.multipaxos.protocol.ProtocolCore} takes a batch of events and returns the
+ * {@link io.github.multipaxos.protocol.Effects} that the node must carry out. No class here reads a
+ * clock, opens a file, starts a thread, writes a log line or uses a random source other than a
+ * seed, and nothing depends on hash order. The same events therefore always cause the same effects.
+ * {@code PurityTest} enforces this.
  *
  * <p>{@link io.github.multipaxos.protocol.EffectDispatcher} defines the order in which effects are
  * carried out, and passes each to the node's {@link io.github.multipaxos.protocol.EffectHandler}.
  *
- * <p>Read {@code Replica} first, then {@code Acceptor}, which is the smallest role and the one on
- * which safety rests, then {@code Proposer} with its four states, then {@code Learner}. Rules are
- * cited by letter and number, as in {@code docs/protocol.md}.
+ * <p>Read {@code ProtocolCore} first, then {@code Acceptor}, which is the smallest role and the one
+ * on which safety rests, then {@code Proposer} with its four states, then {@code Learner}. Rules
+ * are cited by letter and number, as in {@code docs/protocol.md}.
  *
  * <p>The files, by topic:
  *
  * <ul>
- *   <li>Input and output: {@code Replica}, {@code Event}, {@code Clock}, {@code MessageCheck},
+ *   <li>Input and output: {@code ProtocolCore}, {@code Event}, {@code Clock}, {@code MessageCheck},
  *       {@code Effects}, {@code Outbox}, {@code StorageTask}, {@code Outcome}, {@code Notice},
  *       {@code MachineNotice}, {@code ReplicationProgress}.
  *   <li>Carrying out effects: {@code EffectDispatcher}, {@code EffectHandler}, {@code LogWrite},
  *       {@code DeferredWatermarks}.
- *   <li>Configuration and restart: {@code ReplicaConfig}, {@code ReplicaLimits}, {@code
- *       ReplicaTiming}, {@code RecoveredState}.
+ *   <li>Configuration and restart: {@code ProtocolConfig}, {@code ProtocolLimits}, {@code
+ *       ProtocolTiming}, {@code RecoveredState}.
  *   <li>Acceptor: {@code Acceptor}, {@code Votes}, {@code BallotRuns}, {@code VotingRight}.
  *   <li>Learner and commit index: {@code Learner}, {@code ChosenAhead}, {@code ChosenBallots}.
  *   <li>Proposer and its states: {@code Proposer}, {@code Proposing}, {@code Following}, {@code

@@ -21,10 +21,10 @@ import org.jspecify.annotations.Nullable;
  */
 final class ClaimRetry<A, V> {
 
-  private static final Duration LONGEST = Duration.ofDays(365);
+  private static final Duration MAX_TIMEOUT = Duration.ofDays(365);
 
-  private final Function<Duration, CompletableFuture<A>> question;
-  private final Function<A, V> reading;
+  private final Function<Duration, CompletableFuture<A>> call;
+  private final Function<A, V> decoder;
   private final BackoffTimer timer;
   private final long deadlineNanos;
   private final long maxPauseNanos;
@@ -32,20 +32,20 @@ final class ClaimRetry<A, V> {
 
   // Attempts never overlap, and each attempt sees the values that the previous attempt has written.
   private long pauseNanos;
-  private boolean mayHaveHappened;
+  private boolean mayBeApplied;
 
   /**
    * Creates a retry loop with exponential backoff. The first delay before a retry is one tick; each
    * further delay is twice as long, up to the retransmission interval.
    */
   ClaimRetry(
-      Function<Duration, CompletableFuture<A>> question,
-      Function<A, V> reading,
+      Function<Duration, CompletableFuture<A>> call,
+      Function<A, V> decoder,
       Duration timeout,
       PaxosConfig config,
       BackoffTimer timer) {
-    this.question = question;
-    this.reading = reading;
+    this.call = call;
+    this.decoder = decoder;
     this.timer = timer;
     this.deadlineNanos = timer.nanos() + bounded(timeout).toNanos();
     this.pauseNanos = config.tick().toNanos();
@@ -57,24 +57,24 @@ final class ClaimRetry<A, V> {
     if (timeout.isNegative()) {
       return Duration.ZERO;
     }
-    return timeout.compareTo(LONGEST) < 0 ? timeout : LONGEST;
+    return timeout.compareTo(MAX_TIMEOUT) < 0 ? timeout : MAX_TIMEOUT;
   }
 
   /** Starts the first attempt. Called once. */
-  CompletableFuture<V> ask() {
+  CompletableFuture<V> start() {
     attempt(leftNanos());
     return future;
   }
 
   private void attempt(long timeoutNanos) {
-    question.apply(Duration.ofNanos(timeoutNanos)).whenComplete(this::settle);
+    call.apply(Duration.ofNanos(timeoutNanos)).whenComplete(this::onAttemptDone);
   }
 
-  private void settle(@Nullable A answer, @Nullable Throwable failure) {
+  private void onAttemptDone(@Nullable A answer, @Nullable Throwable failure) {
     if (answer != null) {
       complete(answer);
     } else if (failure instanceof PaxosException known) {
-      settle(known);
+      onAttemptDone(known);
     } else {
       future.completeExceptionally(
           failure != null ? failure : new IllegalStateException("the answer is null"));
@@ -83,15 +83,15 @@ final class ClaimRetry<A, V> {
 
   private void complete(A answer) {
     try {
-      future.complete(reading.apply(answer));
+      future.complete(decoder.apply(answer));
     } catch (RuntimeException e) {
       future.completeExceptionally(e);
     }
   }
 
-  private void settle(PaxosException failure) {
-    mayHaveHappened |= failure instanceof OutcomeUnknownException;
-    if (isWorthRepeating(failure) && leftNanos() > 0) {
+  private void onAttemptDone(PaxosException failure) {
+    mayBeApplied |= failure instanceof OutcomeUnknownException;
+    if (isRetriable(failure) && leftNanos() > 0) {
       timer.after(Math.min(nextPauseNanos(), leftNanos()), () -> attemptAgain(failure));
     } else {
       fail(failure);
@@ -101,7 +101,7 @@ final class ClaimRetry<A, V> {
   /**
    * Returns whether a retry can succeed. It cannot after the timeout, or if this node has stopped.
    */
-  private static boolean isWorthRepeating(PaxosException failure) {
+  private static boolean isRetriable(PaxosException failure) {
     if (failure instanceof OutcomeUnknownException unknown) {
       return switch (unknown.reason()) {
         case LEADER_CHANGED, RESULT_LOST -> true; // repeating the claim returns the value
@@ -123,7 +123,7 @@ final class ClaimRetry<A, V> {
 
   private void fail(PaxosException failure) {
     future.completeExceptionally(
-        mayHaveHappened && failure instanceof RejectedException rejected
+        mayBeApplied && failure instanceof RejectedException rejected
             ? unknown(rejected)
             : failure);
   }

@@ -111,7 +111,7 @@ public final class WriteOnceRegister<V> implements AutoCloseable {
     }
     return new ClaimRetry<>(
             left -> claim(claim, left), this::decode, timeout, config, BackoffTimer.REAL)
-        .ask();
+        .start();
   }
 
   /** Proposes a claim, unless this node has learnt in the meantime that the key is decided. */

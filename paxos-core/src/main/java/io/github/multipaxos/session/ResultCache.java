@@ -11,12 +11,12 @@ import java.util.TreeMap;
 final class ResultCache {
 
   private final SessionLimits limits;
-  private final TreeMap<Long, Place> places = new TreeMap<>();
+  private final TreeMap<Long, CacheEntry> entries = new TreeMap<>();
   private long lastNumber;
   private long bytes;
 
   /** The session and sequence of a cached result. */
-  private record Place(SessionState session, long sequence, int bytes) {}
+  private record CacheEntry(SessionState session, long sequence, int bytes) {}
 
   ResultCache(SessionLimits limits, long lastNumber) {
     this.limits = limits;
@@ -27,34 +27,34 @@ final class ResultCache {
    * Stores the result of a sequence in its session, and drops older results if the cache is full. A
    * result that is too large is not cached.
    */
-  void keep(SessionState session, long sequence, Bytes answer) {
-    if (answer.size() > limits.maxResultBytes()) {
+  void put(SessionState session, long sequence, Bytes result) {
+    if (result.size() > limits.maxResultBytes()) {
       session.put(sequence, CachedResult.DROPPED);
       return;
     }
-    adopt(session, sequence, CachedResult.of(++lastNumber, answer));
+    restore(session, sequence, CachedResult.of(++lastNumber, result));
     while (bytes > limits.maxCachedBytes()) {
-      Place oldest = places.pollFirstEntry().getValue();
+      CacheEntry oldest = entries.pollFirstEntry().getValue();
       bytes -= oldest.bytes();
       oldest.session().put(oldest.sequence(), CachedResult.DROPPED);
     }
   }
 
   /** Restores a cached result from a snapshot. */
-  void adopt(SessionState session, long sequence, CachedResult answer) {
-    session.put(sequence, answer);
-    Bytes kept = answer.bytes();
+  void restore(SessionState session, long sequence, CachedResult result) {
+    session.put(sequence, result);
+    Bytes kept = result.bytes();
     if (kept != null) {
-      places.put(answer.number(), new Place(session, sequence, kept.size()));
+      entries.put(result.number(), new CacheEntry(session, sequence, kept.size()));
       bytes += kept.size();
     }
   }
 
   /** Removes a result that its session no longer needs. */
-  void remove(CachedResult answer) {
-    Place place = places.remove(answer.number());
-    if (place != null) {
-      bytes -= place.bytes();
+  void remove(CachedResult result) {
+    CacheEntry entry = entries.remove(result.number());
+    if (entry != null) {
+      bytes -= entry.bytes();
     }
   }
 

@@ -25,14 +25,14 @@ public record SessionLimits(
   /** The approximate overhead of a cached result, excluding its payload. */
   static final int SEQUENCE_BYTES = 224;
 
-  private static final int MOST_SEQUENCES = 1 << 16;
-  private static final long LONGEST_TTL_MILLIS = 3650L * 24 * 60 * 60 * 1000;
+  private static final int MAX_IN_FLIGHT = 1 << 16;
+  private static final long MAX_TTL_MILLIS = 3650L * 24 * 60 * 60 * 1000;
 
   /** Checks the bounds. */
   public SessionLimits {
     require(
-        maxInFlightCommands >= 1 && maxInFlightCommands <= MOST_SEQUENCES,
-        "maxInFlightCommands must be 1 to " + MOST_SEQUENCES + ", was " + maxInFlightCommands);
+        maxInFlightCommands >= 1 && maxInFlightCommands <= MAX_IN_FLIGHT,
+        "maxInFlightCommands must be 1 to " + MAX_IN_FLIGHT + ", was " + maxInFlightCommands);
     require(
         maxBytes / 2 >= sessionBytes(maxInFlightCommands),
         "maxBytes must be at least "
@@ -45,13 +45,13 @@ public record SessionLimits(
         maxResultBytes >= 0 && maxResultBytes <= maxBytes / 2,
         "maxResultBytes must be 0 to half of maxBytes, was " + maxResultBytes);
     require(
-        maxTtlMillis >= 1 && maxTtlMillis <= LONGEST_TTL_MILLIS,
-        "maxTtlMillis must be 1 to " + LONGEST_TTL_MILLIS + ", was " + maxTtlMillis);
+        maxTtlMillis >= 1 && maxTtlMillis <= MAX_TTL_MILLIS,
+        "maxTtlMillis must be 1 to " + MAX_TTL_MILLIS + ", was " + maxTtlMillis);
   }
 
-  private static void require(boolean holds, String sentence) {
+  private static void require(boolean holds, String detail) {
     if (!holds) {
-      throw new IllegalArgumentException(sentence);
+      throw new IllegalArgumentException(detail);
     }
   }
 

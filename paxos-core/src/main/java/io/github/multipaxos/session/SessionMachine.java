@@ -37,7 +37,7 @@ public final class SessionMachine<C, R>
     implements StateMachine<SessionCommand<C>, SessionReply<R>> {
 
   private final StateMachine<C, R> machine;
-  private final Codec<R> answers;
+  private final Codec<R> resultCodec;
   private final SessionLimits limits;
   private SessionTable table;
 
@@ -45,13 +45,13 @@ public final class SessionMachine<C, R>
    * Creates a state machine with no open sessions.
    *
    * @param machine the application's state machine
-   * @param answers serializes results, which are stored for retries. A decoded result must equal
-   *     the original
+   * @param resultCodec serializes results, which are stored for retries. A decoded result must
+   *     equal the original
    * @param limits the limits for sessions; the same on every node
    */
-  public SessionMachine(StateMachine<C, R> machine, Codec<R> answers, SessionLimits limits) {
+  public SessionMachine(StateMachine<C, R> machine, Codec<R> resultCodec, SessionLimits limits) {
     this.machine = machine;
-    this.answers = answers;
+    this.resultCodec = resultCodec;
     this.limits = limits;
     this.table = new SessionTable(limits);
   }
@@ -89,7 +89,7 @@ public final class SessionMachine<C, R>
     if (sequence <= session.acknowledgedThrough()) {
       return refused(RejectionCause.ALREADY_ACKNOWLEDGED);
     }
-    CachedResult earlier = session.answer(sequence);
+    CachedResult earlier = session.result(sequence);
     if (earlier != null) {
       return repeated(earlier);
     }
@@ -97,7 +97,7 @@ public final class SessionMachine<C, R>
       return refused(RejectionCause.TOO_MANY_IN_FLIGHT);
     }
     R result = machine.apply(exec.command(), at);
-    table.keep(session, sequence, Bytes.wrap(answers.encode(result)));
+    table.putResult(session, sequence, Bytes.wrap(resultCodec.encode(result)));
     return new SessionReply.Applied<>(result);
   }
 
@@ -105,7 +105,7 @@ public final class SessionMachine<C, R>
     Bytes bytes = earlier.bytes();
     return bytes == null
         ? new SessionReply.ResultDropped<>()
-        : new SessionReply.Applied<>(answers.decode(bytes.buffer()));
+        : new SessionReply.Applied<>(resultCodec.decode(bytes.buffer()));
   }
 
   private SessionReply<R> keepAlive(KeepAlive<C> keepAlive, Moment at) {
@@ -177,7 +177,9 @@ public final class SessionMachine<C, R>
   @Override
   public long digest() {
     long own = machine.digest();
-    return own == NO_DIGEST ? NO_DIGEST : new HashMixer().add(own).add(table.outline()).value();
+    return own == NO_DIGEST
+        ? NO_DIGEST
+        : new HashMixer().add(own).add(table.countersDigest()).value();
   }
 
   @Override

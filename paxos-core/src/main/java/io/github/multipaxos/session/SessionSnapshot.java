@@ -46,8 +46,8 @@ record SessionSnapshot(
     out.writeLong(session.ttlMillis());
     out.writeLong(session.deadlineMillis());
     out.writeLong(session.acknowledgedThrough());
-    out.writeInt(session.answers().size());
-    for (Map.Entry<Long, CachedResult> entry : session.answers().entrySet()) {
+    out.writeInt(session.results().size());
+    for (Map.Entry<Long, CachedResult> entry : session.results().entrySet()) {
       out.writeLong(entry.getKey());
       out.writeLong(entry.getValue().number());
       Bytes bytes = entry.getValue().bytes();
@@ -95,7 +95,7 @@ record SessionSnapshot(
             in.readLong(),
             in.readLong(),
             in.readLong());
-    table.adopt(session);
+    table.add(session);
     for (int left = in.readInt(); left > 0; left--) {
       long sequence = in.readLong();
       long number = in.readLong();
@@ -104,7 +104,7 @@ record SessionSnapshot(
           size == NO_BYTES
               ? CachedResult.DROPPED
               : CachedResult.of(number, Bytes.wrap(readBytes(in, size)));
-      table.adopt(session, sequence, answer);
+      table.add(session, sequence, answer);
     }
   }
 

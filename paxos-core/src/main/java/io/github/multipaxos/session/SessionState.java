@@ -10,7 +10,7 @@ final class SessionState {
 
   private final SessionId id;
   private final long ttlMillis;
-  private final TreeMap<Long, CachedResult> answers = new TreeMap<>();
+  private final TreeMap<Long, CachedResult> results = new TreeMap<>();
   private long deadlineMillis;
   private long acknowledgedThrough;
 
@@ -60,27 +60,27 @@ final class SessionState {
    */
   SortedMap<Long, CachedResult> acknowledge(long throughSequence) {
     acknowledgedThrough = Math.max(acknowledgedThrough, throughSequence);
-    return answers.headMap(acknowledgedThrough, true);
+    return results.headMap(acknowledgedThrough, true);
   }
 
   /** Returns the cached result of a sequence, or null if it has not been applied. */
-  @Nullable CachedResult answer(long sequence) {
-    return answers.get(sequence);
+  @Nullable CachedResult result(long sequence) {
+    return results.get(sequence);
   }
 
-  void put(long sequence, CachedResult answer) {
-    answers.put(sequence, answer);
+  void put(long sequence, CachedResult result) {
+    results.put(sequence, result);
   }
 
   /** Returns the cached results by sequence, all above the acknowledged one. */
-  SortedMap<Long, CachedResult> answers() {
-    return answers;
+  SortedMap<Long, CachedResult> results() {
+    return results;
   }
 
   /** Returns an independent copy, which shares the immutable results. */
   SessionState copy() {
     SessionState copy = new SessionState(id, ttlMillis, deadlineMillis, acknowledgedThrough);
-    copy.answers.putAll(answers);
+    copy.results.putAll(results);
     return copy;
   }
 
@@ -88,9 +88,9 @@ final class SessionState {
   long digest() {
     HashMixer mix = new HashMixer().add(id.slot()).add(id.index()).add(ttlMillis);
     mix.add(deadlineMillis).add(acknowledgedThrough);
-    for (Map.Entry<Long, CachedResult> entry : answers.entrySet()) {
-      CachedResult answer = entry.getValue();
-      mix.add(entry.getKey()).add(answer.number()).add(answer.checksum());
+    for (Map.Entry<Long, CachedResult> entry : results.entrySet()) {
+      CachedResult result = entry.getValue();
+      mix.add(entry.getKey()).add(result.number()).add(result.checksum());
     }
     return mix.value();
   }

@@ -15,14 +15,15 @@ final class SessionTable {
 
   private final SessionLimits limits;
   private final TreeMap<SessionId, SessionState> sessions = new TreeMap<>();
-  private final TreeSet<Deadline> deadlines = new TreeSet<>();
-  private final ResultCache pool;
+  private final TreeSet<SessionDeadline> deadlines = new TreeSet<>();
+  private final ResultCache cache;
   private long lastSlot;
   private int openedInSlot;
 
-  private record Deadline(long millis, SessionId session) implements Comparable<Deadline> {
+  private record SessionDeadline(long millis, SessionId session)
+      implements Comparable<SessionDeadline> {
     @Override
-    public int compareTo(Deadline other) {
+    public int compareTo(SessionDeadline other) {
       int byTime = Long.compare(millis, other.millis);
       return byTime != 0 ? byTime : session.compareTo(other.session);
     }
@@ -43,7 +44,7 @@ final class SessionTable {
 
   SessionTable(SessionLimits limits, Counters counters) {
     this.limits = limits;
-    this.pool = new ResultCache(limits, counters.lastNumber());
+    this.cache = new ResultCache(limits, counters.lastNumber());
     this.lastSlot = counters.lastSlot();
     this.openedInSlot = counters.openedInSlot();
   }
@@ -70,25 +71,25 @@ final class SessionTable {
     SessionId id = new SessionId(slot, openedInSlot - 1);
     SessionState opened =
         new SessionState(id, granted, SessionState.deadline(nowMillis, granted), 0);
-    adopt(opened);
+    add(opened);
     return opened;
   }
 
   /** Restores a session from a snapshot, without its results. */
-  void adopt(SessionState session) {
+  void add(SessionState session) {
     sessions.put(session.id(), session);
     deadlines.add(deadline(session));
   }
 
   /** Restores a cached result from a snapshot. */
-  void adopt(SessionState session, long sequence, CachedResult answer) {
-    pool.adopt(session, sequence, answer);
+  void add(SessionState session, long sequence, CachedResult result) {
+    cache.restore(session, sequence, result);
   }
 
   void close(SessionState session) {
     sessions.remove(session.id());
     deadlines.remove(deadline(session));
-    session.answers().values().forEach(pool::remove);
+    session.results().values().forEach(cache::remove);
   }
 
   /** Returns a session, or null if it does not exist. */
@@ -105,20 +106,20 @@ final class SessionTable {
   /** Removes the results that the client has acknowledged. */
   void acknowledge(SessionState session, long throughSequence) {
     SortedMap<Long, CachedResult> acknowledged = session.acknowledge(throughSequence);
-    acknowledged.values().forEach(pool::remove);
+    acknowledged.values().forEach(cache::remove);
     acknowledged.clear();
   }
 
-  void keep(SessionState session, long sequence, Bytes answer) {
-    pool.keep(session, sequence, answer);
+  void putResult(SessionState session, long sequence, Bytes result) {
+    cache.put(session, sequence, result);
   }
 
-  private static Deadline deadline(SessionState session) {
-    return new Deadline(session.deadlineMillis(), session.id());
+  private static SessionDeadline deadline(SessionState session) {
+    return new SessionDeadline(session.deadlineMillis(), session.id());
   }
 
   Counters counters() {
-    return new Counters(lastSlot, openedInSlot, pool.lastNumber());
+    return new Counters(lastSlot, openedInSlot, cache.lastNumber());
   }
 
   /** Returns independent copies of all sessions, in the order of their ids. */
@@ -133,22 +134,22 @@ final class SessionTable {
   }
 
   long cachedResultBytes() {
-    return pool.bytes();
+    return cache.bytes();
   }
 
   /** Returns a cheap hash of the counters, which does not look at each session. */
-  long outline() {
+  long countersDigest() {
     return new HashMixer()
         .add(lastSlot)
         .add(openedInSlot)
-        .add(pool.lastNumber())
+        .add(cache.lastNumber())
         .add(sessions.size())
         .value();
   }
 
   /** Returns a hash of the whole table. */
   long digest() {
-    HashMixer mix = new HashMixer().add(lastSlot).add(openedInSlot).add(pool.lastNumber());
+    HashMixer mix = new HashMixer().add(lastSlot).add(openedInSlot).add(cache.lastNumber());
     sessions.values().forEach(session -> mix.add(session.digest()));
     return mix.value();
   }

@@ -24,8 +24,8 @@ public abstract class ForwardingPeerMemory implements PeerMemory {
   }
 
   @Override
-  public void note(KnownPeer met, Runnable whenDurable) {
-    peers.note(met, whenDurable);
+  public void put(KnownPeer recorded, Runnable whenDurable) {
+    peers.put(recorded, whenDurable);
   }
 
   @Override

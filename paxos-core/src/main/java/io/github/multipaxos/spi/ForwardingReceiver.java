@@ -72,7 +72,7 @@ public abstract class ForwardingReceiver implements Transport.Receiver {
   }
 
   @Override
-  public void rejected(NodeId peer, String sentence) {
-    receiver.rejected(peer, sentence);
+  public void rejected(NodeId peer, String detail) {
+    receiver.rejected(peer, detail);
   }
 }

@@ -26,7 +26,7 @@ public interface PeerMemory {
    * <p>If only the position of the peer's log has changed, the entry is written without a sync
    * (rule N8), because proposals must not wait for it. A power failure may revert such a change.
    */
-  void note(KnownPeer met, Runnable whenDurable);
+  void put(KnownPeer recorded, Runnable whenDurable);
 
   /** Returns whether this node's data directory is durably admitted to voting (rule N4). */
   boolean isAdmitted();

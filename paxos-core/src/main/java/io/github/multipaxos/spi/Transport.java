@@ -207,8 +207,8 @@ public interface Transport extends AutoCloseable {
      * <p>Not called if this node knows another data directory under the id of the peer, because
      * such a peer may belong to another cluster (rule N7).
      *
-     * @param sentence a sentence from the peer that says what happened and what to do
+     * @param detail a sentence from the peer that says what happened and what to do
      */
-    void rejected(NodeId peer, String sentence);
+    void rejected(NodeId peer, String detail);
   }
 }

@@ -105,6 +105,7 @@ class LayeringTest {
   @Test
   void rejectsAnUnknownPackage() {
     assertThat(violations(MainClasses.ALL, "org.example"))
-        .contains("io.github.multipaxos.protocol.Replica is in no layer; add its package to Layer");
+        .contains(
+            "io.github.multipaxos.protocol.ProtocolCore is in no layer; add its package to Layer");
   }
 }

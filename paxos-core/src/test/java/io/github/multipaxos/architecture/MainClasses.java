@@ -2,7 +2,7 @@ package io.github.multipaxos.architecture;
 
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
-import io.github.multipaxos.protocol.Replica;
+import io.github.multipaxos.protocol.ProtocolCore;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.nio.file.Path;
@@ -16,7 +16,7 @@ final class MainClasses {
   static final String BREAKING = ROOT + ".architecture.breaking";
 
   /** The published classes, those in {@code src/main}. */
-  static final JavaClasses ALL = importPathOf(Replica.class);
+  static final JavaClasses ALL = importPathOf(ProtocolCore.class);
 
   /** The classes that violate the rules on purpose. */
   static final JavaClasses BROKEN = new ClassFileImporter().importPackages(BREAKING);

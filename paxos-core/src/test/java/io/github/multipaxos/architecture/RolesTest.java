@@ -21,7 +21,7 @@ class RolesTest {
   /** The classes that may use several roles or change them, with those that they use. */
   private static final Map<String, List<String>> CONNECTED =
       Map.of(
-          "Replica", List.of("Acceptor", "Learner", "Proposer"),
+          "ProtocolCore", List.of("Acceptor", "Learner", "Proposer"),
           "EpochRoles", List.of("Acceptor", "Proposer"),
           "Elections", List.of("Proposer"),
           "MessageCheck", List.of("Acceptor"),

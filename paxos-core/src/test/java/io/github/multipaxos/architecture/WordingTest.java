@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
@@ -26,6 +27,38 @@ class WordingTest {
           "\\b(whoever|lets? go of|hears? of|canvass\\w*|hand(s|ed|ing)? over|vouch\\w*|disown\\w*"
               + "|he|him|his|somebody|nobody|for good|anew|patience)\\b",
           Pattern.CASE_INSENSITIVE);
+
+  private static final Pattern LITERAL_OR_COMMENT =
+      Pattern.compile(
+          "\"\"\".*?\"\"\"|'(?:\\\\.|[^'])'|\"(?:\\\\.|[^\"\\\\])*+\"|" + COMMENT.pattern(),
+          Pattern.DOTALL);
+
+  private static final Pattern TYPE =
+      Pattern.compile("\\b(?:class|record|enum|interface) ([A-Z]\\w*)");
+
+  /** Everyday words that stood for technical terms, as in {@code look} or {@code isHeard}. */
+  private static final Pattern AVOIDED_NAME =
+      Pattern.compile(
+          "\\b(look|met|shown|judge|turn|wakes)\\b|\\b(ask|asked|tell|told|heard)(?![a-z])"
+              + "|(Asked|Told|Heard|Anew)(?![a-z])|QUESTION|PATIENCE");
+
+  /** Names of nested types that mean the same in each class that has one. */
+  private static final Set<String> SHARED_NAMES =
+      Set.of(
+          "Append",
+          "Builder",
+          "Delete",
+          "Kind",
+          "Link",
+          "Number",
+          "Reason",
+          "Rejected",
+          "SentMessage",
+          "SlotInBallot");
+
+  private static String codeOf(Path source) {
+    return LITERAL_OR_COMMENT.matcher(Sources.read(source)).replaceAll(" ");
+  }
 
   private static List<String> avoidedIn(String source) {
     return COMMENT
@@ -52,13 +85,31 @@ class WordingTest {
   void eachClassHasANameOfItsOwn() {
     Map<String, List<Path>> byName = new TreeMap<>();
     for (Path source : Sources.ofAllModules(Sources.MAIN)) {
-      String name = String.valueOf(source.getFileName());
-      if (!name.endsWith("-info.java")) {
-        byName.computeIfAbsent(name, it -> new ArrayList<>()).add(source);
-      }
+      TYPE.matcher(codeOf(source))
+          .results()
+          .map(type -> type.group(1))
+          .filter(name -> !SHARED_NAMES.contains(name) || source.endsWith(name + ".java"))
+          .forEach(name -> byName.computeIfAbsent(name, it -> new ArrayList<>()).add(source));
     }
 
-    assertThat(byName.values()).allSatisfy(same -> assertThat(same).hasSize(1));
+    assertThat(byName).containsKeys("Message", "Accept");
+    byName.values().removeIf(sources -> sources.size() == 1);
+    assertThat(byName).isEmpty();
+  }
+
+  @Test
+  void identifiersOfTheLibraryUseTheTermsOfTheField() {
+    List<Path> sources =
+        Sources.ofAllModules(Sources.MAIN).stream()
+            .filter(it -> it.toString().matches(".*paxos-(core|log|transport-netty).src.*"))
+            .toList();
+
+    assertThat(sources).hasSizeGreaterThan(300);
+    for (Path source : sources) {
+      assertThat(AVOIDED_NAME.matcher(codeOf(source)).results().map(MatchResult::group))
+          .as(source.toString())
+          .isEmpty();
+    }
   }
 
   @ParameterizedTest

@@ -12,54 +12,54 @@ class InlineBudgetTest {
   private final InlineBudget budget = new InlineBudget(LIMIT, () -> nanos);
 
   private void work(long takesNanos) {
-    long began = budget.began();
+    long began = budget.begin();
     nanos += takesNanos;
-    budget.ended(began);
+    budget.end(began);
   }
 
   @Test
   void hasNoPauseAfterWorkWithinTheLimit() {
-    assertThat(budget.isLeft()).isTrue();
+    assertThat(budget.isAvailable()).isTrue();
 
     work(LIMIT);
 
-    assertThat(budget.isLeft()).isTrue();
+    assertThat(budget.isAvailable()).isTrue();
   }
 
   @Test
   void pausesInProportionToWorkAboveTheLimit() {
     work(LIMIT + 1);
-    assertThat(budget.isLeft()).isFalse();
+    assertThat(budget.isAvailable()).isFalse();
     nanos += InlineBudget.PAUSE_FACTOR * (LIMIT + 1) - 1;
-    assertThat(budget.isLeft()).isFalse();
+    assertThat(budget.isAvailable()).isFalse();
 
     nanos++;
 
-    assertThat(budget.isLeft()).isTrue();
+    assertThat(budget.isAvailable()).isTrue();
     work(1);
-    assertThat(budget.isLeft()).isTrue();
+    assertThat(budget.isAvailable()).isTrue();
   }
 
   @Test
   void pausesFarLongerAfterVerySlowWork() {
-    long slow = 3 * InlineBudget.VERY_LONG * LIMIT;
+    long slow = 3 * InlineBudget.QUADRATIC_THRESHOLD * LIMIT;
 
     work(slow);
 
     nanos += 3 * InlineBudget.PAUSE_FACTOR * slow - 1;
-    assertThat(budget.isLeft()).isFalse();
+    assertThat(budget.isAvailable()).isFalse();
     nanos++;
-    assertThat(budget.isLeft()).isTrue();
+    assertThat(budget.isAvailable()).isTrue();
   }
 
   @Test
   void isSpentOnceAPieceOfWorkIsAboveTheLimit() {
-    long began = budget.began();
+    long began = budget.begin();
     nanos += LIMIT;
-    assertThat(budget.isSpent(began)).isFalse();
+    assertThat(budget.isExceeded(began)).isFalse();
 
     nanos++;
 
-    assertThat(budget.isSpent(began)).isTrue();
+    assertThat(budget.isExceeded(began)).isTrue();
   }
 }

@@ -26,14 +26,15 @@ class BootsTest {
   @Test
   void forgetsOldBoots() {
     Boots boots = Boots.NONE;
-    for (long boot = 1; boot <= 2 * Boots.MOST; boot++) {
+    for (long boot = 1; boot <= 2 * Boots.MAX_PROCESSES; boot++) {
       boots = boots.opened(-boot);
     }
 
-    assertThat(boots.boot()).isEqualTo(2 * Boots.MOST);
-    assertThat(boots.processes()).hasSize(Boots.MOST);
-    assertThat(boots.processOf(Boots.MOST)).isEmpty();
-    assertThat(boots.processOf(Boots.MOST + 1)).isEqualTo(OptionalLong.of(-Boots.MOST - 1));
+    assertThat(boots.boot()).isEqualTo(2 * Boots.MAX_PROCESSES);
+    assertThat(boots.processes()).hasSize(Boots.MAX_PROCESSES);
+    assertThat(boots.processOf(Boots.MAX_PROCESSES)).isEmpty();
+    assertThat(boots.processOf(Boots.MAX_PROCESSES + 1))
+        .isEqualTo(OptionalLong.of(-Boots.MAX_PROCESSES - 1));
   }
 
   @Test

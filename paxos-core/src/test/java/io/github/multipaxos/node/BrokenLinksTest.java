@@ -12,9 +12,9 @@ import org.junit.jupiter.api.Test;
 class BrokenLinksTest {
 
   private static final NodeId TWO = NodeId.of(2);
-  private static final int PATIENCE = 20;
+  private static final int REPORT_TICKS = 20;
 
-  private final BrokenLinks links = new BrokenLinks(PATIENCE);
+  private final BrokenLinks links = new BrokenLinks(REPORT_TICKS);
   private final List<String> told = new ArrayList<>();
 
   private void update(long tick, Map<NodeId, Integer> hops) {
@@ -28,11 +28,11 @@ class BrokenLinksTest {
   @Test
   void reportsABrokenLinkOnce() {
     update(5, Map.of(TWO, 2));
-    update(5 + PATIENCE - 1, Map.of(TWO, 2));
+    update(5 + REPORT_TICKS - 1, Map.of(TWO, 2));
     assertThat(told).isEmpty();
 
-    update(5 + PATIENCE, Map.of(TWO, 2));
-    update(6 + PATIENCE, Map.of(TWO, 3));
+    update(5 + REPORT_TICKS, Map.of(TWO, 2));
+    update(6 + REPORT_TICKS, Map.of(TWO, 3));
 
     assertThat(told).containsExactly("broken 2");
   }
@@ -40,10 +40,10 @@ class BrokenLinksTest {
   @Test
   void reportsWhenItWorksAgain() {
     update(0, Map.of(TWO, 2));
-    update(PATIENCE, Map.of(TWO, 2));
-    update(PATIENCE + 1, Map.of());
-    update(PATIENCE + 2, Map.of(TWO, 1));
-    update(PATIENCE + 3, Map.of(TWO, 1));
+    update(REPORT_TICKS, Map.of(TWO, 2));
+    update(REPORT_TICKS + 1, Map.of());
+    update(REPORT_TICKS + 2, Map.of(TWO, 1));
+    update(REPORT_TICKS + 3, Map.of(TWO, 1));
 
     assertThat(told).containsExactly("broken 2", "restored 2");
   }
@@ -55,8 +55,8 @@ class BrokenLinksTest {
     update(1, Map.of(TWO, 2));
     update(3, Map.of(TWO, 3));
     update(5, Map.of());
-    update(5 + PATIENCE, Map.of(TWO, 2));
-    update(6 + PATIENCE, Map.of(TWO, 1));
+    update(5 + REPORT_TICKS, Map.of(TWO, 2));
+    update(6 + REPORT_TICKS, Map.of(TWO, 1));
 
     assertThat(told).isEmpty();
   }

@@ -43,7 +43,7 @@ class CheckpointTest {
     public void applied(CommandId id, String result) {}
 
     @Override
-    public void passedOver(CommandId id) {}
+    public void skipped(CommandId id) {}
   }
 
   private void apply(ReplicatedState<String, String> to, long slot, Decree decree)
@@ -58,7 +58,7 @@ class CheckpointTest {
           }
 
           @Override
-          public void passedOver(CommandId id) {
+          public void skipped(CommandId id) {
             outcomes.add(id.sequence() + " passed over");
           }
         });

@@ -106,7 +106,7 @@ class DivergenceTest {
       public void applied(CommandId id, Object result) {}
 
       @Override
-      public void passedOver(CommandId id) {}
+      public void skipped(CommandId id) {}
     };
   }
 
@@ -184,9 +184,9 @@ class DivergenceTest {
     after.reset(before.mark());
 
     assertThat(after.version()).isNotEqualTo(before.version());
-    assertThat(after.isWhole()).isFalse();
+    assertThat(after.isComplete()).isFalse();
     after.begin(SPAN + 1);
-    assertThat(after.isWhole()).isTrue();
+    assertThat(after.isComplete()).isTrue();
   }
 
   /** The replicas applied the earlier slots with different releases, but their states are equal. */

@@ -21,13 +21,13 @@ class InboxTest {
 
   private List<Event> take() {
     List<Event> events = new ArrayList<>();
-    inbox.take(SELF, events);
+    inbox.drainTo(SELF, events);
     return events;
   }
 
   @Test
   void wakesTheTakerWhenThereIsSomethingToTake() {
-    inbox.wakes(() -> happened.add(inbox.isEmpty() ? "for nothing" : "wake"));
+    inbox.setWakeup(() -> happened.add(inbox.isEmpty() ? "for nothing" : "wake"));
 
     inbox.put(new Event.Admitted());
 

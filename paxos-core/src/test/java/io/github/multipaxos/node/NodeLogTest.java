@@ -48,8 +48,8 @@ class NodeLogTest {
 
   @Test
   void warnsOfAMissingLeaderOnlyIfThatLasts() {
-    long first = NoLeaderAlarm.FIRST.toNanos();
-    long again = NoLeaderAlarm.AGAIN.toNanos();
+    long first = NoLeaderAlarm.INITIAL_DELAY.toNanos();
+    long again = NoLeaderAlarm.REPEAT_INTERVAL.toNanos();
     long start = Long.MAX_VALUE - Duration.ofSeconds(1).toNanos(); // the clock may wrap around
     NoLeaderAlarm alarm = new NoLeaderAlarm(start);
 
@@ -67,7 +67,7 @@ class NodeLogTest {
     NoLeaderAlarm alarm = new NoLeaderAlarm(0);
 
     assertThat(alarm.isDue(true, minute)).isFalse();
-    assertThat(nanosUntilDue(alarm, minute)).isEqualTo(NoLeaderAlarm.FIRST.toNanos());
+    assertThat(nanosUntilDue(alarm, minute)).isEqualTo(NoLeaderAlarm.INITIAL_DELAY.toNanos());
   }
 
   /** Nobody tells a removed member who leads. */

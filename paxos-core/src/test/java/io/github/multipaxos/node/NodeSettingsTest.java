@@ -45,7 +45,7 @@ class NodeSettingsTest {
 
     long rate =
         settings
-            .replicaConfig(identity, new Ticks(config.tick(), some.time()))
+            .protocolConfig(identity, new Ticks(config.tick(), some.time()))
             .limits()
             .transferBytesPerTick();
 

@@ -15,12 +15,12 @@ class PauseAlarmTest {
 
   @Test
   void reportsOnceThatTheProcessDidNotRun() {
-    alarm.look(100 * LOOK_NANOS);
-    alarm.look(101 * LOOK_NANOS);
+    alarm.check(100 * LOOK_NANOS);
+    alarm.check(101 * LOOK_NANOS);
     assertThat(said).isEmpty();
 
-    alarm.look(141 * LOOK_NANOS);
-    alarm.look(142 * LOOK_NANOS);
+    alarm.check(141 * LOOK_NANOS);
+    alarm.check(142 * LOOK_NANOS);
 
     assertThat(said)
         .singleElement()

@@ -30,7 +30,7 @@ class PendingMembershipChangeTest {
   private final CompletableFuture<ClusterConfiguration> future = begin();
 
   private CompletableFuture<ClusterConfiguration> begin() {
-    pending.look(FIRST, true, LEADER, 0);
+    pending.observe(FIRST, true, LEADER, 0);
     return pending.begin(new MembershipRequest(members(1, MINE)));
   }
 
@@ -45,32 +45,32 @@ class PendingMembershipChangeTest {
 
   @Test
   void completesWhenTheMembersServe() {
-    pending.look(members(1, MINE), false, LEADER, 1);
+    pending.observe(members(1, MINE), false, LEADER, 1);
     assertThat(future).isNotDone();
 
-    pending.look(members(1, MINE), true, LEADER, 2);
+    pending.observe(members(1, MINE), true, LEADER, 2);
 
     assertThat(future).isCompletedWithValue(members(1, MINE));
   }
 
   @Test
   void repeatsTheRequest() {
-    pending.look(FIRST, true, LEADER, 1);
-    pending.look(FIRST, true, LEADER, 5);
+    pending.observe(FIRST, true, LEADER, 1);
+    pending.observe(FIRST, true, LEADER, 5);
     assertThat(asked).hasSize(2);
 
-    pending.look(FIRST, true, LEADER, 6);
+    pending.observe(FIRST, true, LEADER, 6);
 
     assertThat(asked).hasSize(3);
   }
 
   @Test
   void givesUpWhenNoLeaderHasBeenKnownForLong() {
-    pending.look(FIRST, true, LEADER, 100);
-    pending.look(FIRST, true, Ballot.NONE, 159);
+    pending.observe(FIRST, true, LEADER, 100);
+    pending.observe(FIRST, true, Ballot.NONE, 159);
     assertThat(future).isNotDone();
 
-    pending.look(FIRST, true, Ballot.NONE, 160);
+    pending.observe(FIRST, true, Ballot.NONE, 160);
 
     requireFailure(OutcomeUnknownException.class);
   }
@@ -79,18 +79,18 @@ class PendingMembershipChangeTest {
   void waitsForTheFirstLeaderFromTheRequestOn() {
     CompletableFuture<ClusterConfiguration> second =
         pending.begin(new MembershipRequest(members(2, OTHER)));
-    pending.look(FIRST, true, Ballot.NONE, 1000);
-    pending.look(FIRST, true, Ballot.NONE, 1059);
+    pending.observe(FIRST, true, Ballot.NONE, 1000);
+    pending.observe(FIRST, true, Ballot.NONE, 1059);
     assertThat(second).isNotDone();
 
-    pending.look(FIRST, true, Ballot.NONE, 1060);
+    pending.observe(FIRST, true, Ballot.NONE, 1060);
 
     assertThat(second).isCompletedExceptionally();
   }
 
   @Test
   void isRejectedIfAnotherChangeHasTakenTheEpoch() {
-    pending.look(members(1, OTHER), true, LEADER, 1);
+    pending.observe(members(1, OTHER), true, LEADER, 1);
 
     requireFailure(RejectedException.class);
   }
@@ -98,16 +98,16 @@ class PendingMembershipChangeTest {
   /** The first of the two changes may have been the requested one. */
   @Test
   void isUnknownIfTheNodeHasMissedAnEpoch() {
-    pending.look(members(2, OTHER), true, LEADER, 1);
+    pending.observe(members(2, OTHER), true, LEADER, 1);
 
     requireFailure(OutcomeUnknownException.class);
   }
 
   @Test
   void isRejectedIfTheOnlyLeaderRefuses() {
-    pending.look(FIRST, true, LEADER, 1);
+    pending.observe(FIRST, true, LEADER, 1);
 
-    pending.look(new Notice.MembershipRefused(MINE, "node 2 is down"));
+    pending.observe(new Notice.ChangeRefused(MINE, "node 2 is down"));
 
     requireFailure(RejectedException.class);
   }
@@ -118,9 +118,9 @@ class PendingMembershipChangeTest {
    */
   @Test
   void isUnknownIfASecondLeaderRefuses() {
-    pending.look(FIRST, true, NEXT_LEADER, 1);
+    pending.observe(FIRST, true, NEXT_LEADER, 1);
 
-    pending.look(new Notice.MembershipRefused(MINE, "node 2 is down"));
+    pending.observe(new Notice.ChangeRefused(MINE, "node 2 is down"));
 
     requireFailure(OutcomeUnknownException.class);
   }
@@ -135,19 +135,19 @@ class PendingMembershipChangeTest {
   /** A leader with an older release never receives a request for an upgrade. */
   @Test
   void givesUpWhenTheLeaderDoesNotAnswerForLong() {
-    pending.look(FIRST, true, LEADER, 100);
-    pending.look(FIRST, true, LEADER, 159);
+    pending.observe(FIRST, true, LEADER, 100);
+    pending.observe(FIRST, true, LEADER, 159);
     assertThat(future).isNotDone();
 
-    pending.look(FIRST, true, LEADER, 160);
+    pending.observe(FIRST, true, LEADER, 160);
 
     requireFailure(OutcomeUnknownException.class);
   }
 
   @Test
   void waitsWithoutLimitWhileALeaderCarriesOutTheChange() {
-    pending.look(members(1, MINE), false, LEADER, 1);
-    pending.look(members(1, MINE), false, LEADER, 1000);
+    pending.observe(members(1, MINE), false, LEADER, 1);
+    pending.observe(members(1, MINE), false, LEADER, 1000);
 
     assertThat(future).isNotDone();
   }
@@ -158,7 +158,7 @@ class PendingMembershipChangeTest {
         .isCompletedWithValueMatching(RejectedException.class::isInstance);
     assertThat(asked).hasSize(1);
 
-    pending.look(members(1, MINE), true, LEADER, 1);
+    pending.observe(members(1, MINE), true, LEADER, 1);
 
     assertThat(future).isCompletedWithValue(members(1, MINE));
   }
@@ -168,8 +168,8 @@ class PendingMembershipChangeTest {
     CompletableFuture<ClusterConfiguration> second =
         future.thenCompose(first -> pending.begin(new MembershipRequest(members(2, OTHER))));
 
-    pending.look(members(1, MINE), true, LEADER, 1000);
-    pending.look(members(2, OTHER), true, LEADER, 1001);
+    pending.observe(members(1, MINE), true, LEADER, 1000);
+    pending.observe(members(2, OTHER), true, LEADER, 1001);
 
     assertThat(second).isCompletedWithValue(members(2, OTHER));
   }

@@ -25,7 +25,7 @@ class PendingTransferTest {
 
   @Test
   void failsAtOnceIfTooFewVotersAnswer() {
-    transfer.look(new Notice.CannotBeReplaced(BALLOT, TARGET));
+    transfer.observe(new Notice.CannotBeReplaced(BALLOT, TARGET));
 
     assertThat(rejection().reason()).isEqualTo(Reason.NO_QUORUM);
     assertThat(rejection()).hasMessageContaining("too few voters answer to elect node 2");
@@ -33,7 +33,7 @@ class PendingTransferTest {
 
   @Test
   void failsAtOnceIfTheLeaderGivesUp() {
-    transfer.look(new Notice.KeepsLeading(BALLOT, TARGET));
+    transfer.observe(new Notice.KeepsLeading(BALLOT, TARGET));
 
     assertThat(rejection().reason()).isEqualTo(Reason.DEADLINE);
     assertThat(rejection()).hasMessageContaining("node 2 does not answer");
@@ -41,8 +41,8 @@ class PendingTransferTest {
 
   @Test
   void ignoresWhatHappensToTransfersToOthers() {
-    transfer.look(new Notice.KeepsLeading(BALLOT, NodeId.of(3)));
-    transfer.look(new Notice.CannotBeReplaced(BALLOT, NodeId.of(3)));
+    transfer.observe(new Notice.KeepsLeading(BALLOT, NodeId.of(3)));
+    transfer.observe(new Notice.CannotBeReplaced(BALLOT, NodeId.of(3)));
 
     assertThat(future).isNotDone();
   }

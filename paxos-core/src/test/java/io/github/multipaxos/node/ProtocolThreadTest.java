@@ -12,11 +12,11 @@ import io.github.multipaxos.protocol.Effects;
 import io.github.multipaxos.protocol.Event;
 import io.github.multipaxos.protocol.LeaseTerms;
 import io.github.multipaxos.protocol.LogWrite;
+import io.github.multipaxos.protocol.ProtocolConfig;
+import io.github.multipaxos.protocol.ProtocolCore;
+import io.github.multipaxos.protocol.ProtocolLimits;
+import io.github.multipaxos.protocol.ProtocolTiming;
 import io.github.multipaxos.protocol.RecoveredState;
-import io.github.multipaxos.protocol.Replica;
-import io.github.multipaxos.protocol.ReplicaConfig;
-import io.github.multipaxos.protocol.ReplicaLimits;
-import io.github.multipaxos.protocol.ReplicaTiming;
 import io.github.multipaxos.protocol.StorageTask;
 import java.time.Duration;
 import java.util.List;
@@ -31,7 +31,7 @@ import org.junit.jupiter.api.Test;
 class ProtocolThreadTest {
 
   private static final Duration TICK = Duration.ofMillis(5);
-  private static final Duration PATIENCE = Duration.ofSeconds(30);
+  private static final Duration MAX_WAIT = Duration.ofSeconds(30);
 
   private final Queue<Thread> turns = new ConcurrentLinkedQueue<>();
   private final Inbox inbox = new Inbox(1000, () -> {});
@@ -45,22 +45,21 @@ class ProtocolThreadTest {
 
   private NodeLoop loop() {
     NodeId self = NodeId.of(1);
-    ReplicaConfig config =
-        new ReplicaConfig(
+    ProtocolConfig config =
+        new ProtocolConfig(
             self,
             1,
             Membership.majorityOf(new TreeSet<>(List.of(self))),
-            new ReplicaTiming(2, 10, 4, LeaseTerms.OFF),
-            new ReplicaLimits(8, 1000, 100, 1000, 1000),
+            new ProtocolTiming(2, 10, 4, LeaseTerms.OFF),
+            new ProtocolLimits(8, 1000, 100, 1000, 1000),
             1);
     RecoveredState recovered = new RecoveredState();
-    Replica replica = new Replica(config, recovered);
-    EffectDispatcher dispatcher =
-        new EffectDispatcher(self, replica, recovered, new IgnoredEffects());
-    return new NodeLoop(replica, dispatcher, new HeldLog(), this::observe);
+    ProtocolCore core = new ProtocolCore(config, recovered);
+    EffectDispatcher dispatcher = new EffectDispatcher(self, core, recovered, new IgnoredEffects());
+    return new NodeLoop(core, dispatcher, new HeldLog(), this::observe);
   }
 
-  private void observe(Replica replica, List<Event> events, Effects of, long tick) {
+  private void observe(ProtocolCore core, List<Event> events, Effects of, long tick) {
     turns.add(Thread.currentThread());
     if (thrown != null) {
       throw thrown;
@@ -87,7 +86,7 @@ class ProtocolThreadTest {
     public void apply(Effects effects) {}
 
     @Override
-    public void settle(Effects effects) {}
+    public void reportFailures(Effects effects) {}
 
     @Override
     public void readBack(Effects.ReadBack request) {}
@@ -102,7 +101,7 @@ class ProtocolThreadTest {
   }
 
   private void start() {
-    inbox.wakes(thread::wake);
+    inbox.setWakeup(thread::wake);
     thread.start(executor, TICK);
   }
 
@@ -139,7 +138,7 @@ class ProtocolThreadTest {
     start();
     await().until(() -> !turns.isEmpty());
 
-    assertThat(thread.close(PATIENCE)).isTrue();
+    assertThat(thread.close(MAX_WAIT)).isTrue();
     int taken = turns.size();
     inbox.put(new Event.Admitted());
     long end = ticks.now() + 3;
@@ -157,7 +156,7 @@ class ProtocolThreadTest {
     await().until(failStop::hasFailed);
 
     assertThat(failStop.reason()).hasValueSatisfying(why -> assertThat(why).contains("broken"));
-    assertThat(thread.close(PATIENCE)).isTrue();
+    assertThat(thread.close(MAX_WAIT)).isTrue();
     assertThat(turns).hasSize(1);
   }
 
@@ -167,7 +166,7 @@ class ProtocolThreadTest {
     await().until(() -> !turns.isEmpty());
     executor.shutdownNow();
 
-    assertThat(thread.close(PATIENCE)).isTrue();
+    assertThat(thread.close(MAX_WAIT)).isTrue();
   }
 
   @Test

@@ -88,7 +88,7 @@ class RelayTransportTest {
     }
 
     @Override
-    public void note(KnownPeer peer, Runnable whenDurable) {
+    public void put(KnownPeer peer, Runnable whenDurable) {
       met.put(peer.node(), peer);
       unsynced.add(whenDurable);
       if (isSyncing) {

@@ -31,15 +31,15 @@ class RoutesTest {
   }
 
   private void tells(NodeId from, Set<NodeId> heard, Map<NodeId, Integer> hops) {
-    routes.onHeard(from);
-    routes.onTold(from, new Reachability(new TreeSet<>(heard), new TreeMap<>(hops)));
+    routes.onContact(from);
+    routes.onAdvertisement(from, new Reachability(new TreeSet<>(heard), new TreeMap<>(hops)));
   }
 
   @Test
   void knowsNoRouteBeforeAPeerHasReportedOne() {
-    routes.onHeard(TWO);
+    routes.onContact(TWO);
 
-    assertThat(routes.update(1).heard()).containsExactly(TWO);
+    assertThat(routes.update(1).receivesFrom()).containsExactly(TWO);
     assertThat(routes.to(TWO)).isNull();
   }
 
@@ -71,7 +71,7 @@ class RoutesTest {
     routes.update(SILENT_TICKS - 1);
     assertThat(routes.to(TWO)).isEqualTo(new Route(TWO, 1));
 
-    routes.onHeard(THREE);
+    routes.onContact(THREE);
     routes.update(SILENT_TICKS);
     assertThat(routes.to(TWO)).isEqualTo(new Route(THREE, 2));
 

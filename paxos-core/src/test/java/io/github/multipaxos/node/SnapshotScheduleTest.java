@@ -36,12 +36,12 @@ class SnapshotScheduleTest {
   void rejectsARequestThatArrivesAfterItWasClosed() {
     RejectedException stopped =
         new RejectedException(RejectedException.Reason.STOPPED, "the node closed");
-    CompletableFuture<Long> before = schedule.ask();
+    CompletableFuture<Long> before = schedule.request();
 
     schedule.close(stopped);
 
     assertThat(before).isCompletedExceptionally();
-    assertThat(schedule.ask()).isCompletedExceptionally();
+    assertThat(schedule.request()).isCompletedExceptionally();
   }
 
   @Test

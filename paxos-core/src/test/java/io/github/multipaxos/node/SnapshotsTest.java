@@ -79,7 +79,7 @@ class SnapshotsTest {
   /** Takes a complete snapshot of that slot. */
   private void take(long slot) {
     applyThrough(slot);
-    CompletableFuture<Long> asked = schedule.ask();
+    CompletableFuture<Long> asked = schedule.request();
     schedule.begin(state, snapshots);
     writes.remove().run();
     assertThat(asked).isCompletedWithValue(slot);
@@ -105,7 +105,7 @@ class SnapshotsTest {
 
     schedule.onInstalled(2);
     assertThat(schedule.isDue()).isFalse();
-    schedule.ask();
+    schedule.request();
 
     assertThat(schedule.isDue()).isTrue();
   }
@@ -175,7 +175,7 @@ class SnapshotsTest {
     schedule.onApplied(3, 100);
     schedule.begin(state, snapshots);
     schedule.onApplied(4, 100);
-    CompletableFuture<Long> asked = schedule.ask();
+    CompletableFuture<Long> asked = schedule.request();
     assertThat(schedule.isDue()).isFalse();
 
     writes.remove().run();
@@ -192,12 +192,12 @@ class SnapshotsTest {
   @Test
   void isSharedByAllRequestsBeforeItBegins() {
     applyThrough(3);
-    CompletableFuture<Long> first = schedule.ask();
-    CompletableFuture<Long> second = schedule.ask();
+    CompletableFuture<Long> first = schedule.request();
+    CompletableFuture<Long> second = schedule.request();
     first.cancel(false); // does not affect the other one
 
     schedule.begin(state, snapshots);
-    CompletableFuture<Long> third = schedule.ask();
+    CompletableFuture<Long> third = schedule.request();
     writes.remove().run();
 
     assertThat(second).isCompletedWithValue(3L);
@@ -289,7 +289,7 @@ class SnapshotsTest {
   void continuesWithoutASnapshotWhenTheDiskIsFull() {
     applyThrough(3);
     store.fill(true);
-    CompletableFuture<Long> asked = schedule.ask();
+    CompletableFuture<Long> asked = schedule.request();
     schedule.begin(state, snapshots);
     writes.remove().run();
 

@@ -33,13 +33,13 @@ class UserCodeWatchTest {
   private void look(int times) {
     for (int i = 0; i < times; i++) {
       nanos += LOOK_NANOS;
-      watch.look();
+      watch.check();
     }
   }
 
   @Test
   void namesTheSlotAndShowsTheStackOfAStateMachineThatHangs() {
-    userCode.turns().begin(); // a quick state machine is run by the protocol thread
+    userCode.iterations().begin(); // a quick state machine is run by the protocol thread
     userCode.stateMachine().begin();
     look(10);
 
@@ -50,7 +50,7 @@ class UserCodeWatchTest {
 
   @Test
   void namesACallbackThatHangs() {
-    userCode.turns().begin();
+    userCode.iterations().begin();
     look(20);
 
     assertThat(said)

@@ -41,7 +41,7 @@ class VotingAdmissionTest {
     }
 
     @Override
-    public void note(KnownPeer met, Runnable whenDurable) {
+    public void put(KnownPeer met, Runnable whenDurable) {
       throw new UnsupportedOperationException();
     }
 

@@ -90,9 +90,9 @@ class AcceptorAcceptGridTest {
     assertThat(effects.vows())
         .isEqualTo(
             isRefused ? List.of() : List.of(new Envelope<>(NODE_2, new Accepted(asked, SLOT))));
-    assertThat(acceptor.votes().held(SLOT)).isEqualTo(expectedVote(asked, earlier, isChosen));
-    assertThat(acceptor.votes().held())
-        .hasSize((neighbour == 0 ? 0 : 1) + (acceptor.votes().held(SLOT) == null ? 0 : 1));
+    assertThat(acceptor.votes().inMemory(SLOT)).isEqualTo(expectedVote(asked, earlier, isChosen));
+    assertThat(acceptor.votes().inMemory())
+        .hasSize((neighbour == 0 ? 0 : 1) + (acceptor.votes().inMemory(SLOT) == null ? 0 : 1));
   }
 
   private static boolean isSecondDecree(Ballot asked, @Nullable Vote earlier) {

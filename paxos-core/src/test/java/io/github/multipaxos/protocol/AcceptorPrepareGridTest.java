@@ -66,7 +66,7 @@ class AcceptorPrepareGridTest {
     Outbox outbox = new Outbox(NODE_1);
     Acceptor acceptor = acceptor(outbox, votes);
     if (isForgotten) {
-      acceptor.forgetThrough(prefix);
+      acceptor.removeThrough(prefix);
     }
 
     acceptor.onPrepare(NODE_2, new Prepare(asked, firstSlot), prefix, 1);

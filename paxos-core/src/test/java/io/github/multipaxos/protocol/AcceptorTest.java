@@ -39,7 +39,7 @@ class AcceptorTest {
   @Test
   void hasPromisedNothingAtFirst() {
     assertThat(acceptor.promised()).isEqualTo(Ballot.NONE);
-    assertThat(acceptor.votes().held()).isEmpty();
+    assertThat(acceptor.votes().inMemory()).isEmpty();
   }
 
   /**
@@ -69,7 +69,7 @@ class AcceptorTest {
             Samples.PAGE_BYTES);
 
     assertThat(restarted.promised()).isEqualTo(ballot(4, 2));
-    assertThat(restarted.votes().held())
+    assertThat(restarted.votes().inMemory())
         .containsOnly(
             Map.entry(1L, vote(ballot(2, 1), BLUE)), Map.entry(3L, vote(ballot(4, 2), RED)));
   }
@@ -82,7 +82,7 @@ class AcceptorTest {
     acceptor.onAccept(NODE_1, new Accept(ballot(1, 1), 1_000_000, RED, 0), false);
 
     assertThat(outbox.drain().vows()).isEmpty();
-    assertThat(acceptor.votes().held()).isEmpty();
+    assertThat(acceptor.votes().inMemory()).isEmpty();
   }
 
   @Test
@@ -91,9 +91,9 @@ class AcceptorTest {
       acceptor.onAccept(NODE_2, new Accept(ballot(1, 2), slot, RED, 0), false);
     }
 
-    acceptor.forgetThrough(2);
+    acceptor.removeThrough(2);
 
-    assertThat(acceptor.votes().held()).containsOnlyKeys(3L, 4L);
+    assertThat(acceptor.votes().inMemory()).containsOnlyKeys(3L, 4L);
     assertThat(acceptor.promised()).isEqualTo(ballot(1, 2));
   }
 
@@ -103,7 +103,7 @@ class AcceptorTest {
 
     acceptor.onAccept(NODE_2, new Accept(ballot(2, 2), 1, BLUE, 0), false);
 
-    assertThat(acceptor.votes().held(1)).isEqualTo(vote(ballot(2, 2), BLUE));
+    assertThat(acceptor.votes().inMemory(1)).isEqualTo(vote(ballot(2, 2), BLUE));
     assertThat(outbox.drain().records())
         .containsExactly(voted(1, ballot(1, 1), RED), voted(1, ballot(2, 2), BLUE));
   }
@@ -129,7 +129,7 @@ class AcceptorTest {
       assertThat(pages.get(i).votes().size() == 1 || pages.get(i).bytes() <= 1_100_000).isTrue();
       told.putAll(pages.get(i).votes());
     }
-    assertThat(told).isEqualTo(acceptor.votes().held());
+    assertThat(told).isEqualTo(acceptor.votes().inMemory());
     assertThat(pages.size()).isBetween(1 + slots / 5, 1 + slots);
   }
 

@@ -81,7 +81,7 @@ class BatcherTest {
 
   @Test
   void forwardsNoMoreThanAWindowAtATime() {
-    ReplicaConfig small = config(1, Samples.members(3), 8, 624);
+    ProtocolConfig small = config(1, Samples.members(3), 8, 624);
     Batcher careful = new Batcher(small, proposals, forwardedCommands);
     for (int sequence = 1; sequence <= 8; sequence++) {
       own(command(1, sequence, 36));

@@ -36,7 +36,7 @@ class CatchUpTest {
   }
 
   private List<Envelope<Message>> pursue(long chosenThrough, long gapThrough, long tick) {
-    catchUp.pursue(chosenThrough, gapThrough, tick);
+    catchUp.requestMissing(chosenThrough, gapThrough, tick);
     return outbox.drain().messages();
   }
 
@@ -116,7 +116,7 @@ class CatchUpTest {
     catchUp.onPrefix(NODE_2, 5);
     catchUp.onPrefix(NODE_3, 7);
     catchUp.onPrefix(NODE_2, 6);
-    assertThat(catchUp.wantedThrough()).isEqualTo(7);
+    assertThat(catchUp.targetSlot()).isEqualTo(7);
     pursue(0, 0);
 
     assertThat(pursue(0, 10)).containsExactly(fetch(NODE_3, 1, 7));
@@ -141,7 +141,7 @@ class CatchUpTest {
     CatchUp alone = new CatchUp(outbox, config(1, 1), none, 0);
     alone.onPrefix(NODE_2, 5);
 
-    alone.pursue(0, 5, 100);
+    alone.requestMissing(0, 5, 100);
 
     assertThat(outbox.drain().messages()).isEmpty();
   }
@@ -182,7 +182,7 @@ class CatchUpTest {
     snapshots.onPart(NODE_2, new SnapshotPart(three, 0, Bytes.wrap(new byte[8])), 0, 10);
     assertThat(pursue(0, 10)).isEmpty();
 
-    assertThat(snapshots.onKept(three, 8, false, 11)).isTrue();
+    assertThat(snapshots.onStored(three, 8, false, 11)).isTrue();
     pursue(3, 11);
 
     assertThat(pursue(3, 11 + GRACE_TICKS)).containsExactly(fetch(NODE_2, 4, 5));
@@ -217,7 +217,7 @@ class CatchUpTest {
     SnapshotId rotten = new SnapshotId(3, 8, 1);
 
     snapshots.onPart(NODE_2, new SnapshotPart(rotten, 0, Bytes.wrap(new byte[8])), 0, 10);
-    snapshots.onKept(rotten, 0, true, 10);
+    snapshots.onStored(rotten, 0, true, 10);
 
     assertThat(nextAsked(10)).isEqualTo(NODE_3);
   }
@@ -262,7 +262,7 @@ class CatchUpTest {
     CatchUp lost = new CatchUp(outbox, config(1, 3), snapshots, 5);
 
     lost.onPrefixNeeded(NODE_1, 5);
-    lost.pursue(0, 5, 10);
+    lost.requestMissing(0, 5, 10);
 
     assertThat(outbox.nextLocal()).isNull();
     assertThat(outbox.drain().messages()).containsExactly(fetch(NODE_2, 1, 5));

@@ -46,9 +46,9 @@ class DeferredWatermarksTest {
   }
 
   private static Effects effects(List<Envelope<Message>> messages, Decree... decrees) {
-    List<Effects.Chosen> chosen = new ArrayList<>();
+    List<Effects.ChosenDecree> chosen = new ArrayList<>();
     for (Decree decree : decrees) {
-      chosen.add(new Effects.Chosen(7, decree));
+      chosen.add(new Effects.ChosenDecree(7, decree));
     }
     return new Effects(
         messages, List.of(), List.of(), chosen, List.of(), List.of(), List.of(), List.of(),
@@ -56,11 +56,11 @@ class DeferredWatermarksTest {
   }
 
   private List<Envelope<Message>> pass(long tick, List<Envelope<Message>> messages) {
-    return announcements.pass(effects(messages), tick);
+    return announcements.filter(effects(messages), tick);
   }
 
   private void hold(long tick, long through) {
-    assertThat(announcements.pass(effects(chosen(through), OWN), tick)).isEmpty();
+    assertThat(announcements.filter(effects(chosen(through), OWN), tick)).isEmpty();
   }
 
   @Test
@@ -126,19 +126,19 @@ class DeferredWatermarksTest {
   void sendsAWatermarkThatArrivesWhenAHeldOneIsDue() {
     hold(5, 7);
 
-    assertThat(announcements.pass(effects(chosen(8), OWN), 6)).isEqualTo(chosen(8));
+    assertThat(announcements.filter(effects(chosen(8), OWN), 6)).isEqualTo(chosen(8));
   }
 
   @Test
   void sendsAtOnceIfClientsOfOtherNodesWait() {
     Effects effects = effects(chosen(7), OWN, decree(SELF, SECOND));
 
-    assertThat(announcements.pass(effects, 5)).isEqualTo(chosen(7));
+    assertThat(announcements.filter(effects, 5)).isEqualTo(chosen(7));
   }
 
   @Test
   void sendsAtOnceWhenALeadershipBegins() {
-    assertThat(announcements.pass(effects(chosen(7), Decree.Noop.INSTANCE), 5))
+    assertThat(announcements.filter(effects(chosen(7), Decree.Noop.INSTANCE), 5))
         .isEqualTo(chosen(7));
   }
 

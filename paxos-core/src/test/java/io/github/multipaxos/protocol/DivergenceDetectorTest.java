@@ -28,7 +28,7 @@ class DivergenceDetectorTest {
     states.onHashed(SAME);
     assertThat(states.agreed()).isEqualTo(StateHash.NONE);
 
-    states.onTold(NODE_3, SAME);
+    states.onReported(NODE_3, SAME);
 
     assertThat(states.agreed()).isEqualTo(SAME);
     assertThat(states.newest()).isEqualTo(SAME);
@@ -36,17 +36,17 @@ class DivergenceDetectorTest {
 
   @Test
   void findsAMajorityWithoutItself() {
-    states.onTold(NODE_2, SAME);
-    states.onTold(NODE_3, SAME);
+    states.onReported(NODE_2, SAME);
+    states.onReported(NODE_3, SAME);
 
     assertThat(states.agreed()).isEqualTo(SAME);
   }
 
   @Test
   void countsEachVoterOnceAndNoOtherNode() {
-    states.onTold(NODE_2, SAME);
-    states.onTold(NODE_2, SAME);
-    states.onTold(NODE_4, SAME);
+    states.onReported(NODE_2, SAME);
+    states.onReported(NODE_2, SAME);
+    states.onReported(NODE_4, SAME);
 
     assertThat(states.agreed()).isEqualTo(StateHash.NONE);
   }
@@ -54,9 +54,9 @@ class DivergenceDetectorTest {
   @Test
   void stopsALeaderWhoseStateIsNotTheMajoritys() {
     states.onHashed(OTHER);
-    states.onTold(NODE_2, SAME);
+    states.onReported(NODE_2, SAME);
 
-    assertThatThrownBy(() -> states.onTold(NODE_3, SAME))
+    assertThatThrownBy(() -> states.onReported(NODE_3, SAME))
         .isInstanceOf(SafetyViolation.class)
         .hasMessageContaining("node 1 at slot 64")
         .hasMessageContaining("older copy of its data directory");
@@ -75,9 +75,9 @@ class DivergenceDetectorTest {
   @Test
   void stopsWhenNoTwoAgree() {
     states.onHashed(SAME);
-    states.onTold(NODE_2, OTHER);
+    states.onReported(NODE_2, OTHER);
 
-    assertThatThrownBy(() -> states.onTold(NODE_3, new StateHash(64, 0, 9)))
+    assertThatThrownBy(() -> states.onReported(NODE_3, new StateHash(64, 0, 9)))
         .isInstanceOf(SafetyViolation.class)
         .hasMessageContaining("no majority");
   }
@@ -87,12 +87,12 @@ class DivergenceDetectorTest {
   void reportsOnceThatTwoDifferWhileTheThirdIsAway() {
     states.onTick(1, NODE_3::equals);
     states.onHashed(SAME);
-    states.onTold(NODE_2, OTHER);
+    states.onReported(NODE_2, OTHER);
     states.onTick(ELECTION_TICKS, NODE_3::equals); // a majority may decide at any moment
     assertThat(outbox.drain().notices()).isEmpty();
 
     states.onTick(1 + ELECTION_TICKS, NODE_3::equals);
-    states.onTold(NODE_2, OTHER);
+    states.onReported(NODE_2, OTHER);
     states.onTick(9 * ELECTION_TICKS, NODE_3::equals);
 
     assertThat(outbox.drain().notices())
@@ -109,7 +109,7 @@ class DivergenceDetectorTest {
     long timeout = 2L * ELECTION_TICKS;
     states.onTick(1, node -> false);
     states.onHashed(SAME);
-    states.onTold(NODE_2, OTHER);
+    states.onReported(NODE_2, OTHER);
     states.onTick(5 * timeout, NODE_3::equals); // it may have been slow to send its hash
     states.onTick(6 * timeout - 1, node -> false);
 
@@ -121,8 +121,8 @@ class DivergenceDetectorTest {
   @Test
   void continuesWhenAMajorityHasDecided() {
     states.onHashed(SAME);
-    states.onTold(NODE_2, OTHER);
-    states.onTold(NODE_3, SAME);
+    states.onReported(NODE_2, OTHER);
+    states.onReported(NODE_3, SAME);
 
     states.onTick(100L * ELECTION_TICKS, node -> false);
 
@@ -132,8 +132,8 @@ class DivergenceDetectorTest {
   @Test
   void reportsNothingWhileStatesAgreeOrCannotBeCompared() {
     states.onHashed(SAME);
-    states.onTold(NODE_2, new StateHash(64, 2, 9));
-    states.onTold(NODE_3, SAME);
+    states.onReported(NODE_2, new StateHash(64, 2, 9));
+    states.onReported(NODE_3, SAME);
 
     assertThat(outbox.drain().notices()).isEmpty();
   }
@@ -141,9 +141,9 @@ class DivergenceDetectorTest {
   @Test
   void continuesWhenALateHashDiffersFromTheMajority() {
     states.onHashed(SAME);
-    states.onTold(NODE_2, SAME);
+    states.onReported(NODE_2, SAME);
 
-    states.onTold(NODE_3, OTHER); // node 3 will receive the hash of the majority
+    states.onReported(NODE_3, OTHER); // node 3 will receive the hash of the majority
 
     assertThat(states.agreed()).isEqualTo(SAME);
   }
@@ -153,7 +153,7 @@ class DivergenceDetectorTest {
     states.onHashed(SAME);
 
     states.onAgreed(new StateHash(128, 0, 9));
-    states.onTold(NODE_2, OTHER);
+    states.onReported(NODE_2, OTHER);
 
     assertThat(states.agreed().slot()).isEqualTo(128);
     assertThatThrownBy(() -> states.onHashed(new StateHash(128, 0, 10)))
@@ -166,14 +166,14 @@ class DivergenceDetectorTest {
   void comparesNoHashesOnDifferentBases() {
     StateHash upgraded = new StateHash(64, 2, 9);
     states.onHashed(upgraded);
-    states.onTold(NODE_2, SAME);
-    states.onTold(NODE_3, SAME);
+    states.onReported(NODE_2, SAME);
+    states.onReported(NODE_3, SAME);
     assertThat(states.agreed()).isEqualTo(SAME);
 
     DivergenceDetector leader = new DivergenceDetector(config(1, 3), outbox);
     leader.onHashed(SAME);
-    leader.onTold(NODE_2, upgraded);
-    leader.onTold(NODE_3, new StateHash(64, 4, 11)); // three releases at once
+    leader.onReported(NODE_2, upgraded);
+    leader.onReported(NODE_3, new StateHash(64, 4, 11)); // three releases at once
     assertThat(leader.agreed()).isEqualTo(StateHash.NONE);
   }
 }

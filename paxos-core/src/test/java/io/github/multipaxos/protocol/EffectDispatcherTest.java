@@ -39,14 +39,14 @@ class EffectDispatcherTest {
 
   private final List<String> done = new ArrayList<>();
   private final Deque<LogWrite> writes = new ArrayDeque<>();
-  private final Replica replica;
+  private final ProtocolCore core;
   private final EffectDispatcher dispatcher;
 
   EffectDispatcherTest() {
     recovered.add(new LogRecord.Promised(ballot(4, 2)));
     recovered.add(new LogRecord.ChosenThrough(9));
-    replica = new Replica(Samples.config(1, 3), recovered);
-    dispatcher = new EffectDispatcher(NODE_1, replica, recovered, new Names());
+    core = new ProtocolCore(Samples.config(1, 3), recovered);
+    dispatcher = new EffectDispatcher(NODE_1, core, recovered, new Names());
   }
 
   /** Notes the name of each effect. */
@@ -88,7 +88,7 @@ class EffectDispatcherTest {
     }
 
     @Override
-    public void settle(Effects effects) {
+    public void reportFailures(Effects effects) {
       done.add("settle");
     }
 
@@ -109,7 +109,7 @@ class EffectDispatcherTest {
         List.of(new Envelope<>(NODE_2, new Nack(ballot(1, 2), ballot(4, 2)))),
         RECORDS,
         List.of(new Envelope<>(to, VOW)),
-        List.of(new Effects.Chosen(12, NOOP)),
+        List.of(new Effects.ChosenDecree(12, NOOP)),
         List.of(),
         List.of(),
         List.of(),
@@ -124,14 +124,16 @@ class EffectDispatcherTest {
   }
 
   private static Effects effects(
-      List<Envelope<Message>> messages, List<Envelope<Vow>> vows, List<Effects.Chosen> chosen) {
+      List<Envelope<Message>> messages,
+      List<Envelope<Vow>> vows,
+      List<Effects.ChosenDecree> chosen) {
     return new Effects(
         messages, List.of(), vows, chosen, List.of(), List.of(), List.of(), List.of(), List.of(),
         List.of(), List.of(), List.of());
   }
 
   private void step(Event... events) {
-    dispatcher.dispatch(replica.step(List.of(events)), 0);
+    dispatcher.dispatch(core.step(List.of(events)), 0);
   }
 
   private void sync() {
@@ -249,7 +251,7 @@ class EffectDispatcherTest {
 
   @Test
   void sendsEveryWatermarkAtOnceInAModelWithoutDelay() {
-    EffectDispatcher.withoutDelay(NODE_1, replica, recovered, new Names())
+    EffectDispatcher.withoutDelay(NODE_1, core, recovered, new Names())
         .dispatch(ownDecreeIsChosen(), 3);
 
     assertThat(done).contains("send Chosen");
@@ -259,6 +261,6 @@ class EffectDispatcherTest {
     return effects(
         List.of(new Envelope<>(NODE_2, new Chosen(ballot(5, 1), 9))),
         List.of(),
-        List.of(new Effects.Chosen(9, batch(command(1, 1)))));
+        List.of(new Effects.ChosenDecree(9, batch(command(1, 1)))));
   }
 }

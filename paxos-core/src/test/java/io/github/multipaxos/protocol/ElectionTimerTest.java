@@ -35,7 +35,7 @@ class ElectionTimerTest {
       ElectionTimer watch = new ElectionTimer(seeded(seed), 0);
       history.accept(watch);
       long tick = 0;
-      while (!watch.isOver(tick)) {
+      while (!watch.isExpired(tick)) {
         tick++;
       }
       ticks.add(tick);
@@ -43,8 +43,8 @@ class ElectionTimerTest {
     return ticks;
   }
 
-  private static ReplicaConfig seeded(long seed) {
-    return new ReplicaConfig(NODE_1, BOOT, members(3), TIMING, LIMITS, seed);
+  private static ProtocolConfig seeded(long seed) {
+    return new ProtocolConfig(NODE_1, BOOT, members(3), TIMING, LIMITS, seed);
   }
 
   /** Rule E3. */
@@ -107,8 +107,8 @@ class ElectionTimerTest {
   void doesNotWaitInAClusterOfOne() {
     ElectionTimer alone = new ElectionTimer(config(1, 1), 0);
 
-    assertThat(alone.isOver(0)).isFalse();
-    assertThat(alone.isOver(1)).isTrue();
+    assertThat(alone.isExpired(0)).isFalse();
+    assertThat(alone.isExpired(1)).isTrue();
   }
 
   @Test
@@ -138,15 +138,15 @@ class ElectionTimerTest {
   /** Rule E2. */
   @Test
   void refusesOtherCandidatesForAnElectionTimeoutAfterALeader() {
-    assertThat(watch.isContentWith(0, NODE_3)).isFalse();
+    assertThat(watch.rejectsPreVote(0, NODE_3)).isFalse();
     watch.onLeader(LEADER, 5);
 
-    assertThat(watch.isContentWith(5, NODE_3)).isTrue();
-    assertThat(watch.isContentWith(4 + ELECTION_TICKS, NODE_3)).isTrue();
-    assertThat(watch.isContentWith(5 + ELECTION_TICKS, NODE_3)).isFalse();
-    assertThat(watch.isContentWith(5, NODE_2)).isFalse();
+    assertThat(watch.rejectsPreVote(5, NODE_3)).isTrue();
+    assertThat(watch.rejectsPreVote(4 + ELECTION_TICKS, NODE_3)).isTrue();
+    assertThat(watch.rejectsPreVote(5 + ELECTION_TICKS, NODE_3)).isFalse();
+    assertThat(watch.rejectsPreVote(5, NODE_2)).isFalse();
     watch.loseLeader(6);
-    assertThat(watch.isContentWith(6, NODE_3)).isFalse();
+    assertThat(watch.rejectsPreVote(6, NODE_3)).isFalse();
   }
 
   /** Rule E2. A candidate that collects a long promise is not disturbed while it makes progress. */
@@ -156,32 +156,32 @@ class ElectionTimerTest {
     watch.onPromised(LEADER, 50, ELECTION_TICKS - 1);
     watch.onPromised(LEADER, 50, ELECTION_TICKS + 5); // a repeated request, without progress
 
-    assertThat(watch.isContentWith(2 * ELECTION_TICKS - 2, NODE_3)).isTrue();
-    assertThat(watch.isContentWith(2 * ELECTION_TICKS - 1, NODE_3)).isFalse();
+    assertThat(watch.rejectsPreVote(2 * ELECTION_TICKS - 2, NODE_3)).isTrue();
+    assertThat(watch.rejectsPreVote(2 * ELECTION_TICKS - 1, NODE_3)).isFalse();
   }
 
   @Test
   void noticesALeadersSilenceOnlyWhileItFollowsOne() {
-    assertThat(watch.isSilent(1000)).isFalse();
+    assertThat(watch.isLeaderTimedOut(1000)).isFalse();
     watch.onLeader(LEADER, 5);
 
-    assertThat(watch.isSilent(4 + ELECTION_TICKS)).isFalse();
-    assertThat(watch.isSilent(5 + ELECTION_TICKS)).isTrue();
-    watch.forgetLeader();
-    assertThat(watch.isSilent(5 + ELECTION_TICKS)).isFalse();
+    assertThat(watch.isLeaderTimedOut(4 + ELECTION_TICKS)).isFalse();
+    assertThat(watch.isLeaderTimedOut(5 + ELECTION_TICKS)).isTrue();
+    watch.clearLeader();
+    assertThat(watch.isLeaderTimedOut(5 + ELECTION_TICKS)).isFalse();
   }
 
   @Test
   void keepsItsDeadlineWhenItForgetsTheLeader() {
     watch.onLeader(new Ballot(3, NodeId.of(2)), 0);
     long tick = 0;
-    while (!watch.isOver(tick)) {
+    while (!watch.isExpired(tick)) {
       tick++;
     }
 
-    watch.forgetLeader();
+    watch.clearLeader();
 
-    assertThat(watch.isOver(tick)).isTrue();
-    assertThat(watch.isOver(tick - 1)).isFalse();
+    assertThat(watch.isExpired(tick)).isTrue();
+    assertThat(watch.isExpired(tick - 1)).isFalse();
   }
 }

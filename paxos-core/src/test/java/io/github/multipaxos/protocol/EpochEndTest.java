@@ -56,8 +56,8 @@ class EpochEndTest {
       follower.vowedTo(2, Accepted.class).forEach(it -> leader.receive(3, it));
     }
 
-    assertThat(leader.replica.configuration().epoch()).isEqualTo(1);
-    assertThat(follower.replica.configuration().epoch()).isEqualTo(1);
+    assertThat(leader.core.configuration().epoch()).isEqualTo(1);
+    assertThat(follower.core.configuration().epoch()).isEqualTo(1);
   }
 
   /** It asked as one of three members, and is alone when the answer arrives. */
@@ -69,13 +69,13 @@ class EpochEndTest {
     node.ticks(1);
     node.receive(2, new Accepted(ballot, 2));
     node.sync();
-    assertThat(node.replica.configuration().epoch()).isEqualTo(1);
+    assertThat(node.core.configuration().epoch()).isEqualTo(1);
 
     node.receive(2, new Decrees(2, List.of(), 1));
     node.receive(3, new Decrees(9, List.of(), 12, 12));
     node.sync();
 
-    assertThat(node.replica.role()).isEqualTo(Role.LEADER);
+    assertThat(node.core.role()).isEqualTo(Role.LEADER);
   }
 
   /** It has joined with a new data directory, which its epoch names. */
@@ -84,7 +84,7 @@ class EpochEndTest {
     RecoveredState empty = new RecoveredState();
     empty.awaitAdmission();
     Solo node = new Solo(config(4, Samples.members(3)), List.of());
-    node.replica = new Replica(node.config, empty);
+    node.core = new ProtocolCore(node.config, empty);
     node.receive(1, new Decrees(1, List.of(stopSign(1, 4, 4, 5, 6)), 1));
     node.sync();
     assertThat(node.vowedTo(5, Prepare.class)).isEmpty();
@@ -105,9 +105,9 @@ class EpochEndTest {
     node.receive(1, new Decrees(1, List.of(stopSign(1, 3, 1, 2, 3)), 2));
     node.sync();
 
-    assertThat(node.replica.configuration().epoch()).isEqualTo(1);
+    assertThat(node.core.configuration().epoch()).isEqualTo(1);
     assertThat(node.vowedTo(1, Prepare.class)).isEmpty();
     node.receive(1, new Heartbeat(leader, 2, 2, 2));
-    assertThat(node.replica.leader()).isEqualTo(leader);
+    assertThat(node.core.leader()).isEqualTo(leader);
   }
 }

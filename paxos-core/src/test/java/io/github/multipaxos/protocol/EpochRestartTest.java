@@ -38,7 +38,7 @@ class EpochRestartTest {
     node.sync();
 
     assertThat(node.vowedTo(2, Accepted.class)).isEmpty();
-    assertThat(node.said(Nack.class)).containsExactly(new Nack(OLD, Ballot.beginning(1)));
+    assertThat(node.said(Nack.class)).containsExactly(new Nack(OLD, Ballot.lowestOf(1)));
     assertThat(node.untilPreVote().ballot()).isEqualTo(ballot(1, 1, 3));
   }
 
@@ -57,7 +57,7 @@ class EpochRestartTest {
     for (int kept = 0; kept <= node.unsynced.size(); kept++) {
       List<LogRecord> log = new ArrayList<>(node.durable);
       log.addAll(node.unsynced.subList(0, kept));
-      Replica restarted = new Solo(node.config, log).replica;
+      ProtocolCore restarted = new Solo(node.config, log).core;
 
       assertThat(restarted.promised().epoch())
           .as("with %s of %s", kept, node.unsynced)

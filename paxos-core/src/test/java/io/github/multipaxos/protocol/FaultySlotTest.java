@@ -97,9 +97,9 @@ class FaultySlotTest {
     preparation.onPromise(NODE_2, promise(0, 3, Map.of(1L, vote(ballot(1, 3), RED))), 0);
 
     assertThat(preparation.isPromised(0)).isFalse();
-    assertThat(preparation.faultToTell(0))
+    assertThat(preparation.faultToReport(0))
         .contains(new Notice.AwaitsVotes(BALLOT, 2, new TreeSet<>(List.of(NODE_2))));
-    assertThat(preparation.faultToTell(0)).isEmpty();
+    assertThat(preparation.faultToReport(0)).isEmpty();
     preparation.onPromise(NODE_3, promise(0, 0, Map.of(2L, vote(ballot(2, 3), BLUE))), 0);
     assertThat(preparation.isPromised(0)).isTrue();
     assertThat(preparation.votesToRecover()).containsOnlyKeys(1L, 2L);
@@ -290,13 +290,13 @@ class FaultySlotTest {
     candidate.sync();
     candidate.ticks(Samples.RETRANSMIT_TICKS);
 
-    assertThat(candidate.replica.role()).isEqualTo(Role.CANDIDATE);
+    assertThat(candidate.core.role()).isEqualTo(Role.CANDIDATE);
     assertThat(candidate.said(Accept.class)).isEmpty();
     assertThat(candidate.noticed(Notice.AwaitsVotes.class)).hasSize(1);
     candidate.receive(
         3, Solo.promise(ballot, 8, new TreeMap<>(Map.of(9L, vote(ballot(1, 1), RED)))));
     candidate.sync();
-    assertThat(candidate.replica.role()).isEqualTo(Role.LEADER);
+    assertThat(candidate.core.role()).isEqualTo(Role.LEADER);
     assertThat(candidate.saidTo(1, Accept.class))
         .extracting(Accept::slot, Accept::decree)
         .containsExactly(tuple(9L, RED), tuple(10L, NOOP));
@@ -314,13 +314,13 @@ class FaultySlotTest {
         List.of(new ChosenThrough(8), LOST, new Reached(ballot(1, 1), 9, 0), new ChosenThrough(9));
     candidate.receive(1, promiseOf(log, new Prepare(ballot, 9), 8));
     candidate.sync();
-    assertThat(candidate.replica.role()).isEqualTo(Role.CANDIDATE);
+    assertThat(candidate.core.role()).isEqualTo(Role.CANDIDATE);
 
     candidate.receive(
         3, Solo.promise(ballot, 8, new TreeMap<>(Map.of(9L, vote(ballot(1, 1), RED)))));
     candidate.sync();
 
-    assertThat(candidate.replica.role()).isEqualTo(Role.LEADER);
+    assertThat(candidate.core.role()).isEqualTo(Role.LEADER);
     assertThat(candidate.saidTo(1, Accept.class))
         .extracting(Accept::slot, Accept::decree)
         .containsExactly(tuple(9L, RED), tuple(10L, NOOP));

@@ -34,7 +34,7 @@ class ForgottenSlotsTest {
     node.receive(2, new Chosen(EARLIER, 5));
     node.ticks(ELECTION_TICKS - 1); // and the prefix is recorded
     node.sync();
-    assertThat(node.replica.chosenThrough()).isEqualTo(5);
+    assertThat(node.core.chosenThrough()).isEqualTo(5);
   }
 
   @Test
@@ -61,7 +61,7 @@ class ForgottenSlotsTest {
   void remembersAfterARestart() {
     followFiveSlots();
     node.crash();
-    assertThat(node.replica.chosenThrough()).isEqualTo(5);
+    assertThat(node.core.chosenThrough()).isEqualTo(5);
 
     assertThatThrownBy(() -> node.receive(3, new Heartbeat(LATER, 1, 4, 4)))
         .isInstanceOf(SafetyViolation.class);
@@ -70,7 +70,7 @@ class ForgottenSlotsTest {
   @Test
   void stopsADeposedLeaderToo() {
     Ballot own = node.leadThroughBarrier(2);
-    Ballot later = ballot(own.round() + 1, 3);
+    Ballot later = ballot(own.counter() + 1, 3);
 
     assertThatThrownBy(() -> node.receive(3, new Heartbeat(later, 1, 1, 1)))
         .isInstanceOf(SafetyViolation.class);
@@ -86,7 +86,7 @@ class ForgottenSlotsTest {
 
     node.receive(3, new Heartbeat(LATER, 1, 5, 4));
 
-    assertThat(node.replica.leader()).isEqualTo(LATER);
+    assertThat(node.core.leader()).isEqualTo(LATER);
   }
 
   @Test
@@ -96,7 +96,7 @@ class ForgottenSlotsTest {
     node.receive(3, new Heartbeat(LATER, 1, 6, 6));
     node.receive(3, new Heartbeat(LATER, 2, 6, 7));
 
-    assertThat(node.replica.leader()).isEqualTo(LATER);
+    assertThat(node.core.leader()).isEqualTo(LATER);
   }
 
   /** A peer's log does not say in which ballot a decree was chosen: it may be the leader's own. */
@@ -112,7 +112,7 @@ class ForgottenSlotsTest {
     node.crash();
     node.receive(3, new Heartbeat(LATER, 2, 2, 3));
 
-    assertThat(node.replica.leader()).isEqualTo(LATER);
+    assertThat(node.core.leader()).isEqualTo(LATER);
   }
 
   /** Rule L1. Its followers would treat a peer's report as the leader's own quorum. */
@@ -125,7 +125,7 @@ class ForgottenSlotsTest {
 
     node.receive(2, new Decrees(open.slot(), List.of(open.decree()), open.slot()));
     node.ticks(HEARTBEAT_TICKS);
-    assertThat(node.replica.chosenThrough()).isEqualTo(open.slot());
+    assertThat(node.core.chosenThrough()).isEqualTo(open.slot());
     assertThat(node.said(Chosen.class)).isEmpty();
     assertThat(node.saidTo(3, Heartbeat.class))
         .isNotEmpty()

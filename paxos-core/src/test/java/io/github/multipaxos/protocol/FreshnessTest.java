@@ -11,7 +11,7 @@ class FreshnessTest {
 
   @Test
   void isMeasuredFromTheRequestAndNotFromTheAnswer() {
-    freshness.onAsked(1, 100);
+    freshness.onRequestSent(1, 100);
     freshness.onReadIndexResponse(1, 7); // in tick 104, say
 
     assertThat(freshness.slot()).isEqualTo(7);
@@ -24,7 +24,7 @@ class FreshnessTest {
    */
   @Test
   void isNeverLessThanATick() {
-    freshness.onAsked(1, 100);
+    freshness.onRequestSent(1, 100);
     freshness.onReadIndexResponse(1, 7);
 
     assertThat(freshness.isWithin(0, 100)).isFalse();
@@ -33,15 +33,15 @@ class FreshnessTest {
 
   @Test
   void isNotKnownBeforeAnyAnswer() {
-    freshness.onAsked(1, 100);
+    freshness.onRequestSent(1, 100);
 
     assertThat(freshness.isWithin(1_000_000, 100)).isFalse();
   }
 
   @Test
   void isNotReducedByALateAnswer() {
-    freshness.onAsked(1, 100);
-    freshness.onAsked(2, 110);
+    freshness.onRequestSent(1, 100);
+    freshness.onRequestSent(2, 110);
     freshness.onReadIndexResponse(2, 9);
     freshness.onReadIndexResponse(1, 7);
 
@@ -52,7 +52,7 @@ class FreshnessTest {
   @Test
   void isNotProvenByAnAnswerToAForgottenRequest() {
     for (int ask = 1; ask <= 1025; ask++) {
-      freshness.onAsked(ask, ask);
+      freshness.onRequestSent(ask, ask);
     }
 
     freshness.onReadIndexResponse(1, 7);

@@ -29,11 +29,11 @@ class InvariantsTest {
 
   private final Invariants invariants = new Invariants(NODE_1);
 
-  private static Replica replica(LogRecord... log) {
-    return new Replica(config(1, 3), recovered(log));
+  private static ProtocolCore core(LogRecord... log) {
+    return new ProtocolCore(config(1, 3), recovered(log));
   }
 
-  private static Effects owes(List<Envelope<Vow>> vows, List<Effects.Chosen> chosen) {
+  private static Effects owes(List<Envelope<Vow>> vows, List<Effects.ChosenDecree> chosen) {
     return new Effects(
         List.of(), List.of(), vows, chosen, List.of(), List.of(), List.of(), List.of(), List.of(),
         List.of(), List.of(), List.of());
@@ -43,53 +43,53 @@ class InvariantsTest {
     return owes(List.of(), List.of());
   }
 
-  private void breaks(String sentence, Replica replica, Effects effects) {
-    assertThatThrownBy(() -> invariants.check(replica, effects))
+  private void breaks(String sentence, ProtocolCore core, Effects effects) {
+    assertThatThrownBy(() -> invariants.check(core, effects))
         .isInstanceOf(SafetyViolation.class)
         .hasMessageContaining("node 1: " + sentence);
   }
 
   @Test
   void holdForAReplicaThatDoesNothing() {
-    Replica replica = replica(voted(1, ballot(4, 2), RED), new LogRecord.ChosenThrough(1));
+    ProtocolCore core = core(voted(1, ballot(4, 2), RED), new LogRecord.ChosenThrough(1));
 
     assertThatCode(
             () -> {
-              invariants.check(replica, nothing());
-              invariants.check(replica, nothing());
+              invariants.check(core, nothing());
+              invariants.check(core, nothing());
             })
         .doesNotThrowAnyException();
   }
 
   @Test
   void findAPromiseThatDecreased() {
-    invariants.check(replica(new LogRecord.Promised(ballot(5, 2))), nothing());
+    invariants.check(core(new LogRecord.Promised(ballot(5, 2))), nothing());
 
     breaks(
         "the promised ballot decreased from 5.2",
-        replica(new LogRecord.Promised(ballot(4, 2))),
+        core(new LogRecord.Promised(ballot(4, 2))),
         nothing());
   }
 
   @Test
   void findAVowAboveThePromise() {
-    Replica replica = replica(new LogRecord.Promised(ballot(4, 2)));
+    ProtocolCore core = core(new LogRecord.Promised(ballot(4, 2)));
     Promise promise = new Promise(ballot(5, 2), 1, Long.MAX_VALUE, 0, 1, new TreeMap<>());
 
     breaks(
         "sends a Promise for ballot 5.2",
-        replica,
+        core,
         owes(List.of(new Envelope<>(NODE_2, promise)), List.of()));
     breaks(
         "sends an Accepted for ballot 5.2",
-        replica,
+        core,
         owes(List.of(new Envelope<>(NODE_2, new Accepted(ballot(5, 2), 1))), List.of()));
     Vow fair = new Promise(ballot(4, 2), 1, Long.MAX_VALUE, 0, 1, new TreeMap<>());
     Vow asked = new Prepare(ballot(9, 1), 1);
     assertThatCode(
             () ->
                 invariants.check(
-                    replica,
+                    core,
                     owes(
                         List.of(new Envelope<>(NODE_2, fair), new Envelope<>(NODE_2, asked)),
                         List.of())))
@@ -98,26 +98,26 @@ class InvariantsTest {
 
   @Test
   void findADecreeAppliedOutOfOrder() {
-    invariants.check(replica(), nothing());
+    invariants.check(core(), nothing());
 
     breaks(
         "slot 2 is delivered out of order",
-        replica(new LogRecord.ChosenThrough(2)),
-        owes(List.of(), List.of(new Effects.Chosen(2, RED))));
+        core(new LogRecord.ChosenThrough(2)),
+        owes(List.of(), List.of(new Effects.ChosenDecree(2, RED))));
   }
 
   @Test
   void findAPrefixThatWasNotApplied() {
-    invariants.check(replica(), nothing());
+    invariants.check(core(), nothing());
 
-    breaks("the chosen prefix is 1", replica(new LogRecord.ChosenThrough(1)), nothing());
+    breaks("the chosen prefix is 1", core(new LogRecord.ChosenThrough(1)), nothing());
   }
 
   @Test
   void findAPrefixThatDecreased() {
-    invariants.check(replica(new LogRecord.ChosenThrough(3)), nothing());
+    invariants.check(core(new LogRecord.ChosenThrough(3)), nothing());
 
-    breaks("the chosen prefix is 2", replica(new LogRecord.ChosenThrough(2)), nothing());
+    breaks("the chosen prefix is 2", core(new LogRecord.ChosenThrough(2)), nothing());
   }
 
   @Test
@@ -125,7 +125,7 @@ class InvariantsTest {
     Solo leader = new Solo(2, 3);
     leader.lead(3);
 
-    breaks("leads in 1.2 of another node", leader.replica, nothing());
+    breaks("leads in 1.2 of another node", leader.core, nothing());
   }
 
   @Test
@@ -135,9 +135,9 @@ class InvariantsTest {
     ahead.propose(Samples.command(1, 1));
     Solo behind = new Solo(1, 3);
     behind.lead(2);
-    invariants.check(ahead.replica, nothing());
+    invariants.check(ahead.core, nothing());
 
-    breaks("the next slot decreased to 2", behind.replica, nothing());
+    breaks("the next slot decreased to 2", behind.core, nothing());
   }
 
   @Test
@@ -145,7 +145,7 @@ class InvariantsTest {
     Solo leader = new Solo(3, 3);
     leader.lead(2);
 
-    assertThatCode(() -> new Invariants(NODE_3).check(leader.replica, nothing()))
+    assertThatCode(() -> new Invariants(NODE_3).check(leader.core, nothing()))
         .doesNotThrowAnyException();
   }
 }

@@ -44,14 +44,14 @@ class LateAcceptTest {
   void takesADecreeAboveAGapOnlyInSlotOrder() {
     node.receive(2, new Decrees(2, List.of(RED), 2));
     node.sync();
-    assertThat(node.replica.chosenThrough()).isZero();
+    assertThat(node.core.chosenThrough()).isZero();
 
     node.receive(1, new Accept(OLD, 2, BLUE, 0));
     node.sync();
     node.receive(2, new Decrees(1, List.of(RED, RED), 2));
     node.sync();
 
-    assertThat(node.chosen).extracting(Effects.Chosen::decree).containsExactly(RED, RED);
+    assertThat(node.chosen).extracting(Effects.ChosenDecree::decree).containsExactly(RED, RED);
     assertThat(node.onDisk(2)).isEqualTo(RED);
   }
 
@@ -66,6 +66,6 @@ class LateAcceptTest {
     assertThat(node.durable).contains(new LogRecord.Promised(OLD));
     assertThat(node.vowedTo(1, Accepted.class)).containsExactly(new Accepted(OLD, 1));
     node.crash();
-    assertThat(node.replica.promised()).isEqualTo(OLD);
+    assertThat(node.core.promised()).isEqualTo(OLD);
   }
 }

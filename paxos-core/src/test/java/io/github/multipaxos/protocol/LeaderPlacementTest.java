@@ -70,10 +70,10 @@ class LeaderPlacementTest {
     isolate(leader, NODE_1);
 
     ticks(leader, ballot, 6 * ELECTION_TICKS - 1);
-    assertThat(leader.replica.role()).isEqualTo(Role.LEADER);
+    assertThat(leader.core.role()).isEqualTo(Role.LEADER);
     ticks(leader, ballot, 1);
 
-    assertThat(leader.replica.role()).isEqualTo(Role.FOLLOWER);
+    assertThat(leader.core.role()).isEqualTo(Role.FOLLOWER);
     assertThat(leader.noticed(Notice.StepsDown.class))
         .extracting(Notice.StepsDown::reason)
         .containsExactly("no links with a quorum");
@@ -96,7 +96,7 @@ class LeaderPlacementTest {
 
     ticks(leader, ballot, 10 * ELECTION_TICKS);
 
-    assertThat(leader.replica.role()).isEqualTo(Role.LEADER);
+    assertThat(leader.core.role()).isEqualTo(Role.LEADER);
     assertThat(leader.noticed(Notice.TransfersLeadership.class)).isEmpty();
   }
 

@@ -284,12 +284,12 @@ class LeadershipTest {
   /** Rule E4. */
   @Test
   void isHeardByVotesAndByHeartbeatAcks() {
-    assertThat(leadership.isQuorumHeard(ELECTION_TICKS)).isFalse();
+    assertThat(leadership.isQuorumActive(ELECTION_TICKS)).isFalse();
 
     leadership.onVote(NODE_2, 1, 5);
-    assertThat(leadership.isQuorumHeard(ELECTION_TICKS)).isTrue();
-    assertThat(leadership.isQuorumHeard(5 + ELECTION_TICKS)).isFalse();
+    assertThat(leadership.isQuorumActive(ELECTION_TICKS)).isTrue();
+    assertThat(leadership.isQuorumActive(5 + ELECTION_TICKS)).isFalse();
     leadership.onHeartbeatAck(NODE_3, new HeartbeatAck(BALLOT, 1, 0), 7);
-    assertThat(leadership.isQuorumHeard(5 + ELECTION_TICKS)).isTrue();
+    assertThat(leadership.isQuorumActive(5 + ELECTION_TICKS)).isTrue();
   }
 }

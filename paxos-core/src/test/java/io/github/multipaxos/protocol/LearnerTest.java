@@ -39,9 +39,9 @@ class LearnerTest {
   @ParameterizedTest
   @ValueSource(ints = {1, 2, 3, 4, 5, 6})
   void appliesDecreesInSlotOrderWhateverTheOrderOfLearning(int slots) {
-    List<Effects.Chosen> expected = new ArrayList<>();
+    List<Effects.ChosenDecree> expected = new ArrayList<>();
     for (long slot = 1; slot <= slots; slot++) {
-      expected.add(new Effects.Chosen(slot, decree("d" + slot)));
+      expected.add(new Effects.ChosenDecree(slot, decree("d" + slot)));
     }
     for (List<Long> order : permutations(slots)) {
       for (int firstWay = 0; firstWay < 3; firstWay++) {
@@ -52,9 +52,9 @@ class LearnerTest {
     }
   }
 
-  private static List<Effects.Chosen> learnInOrder(List<Long> order, int firstWay) {
+  private static List<Effects.ChosenDecree> learnInOrder(List<Long> order, int firstWay) {
     Learner learner = new Learner(config(1, 3), new Outbox(NODE_1), new RecoveredState());
-    List<Effects.Chosen> chosen = new ArrayList<>();
+    List<Effects.ChosenDecree> chosen = new ArrayList<>();
     Votes votes = new Votes(Long.MAX_VALUE);
     long known = 0;
     for (Long slot : order) {
@@ -100,7 +100,9 @@ class LearnerTest {
 
     assertThat(learner.takeChosen())
         .containsExactly(
-            new Effects.Chosen(1, RED), new Effects.Chosen(2, BLUE), new Effects.Chosen(3, BLUE));
+            new Effects.ChosenDecree(1, RED),
+            new Effects.ChosenDecree(2, BLUE),
+            new Effects.ChosenDecree(3, BLUE));
     assertThat(learner.takeChosen()).isEmpty();
   }
 
@@ -163,7 +165,7 @@ class LearnerTest {
       votes.put(1, vote(voted, RED));
     }
     learner.learnCounted(new Accepted(BALLOT, 1), RED, votes);
-    assertThat(learner.knows(1)).isTrue();
+    assertThat(learner.hasDecree(1)).isTrue();
     return outbox.drain().records();
   }
 
@@ -190,8 +192,8 @@ class LearnerTest {
     Learner restarted = new Learner(config(1, 3), outbox, log);
 
     assertThat(restarted.chosenThrough()).isEqualTo(2);
-    assertThat(restarted.takeChosen()).containsExactly(new Effects.Chosen(2, BLUE));
-    assertThat(restarted.knows(4)).isTrue();
+    assertThat(restarted.takeChosen()).containsExactly(new Effects.ChosenDecree(2, BLUE));
+    assertThat(restarted.hasDecree(4)).isTrue();
     assertThat(restarted.gapThrough(9)).isEqualTo(3);
   }
 
@@ -204,14 +206,14 @@ class LearnerTest {
     }
     learner.onWatermark(BALLOT, 5, votes);
     assertThat(learner.gapThrough(9)).isEqualTo(1);
-    assertThat(learner.knows(4)).isTrue();
-    assertThat(learner.knows(5)).isFalse();
+    assertThat(learner.hasDecree(4)).isTrue();
+    assertThat(learner.hasDecree(5)).isFalse();
 
     learner.learn(1, BLUE);
 
     assertThat(learner.chosenThrough()).isEqualTo(4);
     assertThat(learner.takeChosen())
-        .containsExactly(new Effects.Chosen(1, BLUE), new Effects.Chosen(2, RED));
+        .containsExactly(new Effects.ChosenDecree(1, BLUE), new Effects.ChosenDecree(2, RED));
     assertThat(outbox.drain().storageTasks()).containsExactly(new StorageTask.Resume(3, 4));
   }
 
@@ -253,8 +255,8 @@ class LearnerTest {
     learner.learn(1, RED);
     outbox.persist(voted(2, BALLOT, RED));
 
-    learner.mark(0);
-    learner.mark(0);
+    learner.persistPrefixIfDue(0);
+    learner.persistPrefixIfDue(0);
 
     assertThat(outbox.drain().records())
         .containsExactly(voted(2, BALLOT, RED), new LogRecord.ChosenThrough(1));
@@ -263,15 +265,15 @@ class LearnerTest {
   @Test
   void recordsItsPrefixAloneWhenItHasNotGrownForAWhile() {
     learner.learn(1, RED);
-    learner.mark(5);
+    learner.persistPrefixIfDue(5);
     learner.learn(2, RED);
-    learner.mark(6);
+    learner.persistPrefixIfDue(6);
 
-    learner.mark(5 + HEARTBEAT_TICKS);
+    learner.persistPrefixIfDue(5 + HEARTBEAT_TICKS);
     assertThat(outbox.drain().records()).isEmpty();
-    learner.mark(6 + HEARTBEAT_TICKS);
+    learner.persistPrefixIfDue(6 + HEARTBEAT_TICKS);
     assertThat(outbox.drain().records()).containsExactly(new LogRecord.ChosenThrough(2));
-    learner.mark(10L * HEARTBEAT_TICKS);
+    learner.persistPrefixIfDue(10L * HEARTBEAT_TICKS);
     assertThat(outbox.drain().records()).isEmpty();
   }
 
@@ -301,7 +303,7 @@ class LearnerTest {
       learner.onWatermark(BALLOT, slot, votes);
     }
 
-    assertThat(learner.knows(slots)).isTrue();
+    assertThat(learner.hasDecree(slots)).isTrue();
     assertThat(learner.chosenThrough()).isZero();
     assertThat(held.visited).isLessThanOrEqualTo(slots);
   }

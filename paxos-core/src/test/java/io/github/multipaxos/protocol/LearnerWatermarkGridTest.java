@@ -106,15 +106,16 @@ class LearnerWatermarkGridTest {
     boolean isOfPrefix = slot <= PREFIX;
 
     if (isOfPrefix || must) {
-      assertThat(learner.knows(slot)).as(state).isTrue();
+      assertThat(learner.hasDecree(slot)).as(state).isTrue();
     } else if (!may) {
-      assertThat(learner.knows(slot)).as(state).isFalse();
+      assertThat(learner.hasDecree(slot)).as(state).isFalse();
     }
-    boolean hasGrown = slot == PREFIX + 1 && learner.knows(slot);
+    boolean hasGrown = slot == PREFIX + 1 && learner.hasDecree(slot);
     assertThat(learner.chosenThrough()).as(state).isEqualTo(hasGrown ? slot : PREFIX);
     assertThat(learner.takeChosen())
         .as(state)
-        .isEqualTo(hasGrown && isInMemory ? List.of(new Effects.Chosen(slot, RED)) : List.of());
+        .isEqualTo(
+            hasGrown && isInMemory ? List.of(new Effects.ChosenDecree(slot, RED)) : List.of());
   }
 
   private static Learner learner() {

@@ -12,16 +12,16 @@ import org.junit.jupiter.api.Test;
 /** Rules R5 and R7. */
 class LeaseGuardTest {
 
-  private static final int TICKS = ReplicaLeaseTest.TERMS.guardTicks();
+  private static final int TICKS = ProtocolLeaseTest.TERMS.guardTicks();
   private static final Ballot LEADER = ballot(5, 2);
 
-  private final LeaseGuard guard = new LeaseGuard(ReplicaLeaseTest.config(1, 3, 1));
+  private final LeaseGuard guard = new LeaseGuard(ProtocolLeaseTest.config(1, 3, 1));
 
   @Test
   void refusesAllNodesButTheLeaderUntilItEnds() {
     assertThat(guard.refuses(NODE_3, Ballot.NONE, 100)).isFalse();
 
-    assertThat(guard.onLeader(LEADER, 100)).isEqualTo(ReplicaLeaseTest.TERMS.millis());
+    assertThat(guard.onLeader(LEADER, 100)).isEqualTo(ProtocolLeaseTest.TERMS.millis());
 
     assertThat(guard.refuses(NODE_3, Ballot.NONE, 100 + TICKS - 1)).isTrue();
     assertThat(guard.refusesSelf(100 + TICKS - 1)).isTrue();
@@ -80,7 +80,7 @@ class LeaseGuardTest {
 
   @Test
   void refusesAllNodesAfterARestart() {
-    LeaseGuard again = new LeaseGuard(ReplicaLeaseTest.config(1, 3, 2));
+    LeaseGuard again = new LeaseGuard(ProtocolLeaseTest.config(1, 3, 2));
     again.onLeader(LEADER, 1);
 
     assertThat(again.refuses(NODE_2, Ballot.NONE, TICKS - 1)).isTrue();
@@ -92,7 +92,7 @@ class LeaseGuardTest {
   @Test
   void doesNotExistWithoutLeasesOrOtherNodes() {
     LeaseGuard off = new LeaseGuard(Samples.config(1, 3));
-    LeaseGuard alone = new LeaseGuard(ReplicaLeaseTest.config(1, 1, 2));
+    LeaseGuard alone = new LeaseGuard(ProtocolLeaseTest.config(1, 1, 2));
 
     assertThat(off.onLeader(LEADER, 100)).isZero();
 

@@ -72,7 +72,7 @@ final class LossyCluster {
     final TreeSet<Long> readsDone = new TreeSet<>();
     final Map<Long, Long> readFloor = new TreeMap<>();
     final TreeSet<Long> resumed = new TreeSet<>();
-    Replica replica;
+    ProtocolCore core;
     EffectDispatcher dispatcher;
     boolean isUp;
     long boot;
@@ -99,10 +99,10 @@ final class LossyCluster {
       resumed.clear();
       RecoveredState recovered = new RecoveredState(maxVoteBytes);
       durable.forEach(recovered::add);
-      ReplicaConfig config =
-          new ReplicaConfig(id, boot, membership, TIMING, LIMITS, id.value() * 31L + boot);
-      replica = new Replica(config, recovered);
-      dispatcher = new EffectDispatcher(id, replica, recovered, this);
+      ProtocolConfig config =
+          new ProtocolConfig(id, boot, membership, TIMING, LIMITS, id.value() * 31L + boot);
+      core = new ProtocolCore(config, recovered);
+      dispatcher = new EffectDispatcher(id, core, recovered, this);
       handedThrough = recovered.chosenThrough();
       readableThrough = handedThrough;
       for (long slot = 1; slot <= handedThrough; slot++) { // the log itself must contain the prefix
@@ -135,7 +135,7 @@ final class LossyCluster {
     }
 
     private void turn(List<Event> events) {
-      Effects effects = replica.step(events);
+      Effects effects = core.step(events);
       for (Notice notice : effects.notices()) {
         if (notice instanceof Notice.Leads) {
           leaderships++;
@@ -177,7 +177,7 @@ final class LossyCluster {
 
     @Override
     public void apply(Effects effects) {
-      for (Effects.Chosen one : effects.chosen()) {
+      for (Effects.ChosenDecree one : effects.chosen()) {
         learn(one.slot(), one.decree());
         handedThrough = Math.max(handedThrough, one.slot());
       }
@@ -192,7 +192,7 @@ final class LossyCluster {
     }
 
     @Override
-    public void settle(Effects effects) {
+    public void reportFailures(Effects effects) {
       outcomes.addAll(effects.outcomes());
     }
 
@@ -262,7 +262,7 @@ final class LossyCluster {
       while (!resumed.isEmpty() && resumed.first() <= readableThrough) {
         long slot = resumed.pollFirst();
         learn(slot, latestDecree(durable, slot));
-        step(new Event.AppliedUnseen(List.copyOf(applied)));
+        step(new Event.AppliedFromStorage(List.copyOf(applied)));
       }
     }
 
@@ -276,7 +276,7 @@ final class LossyCluster {
     void read(long timeoutTicks) {
       reads++;
       readFloor.put(reads, chosenSeenByAnyClient());
-      step(new Event.ReadAsked(reads, tick + timeoutTicks));
+      step(new Event.ReadRequested(reads, tick + timeoutTicks));
     }
 
     void tick(long by) {

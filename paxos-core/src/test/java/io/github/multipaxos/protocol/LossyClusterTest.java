@@ -43,7 +43,7 @@ class LossyClusterTest {
     assertThat(cluster.nodes.values())
         .allSatisfy(
             node -> {
-              assertThat(node.replica.chosenThrough()).isEqualTo(cluster.chosenSeenByAnyClient());
+              assertThat(node.core.chosenThrough()).isEqualTo(cluster.chosenSeenByAnyClient());
               assertThat(node.applied).contains(node.sequence);
               assertThat(node.readsDone).contains(node.reads);
             });

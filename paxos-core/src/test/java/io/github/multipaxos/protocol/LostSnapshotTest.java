@@ -62,9 +62,9 @@ class LostSnapshotTest {
 
   @Test
   void beginsWithNothing() {
-    assertThat(node.replica.chosenThrough()).isZero();
-    assertThat(node.replica.promised()).isEqualTo(BEFORE);
-    assertThat(node.replica.votes().held()).containsOnlyKeys(8L);
+    assertThat(node.core.chosenThrough()).isZero();
+    assertThat(node.core.promised()).isEqualTo(BEFORE);
+    assertThat(node.core.votes().inMemory()).containsOnlyKeys(8L);
   }
 
   /** Rules A4 and A8. Other nodes must report the votes that this node has forgotten. */
@@ -84,7 +84,7 @@ class LostSnapshotTest {
     node.receive(3, new Accept(NEXT, 4, BLUE, 0));
     node.sync();
 
-    assertThat(node.replica.votes().held()).containsOnlyKeys(8L);
+    assertThat(node.core.votes().inMemory()).containsOnlyKeys(8L);
     assertThat(node.durable).doesNotContain(voted(4, NEXT, BLUE)).endsWith(new Promised(NEXT));
     assertThat(node.vowedTo(3, Accepted.class)).containsExactly(new Accepted(NEXT, 4));
   }
@@ -105,12 +105,12 @@ class LostSnapshotTest {
 
     node.receive(3, sixDecrees());
     assertThat(node.chosen)
-        .extracting(Effects.Chosen::slot)
+        .extracting(Effects.ChosenDecree::slot)
         .containsExactly(1L, 2L, 3L, 4L, 5L, 6L);
     node.receive(3, new Decrees(7, List.of(BLUE), 8));
 
     assertThat(node.chosen)
-        .extracting(Effects.Chosen::slot, Effects.Chosen::decree)
+        .extracting(Effects.ChosenDecree::slot, Effects.ChosenDecree::decree)
         .endsWith(tuple(6L, RED), tuple(7L, BLUE), tuple(8L, RED));
   }
 
@@ -142,10 +142,10 @@ class LostSnapshotTest {
 
     node.receive(2, nothing);
     node.receive(3, new Promise(mine, 1, Long.MAX_VALUE, 0, 1, new TreeMap<>()));
-    assertThat(node.replica.role()).isEqualTo(Role.CANDIDATE);
+    assertThat(node.core.role()).isEqualTo(Role.CANDIDATE);
     node.receive(3, sixDecrees());
 
-    assertThat(node.replica.role()).isEqualTo(Role.LEADER);
+    assertThat(node.core.role()).isEqualTo(Role.LEADER);
     assertThat(node.saidTo(2, Accept.class))
         .extracting(Accept::slot, Accept::decree)
         .containsExactly(tuple(7L, NOOP), tuple(8L, RED), tuple(9L, NOOP));
@@ -166,7 +166,7 @@ class LostSnapshotTest {
 
     assertThat(effects.storageTasks()).containsExactly(new StorageTask.Install(six));
     assertThat(effects.records()).startsWith(new Installed(6));
-    assertThat(node.replica.role()).isEqualTo(Role.LEADER);
+    assertThat(node.core.role()).isEqualTo(Role.LEADER);
     assertThat(effects.messages())
         .extracting(Envelope::to, Envelope::message)
         .contains(tuple(NODE_2, (Message) new Accept(mine, 8, RED, 6)));

@@ -37,7 +37,7 @@ class MembershipChangeTest {
   }
 
   private MembershipRequest request(int node, Map<Integer, Kind> kinds) {
-    ClusterConfiguration now = cluster.node(node).replica.configuration();
+    ClusterConfiguration now = cluster.node(node).core.configuration();
     CommandId id = new CommandId(NodeId.of(node), 1, ++requests);
     return new MembershipRequest(new ClusterConfiguration(now.epoch() + 1, 9, members(kinds), id));
   }
@@ -68,7 +68,7 @@ class MembershipChangeTest {
     change(1, Map.of(1, Kind.VOTER, 2, Kind.VOTER));
     propose(2, 2);
 
-    assertThat(cluster.node(1).replica.configuration().epoch()).isEqualTo(1);
+    assertThat(cluster.node(1).core.configuration().epoch()).isEqualTo(1);
     assertThat(cluster.leaders()).containsExactly(1);
     assertThat(applied(1)).containsExactly(1L, 2L);
     assertThat(applied(2)).containsExactly(1L, 2L);
@@ -101,10 +101,10 @@ class MembershipChangeTest {
     cluster.addStranger();
 
     change(1, Map.of(1, Kind.VOTER, 2, Kind.VOTER, 3, Kind.LEAVING, 4, Kind.JOINING));
-    assertThat(cluster.node(1).replica.configuration().epoch()).isEqualTo(1);
+    assertThat(cluster.node(1).core.configuration().epoch()).isEqualTo(1);
     cluster.ticks(2 * ELECTION_TICKS);
 
-    ClusterConfiguration now = cluster.node(1).replica.configuration();
+    ClusterConfiguration now = cluster.node(1).core.configuration();
     assertThat(now.epoch()).isEqualTo(2);
     assertThat(now.membership().voters()).containsExactly(NodeId.of(1), NodeId.of(2), NodeId.of(4));
     cluster.isolate(2);
@@ -158,10 +158,10 @@ class MembershipChangeTest {
     change(2, Map.of(2, Kind.VOTER, 3, Kind.VOTER));
     cluster.ticks(ELECTION_TICKS);
 
-    assertThat(cluster.node(2).noticed(Notice.MembershipRefused.class))
+    assertThat(cluster.node(2).noticed(Notice.ChangeRefused.class))
         .singleElement()
         .satisfies(it -> assertThat(it.reason()).contains("missing are [3]"));
-    assertThat(cluster.node(1).replica.configuration().epoch()).isZero();
+    assertThat(cluster.node(1).core.configuration().epoch()).isZero();
   }
 
   @Test
@@ -173,7 +173,7 @@ class MembershipChangeTest {
     cluster.node(2).step(new Event.MembershipRequested(late));
     cluster.settle();
 
-    assertThat(cluster.node(2).noticed(Notice.MembershipRefused.class))
+    assertThat(cluster.node(2).noticed(Notice.ChangeRefused.class))
         .singleElement()
         .satisfies(it -> assertThat(it.reason()).contains("this is epoch 1"));
   }
@@ -189,8 +189,8 @@ class MembershipChangeTest {
     cluster.heal();
     cluster.ticks(6 * ELECTION_TICKS);
 
-    assertThat(cluster.node(3).replica.configuration().epoch()).isEqualTo(1);
-    assertThat(cluster.node(3).replica.configuration().members()).doesNotContainKey(NodeId.of(3));
+    assertThat(cluster.node(3).core.configuration().epoch()).isEqualTo(1);
+    assertThat(cluster.node(3).core.configuration().members()).doesNotContainKey(NodeId.of(3));
     assertThat(cluster.leaders()).containsExactly(1);
   }
 
@@ -202,8 +202,8 @@ class MembershipChangeTest {
 
     cluster.node(1).crash();
 
-    assertThat(cluster.node(1).replica.configuration().epoch()).isEqualTo(1);
-    assertThat(cluster.node(1).replica.promised().epoch()).isEqualTo(1);
+    assertThat(cluster.node(1).core.configuration().epoch()).isEqualTo(1);
+    assertThat(cluster.node(1).core.promised().epoch()).isEqualTo(1);
   }
 
   /**
@@ -215,7 +215,7 @@ class MembershipChangeTest {
     Solo successor = new Solo(2, 3);
     Decree sign =
         new Decree.StopSign(request(1, Map.of(2, Kind.VOTER, 3, Kind.VOTER)).next(), NodeId.of(2));
-    Ballot other = Ballot.beginning(1).next(NodeId.of(3));
+    Ballot other = Ballot.lowestOf(1).next(NodeId.of(3));
     successor.receive(1, new Accept(ballot(1, 1), 1, sign, 0));
     successor.receive(3, new Prepare(other, 2));
 

@@ -97,7 +97,7 @@ class MessageCheckTest {
   void acceptsBallotsOfVotersOnly(Function<Ballot, Message> kind) {
     assertThat(fault(kind.apply(ballot(11, 9)), 9))
         .hasValueSatisfying(it -> assertThat(it).contains("may not lead"));
-    assertThat(fault(kind.apply(new Ballot(Ballot.beginning(1).round() + 1, NodeId.of(9))), 9))
+    assertThat(fault(kind.apply(new Ballot(Ballot.lowestOf(1).counter() + 1, NodeId.of(9))), 9))
         .as("it may vote in a later epoch")
         .isEmpty();
     assertThat(fault(new Fetch(1, 2), 9)).isEmpty();

@@ -46,7 +46,7 @@ class PeerProgressTest {
 
     assertThat(peers.isConfirmed(6)).isTrue();
     peers.onConfirmed(NODE_3, 6, 8, 8);
-    assertThat(peers.furthest(NOBODY_ABSENT, 0, ELECTION_TICKS)).isEqualTo(NODE_2);
+    assertThat(peers.mostUpToDate(NOBODY_ABSENT, 0, ELECTION_TICKS)).isEqualTo(NODE_2);
   }
 
   /** An accept quorum confirms a round, because it shares a node with every prepare quorum. */
@@ -66,32 +66,32 @@ class PeerProgressTest {
   /** Rule E4. */
   @Test
   void losesItsQuorumAfterAnElectionTimeoutOfSilence() {
-    peers.onHeard(NODE_3, 5);
+    peers.onContact(NODE_3, 5);
 
-    assertThat(peers.isQuorumHeard(4 + ELECTION_TICKS, ELECTION_TICKS)).isTrue();
-    assertThat(peers.isQuorumHeard(5 + ELECTION_TICKS, ELECTION_TICKS)).isFalse();
+    assertThat(peers.isQuorumActive(4 + ELECTION_TICKS, ELECTION_TICKS)).isTrue();
+    assertThat(peers.isQuorumActive(5 + ELECTION_TICKS, ELECTION_TICKS)).isFalse();
   }
 
   @Test
   void countsOnlyVoters() {
-    peers.onHeard(NodeId.of(9), 100);
+    peers.onContact(NodeId.of(9), 100);
     peers.onConfirmed(NodeId.of(9), 100, 100, 100);
 
-    assertThat(peers.isQuorumHeard(100, ELECTION_TICKS)).isFalse();
+    assertThat(peers.isQuorumActive(100, ELECTION_TICKS)).isFalse();
     assertThat(peers.isConfirmed(100)).isFalse();
-    assertThat(peers.furthest(NOBODY_ABSENT, 0, ELECTION_TICKS)).isEqualTo(NODE_2);
+    assertThat(peers.mostUpToDate(NOBODY_ABSENT, 0, ELECTION_TICKS)).isEqualTo(NODE_2);
   }
 
   @Test
   void findsThePeerFurthestAheadAmongThoseHeardLately() {
     peers.onConfirmed(NODE_2, 1, 8, 8);
     peers.onConfirmed(NODE_3, 1, 9, 9);
-    assertThat(peers.furthest(NOBODY_ABSENT, 0, ELECTION_TICKS)).isEqualTo(NODE_3);
+    assertThat(peers.mostUpToDate(NOBODY_ABSENT, 0, ELECTION_TICKS)).isEqualTo(NODE_3);
 
-    peers.onHeard(NODE_2, ELECTION_TICKS);
+    peers.onContact(NODE_2, ELECTION_TICKS);
 
-    assertThat(peers.furthest(NOBODY_ABSENT, ELECTION_TICKS, ELECTION_TICKS)).isEqualTo(NODE_2);
-    assertThat(peers.furthest(NOBODY_ABSENT, 2 * ELECTION_TICKS, ELECTION_TICKS))
+    assertThat(peers.mostUpToDate(NOBODY_ABSENT, ELECTION_TICKS, ELECTION_TICKS)).isEqualTo(NODE_2);
+    assertThat(peers.mostUpToDate(NOBODY_ABSENT, 2 * ELECTION_TICKS, ELECTION_TICKS))
         .isEqualTo(NodeId.NOBODY);
   }
 
@@ -99,8 +99,8 @@ class PeerProgressTest {
   void findsNoPeerInAClusterOfOne() {
     PeerProgress alone = new PeerProgress(members(1), NODE_1, 0);
 
-    assertThat(alone.furthest(NOBODY_ABSENT, 0, ELECTION_TICKS)).isEqualTo(NodeId.NOBODY);
-    assertThat(alone.isQuorumHeard(1000, ELECTION_TICKS)).isTrue();
+    assertThat(alone.mostUpToDate(NOBODY_ABSENT, 0, ELECTION_TICKS)).isEqualTo(NodeId.NOBODY);
+    assertThat(alone.isQuorumActive(1000, ELECTION_TICKS)).isTrue();
     assertThat(alone.isConfirmed(1000)).isTrue();
   }
 

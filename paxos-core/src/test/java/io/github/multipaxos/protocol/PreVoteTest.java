@@ -72,7 +72,7 @@ class PreVoteTest {
 
   @Test
   void isOverAfterAnElectionTimeout() {
-    assertThat(preVote.isOver(ELECTION_TICKS - 1)).isFalse();
-    assertThat(preVote.isOver(ELECTION_TICKS)).isTrue();
+    assertThat(preVote.isExpired(ELECTION_TICKS - 1)).isFalse();
+    assertThat(preVote.isExpired(ELECTION_TICKS)).isTrue();
   }
 }

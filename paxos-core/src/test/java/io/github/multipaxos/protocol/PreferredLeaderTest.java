@@ -50,7 +50,7 @@ class PreferredLeaderTest {
   @Test
   void prefersTheHighestPriorityOfThoseThatAreReady() {
     assertThat(timeoutsUntil(NODE_3, NODE_2, NODE_3)).isEqualTo(3);
-    preference.onLeads();
+    preference.onElected();
     assertThat(timeoutsUntil(NODE_2, NODE_2)).isEqualTo(6);
   }
 
@@ -65,7 +65,7 @@ class PreferredLeaderTest {
     for (int wait = 3; wait <= 96; wait *= 2) {
       assertThat(timeoutsUntil(NODE_3, NODE_3)).isEqualTo(wait);
       tick += 5L * ELECTION_TICKS;
-      preference.onLeads();
+      preference.onElected();
     }
   }
 
@@ -74,7 +74,7 @@ class PreferredLeaderTest {
     timeoutsUntil(NODE_3, NODE_3);
 
     tick += 25L * ELECTION_TICKS;
-    preference.onLeads();
+    preference.onElected();
 
     assertThat(timeoutsUntil(NODE_3, NODE_3)).isEqualTo(3);
   }

@@ -154,7 +154,7 @@ class PreparationTest {
     preparation.onPromise(NODE_3, promise(5, Map.of()), 0);
 
     assertThat(preparation.chosenThrough()).isEqualTo(7);
-    assertThat(preparation.furthest()).isEqualTo(NODE_2);
+    assertThat(preparation.mostUpToDate()).isEqualTo(NODE_2);
   }
 
   @Test
@@ -204,18 +204,18 @@ class PreparationTest {
     long tick = 0;
     for (long slot = 1; slot <= 10; slot++) {
       tick += 2L * ELECTION_TICKS - 1;
-      assertThat(preparation.isOver(tick)).isFalse();
+      assertThat(preparation.isExpired(tick)).isFalse();
       preparation.onPromise(NODE_2, new Promise(BALLOT, slot, slot, 0, 1, new TreeMap<>()), tick);
     }
 
     assertThat(preparation.isReceivingPages(tick + ELECTION_TICKS - 1)).isTrue();
     assertThat(preparation.isReceivingPages(tick + ELECTION_TICKS)).isFalse();
-    assertThat(preparation.isOver(tick + 2L * ELECTION_TICKS)).isTrue();
+    assertThat(preparation.isExpired(tick + 2L * ELECTION_TICKS)).isTrue();
   }
 
   @Test
   void givesUpAfterTwoElectionTimeouts() {
-    assertThat(preparation.isOver(2L * ELECTION_TICKS - 1)).isFalse();
-    assertThat(preparation.isOver(2L * ELECTION_TICKS)).isTrue();
+    assertThat(preparation.isExpired(2L * ELECTION_TICKS - 1)).isFalse();
+    assertThat(preparation.isExpired(2L * ELECTION_TICKS)).isTrue();
   }
 }

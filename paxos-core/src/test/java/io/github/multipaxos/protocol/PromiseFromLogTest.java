@@ -164,7 +164,7 @@ class PromiseFromLogTest {
   void omitsSlotsThatHaveBeenChosenMeanwhile() {
     voteInFourSlots();
     ask(3);
-    acceptor.forgetThrough(5);
+    acceptor.removeThrough(5);
 
     read(3, 5, vote(OLD, RED), vote(OLD, RED), vote(OLD, RED));
 

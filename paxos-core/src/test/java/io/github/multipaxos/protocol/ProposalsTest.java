@@ -43,7 +43,7 @@ class ProposalsTest {
   private void given(long sequence, long deadlineTick) {
     proposed(sequence, deadlineTick);
     assertThat(proposals.peekWaiting()).isEqualTo(command(1, sequence));
-    assertThat(proposals.give(BALLOT, 0)).isEqualTo(command(1, sequence));
+    assertThat(proposals.submit(BALLOT, 0)).isEqualTo(command(1, sequence));
   }
 
   private void refused(Ballot ballot, long boot, long sequence, Refused.Cause reason) {
@@ -61,9 +61,9 @@ class ProposalsTest {
     proposed(2, 100);
 
     assertThat(proposals.peekWaiting()).isEqualTo(command(1, 1));
-    proposals.give(BALLOT, 0);
+    proposals.submit(BALLOT, 0);
     assertThat(proposals.peekWaiting()).isEqualTo(command(1, 2));
-    proposals.give(BALLOT, 0);
+    proposals.submit(BALLOT, 0);
     assertThat(proposals.peekWaiting()).isNull();
   }
 
@@ -106,13 +106,13 @@ class ProposalsTest {
   void doesNotCountCommandsThatASnapshotContains() {
     given(1, 10);
     given(2, 10);
-    assertThat(proposals.givenBytes()).isPositive();
+    assertThat(proposals.inFlightBytes()).isPositive();
 
     proposals.onApplied(1);
     proposals.onApplied(2);
     proposals.onApplied(3); // completed long before
 
-    assertThat(proposals.givenBytes()).isZero();
+    assertThat(proposals.inFlightBytes()).isZero();
     proposals.close();
     assertThat(outcomes()).isEmpty();
   }
@@ -165,7 +165,7 @@ class ProposalsTest {
     refused(BALLOT, BOOT, 1, reason);
     assertThat(outcomes()).isEmpty();
     if (waitsAgain) {
-      proposals.give(BALLOT, 0);
+      proposals.submit(BALLOT, 0);
       assertThat(proposals.peekWaiting()).isNull();
     }
   }
@@ -198,7 +198,7 @@ class ProposalsTest {
     given(1, 100);
     refused(BALLOT, BOOT, 1, Refused.Cause.NOT_LEADING);
     proposals.peekWaiting();
-    proposals.give(ballot(5, 3), 0);
+    proposals.submit(ballot(5, 3), 0);
 
     refused(BALLOT, BOOT, 1, Refused.Cause.NOT_LEADING);
     refused(BALLOT, BOOT, 1, Refused.Cause.OVERLOADED);
@@ -220,7 +220,7 @@ class ProposalsTest {
 
     assertThat(outcomes()).isEmpty();
     assertThat(proposals.peekWaiting()).isEqualTo(command(1, 1));
-    proposals.give(ballot(4, 3), 0);
+    proposals.submit(ballot(4, 3), 0);
     assertThat(proposals.peekWaiting()).isEqualTo(command(1, 2));
   }
 
@@ -235,7 +235,7 @@ class ProposalsTest {
   void neverRejectsWhatAnEarlierLeaderMayHaveProposed(Refused.Cause reason) {
     given(1, 100);
     proposals.onRecovered(ballot(4, 3));
-    proposals.give(ballot(4, 3), 0);
+    proposals.submit(ballot(4, 3), 0);
 
     refused(ballot(4, 3), BOOT, 1, reason);
     proposals.expire(100);
@@ -306,7 +306,7 @@ class ProposalsTest {
     given(1, 100);
     proposed(2, 100);
     proposals.onChosen(batch(command(1, 1)));
-    proposals.give(BALLOT, 1);
+    proposals.submit(BALLOT, 1);
 
     assertThat(proposals.overdue(BALLOT, RETRANSMIT_TICKS, 1000)).isEmpty();
     assertThat(proposals.overdue(BALLOT, RETRANSMIT_TICKS + 1, 1000))
@@ -333,7 +333,7 @@ class ProposalsTest {
     }
     proposals.overdue(BALLOT, RETRANSMIT_TICKS, 200);
     proposed(6, 100);
-    proposals.give(BALLOT, RETRANSMIT_TICKS); // its answer is not due yet
+    proposals.submit(BALLOT, RETRANSMIT_TICKS); // its answer is not due yet
 
     proposals.onChosen(batch(command(1, 5)));
 
@@ -365,14 +365,14 @@ class ProposalsTest {
     given(1, 10);
     given(2, 10);
     proposed(3, 10);
-    assertThat(proposals.givenBytes()).isEqualTo(2 * command(1, 1).bytes());
+    assertThat(proposals.inFlightBytes()).isEqualTo(2 * command(1, 1).bytes());
 
     end.accept(proposals);
-    assertThat(proposals.givenBytes()).isZero();
+    assertThat(proposals.inFlightBytes()).isZero();
 
     end.accept(proposals);
     proposals.onChosen(batch(command(1, 1), command(1, 2), command(1, 3)));
     proposals.close();
-    assertThat(proposals.givenBytes()).isZero();
+    assertThat(proposals.inFlightBytes()).isZero();
   }
 }

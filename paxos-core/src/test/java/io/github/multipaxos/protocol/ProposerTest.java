@@ -46,7 +46,7 @@ class ProposerTest {
 
   private void bringTo(State state) {
     if (state == State.PRE_VOTE) {
-      proposer.askForPreVotes(PROMISED, 0);
+      proposer.startPreVote(PROMISED, 0);
     } else if (state != State.FOLLOWING) {
       proposer.campaign(PROMISED, 0, 0);
     }
@@ -170,7 +170,7 @@ class ProposerTest {
 
   @Test
   void startsAPreVoteBeforeItUsesUpABallot() {
-    proposer.askForPreVotes(PROMISED, 0);
+    proposer.startPreVote(PROMISED, 0);
 
     Effects effects = outbox.drain();
     assertThat(effects.messages())
@@ -184,11 +184,11 @@ class ProposerTest {
 
   @Test
   void numbersItsAttempts() {
-    proposer.askForPreVotes(PROMISED, 0);
+    proposer.startPreVote(PROMISED, 0);
     proposer.stepDown("test");
     outbox.drain();
 
-    proposer.askForPreVotes(PROMISED, 20);
+    proposer.startPreVote(PROMISED, 20);
 
     proposer.onPreVoteResponse(NODE_1, new PreVoteResponse(MINE, 1, true, PROMISED));
     assertThat(proposer.isSupported()).isFalse();

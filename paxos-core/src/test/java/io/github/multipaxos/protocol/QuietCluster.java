@@ -58,8 +58,8 @@ final class QuietCluster {
     nodes.get(id - 1).tick = old.tick;
   }
 
-  static ReplicaConfig withUpgrades(ReplicaConfig it, UpgradeTerms terms) {
-    return new ReplicaConfig(
+  static ProtocolConfig withUpgrades(ProtocolConfig it, UpgradeTerms terms) {
+    return new ProtocolConfig(
         it.self(), it.boot(), it.membership(), it.timing(), it.limits(), it.seed(), terms);
   }
 
@@ -153,7 +153,7 @@ final class QuietCluster {
 
   /** Lets time pass on one node only, as if the others were slow, until it leads. */
   void elect(int id) {
-    for (int i = 0; i < 1000 && node(id).replica.role() != Role.LEADER; i++) {
+    for (int i = 0; i < 1000 && node(id).core.role() != Role.LEADER; i++) {
       node(id).jump(1);
       settle();
     }
@@ -164,7 +164,7 @@ final class QuietCluster {
   List<Integer> leaders() {
     List<Integer> leaders = new ArrayList<>();
     for (Solo node : nodes) {
-      if (!frozen.contains(node.self().value()) && node.replica.role() == Role.LEADER) {
+      if (!frozen.contains(node.self().value()) && node.core.role() == Role.LEADER) {
         leaders.add(node.self().value());
       }
     }

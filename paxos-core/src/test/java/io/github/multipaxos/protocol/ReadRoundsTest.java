@@ -39,7 +39,7 @@ class ReadRoundsTest {
   @Test
   void returnsThePrefixAtTheRequestWhenALaterRoundIsConfirmed() {
     ask(NODE_2, 1, 5);
-    assertThat(rounds.wantsRound()).isTrue();
+    assertThat(rounds.needsRound()).isTrue();
     long round = rounds.beginRound();
     assertThat(answers()).isEmpty();
 
@@ -47,7 +47,7 @@ class ReadRoundsTest {
 
     assertThat(answers()).containsExactly(answer(NODE_2, 1, 5));
     assertThat(answers()).isEmpty();
-    assertThat(rounds.wantsRound()).isFalse();
+    assertThat(rounds.needsRound()).isFalse();
   }
 
   @Test
@@ -68,13 +68,13 @@ class ReadRoundsTest {
     ask(NODE_2, 1, 5);
     long first = rounds.beginRound();
     ask(NODE_3, 2, 6);
-    assertThat(rounds.wantsRound()).isFalse();
+    assertThat(rounds.needsRound()).isFalse();
 
     peers.onConfirmed(NODE_2, first, 5, 5);
     assertThat(answers()).containsExactly(answer(NODE_2, 1, 5));
     assertThat(answers()).isEmpty();
 
-    assertThat(rounds.wantsRound()).isTrue();
+    assertThat(rounds.needsRound()).isTrue();
     long second = rounds.beginRound();
     assertThat(answers()).isEmpty();
     peers.onConfirmed(NODE_2, second, 5, 5);
@@ -135,13 +135,13 @@ class ReadRoundsTest {
   void holdsReadsBackUntilTheBarrierIsChosen() {
     ask(NODE_2, 1, BARRIER - 1);
     long round = rounds.beginRound();
-    assertThat(rounds.wantsRound()).isFalse();
+    assertThat(rounds.needsRound()).isFalse();
     peers.onConfirmed(NODE_3, round, 0, 0);
     assertThat(answers()).isEmpty();
 
     rounds.onBarrierChosen(BARRIER + 1);
 
-    assertThat(rounds.wantsRound()).isTrue();
+    assertThat(rounds.needsRound()).isTrue();
     assertThat(answers()).isEmpty();
     peers.onConfirmed(NODE_3, rounds.beginRound(), 0, 0);
     assertThat(answers()).containsExactly(answer(NODE_2, 1, BARRIER + 1));
@@ -151,7 +151,7 @@ class ReadRoundsTest {
   void doesNotHoldReadsBackAfterTheBarrierIsChosen() {
     ask(NODE_2, 1, BARRIER);
 
-    assertThat(rounds.wantsRound()).isTrue();
+    assertThat(rounds.needsRound()).isTrue();
   }
 
   @Test

@@ -26,7 +26,7 @@ class ReadsTest {
   private final Reads reads = new Reads(outbox, config(1, 3), false);
 
   private List<Envelope<Message>> ask(Ballot leader, long tick) {
-    reads.ask(leader, tick);
+    reads.requestReadIndex(leader, tick);
     return outbox.drain().messages();
   }
 
@@ -41,8 +41,8 @@ class ReadsTest {
 
   @Test
   void sendsOneRequestForAllWaitingReads() {
-    reads.onReadAsked(1, 100);
-    reads.onReadAsked(2, 100);
+    reads.onReadRequested(1, 100);
+    reads.onReadRequested(2, 100);
 
     assertThat(ask(LEADER, 0)).containsExactly(asked(NODE_2, 1));
     assertThat(ask(LEADER, 0)).isEmpty();
@@ -50,7 +50,7 @@ class ReadsTest {
 
   @Test
   void sendsNoRequestWithoutALeader() {
-    reads.onReadAsked(1, 100);
+    reads.onReadRequested(1, 100);
 
     assertThat(ask(Ballot.NONE, 0)).isEmpty();
     assertThat(ask(LEADER, 0)).containsExactly(asked(NODE_2, 1));
@@ -59,7 +59,7 @@ class ReadsTest {
   /** Rule R3. */
   @Test
   void runsReadsWhenTheirIndexIsReached() {
-    reads.onReadAsked(1, 100);
+    reads.onReadRequested(1, 100);
     ask(LEADER, 0);
 
     reads.onReadIndexResponse(new ReadIndexResponse(BOOT, 1, 5));
@@ -71,11 +71,11 @@ class ReadsTest {
 
   @Test
   void usesAnIndexForAllReadsBeforeItsRequest() {
-    reads.onReadAsked(1, 100);
+    reads.onReadRequested(1, 100);
     ask(LEADER, 0);
-    reads.onReadAsked(2, 100);
+    reads.onReadRequested(2, 100);
     ask(LEADER, 0);
-    reads.onReadAsked(3, 100);
+    reads.onReadRequested(3, 100);
     ask(LEADER, 0);
 
     reads.onReadIndexResponse(new ReadIndexResponse(BOOT, 2, 5));
@@ -88,9 +88,9 @@ class ReadsTest {
   /** Rule R2: an answer to an earlier request was confirmed before this read arrived. */
   @Test
   void ignoresAnswersToEarlierRequestsAndBoots() {
-    reads.onReadAsked(1, 100);
+    reads.onReadRequested(1, 100);
     ask(LEADER, 0);
-    reads.onReadAsked(2, 100);
+    reads.onReadRequested(2, 100);
     ask(LEADER, 0);
 
     reads.onReadIndexResponse(new ReadIndexResponse(BOOT - 1, 2, 0));
@@ -102,9 +102,9 @@ class ReadsTest {
 
   @Test
   void doesNotUseAnIndexForALaterRead() {
-    reads.onReadAsked(1, 100);
+    reads.onReadRequested(1, 100);
     ask(LEADER, 0);
-    reads.onReadAsked(2, 100);
+    reads.onReadRequested(2, 100);
 
     reads.onReadIndexResponse(new ReadIndexResponse(BOOT, 9, 0));
 
@@ -113,7 +113,7 @@ class ReadsTest {
 
   @Test
   void repeatsItsRequestAndTakesTheAnswerToEither() {
-    reads.onReadAsked(1, 100);
+    reads.onReadRequested(1, 100);
     ask(LEADER, 0);
     assertThat(ask(LEADER, RETRANSMIT_TICKS - 1)).isEmpty();
     assertThat(ask(LEADER, RETRANSMIT_TICKS)).containsExactly(asked(NODE_2, 2));
@@ -126,7 +126,7 @@ class ReadsTest {
 
   @Test
   void asksTheNextLeaderAtOnce() {
-    reads.onReadAsked(1, 100);
+    reads.onReadRequested(1, 100);
     ask(LEADER, 0);
 
     assertThat(ask(ballot(4, 3), 1)).containsExactly(asked(NODE_3, 2));
@@ -135,13 +135,13 @@ class ReadsTest {
   /** Rule C5, in every state of the read. */
   @Test
   void failsReadsWhoseDeadlineHasPassed() {
-    reads.onReadAsked(1, 10);
-    reads.onReadAsked(2, 12);
+    reads.onReadRequested(1, 10);
+    reads.onReadRequested(2, 12);
     ask(LEADER, 0);
     reads.onReadIndexResponse(new ReadIndexResponse(BOOT, 1, 5));
-    reads.onReadAsked(3, 11);
+    reads.onReadRequested(3, 11);
     ask(LEADER, 0);
-    reads.onReadAsked(4, 10);
+    reads.onReadRequested(4, 10);
 
     reads.expire(9);
     assertThat(outbox.drain().failedReads()).isEmpty();
@@ -157,12 +157,12 @@ class ReadsTest {
 
   @Test
   void failsEverythingOnClosing() {
-    reads.onReadAsked(1, 10);
+    reads.onReadRequested(1, 10);
     ask(LEADER, 0);
     reads.onReadIndexResponse(new ReadIndexResponse(BOOT, 1, 5));
-    reads.onReadAsked(2, Long.MAX_VALUE);
+    reads.onReadRequested(2, Long.MAX_VALUE);
     ask(LEADER, 0);
-    reads.onReadAsked(3, Long.MAX_VALUE);
+    reads.onReadRequested(3, Long.MAX_VALUE);
 
     reads.close();
 

@@ -38,7 +38,7 @@ class ReadyVotersTest {
 
   /** Lets a leader choose decrees in all slots up to this one, with the votes of node 2. */
   private static void choose(Solo leader, Ballot ballot, long throughSlot) {
-    for (long slot = leader.replica.chosenThrough() + 1; slot <= throughSlot; slot++) {
+    for (long slot = leader.core.chosenThrough() + 1; slot <= throughSlot; slot++) {
       leader.propose(command(1, slot));
       leader.sync();
       leader.receive(2, new Accepted(ballot, slot));
@@ -86,12 +86,12 @@ class ReadyVotersTest {
             Kind.JOINING);
     request(cluster, joining);
     cluster.ticks(2 * ELECTION_TICKS);
-    assertThat(cluster.node(6).replica.configuration().epoch()).isEqualTo(1);
+    assertThat(cluster.node(6).core.configuration().epoch()).isEqualTo(1);
 
     cluster.node(1).step(new Event.TransferLeadership(NodeId.of(4)));
     cluster.ticks(5 * ELECTION_TICKS);
 
-    assertThat(cluster.node(1).replica.configuration().epoch()).isEqualTo(1);
+    assertThat(cluster.node(1).core.configuration().epoch()).isEqualTo(1);
     assertThat(cluster.leaders()).hasSize(1);
   }
 
@@ -121,7 +121,7 @@ class ReadyVotersTest {
     request(cluster, joining);
     cluster.ticks(5 * ELECTION_TICKS);
 
-    assertThat(cluster.node(1).replica.configuration().isVoter(NodeId.of(6))).isTrue();
+    assertThat(cluster.node(1).core.configuration().isVoter(NodeId.of(6))).isTrue();
     assertThat(cluster.leaders()).hasSize(1);
   }
 
@@ -141,7 +141,7 @@ class ReadyVotersTest {
     cluster.node(1).step(new Event.MembershipRequested(new MembershipRequest(next)));
     cluster.ticks(9 * ELECTION_TICKS);
 
-    assertThat(cluster.node(1).replica.configuration().epoch()).isEqualTo(1);
+    assertThat(cluster.node(1).core.configuration().epoch()).isEqualTo(1);
     assertThat(cluster.node(1).noticed(Notice.AwaitsVoters.class))
         .containsExactly(new Notice.AwaitsVoters(new TreeSet<>(List.of(NODE_3))));
   }

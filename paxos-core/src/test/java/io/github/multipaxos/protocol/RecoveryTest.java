@@ -38,7 +38,7 @@ class RecoveryTest {
   private static final int SLOTS = 3;
   private static final List<Decree> NAMED =
       List.of(NOOP, decree("first"), decree("second"), decree("third"));
-  private static final Map<Integer, ReplicaConfig> CONFIGS =
+  private static final Map<Integer, ProtocolConfig> CONFIGS =
       Map.of(3, config(1, 3), 5, config(1, 5));
 
   @Test
@@ -155,7 +155,7 @@ class RecoveryTest {
 
   /** Gives a candidate the promises of the quorum, and returns what it proposes from slot 1 on. */
   private static List<Decree> proposedAfter(
-      ReplicaConfig config, int quorum, List<Promise> promises) {
+      ProtocolConfig config, int quorum, List<Promise> promises) {
     Outbox outbox = new Outbox(config.self());
     Proposer proposer = Samples.proposer(config, outbox);
     proposer.campaign(ballot(3, 3), 0, 0);

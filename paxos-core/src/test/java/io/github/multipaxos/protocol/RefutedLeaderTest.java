@@ -49,7 +49,7 @@ class RefutedLeaderTest {
   }
 
   private void hasGivenUp() {
-    assertThat(node.replica.role()).isEqualTo(Role.FOLLOWER);
+    assertThat(node.core.role()).isEqualTo(Role.FOLLOWER);
     assertThat(node.noticed(Notice.StepsDown.class)).hasSize(1);
   }
 
@@ -59,7 +59,7 @@ class RefutedLeaderTest {
 
     node.receive(4, new Decrees(2, List.of(RED), 2));
 
-    assertThat(node.replica.chosenThrough()).isEqualTo(2);
+    assertThat(node.core.chosenThrough()).isEqualTo(2);
     hasGivenUp();
     assertThat(announcedThrough()).isLessThan(2);
   }
@@ -72,7 +72,7 @@ class RefutedLeaderTest {
 
     node.receive(4, new Decrees(2, List.of(RED), 2));
 
-    assertThat(node.chosen).contains(new Effects.Chosen(2, RED));
+    assertThat(node.chosen).contains(new Effects.ChosenDecree(2, RED));
     hasGivenUp();
     assertThat(announcedThrough()).isLessThan(2);
   }
@@ -84,7 +84,7 @@ class RefutedLeaderTest {
 
     node.receive(4, new Decrees(5, List.of(RED), 5));
 
-    assertThat(node.replica.chosenThrough()).isEqualTo(1);
+    assertThat(node.core.chosenThrough()).isEqualTo(1);
     hasGivenUp();
   }
 
@@ -113,8 +113,8 @@ class RefutedLeaderTest {
 
     node.receive(4, new Decrees(2, List.of(own), 2));
 
-    assertThat(node.replica.role()).isEqualTo(Role.LEADER);
-    assertThat(node.replica.chosenThrough()).isEqualTo(2);
+    assertThat(node.core.role()).isEqualTo(Role.LEADER);
+    assertThat(node.core.chosenThrough()).isEqualTo(2);
     assertThat(node.saidTo(2, Chosen.class)).isEmpty(); // its own ballot has not chosen it yet
     node.receive(2, new Accepted(ballot, 2));
     node.receive(3, new Accepted(ballot, 2));
@@ -139,11 +139,11 @@ class RefutedLeaderTest {
         4, new Decrees(1, List.of(NOOP, RED), 2)); // the first decree equals its own proposal
 
     assertThat(node.chosen)
-        .containsExactly(new Effects.Chosen(1, NOOP), new Effects.Chosen(2, RED));
+        .containsExactly(new Effects.ChosenDecree(1, NOOP), new Effects.ChosenDecree(2, RED));
     boolean hasProposedOtherwise =
         node.said(Accept.class).stream().anyMatch(it -> it.slot() == 2 && !it.decree().equals(RED));
     assertThat(hasProposedOtherwise && announcedThrough() >= 2).isFalse();
-    assertThat(node.replica.role()).isEqualTo(Role.FOLLOWER);
+    assertThat(node.core.role()).isEqualTo(Role.FOLLOWER);
   }
 
   @Test
@@ -159,14 +159,14 @@ class RefutedLeaderTest {
     node.receive(4, new Decrees(1, List.of(NOOP), 1));
     node.receive(4, new Decrees(3, List.of(above), 1));
 
-    assertThat(node.replica.role()).isEqualTo(Role.LEADER);
+    assertThat(node.core.role()).isEqualTo(Role.LEADER);
   }
 
   @Test
   void doesNotStepDownWhileItFollows() {
     node.receive(4, new Decrees(1, List.of(RED, BLUE), 2));
 
-    assertThat(node.replica.chosenThrough()).isEqualTo(2);
+    assertThat(node.core.chosenThrough()).isEqualTo(2);
     assertThat(node.notices).isEmpty();
   }
 }

@@ -49,10 +49,10 @@ final class Samples {
   static final int WINDOW_SLOTS = 8;
   static final int BATCH_BYTES = 312;
   static final int BACKLOG_BYTES = 800;
-  static final ReplicaTiming TIMING =
-      new ReplicaTiming(HEARTBEAT_TICKS, ELECTION_TICKS, RETRANSMIT_TICKS, LeaseTerms.OFF);
-  static final ReplicaLimits LIMITS =
-      new ReplicaLimits(WINDOW_SLOTS, 1 << 16, BATCH_BYTES, BACKLOG_BYTES, 1 << 20);
+  static final ProtocolTiming TIMING =
+      new ProtocolTiming(HEARTBEAT_TICKS, ELECTION_TICKS, RETRANSMIT_TICKS, LeaseTerms.OFF);
+  static final ProtocolLimits LIMITS =
+      new ProtocolLimits(WINDOW_SLOTS, 1 << 16, BATCH_BYTES, BACKLOG_BYTES, 1 << 20);
   static final long BOOT = 7;
 
   private Samples() {}
@@ -133,22 +133,22 @@ final class Samples {
 
   /** Returns a ballot of that epoch. */
   static Ballot ballot(long epoch, long attempt, int node) {
-    return new Ballot(Ballot.beginning(epoch).round() + attempt, NodeId.of(node));
+    return new Ballot(Ballot.lowestOf(epoch).counter() + attempt, NodeId.of(node));
   }
 
-  static ReplicaConfig config(int self, int size) {
+  static ProtocolConfig config(int self, int size) {
     return config(self, members(size));
   }
 
-  static ReplicaConfig config(int self, Membership membership) {
-    return new ReplicaConfig(NodeId.of(self), BOOT, membership, TIMING, LIMITS, self);
+  static ProtocolConfig config(int self, Membership membership) {
+    return new ProtocolConfig(NodeId.of(self), BOOT, membership, TIMING, LIMITS, self);
   }
 
   static CurrentEpoch epoch(int self, int size) {
     return new CurrentEpoch(config(self, size), Optional.empty());
   }
 
-  static Proposer proposer(ReplicaConfig config, Outbox outbox) {
+  static Proposer proposer(ProtocolConfig config, Outbox outbox) {
     CurrentEpoch epoch = new CurrentEpoch(config, Optional.empty());
     return new Proposer(
         config,
@@ -159,10 +159,10 @@ final class Samples {
         epoch);
   }
 
-  static ReplicaConfig config(int self, Membership membership, int windowSlots, long windowBytes) {
-    ReplicaLimits limits =
-        new ReplicaLimits(windowSlots, windowBytes, BATCH_BYTES, BACKLOG_BYTES, 1 << 20);
-    return new ReplicaConfig(NodeId.of(self), BOOT, membership, TIMING, limits, self);
+  static ProtocolConfig config(int self, Membership membership, int windowSlots, long windowBytes) {
+    ProtocolLimits limits =
+        new ProtocolLimits(windowSlots, windowBytes, BATCH_BYTES, BACKLOG_BYTES, 1 << 20);
+    return new ProtocolConfig(NodeId.of(self), BOOT, membership, TIMING, limits, self);
   }
 
   /** Returns the decree of the latest record of a slot, a vote or a learnt decree; null if none. */

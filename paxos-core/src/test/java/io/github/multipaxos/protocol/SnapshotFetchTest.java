@@ -30,7 +30,7 @@ class SnapshotFetchTest {
 
   private static final long RATE = 100;
   private static final int PART = 80;
-  private static final int PATIENCE = 8;
+  private static final int MAX_UNANSWERED = 8;
   private static final long NOW = 10;
   private static final SnapshotId FIVE = new SnapshotId(5, 250, 17);
   private static final SnapshotId NINE = new SnapshotId(9, 250, 18);
@@ -38,10 +38,10 @@ class SnapshotFetchTest {
   private final Outbox outbox = new Outbox(NODE_1);
   private final SnapshotFetch fetch = new SnapshotFetch(outbox, slow(), PartialSnapshot.NONE);
 
-  private static ReplicaConfig slow() {
-    ReplicaLimits limits =
-        new ReplicaLimits(WINDOW_SLOTS, 1 << 16, BATCH_BYTES, BACKLOG_BYTES, RATE);
-    return new ReplicaConfig(NODE_1, BOOT, members(3), TIMING, limits, 1);
+  private static ProtocolConfig slow() {
+    ProtocolLimits limits =
+        new ProtocolLimits(WINDOW_SLOTS, 1 << 16, BATCH_BYTES, BACKLOG_BYTES, RATE);
+    return new ProtocolConfig(NODE_1, BOOT, members(3), TIMING, limits, 1);
   }
 
   private static SnapshotPart part(SnapshotId snapshot, long offset) {
@@ -62,7 +62,7 @@ class SnapshotFetchTest {
   }
 
   private List<Envelope<Message>> pursue(long tick) {
-    fetch.pursue(tick);
+    fetch.requestNextPart(tick);
     return outbox.drain().messages();
   }
 
@@ -71,7 +71,7 @@ class SnapshotFetchTest {
     fetch.begin(NODE_2, NOW);
 
     assertThat(outbox.drain().messages()).containsExactly(ask(NODE_2, 0, 0));
-    assertThat(fetch.isUnderway()).isTrue();
+    assertThat(fetch.isInProgress()).isTrue();
     assertThat(fetch.snapshot()).isEqualTo(SnapshotId.NONE);
   }
 
@@ -84,7 +84,7 @@ class SnapshotFetchTest {
     assertThat(came.storageTasks()).containsExactly(kept(part(FIVE, 0)));
     assertThat(came.notices()).containsExactly(new Notice.FetchesSnapshot(NODE_2, FIVE));
     assertThat(came.messages()).isEmpty();
-    assertThat(fetch.onKept(FIVE, PART, false, NOW)).isFalse();
+    assertThat(fetch.onStored(FIVE, PART, false, NOW)).isFalse();
 
     assertThat(outbox.drain().messages()).containsExactly(ask(NODE_2, 5, PART));
     assertThat(fetch.snapshot()).isEqualTo(FIVE);
@@ -95,9 +95,9 @@ class SnapshotFetchTest {
   void endsWhenEveryByteIsStored() {
     State.KEEPING.reach(this);
 
-    assertThat(fetch.onKept(FIVE, FIVE.bytes(), false, NOW)).isTrue();
+    assertThat(fetch.onStored(FIVE, FIVE.bytes(), false, NOW)).isTrue();
 
-    assertThat(fetch.isUnderway()).isFalse();
+    assertThat(fetch.isInProgress()).isFalse();
     assertThat(fetch.snapshot()).isEqualTo(SnapshotId.NONE);
     assertThat(pursue(NOW + 100)).isEmpty();
   }
@@ -107,7 +107,7 @@ class SnapshotFetchTest {
   void continuesWhereAnEarlierTransferEnded() {
     State.KEEPING.reach(this);
 
-    fetch.onKept(FIVE, 200, false, NOW);
+    fetch.onStored(FIVE, 200, false, NOW);
 
     assertThat(outbox.drain().messages()).containsExactly(ask(NODE_2, 5, 200));
   }
@@ -127,7 +127,7 @@ class SnapshotFetchTest {
         test.onPart(NODE_2, part(FIVE, 0), NOW);
       }
       if (this == ASKED_ON) {
-        test.fetch.onKept(FIVE, PART, false, NOW);
+        test.fetch.onStored(FIVE, PART, false, NOW);
       }
       test.outbox.drain();
     }
@@ -175,7 +175,7 @@ class SnapshotFetchTest {
       test.fetch.onPart(NODE_2, new SnapshotPart(old, 0, Bytes.EMPTY), 5, NOW);
 
       assertThat(test.outbox.drain().storageTasks()).isEmpty();
-      assertThat(test.fetch.isUnderway()).isEqualTo(state == State.KEEPING);
+      assertThat(test.fetch.isInProgress()).isEqualTo(state == State.KEEPING);
     }
   }
 
@@ -186,7 +186,7 @@ class SnapshotFetchTest {
       SnapshotFetchTest test = new SnapshotFetchTest();
       state.reach(test);
 
-      boolean isWhole = test.fetch.onKept(snapshot, snapshot.bytes(), false, NOW);
+      boolean isWhole = test.fetch.onStored(snapshot, snapshot.bytes(), false, NOW);
 
       assertThat(isWhole).isEqualTo(state == State.KEEPING && snapshot.equals(FIVE));
       assertThat(test.outbox.drain().messages()).isEmpty();
@@ -198,7 +198,7 @@ class SnapshotFetchTest {
     State.KEEPING.reach(this);
 
     assertThat(pursue(NOW + 100L * RETRANSMIT_TICKS)).isEmpty();
-    assertThat(fetch.isUnderway()).isTrue();
+    assertThat(fetch.isInProgress()).isTrue();
   }
 
   @Test
@@ -207,9 +207,9 @@ class SnapshotFetchTest {
 
     Effects came = onPart(NODE_2, part(NINE, 0), NOW);
     assertThat(came.notices()).containsExactly(new Notice.FetchesSnapshot(NODE_2, NINE));
-    assertThat(fetch.onKept(FIVE, 2 * PART, false, NOW)).isFalse();
+    assertThat(fetch.onStored(FIVE, 2 * PART, false, NOW)).isFalse();
     assertThat(outbox.drain().messages()).isEmpty();
-    fetch.onKept(NINE, PART, false, NOW + 1);
+    fetch.onStored(NINE, PART, false, NOW + 1);
 
     assertThat(outbox.drain().messages()).containsExactly(ask(NODE_2, 9, PART));
     assertThat(fetch.snapshot()).isEqualTo(NINE);
@@ -232,7 +232,7 @@ class SnapshotFetchTest {
   void asksTheNextPeerForTheRestWhenItsSourceDoesNotAnswer() {
     State.ASKED_ON.reach(this);
     long tick = NOW;
-    while (fetch.isUnderway()) {
+    while (fetch.isInProgress()) {
       pursue(++tick);
     }
 
@@ -249,7 +249,7 @@ class SnapshotFetchTest {
     restarted.begin(NODE_2, NOW);
     restarted.onPart(NODE_2, part(NINE, 0), 0, NOW);
     assertThat(outbox.drain().storageTasks()).isEmpty();
-    assertThat(restarted.isUnderway()).isFalse();
+    assertThat(restarted.isInProgress()).isFalse();
 
     restarted.begin(NODE_3, NOW);
     assertThat(outbox.drain().messages()).containsExactly(ask(NODE_3, 5, 50_000));
@@ -309,7 +309,7 @@ class SnapshotFetchTest {
     State.ASKED_ON.reach(this); // 20 bytes are left of this tick's hundred
 
     onPart(NODE_2, part(FIVE, PART), NOW);
-    fetch.onKept(FIVE, 2 * PART, false, NOW);
+    fetch.onStored(FIVE, 2 * PART, false, NOW);
     assertThat(outbox.drain().messages()).isEmpty();
     assertThat(pursue(NOW)).isEmpty();
 
@@ -324,11 +324,11 @@ class SnapshotFetchTest {
     int ticks = 50;
 
     for (long tick = NOW; tick < NOW + ticks; tick++) {
-      fetch.pursue(tick);
+      fetch.requestNextPart(tick);
       for (int asked = 0; asked < ticks && !outbox.drain().messages().isEmpty(); asked++) {
         onPart(NODE_2, part(large, bytes), tick);
         bytes += PART;
-        fetch.onKept(large, bytes, false, tick);
+        fetch.onStored(large, bytes, false, tick);
       }
     }
 
@@ -342,10 +342,10 @@ class SnapshotFetchTest {
     SnapshotId large = new SnapshotId(9, 1 << 20, 1);
 
     onPart(NODE_2, part(large, 0), 1_000_000);
-    fetch.onKept(large, PART, false, 1_000_000);
+    fetch.onStored(large, PART, false, 1_000_000);
     assertThat(outbox.drain().messages()).hasSize(1);
     onPart(NODE_2, part(large, PART), 1_000_000);
-    fetch.onKept(large, 2 * PART, false, 1_000_000);
+    fetch.onStored(large, 2 * PART, false, 1_000_000);
 
     assertThat(outbox.drain().messages()).isEmpty();
   }
@@ -356,35 +356,35 @@ class SnapshotFetchTest {
     int asked = 0;
 
     long tick = NOW;
-    while (fetch.isUnderway()) {
+    while (fetch.isInProgress()) {
       tick++;
       List<Envelope<Message>> sent = pursue(tick);
       assertThat(sent).isSubsetOf(ask(NODE_2, 5, PART));
       asked += sent.size();
     }
 
-    assertThat(asked).isEqualTo(PATIENCE - 1);
-    assertThat(tick).isEqualTo(NOW + (long) PATIENCE * RETRANSMIT_TICKS);
+    assertThat(asked).isEqualTo(MAX_UNANSWERED - 1);
+    assertThat(tick).isEqualTo(NOW + (long) MAX_UNANSWERED * RETRANSMIT_TICKS);
   }
 
   @Test
   void resetsItsRetriesAfterEachPart() {
     State.ASKED.reach(this);
     long tick = NOW;
-    for (int i = 1; i < PATIENCE; i++) {
+    for (int i = 1; i < MAX_UNANSWERED; i++) {
       tick += RETRANSMIT_TICKS;
       assertThat(pursue(tick)).hasSize(1);
     }
 
     onPart(NODE_2, part(FIVE, 0), tick);
-    fetch.onKept(FIVE, PART, false, tick);
+    fetch.onStored(FIVE, PART, false, tick);
     outbox.drain();
-    for (int i = 1; i < PATIENCE; i++) {
+    for (int i = 1; i < MAX_UNANSWERED; i++) {
       tick += RETRANSMIT_TICKS;
       assertThat(pursue(tick)).containsExactly(ask(NODE_2, 5, PART));
     }
 
-    assertThat(fetch.isUnderway()).isTrue();
+    assertThat(fetch.isInProgress()).isTrue();
   }
 
   /** The disk is full, or the checksum of the complete snapshot is wrong. */
@@ -392,12 +392,12 @@ class SnapshotFetchTest {
   void pausesAfterAFailedWrite() {
     State.KEEPING.reach(this);
 
-    assertThat(fetch.onKept(FIVE, 0, true, NOW)).isFalse();
+    assertThat(fetch.onStored(FIVE, 0, true, NOW)).isFalse();
     assertThat(outbox.drain().notices()).containsExactly(new Notice.LosesSnapshot(NODE_2, FIVE));
-    assertThat(fetch.isUnderway()).isFalse();
-    long again = NOW + (long) PATIENCE * RETRANSMIT_TICKS;
+    assertThat(fetch.isInProgress()).isFalse();
+    long again = NOW + (long) MAX_UNANSWERED * RETRANSMIT_TICKS;
     fetch.begin(NODE_3, again - 1);
-    assertThat(fetch.isUnderway()).isFalse();
+    assertThat(fetch.isInProgress()).isFalse();
 
     fetch.begin(NODE_3, again);
 

@@ -26,12 +26,12 @@ import java.util.TreeMap;
  */
 final class Solo implements EffectHandler {
 
-  final ReplicaConfig config;
+  final ProtocolConfig config;
   final List<LogRecord> durable = new ArrayList<>();
   final List<LogRecord> unsynced = new ArrayList<>();
   final List<Envelope<Message>> sent = new ArrayList<>();
   final List<Envelope<Vow>> vowed = new ArrayList<>();
-  final List<Effects.Chosen> chosen = new ArrayList<>();
+  final List<Effects.ChosenDecree> chosen = new ArrayList<>();
   final List<Long> reads = new ArrayList<>();
   final List<Long> failedReads = new ArrayList<>();
   final List<Outcome> outcomes = new ArrayList<>();
@@ -41,7 +41,7 @@ final class Solo implements EffectHandler {
   private final Deque<LogWrite> writes = new ArrayDeque<>();
   private final Deque<Event> inbox = new ArrayDeque<>();
   private EffectDispatcher dispatcher;
-  Replica replica;
+  ProtocolCore core;
   long tick;
   long wallMillis;
 
@@ -49,7 +49,7 @@ final class Solo implements EffectHandler {
     this(Samples.config(self, size), List.of());
   }
 
-  Solo(ReplicaConfig config, List<LogRecord> log) {
+  Solo(ProtocolConfig config, List<LogRecord> log) {
     this.config = config;
     durable.addAll(log);
     start(0, ClusterConfiguration.UNKNOWN);
@@ -58,8 +58,8 @@ final class Solo implements EffectHandler {
   private void start(long snapshotSlot, ClusterConfiguration configuration) {
     RecoveredState recovered = Samples.recovered(durable);
     recovered.restored(snapshotSlot, configuration);
-    replica = new Replica(config, recovered);
-    dispatcher = EffectDispatcher.withoutDelay(config.self(), replica, recovered, this);
+    core = new ProtocolCore(config, recovered);
+    dispatcher = EffectDispatcher.withoutDelay(config.self(), core, recovered, this);
   }
 
   /** Creates a node that starts with a snapshot of that slot, and with this log. */
@@ -74,7 +74,7 @@ final class Solo implements EffectHandler {
   }
 
   Effects step(Event... events) {
-    Effects effects = replica.step(List.of(events));
+    Effects effects = core.step(List.of(events));
     notices.addAll(effects.notices());
     dispatcher.dispatch(effects, tick);
     return effects;
@@ -118,7 +118,7 @@ final class Solo implements EffectHandler {
   }
 
   @Override
-  public void settle(Effects effects) {
+  public void reportFailures(Effects effects) {
     failedReads.addAll(effects.failedReads());
     outcomes.addAll(effects.outcomes());
   }
@@ -144,7 +144,7 @@ final class Solo implements EffectHandler {
   }
 
   Effects read(long read) {
-    return step(new Event.ReadAsked(read, Long.MAX_VALUE));
+    return step(new Event.ReadRequested(read, Long.MAX_VALUE));
   }
 
   /** Lets the given number of ticks pass, one after the other. */
@@ -258,7 +258,7 @@ final class Solo implements EffectHandler {
       receive(supporter, yes);
     }
     sync();
-    return replica.promised();
+    return core.promised();
   }
 
   /** Makes it lead with the promises of these peers, which have never voted. */
@@ -274,7 +274,7 @@ final class Solo implements EffectHandler {
   /** As {@link #lead}, until its first no-op is chosen by the votes of these peers. */
   Ballot leadThroughBarrier(int... promisers) {
     Ballot ballot = lead(promisers);
-    long barrier = replica.leadership().orElseThrow().barrierSlot();
+    long barrier = core.leadership().orElseThrow().barrierSlot();
     for (int promiser : promisers) {
       receive(promiser, new Message.Accepted(ballot, barrier));
     }

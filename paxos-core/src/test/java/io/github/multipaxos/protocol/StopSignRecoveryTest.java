@@ -69,16 +69,16 @@ class StopSignRecoveryTest {
   /** Rule M7: another leader may choose decrees as soon as the sign is chosen. */
   @Test
   void theLeaseEndsBeforeTheStopSignIsProposed() {
-    Solo leader = new Solo(ReplicaLeaseTest.config(1, 3, 1), List.of());
+    Solo leader = new Solo(ProtocolLeaseTest.config(1, 3, 1), List.of());
     Ballot ballot = leader.leadThroughBarrier(2);
     leader.step(new Event.MembershipRequested(new MembershipRequest(SIGN.next())));
     boolean hasHeldLease = false;
     while (leader.said(Accept.class).isEmpty() && leader.tick < 100) {
-      hasHeldLease |= leader.replica.leaseEndTick() > leader.tick;
+      hasHeldLease |= leader.core.leaseEndTick() > leader.tick;
       leader.ticks(1);
       for (int peer = 2; peer <= 3; peer++) {
         for (Heartbeat sent : leader.saidTo(peer, Heartbeat.class)) {
-          long guardMillis = ReplicaLeaseTest.TERMS.millis();
+          long guardMillis = ProtocolLeaseTest.TERMS.millis();
           leader.receive(
               peer, new HeartbeatAck(ballot, sent.round(), 1, guardMillis, StateHash.NONE, 0));
         }
@@ -90,6 +90,6 @@ class StopSignRecoveryTest {
         .extracting(Accept::decree)
         .allMatch(StopSign.class::isInstance)
         .isNotEmpty();
-    assertThat(leader.replica.leaseEndTick()).isZero();
+    assertThat(leader.core.leaseEndTick()).isZero();
   }
 }

@@ -40,11 +40,11 @@ class VersionUpgradeTest {
   }
 
   private Versions used(int id) {
-    return cluster.node(id).replica.configuration().versions();
+    return cluster.node(id).core.configuration().versions();
   }
 
   private void requestUpgrade(int id, int... removed) {
-    ClusterConfiguration now = cluster.node(id).replica.configuration();
+    ClusterConfiguration now = cluster.node(id).core.configuration();
     SortedMap<NodeId, ConfiguredMember> members = new TreeMap<>(now.members());
     for (int each : removed) {
       members.remove(NodeId.of(each));
@@ -96,7 +96,7 @@ class VersionUpgradeTest {
     cluster.ticks(3 * DELAY_TICKS);
 
     assertThat(used(1)).isEqualTo(Versions.FIRST);
-    assertThat(cluster.node(1).replica.progress().supported())
+    assertThat(cluster.node(1).core.progress().supported())
         .isEqualTo(Map.of(NodeId.of(1), NEW, NodeId.of(2), NEW, NodeId.of(3), Versions.FIRST));
     assertThat(cluster.node(1).noticed(AwaitsUpgrade.class))
         .containsExactly(new AwaitsUpgrade(new TreeSet<>(List.of(NodeId.of(3)))));
@@ -134,7 +134,7 @@ class VersionUpgradeTest {
   void waitsForALearnerWithAnOlderRelease() {
     start(NEW_RELEASE, NEW_RELEASE, NEW_RELEASE);
     cluster.addStranger();
-    ClusterConfiguration now = cluster.node(1).replica.configuration();
+    ClusterConfiguration now = cluster.node(1).core.configuration();
     SortedMap<NodeId, ConfiguredMember> members = new TreeMap<>(now.members());
     members.put(NodeId.of(4), new ConfiguredMember(Kind.LEARNER, "", 0));
     ClusterConfiguration next =
@@ -143,7 +143,7 @@ class VersionUpgradeTest {
 
     cluster.ticks(3 * DELAY_TICKS);
 
-    assertThat(cluster.node(4).replica.configuration().epoch()).isEqualTo(1);
+    assertThat(cluster.node(4).core.configuration().epoch()).isEqualTo(1);
     assertThat(used(1)).isEqualTo(Versions.FIRST);
   }
 
@@ -154,7 +154,7 @@ class VersionUpgradeTest {
     cluster.ticks(DELAY_TICKS - ELECTION_TICKS);
     cluster.addStranger();
     cluster.isolate(4);
-    ClusterConfiguration now = cluster.node(1).replica.configuration();
+    ClusterConfiguration now = cluster.node(1).core.configuration();
     SortedMap<NodeId, ConfiguredMember> members = new TreeMap<>(now.members());
     members.put(NodeId.of(4), new ConfiguredMember(Kind.VOTER, "", 0));
     ClusterConfiguration next =
@@ -162,13 +162,13 @@ class VersionUpgradeTest {
     cluster.node(1).step(new Event.MembershipRequested(new MembershipRequest(next)));
 
     cluster.ticks(3 * DELAY_TICKS);
-    assertThat(cluster.node(1).replica.configuration().isChanging()).isTrue();
+    assertThat(cluster.node(1).core.configuration().isChanging()).isTrue();
     assertThat(used(1)).isEqualTo(Versions.FIRST);
 
     cluster.heal();
     cluster.restart(4, NEW_RELEASE);
     cluster.ticks(2 * DELAY_TICKS);
-    assertThat(cluster.node(1).replica.configuration().isVoter(NodeId.of(4))).isTrue();
+    assertThat(cluster.node(1).core.configuration().isVoter(NodeId.of(4))).isTrue();
     assertThat(used(1)).isEqualTo(NEW);
     assertThat(used(4)).isEqualTo(NEW);
   }
@@ -193,7 +193,7 @@ class VersionUpgradeTest {
     cluster.ticks(3 * ELECTION_TICKS);
 
     assertThat(used(1)).isEqualTo(Versions.FIRST);
-    assertThat(cluster.node(2).noticed(Notice.MembershipRefused.class))
+    assertThat(cluster.node(2).noticed(Notice.ChangeRefused.class))
         .singleElement()
         .satisfies(it -> assertThat(it.reason()).contains("the members [3] do not answer or run"));
   }
@@ -242,7 +242,7 @@ class VersionUpgradeTest {
     cluster.ticks(3 * ELECTION_TICKS);
 
     assertThat(used(1)).isEqualTo(Versions.FIRST);
-    assertThat(cluster.node(1).noticed(Notice.MembershipRefused.class))
+    assertThat(cluster.node(1).noticed(Notice.ChangeRefused.class))
         .singleElement()
         .satisfies(it -> assertThat(it.reason()).contains("the members [2, 3] do not answer"));
   }
@@ -258,6 +258,6 @@ class VersionUpgradeTest {
     cluster.ticks(ELECTION_TICKS);
 
     assertThat(used(1)).isEqualTo(newer.supported());
-    assertThat(cluster.node(2).noticed(Notice.MembershipRefused.class)).hasSize(1);
+    assertThat(cluster.node(2).noticed(Notice.ChangeRefused.class)).hasSize(1);
   }
 }

@@ -51,7 +51,7 @@ class VotesTest {
   }
 
   private static long bytes(Votes votes) {
-    return votes.held().values().stream().mapToLong(Vote::bytes).sum();
+    return votes.inMemory().values().stream().mapToLong(Vote::bytes).sum();
   }
 
   private static void compare(Votes votes, SortedMap<Long, Vote> expected) {
@@ -60,9 +60,9 @@ class VotesTest {
     for (long slot = Math.max(0, last - 700); slot <= last + 1; slot++) {
       Vote vote = expected.get(slot);
       assertThat(votes.ballot(slot)).isEqualTo(vote == null ? null : vote.ballot());
-      assertThat(votes.held(slot)).isIn(vote, null);
+      assertThat(votes.inMemory(slot)).isIn(vote, null);
       assertThat(votes.inLog().get(slot) != null)
-          .isEqualTo(vote != null && votes.held(slot) == null);
+          .isEqualTo(vote != null && votes.inMemory(slot) == null);
     }
   }
 
@@ -74,7 +74,7 @@ class VotesTest {
       votes.put(slot, vote(ballot(1, 1), decree("10000" + slot)));
     }
 
-    assertThat(votes.held()).containsOnlyKeys(1L, 2L, 3L);
+    assertThat(votes.inMemory()).containsOnlyKeys(1L, 2L, 3L);
     assertThat(votes.inLog().firstFrom(1)).isEqualTo(4);
     assertThat(votes.inLog().throughOf(4)).isEqualTo(9);
   }
@@ -89,7 +89,7 @@ class VotesTest {
     votes.removeThrough(1);
     votes.put(3, vote(ballot(2, 1), decree("100000")));
 
-    assertThat(votes.held()).containsOnlyKeys(2L, 3L);
+    assertThat(votes.inMemory()).containsOnlyKeys(2L, 3L);
   }
 
   /** Ten million slots behind a stable leader take no more memory than one. */

@@ -49,7 +49,7 @@ class WitnessSnapshotTest {
 
     assertThat(effects.storageTasks()).containsExactly(new StorageTask.Adopt(two));
     assertThat(effects.records()).as("the log is compacted later").isEmpty();
-    assertThat(node.replica.chosenThrough()).isEqualTo(3);
+    assertThat(node.core.chosenThrough()).isEqualTo(3);
   }
 
   @Test
@@ -78,6 +78,6 @@ class WitnessSnapshotTest {
     assertThat(node.said(Fetch.class)).contains(new Fetch(4, 4));
     node.receive(2, new Decrees(4, List.of(RED), 4));
 
-    assertThat(node.replica.chosenThrough()).isEqualTo(4);
+    assertThat(node.core.chosenThrough()).isEqualTo(4);
   }
 }

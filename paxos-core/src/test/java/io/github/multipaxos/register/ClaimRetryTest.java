@@ -23,7 +23,7 @@ class ClaimRetryTest {
   private final List<CompletableFuture<String>> attempts = new ArrayList<>();
   private final List<Duration> timeouts = new ArrayList<>();
   private final CompletableFuture<Integer> answer =
-      new ClaimRetry<>(this::attempt, Integer::valueOf, TIMEOUT, CONFIG, clock).ask();
+      new ClaimRetry<>(this::attempt, Integer::valueOf, TIMEOUT, CONFIG, clock).start();
 
   private CompletableFuture<String> attempt(Duration timeout) {
     CompletableFuture<String> attempt = new CompletableFuture<>();
@@ -194,8 +194,8 @@ class ClaimRetryTest {
   void acceptsInfiniteAndNegativeDeadlines() {
     Duration forever = Duration.ofSeconds(Long.MAX_VALUE);
 
-    new ClaimRetry<>(this::attempt, Integer::valueOf, forever, CONFIG, clock).ask();
-    new ClaimRetry<>(this::attempt, Integer::valueOf, forever.negated(), CONFIG, clock).ask();
+    new ClaimRetry<>(this::attempt, Integer::valueOf, forever, CONFIG, clock).start();
+    new ClaimRetry<>(this::attempt, Integer::valueOf, forever.negated(), CONFIG, clock).start();
 
     assertThat(timeouts).containsExactly(TIMEOUT, Duration.ofDays(365), Duration.ZERO);
   }

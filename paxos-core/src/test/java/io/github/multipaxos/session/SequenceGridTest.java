@@ -13,14 +13,14 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * Tests every sequence against every acknowledged sequence, the known one and the one in the
- * command, and every set of applied sequences, within a window and one beyond it.
+ * command, and every set of applied sequences, within the in-flight limit and one beyond it.
  */
 class SequenceGridTest {
 
-  private static final int WINDOW = 3;
-  private static final int HIGHEST = 2 * WINDOW + 2;
+  private static final int MAX_IN_FLIGHT = 3;
+  private static final int HIGHEST = 2 * MAX_IN_FLIGHT + 2;
   private static final SessionLimits LIMITS =
-      Replicated.LIMITS.withMaxInFlightCommands(WINDOW).withMaxTtlMillis(1_000);
+      Replicated.LIMITS.withMaxInFlightCommands(MAX_IN_FLIGHT).withMaxTtlMillis(1_000);
 
   private int points;
 
@@ -29,10 +29,10 @@ class SequenceGridTest {
 
   static List<Before> befores() {
     List<Before> befores = new ArrayList<>();
-    for (int acknowledged = 0; acknowledged <= WINDOW + 1; acknowledged++) {
-      for (int set = 0; set < 1 << WINDOW; set++) {
+    for (int acknowledged = 0; acknowledged <= MAX_IN_FLIGHT + 1; acknowledged++) {
+      for (int set = 0; set < 1 << MAX_IN_FLIGHT; set++) {
         List<Integer> applied = new ArrayList<>();
-        for (int i = 0; i < WINDOW; i++) {
+        for (int i = 0; i < MAX_IN_FLIGHT; i++) {
           if ((set >> i & 1) == 1) {
             applied.add(acknowledged + i + 1);
           }
@@ -61,7 +61,8 @@ class SequenceGridTest {
       for (int i = 1; i <= before.acknowledged(); i++) {
         replica.exec(session, i, i - 1, "earlier");
       }
-      replica.exec(session, before.acknowledged() + WINDOW + 1, before.acknowledged(), "too far");
+      replica.exec(
+          session, before.acknowledged() + MAX_IN_FLIGHT + 1, before.acknowledged(), "too far");
     }
     for (int applied : before.applied()) {
       replica.exec(session, applied, before.acknowledged(), "c" + applied);
@@ -79,7 +80,7 @@ class SequenceGridTest {
     } else if (place >= 0) {
       String original = "c" + sequence + "#" + (before.acknowledged() + place + 1);
       assertThat(reply).as(point).isEqualTo(new Applied<>(original));
-    } else if (sequence > watermark + WINDOW) {
+    } else if (sequence > watermark + MAX_IN_FLIGHT) {
       assertThat(reply).as(point).isEqualTo(new Rejected<>(RejectionCause.TOO_MANY_IN_FLIGHT));
     } else {
       assertThat(reply).as(point).isEqualTo(new Applied<>("c" + sequence + "#" + (count + 1)));

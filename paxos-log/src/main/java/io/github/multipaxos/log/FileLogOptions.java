@@ -26,9 +26,9 @@ public record FileLogOptions(
   public static final FileLogOptions DEFAULT =
       new FileLogOptions(64L << 20, 4096, Durability.FSYNC, 64L << 20);
 
-  private static final int SMALLEST_BLOCK_BYTES = LogFormat.SECTOR_BYTES;
-  private static final int LARGEST_BLOCK_BYTES = 1 << 16;
-  private static final long LARGEST_SEGMENT_BYTES = 1L << 30;
+  private static final int MIN_BLOCK_BYTES = LogFormat.SECTOR_BYTES;
+  private static final int MAX_BLOCK_BYTES = 1 << 16;
+  private static final long MAX_SEGMENT_BYTES = 1L << 30;
 
   /**
    * Creates options.
@@ -38,12 +38,12 @@ public record FileLogOptions(
   public FileLogOptions {
     require(
         Integer.bitCount(blockBytes) == 1
-            && blockBytes >= SMALLEST_BLOCK_BYTES
-            && blockBytes <= LARGEST_BLOCK_BYTES,
+            && blockBytes >= MIN_BLOCK_BYTES
+            && blockBytes <= MAX_BLOCK_BYTES,
         "blockBytes must be a power of two from 512 to 65536, is " + blockBytes);
     require(
         segmentBytes >= 8L * blockBytes
-            && segmentBytes <= LARGEST_SEGMENT_BYTES
+            && segmentBytes <= MAX_SEGMENT_BYTES
             && segmentBytes % blockBytes == 0,
         "segmentBytes must be a multiple of blockBytes, from 8 blocks to 1 GiB, is "
             + segmentBytes);

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Test;
 class CrashTest {
 
   /** The records of one run of a node before its crash. */
-  private static final class Life {
+  private static final class RunUntilCrash {
     private final PowerCutDirectory directory;
     private final List<LogRecord> appended = new ArrayList<>();
     private final List<LogRecord> acknowledged = new ArrayList<>();
@@ -33,12 +33,12 @@ class CrashTest {
     private long boot;
     private boolean ended;
 
-    Life(PowerCutDirectory directory) {
+    RunUntilCrash(PowerCutDirectory directory) {
       this.directory = directory;
     }
 
     /** Runs until the given file operation, counted from now, or to the end. */
-    Life until(int operation) {
+    RunUntilCrash until(int operation) {
       int[] left = {operation};
       directory.fault(
           name -> {
@@ -110,12 +110,12 @@ class CrashTest {
   void losesNothingAcknowledgedWhereverThePowerFails() {
     boolean ended = false;
     for (int operation = 0; !ended; operation++) {
-      Life life = new Life(new PowerCutDirectory()).until(operation);
+      RunUntilCrash life = new RunUntilCrash(new PowerCutDirectory()).until(operation);
       ended = life.ended;
       for (Survival survival : survivals(operation)) {
         PowerCutDirectory after = life.directory.afterCrash(survival);
 
-        Life next = new Life(after).until(Integer.MAX_VALUE);
+        RunUntilCrash next = new RunUntilCrash(after).until(Integer.MAX_VALUE);
 
         assertContinues(life, next);
       }
@@ -126,14 +126,15 @@ class CrashTest {
   void losesNothingAcknowledgedWhenThePowerFailsAgainDuringRecovery() {
     boolean ended = false;
     for (int operation = 0; !ended; operation += 3) {
-      Life life = new Life(new PowerCutDirectory()).until(operation);
+      RunUntilCrash life = new RunUntilCrash(new PowerCutDirectory()).until(operation);
       ended = life.ended;
       for (int again = 0; again < 20; again++) {
         List<Survival> survivals = survivals(operation + again);
         Survival first = survivals.get(again % survivals.size());
-        Life second = new Life(life.directory.afterCrash(first)).until(again);
-        Life third =
-            new Life(second.directory.afterCrash(survivals.get((again + 3) % survivals.size())))
+        RunUntilCrash second = new RunUntilCrash(life.directory.afterCrash(first)).until(again);
+        RunUntilCrash third =
+            new RunUntilCrash(
+                    second.directory.afterCrash(survivals.get((again + 3) % survivals.size())))
                 .until(Integer.MAX_VALUE);
 
         List<LogRecord> owed = new ArrayList<>(life.acknowledged);
@@ -153,12 +154,12 @@ class CrashTest {
     boolean ended = false;
     for (int operation = 0; !ended; operation++) {
       for (int again = 16; again < 40; again += 4) {
-        Life killed = new Life(new PowerCutDirectory()).until(operation);
+        RunUntilCrash killed = new RunUntilCrash(new PowerCutDirectory()).until(operation);
         ended = killed.ended;
         killed.directory.killProcess();
-        Life second = new Life(killed.directory).until(again);
+        RunUntilCrash second = new RunUntilCrash(killed.directory).until(again);
         PowerCutDirectory after = second.directory.afterCrash(PowerCutDirectory.NOTHING);
-        Life third = new Life(after).until(Integer.MAX_VALUE);
+        RunUntilCrash third = new RunUntilCrash(after).until(Integer.MAX_VALUE);
 
         List<LogRecord> owed = new ArrayList<>(killed.acknowledged);
         if (second.boot > 0) {
@@ -178,7 +179,7 @@ class CrashTest {
     PowerCutDirectory directory = new PowerCutDirectory();
     long boot = 0;
     for (int round = 0; round < 200; round++) {
-      Life life = new Life(directory).until(random.nextInt(90));
+      RunUntilCrash life = new RunUntilCrash(directory).until(random.nextInt(90));
 
       if (life.boot > 0) {
         assertThat(life.boot).isGreaterThan(boot);
@@ -197,7 +198,7 @@ class CrashTest {
     return all.size() >= first.size() && all.subList(0, first.size()).equals(first);
   }
 
-  private static void assertContinues(Life life, Life next) {
+  private static void assertContinues(RunUntilCrash life, RunUntilCrash next) {
     int acknowledged = life.acknowledged.size();
     assertThat(next.ended).isTrue();
     assertThat(next.boot).isGreaterThan(life.boot);

@@ -15,14 +15,14 @@ import java.util.concurrent.ConcurrentHashMap;
  */
 final class BackupTransfers implements AutoCloseable {
 
-  private static final long PATIENCE_NANOS = Duration.ofMinutes(1).toNanos();
+  private static final long MAX_WAIT_NANOS = Duration.ofMinutes(1).toNanos();
   private static final int BUFFER_BYTES = 1 << 16;
 
-  private final Set<Transfer> running = ConcurrentHashMap.newKeySet();
+  private final Set<BackupThread> running = ConcurrentHashMap.newKeySet();
 
   /** Starts to send a backup. Closes the backup and the exchange at the end. */
   void send(InputStream backup, HttpExchange exchange) {
-    Transfer transfer = new Transfer(backup, exchange);
+    BackupThread transfer = new BackupThread(backup, exchange);
     running.add(transfer);
     transfer.start();
   }
@@ -31,21 +31,21 @@ final class BackupTransfers implements AutoCloseable {
   void look() {
     long now = System.nanoTime();
     running.stream()
-        .filter(it -> now - it.lastNanos > PATIENCE_NANOS)
-        .forEach(Transfer::interrupt); // closes the connection
+        .filter(it -> now - it.lastNanos > MAX_WAIT_NANOS)
+        .forEach(BackupThread::interrupt); // closes the connection
   }
 
   @Override
   public void close() {
-    running.forEach(Transfer::interrupt);
+    running.forEach(BackupThread::interrupt);
   }
 
-  private final class Transfer extends Thread {
+  private final class BackupThread extends Thread {
     private final InputStream backup;
     private final HttpExchange exchange;
     private volatile long lastNanos = System.nanoTime();
 
-    Transfer(InputStream backup, HttpExchange exchange) {
+    BackupThread(InputStream backup, HttpExchange exchange) {
       super("paxos-operations-backup");
       this.backup = backup;
       this.exchange = exchange;

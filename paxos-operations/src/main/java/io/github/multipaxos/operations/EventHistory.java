@@ -18,7 +18,7 @@ final class EventHistory implements NodeListener {
   private static final int LIMIT = 50;
 
   private final InstantSource clock;
-  private final Deque<Entry> entries = new ArrayDeque<>();
+  private final Deque<TimedEvent> entries = new ArrayDeque<>();
   private long elections;
   private long leaderChanges;
 
@@ -29,14 +29,14 @@ final class EventHistory implements NodeListener {
    * @param text what happened
    * @param count how many times in a row
    */
-  record Entry(Instant time, String text, int count) {}
+  record TimedEvent(Instant time, String text, int count) {}
 
   EventHistory(InstantSource clock) {
     this.clock = clock;
   }
 
   @Override
-  public synchronized void happened(NodeEvent event) {
+  public synchronized void onEvent(NodeEvent event) {
     if (isCandidate(event)) {
       elections++;
     } else if (event instanceof NodeEvent.LeaderChanged changed && changed.leader().isPresent()) {
@@ -46,7 +46,7 @@ final class EventHistory implements NodeListener {
   }
 
   private void add(String text) {
-    Entry last = entries.peekLast();
+    TimedEvent last = entries.peekLast();
     int count = 1;
     if (last != null && last.text().equals(text)) {
       entries.removeLast();
@@ -54,7 +54,7 @@ final class EventHistory implements NodeListener {
     } else if (entries.size() == LIMIT) {
       entries.removeFirst();
     }
-    entries.addLast(new Entry(clock.instant(), text, count));
+    entries.addLast(new TimedEvent(clock.instant(), text, count));
   }
 
   /** Returns the text of an event; empty if another event says the same. */
@@ -80,8 +80,8 @@ final class EventHistory implements NodeListener {
   }
 
   /** Returns the last events, the newest first. */
-  synchronized List<Entry> newestFirst() {
-    List<Entry> all = new ArrayList<>(entries);
+  synchronized List<TimedEvent> newestFirst() {
+    List<TimedEvent> all = new ArrayList<>(entries);
     Collections.reverse(all);
     return all;
   }

@@ -125,7 +125,7 @@ public final class NodeMetrics implements AutoCloseable {
   }
 
   private void onEvent(NodeEvent event) {
-    history.happened(event);
+    history.onEvent(event);
     addPeers(); // the members may have changed
   }
 

@@ -70,12 +70,12 @@ final class OperatorRequests {
       return;
     }
     begin(path, words)
-        .handle((done, failure) -> failure == null ? new Outcome(200, done) : failed(failure))
+        .handle((done, failure) -> failure == null ? new HttpResult(200, done) : failed(failure))
         .thenAccept(outcome -> answerLater(exchange, outcome));
   }
 
   /** The result of a request: an HTTP status and a message. */
-  private record Outcome(int code, String text) {}
+  private record HttpResult(int code, String text) {}
 
   private Optional<HttpAnswer> refusal(HttpExchange exchange) {
     Headers request = exchange.getRequestHeaders();
@@ -135,7 +135,7 @@ final class OperatorRequests {
     return node.transferLeadership(target).thenApply(done -> "node " + target + " leads");
   }
 
-  private static Outcome failed(Throwable failure) {
+  private static HttpResult failed(Throwable failure) {
     Throwable cause =
         failure instanceof CompletionException && failure.getCause() != null
             ? failure.getCause()
@@ -144,11 +144,11 @@ final class OperatorRequests {
         cause instanceof IllegalArgumentException
             ? 400
             : cause instanceof OutcomeUnknownException ? 504 : 409;
-    return new Outcome(code, cause.getMessage() == null ? cause.toString() : cause.getMessage());
+    return new HttpResult(code, cause.getMessage() == null ? cause.toString() : cause.getMessage());
   }
 
   /** Answers on a thread of the server: those of the node must not wait for a client. */
-  private void answerLater(HttpExchange exchange, Outcome outcome) {
+  private void answerLater(HttpExchange exchange, HttpResult outcome) {
     boolean isJson = HttpAnswer.wantsJson(exchange);
     HttpAnswer answer =
         isJson

@@ -27,7 +27,8 @@ final class RequestThreads implements Executor, AutoCloseable {
   private final Duration limit;
   private final ThreadPoolExecutor workers;
   private final ScheduledThreadPoolExecutor timer;
-  private final Set<Request> running = new LinkedHashSet<>(); // the oldest first; guarded by itself
+  private final Set<RequestTask> running =
+      new LinkedHashSet<>(); // the oldest first; guarded by itself
 
   /**
    * Creates the threads.
@@ -58,7 +59,7 @@ final class RequestThreads implements Executor, AutoCloseable {
   /** Runs a request. Rejects it if too many others wait, which closes its connection. */
   @Override
   public void execute(Runnable request) {
-    workers.execute(new Request(request));
+    workers.execute(new RequestTask(request));
     makeRoom();
   }
 
@@ -77,7 +78,7 @@ final class RequestThreads implements Executor, AutoCloseable {
       return;
     }
     long now = System.nanoTime();
-    for (Request oldest : oldest(waiting)) {
+    for (RequestTask oldest : oldest(waiting)) {
       long left = oldest.beganNanos + SHARED_NANOS - now;
       if (left > 0) {
         timer.schedule(this::makeRoom, left, TimeUnit.NANOSECONDS);
@@ -87,7 +88,7 @@ final class RequestThreads implements Executor, AutoCloseable {
     }
   }
 
-  private List<Request> oldest(int count) {
+  private List<RequestTask> oldest(int count) {
     synchronized (running) {
       return running.stream().limit(count).toList();
     }
@@ -100,12 +101,12 @@ final class RequestThreads implements Executor, AutoCloseable {
   }
 
   /** A request, which can be interrupted while it runs. */
-  private final class Request implements Runnable {
+  private final class RequestTask implements Runnable {
     private final Runnable task;
     private @Nullable Thread thread; // null while it does not run
     private volatile long beganNanos;
 
-    Request(Runnable task) {
+    RequestTask(Runnable task) {
       this.task = task;
     }
 

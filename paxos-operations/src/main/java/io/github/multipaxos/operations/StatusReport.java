@@ -151,7 +151,7 @@ final class StatusReport {
     return disk;
   }
 
-  private static Map<String, Object> event(EventHistory.Entry entry) {
+  private static Map<String, Object> event(EventHistory.TimedEvent entry) {
     Map<String, Object> event = new LinkedHashMap<>();
     event.put("time", entry.time().toString());
     event.put("text", entry.text());

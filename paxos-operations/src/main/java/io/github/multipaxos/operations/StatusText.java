@@ -23,7 +23,7 @@ final class StatusText {
 
   private StatusText() {}
 
-  static String of(NodeStatus status, List<EventHistory.Entry> newestFirst) {
+  static String of(NodeStatus status, List<EventHistory.TimedEvent> newestFirst) {
     NodeHealth health = status.health();
     StringBuilder text = new StringBuilder();
     add(
@@ -57,7 +57,7 @@ final class StatusText {
     add(text, "the cluster uses %s\n", MembersText.versions(status.members()));
     status.certificateValidity().ifPresent(it -> add(text, "certificate: %s\n", validity(it)));
     text.append(newestFirst.isEmpty() ? "" : "\nlast events (UTC):\n");
-    for (EventHistory.Entry event : newestFirst.stream().limit(EVENTS).toList()) {
+    for (EventHistory.TimedEvent event : newestFirst.stream().limit(EVENTS).toList()) {
       String times = event.count() > 1 ? " (" + event.count() + " times)" : "";
       add(text, "%s  %s%s\n", TIME.format(event.time()), event.text(), times);
     }

@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Test;
 /** Causes each event of a node in the JDK Flight Recorder. */
 class FlightRecorderTest {
 
-  private static final Duration PATIENCE = Duration.ofSeconds(60);
+  private static final Duration MAX_WAIT = Duration.ofSeconds(60);
   private static final String PREFIX = "io.github.multipaxos.";
 
   private final Map<String, RecordedEvent> seen = new ConcurrentHashMap<>();
@@ -49,7 +49,7 @@ class FlightRecorderTest {
   }
 
   private RecordedEvent awaitEvent(String name) {
-    Awaitility.await(name).atMost(PATIENCE).until(() -> seen.containsKey(PREFIX + name));
+    Awaitility.await(name).atMost(MAX_WAIT).until(() -> seen.containsKey(PREFIX + name));
     return seen.get(PREFIX + name);
   }
 
@@ -81,7 +81,7 @@ class FlightRecorderTest {
     try (MemoryCluster<Total, Long, Long> cluster = Total.cluster(1)) {
       cluster.node(1).close();
 
-      assertThat(cluster.node(1).propose(7L)).failsWithin(PATIENCE);
+      assertThat(cluster.node(1).propose(7L)).failsWithin(MAX_WAIT);
 
       assertThat(awaitEvent("Proposal").getString("outcome")).isEqualTo("rejected: stopped");
     }

@@ -31,7 +31,7 @@ import org.junit.jupiter.api.Test;
 /** Causes what each metric shows, and sees it move. */
 class NodeMetricsTest {
 
-  private static final Duration PATIENCE = Duration.ofSeconds(60);
+  private static final Duration MAX_WAIT = Duration.ofSeconds(60);
 
   private final SimpleMeterRegistry registry = new SimpleMeterRegistry();
 
@@ -42,7 +42,7 @@ class NodeMetricsTest {
   }
 
   private void awaitValue(double expected, String name, String... tags) {
-    await(name).atMost(PATIENCE).until(() -> value(name, tags) == expected);
+    await(name).atMost(MAX_WAIT).until(() -> value(name, tags) == expected);
   }
 
   private static PaxosNode<Long, Long> leaderOf(MemoryCluster<Total, Long, Long> cluster) {
@@ -95,7 +95,7 @@ class NodeMetricsTest {
       awaitValue(0, "paxos.peer.connected", "peer", "3");
       awaitValue(-1, "paxos.voters.spare");
       awaitValue(0, "paxos.ready");
-      await().atMost(PATIENCE).until(() -> value("paxos.elections") > 0);
+      await().atMost(MAX_WAIT).until(() -> value("paxos.elections") > 0);
       assertThat(value("paxos.live")).isEqualTo(1);
 
       CompletableFuture<Long> waiting = cluster.node(1).propose(7L);
@@ -105,7 +105,7 @@ class NodeMetricsTest {
       double leaders = value("paxos.leader.changes");
       cluster.restart(2);
       waiting.join();
-      await().atMost(PATIENCE).until(() -> value("paxos.leader.changes") > leaders);
+      await().atMost(MAX_WAIT).until(() -> value("paxos.leader.changes") > leaders);
 
       cluster.node(1).close();
       assertThat(value("paxos.live")).isZero();
@@ -123,7 +123,7 @@ class NodeMetricsTest {
       CountDownLatch end = new CountDownLatch(1);
       leader.read(Consistency.LOCAL, () -> awaitLatch(end)); // no command is applied meanwhile
       List<CompletableFuture<Long>> waiting = List.of(leader.propose(1L), leader.propose(2L));
-      await().atMost(PATIENCE).until(() -> value("paxos.slots.behind") > 0);
+      await().atMost(MAX_WAIT).until(() -> value("paxos.slots.behind") > 0);
       end.countDown();
       waiting.forEach(CompletableFuture::join);
 
@@ -134,7 +134,7 @@ class NodeMetricsTest {
                   sent.to().equals(NodeId.of(peer))
                       && !(sent.message() instanceof Message.Heartbeat));
       leader.propose(3L).join();
-      await().atMost(PATIENCE).until(() -> value("paxos.peer.behind", "peer", "" + peer) > 0);
+      await().atMost(MAX_WAIT).until(() -> value("paxos.peer.behind", "peer", "" + peer) > 0);
     }
   }
 
@@ -162,7 +162,7 @@ class NodeMetricsTest {
       NodeMetrics.bind(node, registry);
 
       disk.beginShortage("the disk is full");
-      assertThat(node.propose(1L)).failsWithin(PATIENCE);
+      assertThat(node.propose(1L)).failsWithin(MAX_WAIT);
 
       assertThat(value("paxos.storage.short")).isEqualTo(1);
       assertThat(value("paxos.voters.spare")).isEqualTo(-1);
@@ -236,10 +236,10 @@ class NodeMetricsTest {
               });
 
       assertThat(cluster.node(1).read(Consistency.LOCAL, () -> Math.floorDiv(1, 0)))
-          .failsWithin(PATIENCE)
+          .failsWithin(MAX_WAIT)
           .withThrowableThat()
           .withCauseInstanceOf(ArithmeticException.class);
-      assertThat(cluster.node(1).propose(7L)).succeedsWithin(PATIENCE);
+      assertThat(cluster.node(1).propose(7L)).succeedsWithin(MAX_WAIT);
     }
   }
 }

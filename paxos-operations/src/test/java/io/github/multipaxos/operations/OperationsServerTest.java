@@ -27,7 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 class OperationsServerTest {
 
-  private static final Duration PATIENCE = Duration.ofSeconds(60);
+  private static final Duration MAX_WAIT = Duration.ofSeconds(60);
 
   /** Less than the time limit of a request, after which each slow client is gone anyway. */
   private static final Duration PROBE_TIMEOUT = Duration.ofSeconds(5);
@@ -62,11 +62,11 @@ class OperationsServerTest {
   @Test
   void saysWhyAClusterWithTwoDeadMembersDoesNotAnswer() throws Exception {
     try (OperationsServer server = serve()) {
-      await().atMost(PATIENCE).until(() -> get(server, "ready").statusCode() == 200);
+      await().atMost(MAX_WAIT).until(() -> get(server, "ready").statusCode() == 200);
 
       cluster.kill(2);
       cluster.kill(3);
-      await().atMost(PATIENCE).until(() -> get(server, "ready").statusCode() == 503);
+      await().atMost(MAX_WAIT).until(() -> get(server, "ready").statusCode() == 503);
 
       assertThat(get(server, "ready").body())
           .isEqualTo(
@@ -112,13 +112,13 @@ class OperationsServerTest {
     try (OperationsServer server =
         OperationsServer.start(cluster.node(leader), OperationsOptions.onPort(0))) {
       await()
-          .atMost(PATIENCE)
+          .atMost(MAX_WAIT)
           .until(() -> get(server, "status").body().contains("\"upgradeWaitsFor\":[]"));
 
       cluster.kill(killed);
 
       await()
-          .atMost(PATIENCE)
+          .atMost(MAX_WAIT)
           .until(
               () -> get(server, "status").body().contains("\"upgradeWaitsFor\":[" + killed + "]"));
       assertThat(get(server, "status").body())
@@ -134,7 +134,7 @@ class OperationsServerTest {
     try (OperationsServer server = serve()) {
       cluster.node(1).propose(7L).join();
       cluster.kill(3);
-      await().atMost(PATIENCE).until(() -> get(server, "status.txt").body().contains("node 3 is"));
+      await().atMost(MAX_WAIT).until(() -> get(server, "status.txt").body().contains("node 3 is"));
 
       assertThat(get(server, "status.txt").body())
           .startsWith("node 1 of cluster memory is ")
@@ -216,7 +216,7 @@ class OperationsServerTest {
 
   private static Socket send(OperationsServer server, String request) throws IOException {
     Socket socket = new Socket("127.0.0.1", server.page().getPort());
-    socket.setSoTimeout((int) PATIENCE.toMillis());
+    socket.setSoTimeout((int) MAX_WAIT.toMillis());
     socket.getOutputStream().write(request.getBytes(StandardCharsets.US_ASCII));
     return socket;
   }
@@ -234,7 +234,7 @@ class OperationsServerTest {
         slow.add(send(server, "GET /live HTTP/1.1\r\n"));
         if (i % 30 == 29) { // while some of them hold all threads
           long began = System.nanoTime();
-          await().atMost(PATIENCE).until(() -> isLive(server));
+          await().atMost(MAX_WAIT).until(() -> isLive(server));
           assertThat(Duration.ofNanos(System.nanoTime() - began)).isLessThan(PROBE_TIMEOUT);
         }
       }

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** The status page in a real browser. Skipped on a machine without Chromium. */
 class StatusPageTest {
 
-  private static final Duration PATIENCE = Duration.ofSeconds(60);
+  private static final Duration MAX_WAIT = Duration.ofSeconds(60);
 
   @Test
   void showsWhatHappensToTheCluster(@TempDir Path profile) throws Exception {
@@ -57,7 +57,7 @@ class StatusPageTest {
       browser.open(server.page(), 375, 812, true);
 
       await()
-          .atMost(PATIENCE)
+          .atMost(MAX_WAIT)
           .untilAsserted(
               () -> {
                 assertThat(textOf(browser, "reasons")).contains("belongs to cluster 'store'");
@@ -69,7 +69,7 @@ class StatusPageTest {
   }
 
   private static void awaitText(Browser browser, String id, String text) {
-    await().atMost(PATIENCE).until(() -> textOf(browser, id).equals(text));
+    await().atMost(MAX_WAIT).until(() -> textOf(browser, id).equals(text));
   }
 
   private static String textOf(Browser browser, String id) {

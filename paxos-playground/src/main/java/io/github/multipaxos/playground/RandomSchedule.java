@@ -60,7 +60,7 @@ final class RandomSchedule {
     return onNode(node, view.nodes().get(next(view.nodes().size())));
   }
 
-  private String onMessage(ClusterView.Packet message) {
+  private String onMessage(ClusterView.PacketView message) {
     if (message.isHeld()) {
       return "release " + message.selection();
     }

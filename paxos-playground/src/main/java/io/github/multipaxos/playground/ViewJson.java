@@ -37,7 +37,7 @@ final class ViewJson {
         member("entries", array(node.entries(), ViewJson::entry)));
   }
 
-  private static String entry(ClusterView.Entry entry) {
+  private static String entry(ClusterView.SlotView entry) {
     return object(
         member("slot", entry.slot()),
         member("ballot", text(entry.ballot())),
@@ -45,7 +45,7 @@ final class ViewJson {
         member("isDurable", entry.isDurable()));
   }
 
-  private static String packet(ClusterView.Packet packet) {
+  private static String packet(ClusterView.PacketView packet) {
     return object(
         member("from", packet.from()),
         member("to", packet.to()),

@@ -9,11 +9,11 @@ import io.github.multipaxos.protocol.Effects;
 import io.github.multipaxos.protocol.Event;
 import io.github.multipaxos.protocol.LeaseTerms;
 import io.github.multipaxos.protocol.LogWrite;
+import io.github.multipaxos.protocol.ProtocolConfig;
+import io.github.multipaxos.protocol.ProtocolCore;
+import io.github.multipaxos.protocol.ProtocolLimits;
+import io.github.multipaxos.protocol.ProtocolTiming;
 import io.github.multipaxos.protocol.RecoveredState;
-import io.github.multipaxos.protocol.Replica;
-import io.github.multipaxos.protocol.ReplicaConfig;
-import io.github.multipaxos.protocol.ReplicaLimits;
-import io.github.multipaxos.protocol.ReplicaTiming;
 import io.github.multipaxos.protocol.StorageTask;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -60,13 +60,13 @@ final class ReplicaTrio {
     }
   }
 
-  private static ReplicaConfig config(NodeId id, Membership membership, long seed) {
-    return new ReplicaConfig(
+  private static ProtocolConfig config(NodeId id, Membership membership, long seed) {
+    return new ProtocolConfig(
         id,
         1,
         membership,
-        new ReplicaTiming(5, ELECTION_TICKS, 15, LeaseTerms.OFF),
-        new ReplicaLimits(256, 8 << 20, 256 << 10, 64 << 20, 1 << 20),
+        new ProtocolTiming(5, ELECTION_TICKS, 15, LeaseTerms.OFF),
+        new ProtocolLimits(256, 8 << 20, 256 << 10, 64 << 20, 1 << 20),
         seed);
   }
 
@@ -84,16 +84,16 @@ final class ReplicaTrio {
   int propose(List<Event> proposals) {
     leader.chosen = 0;
     run(leader, proposals);
-    if (leader.replica.chosenThrough() - snapshotSlot >= SNAPSHOT_SLOTS) {
+    if (leader.core.chosenThrough() - snapshotSlot >= SNAPSHOT_SLOTS) {
       snapshot();
     }
     return leader.chosen;
   }
 
   private void snapshot() {
-    snapshotSlot = leader.replica.chosenThrough();
+    snapshotSlot = leader.core.chosenThrough();
     for (Node node : nodes.values()) {
-      long slot = Math.min(snapshotSlot, node.replica.chosenThrough());
+      long slot = Math.min(snapshotSlot, node.core.chosenThrough());
       run(node, List.of(new Event.SnapshotTaken(slot, slot)));
     }
   }
@@ -114,19 +114,19 @@ final class ReplicaTrio {
   private final class Node implements EffectHandler {
 
     private final NodeId id;
-    private final Replica replica;
+    private final ProtocolCore core;
     private final EffectDispatcher dispatcher;
     private int chosen;
 
-    Node(ReplicaConfig config) {
+    Node(ProtocolConfig config) {
       RecoveredState empty = new RecoveredState();
       this.id = config.self();
-      this.replica = new Replica(config, empty);
-      this.dispatcher = new EffectDispatcher(id, replica, empty, this);
+      this.core = new ProtocolCore(config, empty);
+      this.dispatcher = new EffectDispatcher(id, core, empty, this);
     }
 
     void step(List<Event> events) {
-      dispatcher.dispatch(replica.step(events), tick);
+      dispatcher.dispatch(core.step(events), tick);
     }
 
     @Override
@@ -156,7 +156,7 @@ final class ReplicaTrio {
     public void perform(StorageTask task) {}
 
     @Override
-    public void settle(Effects effects) {}
+    public void reportFailures(Effects effects) {}
 
     @Override
     public void readBack(Effects.ReadBack request) {}

@@ -22,7 +22,7 @@ final class ReplicateOptions {
       description =
           "The systems, in the order in which they are measured: ${COMPLETION-CANDIDATES}. A build"
               + " with -Ppeers supports more. Default: ${DEFAULT-VALUE}.",
-      completionCandidates = Names.class)
+      completionCandidates = SystemNames.class)
   private List<String> systems = List.of();
 
   @Option(
@@ -193,7 +193,7 @@ final class ReplicateOptions {
   }
 
   /** The names of the systems that this build supports. */
-  static final class Names implements Iterable<String> {
+  static final class SystemNames implements Iterable<String> {
     @Override
     public java.util.Iterator<String> iterator() {
       return Systems.all().keySet().iterator();

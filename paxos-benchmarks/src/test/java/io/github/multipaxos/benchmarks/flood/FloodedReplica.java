@@ -23,7 +23,7 @@ import java.util.BitSet;
  */
 public final class FloodedReplica {
 
-  private static final Duration PATIENCE = Duration.ofSeconds(15);
+  private static final Duration TIMEOUT = Duration.ofSeconds(15);
 
   private final PaxosNode<byte[], Long> node;
   private final NumberedCommands machine;
@@ -56,7 +56,7 @@ public final class FloodedReplica {
   /** Uses a long timeout for slow machines and few snapshots to reduce disk usage. */
   private static PaxosConfig config() {
     return PaxosConfig.builder()
-        .operationTimeout(PATIENCE)
+        .operationTimeout(TIMEOUT)
         .closeTimeout(Duration.ZERO)
         .snapshotBytes(64L << 20)
         .build();
@@ -90,7 +90,7 @@ public final class FloodedReplica {
   private Line flood(Line asked) {
     Flood flood = new Flood(node, asked.count("first"), asked.count("bytes"));
     flood.run(asked.count("commands"), Duration.ofMillis(asked.number("millis")).toNanos());
-    int unanswered = flood.await(PATIENCE.plusSeconds(5).toNanos());
+    int unanswered = flood.await(TIMEOUT.plusSeconds(5).toNanos());
     BitSet applied = node.read(Consistency.LINEARIZABLE, machine::applied).join();
     BitSet lost = flood.acknowledged();
     lost.andNot(applied);

@@ -26,7 +26,7 @@ class LimitReplicaTest {
   private static final long ALL_BYTES = (long) OPERATIONS * (Integer.BYTES + PAYLOAD_BYTES);
   private static final int STEPS = 32;
   private static final int STEP_BYTES = (int) (ALL_BYTES / STEPS);
-  private static final int PATIENCE_MILLIS = 30_000;
+  private static final int MAX_WAIT_MILLIS = 30_000;
 
   @TempDir private Path directory;
 
@@ -71,7 +71,7 @@ class LimitReplicaTest {
 
   /** Reads the given number of bytes or fails. */
   private static void receive(Socket from, int bytes) throws IOException {
-    from.setSoTimeout(PATIENCE_MILLIS);
+    from.setSoTimeout(MAX_WAIT_MILLIS);
     assertThat(from.getInputStream().readNBytes(bytes)).hasSize(bytes);
   }
 

@@ -22,12 +22,12 @@ import org.jspecify.annotations.Nullable;
 final class CommandRetry<C, R> {
 
   private static final long PAUSE_NANOS = 20_000_000;
-  private static final long SHORTEST_NANOS = 50_000_000;
+  private static final long MIN_ATTEMPT_NANOS = 50_000_000;
 
   /**
    * The maximum timeout. A longer one could overflow a {@code long} when converted to nanoseconds.
    */
-  private static final Duration LONGEST = Duration.ofDays(365);
+  private static final Duration MAX_TIMEOUT = Duration.ofDays(365);
 
   private final ClusterClient<C, R> cluster;
   private final RetryTimer timer;
@@ -46,7 +46,7 @@ final class CommandRetry<C, R> {
     this.timer = timer;
     this.command = command;
     this.deadlineNanos =
-        timer.nanos() + (timeout.compareTo(LONGEST) < 0 ? timeout : LONGEST).toNanos();
+        timer.nanos() + (timeout.compareTo(MAX_TIMEOUT) < 0 ? timeout : MAX_TIMEOUT).toNanos();
     this.mayBeApplied = mayBeApplied;
   }
 
@@ -97,7 +97,7 @@ final class CommandRetry<C, R> {
    */
   private Duration timeout() {
     long left = deadlineNanos - timer.nanos();
-    return Duration.ofNanos(Math.max(Math.min(left, SHORTEST_NANOS), left / 2));
+    return Duration.ofNanos(Math.max(Math.min(left, MIN_ATTEMPT_NANOS), left / 2));
   }
 
   private static @Nullable Throwable unwrap(@Nullable Throwable failure) {
@@ -109,15 +109,15 @@ final class CommandRetry<C, R> {
   private void complete(@Nullable SessionReply<R> reply, @Nullable Throwable failure) {
     if (failure instanceof OutcomeUnknownException unknown) {
       mayBeApplied = true;
-      again(
+      retryOrFail(
           unknown,
           unknown.reason() == OutcomeUnknownException.Reason.STOPPED && !cluster.hasOtherNodes());
     } else if (failure instanceof RejectedException rejected) {
-      again(rejected, isFinal(rejected.reason()));
+      retryOrFail(rejected, isFinal(rejected.reason()));
     } else if (failure != null) {
       outcome.completeExceptionally(failure);
-    } else if (reply instanceof SessionReply.Rejected<R> refused && isForNow(refused.reason())) {
-      again(
+    } else if (reply instanceof SessionReply.Rejected<R> refused && isTransient(refused.reason())) {
+      retryOrFail(
           new RejectedException(
               RejectedException.Reason.OVERLOADED,
               refused.reason() == RejectionCause.TOO_MANY_SESSIONS
@@ -138,14 +138,14 @@ final class CommandRetry<C, R> {
     };
   }
 
-  private static boolean isForNow(RejectionCause reason) {
+  private static boolean isTransient(RejectionCause reason) {
     return reason == RejectionCause.TOO_MANY_IN_FLIGHT
         || reason == RejectionCause.TOO_MANY_SESSIONS;
   }
 
-  private void again(PaxosException failure, boolean isFinal) {
+  private void retryOrFail(PaxosException failure, boolean isFinal) {
     if (isFinal || deadlineNanos - timer.nanos() <= PAUSE_NANOS) {
-      outcome.completeExceptionally(known(failure));
+      outcome.completeExceptionally(overallFailure(failure));
     } else {
       timer.after(PAUSE_NANOS, this::attempt);
     }
@@ -155,7 +155,7 @@ final class CommandRetry<C, R> {
    * Returns the exception for all attempts together: if an earlier attempt may have been applied,
    * the outcome is unknown.
    */
-  private PaxosException known(PaxosException last) {
+  private PaxosException overallFailure(PaxosException last) {
     return mayBeApplied && last instanceof RejectedException
         ? new OutcomeUnknownException(
             OutcomeUnknownException.Reason.DEADLINE,

@@ -277,7 +277,7 @@ class SessionTest {
     assertThat(tally.applied()).isEqualTo(1);
   }
 
-  /** The first of four commands blocks the window of three until it is complete. */
+  /** With an in-flight limit of three, the fourth command waits until the first is complete. */
   @Test
   void waitsForTheWindow() {
     Session<String, String> session = open();

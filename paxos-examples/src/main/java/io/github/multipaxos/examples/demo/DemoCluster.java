@@ -27,11 +27,11 @@ final class DemoCluster implements AutoCloseable {
 
   private final Members members;
   private final Path directory;
-  private final SortedMap<NodeId, Running> up = new TreeMap<>();
+  private final SortedMap<NodeId, DemoNode> up = new TreeMap<>();
 
   private final SortedMap<NodeId, URI> pages = new TreeMap<>();
 
-  private record Running(KvNode node, KillSwitch killSwitch, OperationsServer status) {}
+  private record DemoNode(KvNode node, KillSwitch killSwitch, OperationsServer status) {}
 
   DemoCluster(Members members, Path directory) {
     this.members = members;
@@ -52,7 +52,7 @@ final class DemoCluster implements AutoCloseable {
     OperationsOptions options = OperationsOptions.onPort(before == null ? 0 : before.getPort());
     OperationsServer status = node.serveStatus(options.withData(data));
     pages.put(id, status.page());
-    up.put(id, new Running(node, killSwitch, status));
+    up.put(id, new DemoNode(node, killSwitch, status));
     return node;
   }
 
@@ -63,7 +63,7 @@ final class DemoCluster implements AutoCloseable {
 
   /** Simulates a crash of a node: it sends no last message and transfers no leadership. */
   void kill(NodeId id) throws IOException {
-    Running victim = up.remove(id);
+    DemoNode victim = up.remove(id);
     victim.status().close();
     victim.killSwitch().kill();
     victim.node().close(); // stops its threads and fails pending calls; nothing is sent or written
@@ -83,7 +83,7 @@ final class DemoCluster implements AutoCloseable {
 
   @Override
   public void close() {
-    for (Running running : up.values()) {
+    for (DemoNode running : up.values()) {
       running.node().close();
       running.status().close();
     }

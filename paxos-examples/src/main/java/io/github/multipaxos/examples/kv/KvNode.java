@@ -161,10 +161,10 @@ public final class KvNode implements KvStore, AutoCloseable {
   }
 
   @Override
-  public CompletableFuture<Report> report() {
+  public CompletableFuture<ReplicaReport> report() {
     return summary()
         .exceptionally(failure -> noKeys(failure))
-        .thenApply(summary -> new Report(node.status(), members, summary));
+        .thenApply(summary -> new ReplicaReport(node.status(), members, summary));
   }
 
   /** Returns the summary of a witness, which can report its status but has no state. */

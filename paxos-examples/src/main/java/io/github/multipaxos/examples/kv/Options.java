@@ -124,7 +124,7 @@ final class Options {
       names = "--durability",
       defaultValue = "fsync",
       paramLabel = "MODE",
-      converter = DurabilityConverter.class,
+      converter = DurabilityOption.class,
       description =
           "fsync, or unsafe-no-sync, which may lose acknowledged writes in a power failure."
               + " Default: ${DEFAULT-VALUE}.")
@@ -313,7 +313,7 @@ final class Options {
   }
 
   /** Parses the values of {@code --durability}. */
-  static final class DurabilityConverter implements ITypeConverter<Durability> {
+  static final class DurabilityOption implements ITypeConverter<Durability> {
     @Override
     public Durability convert(String text) {
       return switch (text) {

@@ -38,7 +38,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 class ManifestIT {
 
-  private static final Duration PATIENCE = Duration.ofSeconds(90);
+  private static final Duration MAX_WAIT = Duration.ofSeconds(90);
   private static final Path DOCS = Path.of("..", "docs");
   private static final Pattern POD = Pattern.compile("(?m)^  (kv-\\d): (--.*)$");
   private static final Pattern ARGUMENTS = Pattern.compile("args:\\n((?: +- .*\\n)+)");
@@ -141,7 +141,7 @@ class ManifestIT {
 
   private int awaitPage(String pod) {
     await("pod " + pod)
-        .atMost(PATIENCE)
+        .atMost(MAX_WAIT)
         .untilAsserted(
             () -> assertThat(Files.readString(directory.resolve(pod))).containsPattern(PAGE));
     try {
@@ -167,7 +167,7 @@ class ManifestIT {
       for (String probe : probes) {
         URI uri = URI.create("https://127.0.0.1:" + port + probe);
         await(pod.group(1) + probe)
-            .atMost(PATIENCE)
+            .atMost(MAX_WAIT)
             .untilAsserted(() -> assertThat(get(kubelet, uri).statusCode()).isEqualTo(200));
       }
     }

@@ -38,7 +38,7 @@ class JedisTest {
   private static final ProtocolCommand SESSION =
       () -> "SESSION".getBytes(StandardCharsets.US_ASCII);
   private static final ProtocolCommand READ = () -> "READ".getBytes(StandardCharsets.US_ASCII);
-  private static final Duration PATIENCE = Duration.ofSeconds(30);
+  private static final Duration MAX_WAIT = Duration.ofSeconds(30);
 
   @TempDir private static Path directory;
 
@@ -197,7 +197,7 @@ class JedisTest {
       jedis.set("brief", "1", SetParams.setParams().px(150));
       assertThat(jedis.get("brief")).isEqualTo("1");
 
-      Awaitility.await().atMost(PATIENCE).until(() -> jedis.get("brief") == null);
+      Awaitility.await().atMost(MAX_WAIT).until(() -> jedis.get("brief") == null);
 
       assertThat(jedis.pttl("brief")).isEqualTo(-2);
     }
@@ -210,7 +210,7 @@ class JedisTest {
     }
 
     Awaitility.await()
-        .atMost(PATIENCE)
+        .atMost(MAX_WAIT)
         .untilAsserted(
             () -> {
               List<Map<String, String>> infos = Stream.of(1, 2, 3).map(cluster::info).toList();

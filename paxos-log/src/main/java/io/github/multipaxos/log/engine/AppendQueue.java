@@ -10,7 +10,7 @@ import java.util.List;
 final class AppendQueue {
 
   private final long budgetBytes;
-  private final Deque<Append> waiting = new ArrayDeque<>();
+  private final Deque<QueuedAppend> waiting = new ArrayDeque<>();
   private long heldBytes; // total size of queued and in-flight appends
   private boolean closed;
 
@@ -25,7 +25,7 @@ final class AppendQueue {
    * @param bytes the approximate size of the records
    * @param whenDurable the callback to run when the records are durable
    */
-  record Append(List<LogRecord> records, long bytes, Runnable whenDurable) {}
+  record QueuedAppend(List<LogRecord> records, long bytes, Runnable whenDurable) {}
 
   /**
    * Adds an append to the end of the queue. Blocks while the budget is exhausted; an append larger
@@ -42,7 +42,7 @@ final class AppendQueue {
       return false;
     }
     heldBytes += bytes;
-    waiting.add(new Append(records, bytes, whenDurable));
+    waiting.add(new QueuedAppend(records, bytes, whenDurable));
     return true;
   }
 
@@ -65,11 +65,11 @@ final class AppendQueue {
    * Removes and returns the oldest appends, until their total size exceeds {@code bytes} or the
    * queue is empty.
    */
-  synchronized List<Append> take(long bytes) {
-    List<Append> taken = new ArrayList<>(waiting.size());
+  synchronized List<QueuedAppend> take(long bytes) {
+    List<QueuedAppend> taken = new ArrayList<>(waiting.size());
     long takenBytes = 0;
     while (!waiting.isEmpty() && takenBytes <= bytes) {
-      Append append = waiting.remove();
+      QueuedAppend append = waiting.remove();
       takenBytes += append.bytes();
       taken.add(append);
     }

@@ -137,13 +137,13 @@ final class DedicatedThreadScheduler implements LogScheduler {
   }
 
   private boolean tryWrite(Work current) {
-    if (!budget.isLeft() || !writing.tryLock()) {
+    if (!budget.isAvailable() || !writing.tryLock()) {
       return false;
     }
     try {
-      long began = budget.began();
+      long began = budget.begin();
       current.writePending();
-      budget.ended(began);
+      budget.end(began);
     } finally {
       writing.unlock();
     }

@@ -3,7 +3,7 @@ package io.github.multipaxos.log.engine;
 import io.github.multipaxos.log.Durability;
 import io.github.multipaxos.log.FileLogOptions;
 import io.github.multipaxos.log.LogScheduler;
-import io.github.multipaxos.log.engine.AppendQueue.Append;
+import io.github.multipaxos.log.engine.AppendQueue.QueuedAppend;
 import io.github.multipaxos.log.frame.BatchEncoder;
 import io.github.multipaxos.log.segment.SegmentOffset;
 import io.github.multipaxos.log.segment.SlotIndex;
@@ -49,7 +49,7 @@ final class GroupCommit implements LogScheduler.Work {
   private volatile SyncListener syncListener = new SyncListener() {};
   private boolean isFenced = true;
   private boolean isWriting;
-  private volatile List<Append> stalled = List.of();
+  private volatile List<QueuedAppend> stalled = List.of();
   private boolean hasFailed;
 
   GroupCommit(
@@ -74,7 +74,7 @@ final class GroupCommit implements LogScheduler.Work {
     if (hasFailed || isWriting) {
       return false; // isWriting: a callback is closing the log
     }
-    List<Append> group = stalled.isEmpty() ? queue.take(groupBytes) : stalled;
+    List<QueuedAppend> group = stalled.isEmpty() ? queue.take(groupBytes) : stalled;
     if (group.isEmpty()) {
       return false;
     }
@@ -95,31 +95,31 @@ final class GroupCommit implements LogScheduler.Work {
     return !stalled.isEmpty();
   }
 
-  private void commit(List<Append> group) {
+  private void commit(List<QueuedAppend> group) {
     int written = 0;
     while (written < group.size() && group.get(written).records().isEmpty()) {
       written++; // everything appended before these is already durable
     }
     run(group, 0, written);
-    List<Append> unwritten = List.copyOf(group.subList(written, group.size()));
+    List<QueuedAppend> unwritten = List.copyOf(group.subList(written, group.size()));
     if (!hasFailed && !unwritten.isEmpty() && persist(unwritten)) {
       queue.release(bytes(unwritten));
       run(unwritten, 0, unwritten.size());
     }
   }
 
-  private static long bytes(List<Append> group) {
+  private static long bytes(List<QueuedAppend> group) {
     long bytes = 0;
-    for (Append append : group) {
+    for (QueuedAppend append : group) {
       bytes += append.bytes();
     }
     return bytes;
   }
 
-  private boolean persist(List<Append> group) {
+  private boolean persist(List<QueuedAppend> group) {
     try {
       encoder.clear();
-      for (Append append : group) {
+      for (QueuedAppend append : group) {
         for (LogRecord record : append.records()) {
           encoder.add(record);
         }
@@ -157,13 +157,13 @@ final class GroupCommit implements LogScheduler.Work {
   }
 
   private void index(SegmentOffset at) {
-    for (BatchEncoder.Frame frame : encoder.frames()) {
+    for (BatchEncoder.BufferedFrame frame : encoder.frames()) {
       index.add(at.plus(frame.start()), frame.paddedBytes(), frame.slots());
     }
   }
 
   /** Runs the callbacks of the appends from index {@code from} to {@code before}, exclusive. */
-  private void run(List<Append> group, int from, int before) {
+  private void run(List<QueuedAppend> group, int from, int before) {
     for (int i = from; i < before && !hasFailed; i++) {
       try {
         group.get(i).whenDurable().run();

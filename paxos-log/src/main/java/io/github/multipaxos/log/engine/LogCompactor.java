@@ -66,7 +66,7 @@ final class LogCompactor {
     if (first > identity.firstSegment()) {
       compactedThrough = Math.max(compactedThrough, throughSlot);
       identity.setFirstSegment(first);
-      index.forgetBefore(first);
+      index.removeBefore(first);
       retireBefore(first);
       LOG.info("compacts log through_slot={} first_segment={}", throughSlot, first);
     }

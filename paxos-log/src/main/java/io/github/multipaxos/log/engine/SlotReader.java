@@ -8,8 +8,8 @@ import io.github.multipaxos.log.format.LogFormat;
 import io.github.multipaxos.log.format.LogOwner;
 import io.github.multipaxos.log.frame.FrameHeader;
 import io.github.multipaxos.log.frame.LogFrameReader;
-import io.github.multipaxos.log.frame.LogFrameReader.Condition;
-import io.github.multipaxos.log.frame.LogFrameReader.Frame;
+import io.github.multipaxos.log.frame.LogFrameReader.Integrity;
+import io.github.multipaxos.log.frame.LogFrameReader.ScannedFrame;
 import io.github.multipaxos.log.record.HighWaterMark;
 import io.github.multipaxos.log.record.RecordCodec;
 import io.github.multipaxos.log.segment.Segment;
@@ -43,7 +43,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class SlotReader<T> {
 
-  private static final int MOST_STRETCHES = 16;
+  private static final int MAX_CACHED_EXTENTS = 16;
   private static final int WINDOW_SLOTS = 256; // slots per index lookup
 
   private final StorageDirectory directory;
@@ -51,7 +51,7 @@ final class SlotReader<T> {
   private final SlotIndex index;
   private final Collector<T> collector;
   private final ToLongFunction<T> size;
-  private final Map<Extent, Map<Long, T>> stretches = new LinkedHashMap<>();
+  private final Map<Extent, Map<Long, T>> extents = new LinkedHashMap<>();
   private @Nullable Extent latestExtent;
   private Map<Long, T> latestFound = Map.of();
 
@@ -129,7 +129,7 @@ final class SlotReader<T> {
   private @Nullable T latest(long slot, List<Candidate> newestFirst) throws IOException {
     for (Candidate candidate : newestFirst) {
       if (candidate.slots().contains(slot)) {
-        T latest = found(candidate.extent()).get(slot);
+        T latest = contentsOf(candidate.extent()).get(slot);
         if (latest != null) {
           return latest;
         }
@@ -138,22 +138,22 @@ final class SlotReader<T> {
     return null;
   }
 
-  private Map<Long, T> found(Extent extent) throws IOException {
+  private Map<Long, T> contentsOf(Extent extent) throws IOException {
     if (extent != latestExtent) {
-      latestFound = kept(extent);
+      latestFound = cached(extent);
       latestExtent = extent;
     }
     return latestFound;
   }
 
-  private Map<Long, T> kept(Extent extent) throws IOException {
-    Map<Long, T> known = stretches.remove(extent);
+  private Map<Long, T> cached(Extent extent) throws IOException {
+    Map<Long, T> known = extents.remove(extent);
     if (known == null) {
       known = load(extent);
     }
-    stretches.put(extent, known); // LRU order: most recently used last
-    if (stretches.size() > MOST_STRETCHES) {
-      stretches.remove(stretches.keySet().iterator().next());
+    extents.put(extent, known); // LRU order: most recently used last
+    if (extents.size() > MAX_CACHED_EXTENTS) {
+      extents.remove(extents.keySet().iterator().next());
     }
     return known;
   }
@@ -186,9 +186,9 @@ final class SlotReader<T> {
     LogFrameReader reader = new LogFrameReader(segment, extent.bytes());
     long through = extent.at().offset() + extent.bytes();
     for (long offset = extent.at().offset(); offset < through; ) {
-      Frame frame = reader.read(offset);
+      ScannedFrame frame = reader.read(offset);
       FrameHeader header = frame.header();
-      if (header == null || frame.condition() != Condition.INTACT) {
+      if (header == null || frame.condition() != Integrity.INTACT) {
         throw new DamagedLogException(
             segment.path(),
             offset,

@@ -36,7 +36,7 @@ public final class BatchEncoder {
   private final LogOwner owner;
   private final int blockBytes;
   private final HighWaterMark mark;
-  private final List<Frame> frames = new ArrayList<>();
+  private final List<BufferedFrame> frames = new ArrayList<>();
   private boolean compacts;
   private long installedSlot;
   private boolean isFinished;
@@ -64,14 +64,14 @@ public final class BatchEncoder {
   }
 
   /** A frame of the batch: its position in the buffer and the slots it contains. */
-  public static final class Frame {
+  public static final class BufferedFrame {
     private final int start;
     private final SlotRanges slots = new SlotRanges();
     private int recordCount;
     private int payloadBytes;
     private int paddedBytes;
 
-    private Frame(int start) {
+    private BufferedFrame(int start) {
       this.start = start;
     }
 
@@ -143,12 +143,12 @@ public final class BatchEncoder {
     beginFrame();
   }
 
-  private Frame newest() {
+  private BufferedFrame newest() {
     return frames.get(frames.size() - 1);
   }
 
   private boolean isFull(long more) {
-    Frame frame = newest();
+    BufferedFrame frame = newest();
     long payloadBytes = buffer.position() - frame.start - FrameHeader.BYTES + more;
     return frame.recordCount > 0
         && (payloadBytes > SlotIndex.EXTENT_BYTES
@@ -162,7 +162,7 @@ public final class BatchEncoder {
   private void beginFrame() {
     endFrame();
     ensureCapacity(FrameHeader.BYTES + HighWaterMark.BYTES);
-    Frame frame = new Frame(buffer.position());
+    BufferedFrame frame = new BufferedFrame(buffer.position());
     frames.add(frame);
     buffer.position(frame.start + FrameHeader.BYTES);
     mark.write(buffer);
@@ -176,7 +176,7 @@ public final class BatchEncoder {
     if (frames.isEmpty()) {
       return;
     }
-    Frame frame = newest();
+    BufferedFrame frame = newest();
     frame.payloadBytes = buffer.position() - frame.start - FrameHeader.BYTES;
     int frameBytes = SectorFixups.frameBytes(frame.payloadBytes);
     frame.paddedBytes = LogFormat.roundUp(frameBytes, blockBytes);
@@ -213,7 +213,7 @@ public final class BatchEncoder {
   }
 
   /** Returns the frames of the batch, in order. */
-  public List<Frame> frames() {
+  public List<BufferedFrame> frames() {
     return frames;
   }
 
@@ -236,7 +236,7 @@ public final class BatchEncoder {
     return buffer.flip();
   }
 
-  private void seal(Frame frame, long offset, long sequence, SegmentOffset watermark) {
+  private void seal(BufferedFrame frame, long offset, long sequence, SegmentOffset watermark) {
     SectorFixups.stamp(buffer, frame.start, frame.payloadBytes, stamps, offset);
     int storedBytes = SectorFixups.frameBytes(frame.payloadBytes) - FrameHeader.BYTES;
     ByteBuffer stored = buffer.slice(frame.start + FrameHeader.BYTES, storedBytes);

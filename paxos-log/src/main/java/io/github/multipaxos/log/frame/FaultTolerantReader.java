@@ -1,8 +1,8 @@
 package io.github.multipaxos.log.frame;
 
 import io.github.multipaxos.log.format.LogFormat;
-import io.github.multipaxos.log.frame.LogFrameReader.Condition;
-import io.github.multipaxos.log.frame.LogFrameReader.Frame;
+import io.github.multipaxos.log.frame.LogFrameReader.Integrity;
+import io.github.multipaxos.log.frame.LogFrameReader.ScannedFrame;
 import io.github.multipaxos.log.segment.Segment;
 import io.github.multipaxos.log.segment.SegmentOffset;
 import java.io.IOException;
@@ -35,13 +35,13 @@ public final class FaultTolerantReader {
 
   /**
    * Reads the frame that begins at {@code offset}. If the disk cannot read it, the condition is
-   * {@link Condition#UNREADABLE}, and {@link #lastError} has the reason.
+   * {@link Integrity#UNREADABLE}, and {@link #lastError} has the reason.
    */
-  public Frame frame(long offset) {
-    Frame frame = read(() -> reader.read(offset));
+  public ScannedFrame frame(long offset) {
+    ScannedFrame frame = read(() -> reader.read(offset));
     return frame != null
         ? frame
-        : new Frame(new SegmentOffset(segment.number(), offset), Condition.UNREADABLE, null);
+        : new ScannedFrame(new SegmentOffset(segment.number(), offset), Integrity.UNREADABLE, null);
   }
 
   /** Returns the frame header at {@code offset}; null if none is intact or readable there. */
@@ -58,7 +58,7 @@ public final class FaultTolerantReader {
   }
 
   /** Returns the payload of the intact frame that was read last. */
-  public ByteBuffer payload(Frame frame) throws IOException {
+  public ByteBuffer payload(ScannedFrame frame) throws IOException {
     return reader.payload(frame);
   }
 
@@ -68,11 +68,11 @@ public final class FaultTolerantReader {
   }
 
   /** An operation that reads from the segment. */
-  private interface ReadOperation<T> {
+  private interface SegmentRead<T> {
     @Nullable T read() throws IOException;
   }
 
-  private <T> @Nullable T read(ReadOperation<T> operation) {
+  private <T> @Nullable T read(SegmentRead<T> operation) {
     try {
       return operation.read();
     } catch (IOException e) {

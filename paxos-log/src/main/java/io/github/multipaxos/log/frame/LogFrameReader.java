@@ -31,7 +31,7 @@ public final class LogFrameReader {
   }
 
   /** The state of the data at a position at which a frame should begin. */
-  public enum Condition {
+  public enum Integrity {
     /** The frame has correct checksums. */
     INTACT,
     /** The first sector has not been written since this segment was allocated. */
@@ -53,17 +53,17 @@ public final class LogFrameReader {
    * @param condition the condition of the frame
    * @param header the header of the frame; null if it is not intact
    */
-  public record Frame(SegmentOffset at, Condition condition, @Nullable FrameHeader header) {}
+  public record ScannedFrame(SegmentOffset at, Integrity condition, @Nullable FrameHeader header) {}
 
   /** Reads the frame that begins at {@code offset}, and checks it. */
-  public Frame read(long offset) throws IOException {
+  public ScannedFrame read(long offset) throws IOException {
     SegmentOffset at = new SegmentOffset(segment.number(), offset);
     FrameHeader header = header(offset);
     if (header == null) {
-      Condition condition = isUnwritten(offset) ? Condition.UNWRITTEN : Condition.HEADER_DAMAGED;
-      return new Frame(at, condition, null);
+      Integrity condition = isUnwritten(offset) ? Integrity.UNWRITTEN : Integrity.HEADER_DAMAGED;
+      return new ScannedFrame(at, condition, null);
     }
-    return new Frame(at, condition(offset, header), header);
+    return new ScannedFrame(at, condition(offset, header), header);
   }
 
   /** Returns the frame header at {@code offset}; null if it is not intact. */
@@ -80,21 +80,21 @@ public final class LogFrameReader {
         && header.sectorBytes() <= room + FrameHeader.BYTES;
   }
 
-  private Condition condition(long offset, FrameHeader header) throws IOException {
+  private Integrity condition(long offset, FrameHeader header) throws IOException {
     int bytes = header.sectorBytes();
     int start = require(offset, bytes);
     ByteBuffer stored =
         window.slice(start + FrameHeader.BYTES, header.frameBytes() - FrameHeader.BYTES);
     if (stamps.checksum(offset, stored) == header.payloadChecksum()) {
-      return Condition.INTACT;
+      return Integrity.INTACT;
     }
     return UnwrittenSectors.isAnyUnwritten(window, start, bytes, stamps, offset)
-        ? Condition.INCOMPLETE
-        : Condition.PAYLOAD_DAMAGED;
+        ? Integrity.INCOMPLETE
+        : Integrity.PAYLOAD_DAMAGED;
   }
 
   /** Returns the payload of an intact frame. The buffer is valid until the next call. */
-  public ByteBuffer payload(Frame frame) throws IOException {
+  public ByteBuffer payload(ScannedFrame frame) throws IOException {
     FrameHeader header = frame.header();
     if (header == null) {
       throw new IllegalArgumentException("a frame without an intact header has no payload");

@@ -41,7 +41,7 @@ public final class DualCopyFile<C extends DualCopyFile.Copy> implements Closeabl
 
   /** Reads copy 0 or 1; returns null if it is damaged. */
   @FunctionalInterface
-  public interface Reader<C> {
+  public interface CopyReader<C> {
     /**
      * Reads a copy from the open file.
      *
@@ -66,7 +66,7 @@ public final class DualCopyFile<C extends DualCopyFile.Copy> implements Closeabl
       int distanceBytes,
       int reservedBytes,
       String remedy,
-      Reader<C> reader) {
+      CopyReader<C> reader) {
 
     /** Returns the offset at which copy 0 or 1 begins. */
     public long offset(int copy) {

@@ -32,18 +32,18 @@ public final class FilePeerMemory implements PeerMemory {
 
   @Override
   public synchronized Optional<KnownPeer> of(NodeId peer) {
-    return Optional.ofNullable(latest.met().get(peer));
+    return Optional.ofNullable(latest.knownPeers().get(peer));
   }
 
   @Override
-  public synchronized void note(KnownPeer met, Runnable whenDurable) {
-    KnownPeer before = latest.met().get(met.node());
-    if (met.equals(before)) {
+  public synchronized void put(KnownPeer recorded, Runnable whenDurable) {
+    KnownPeer before = latest.knownPeers().get(recorded.node());
+    if (recorded.equals(before)) {
       write(latest, whenDurable);
       return;
     }
-    latest = latest.with(met);
-    if (before != null && before.isSameProcess(met)) {
+    latest = latest.with(recorded);
+    if (before != null && before.isSameProcess(recorded)) {
       writeUnsynced(latest, whenDurable);
     } else {
       write(latest, whenDurable);

@@ -38,7 +38,7 @@ public record IdentityCopy(
    * The maximum number of 8-byte words after the header: the processes, the number of the epoch,
    * and its voters.
    */
-  private static final int MAX_WORDS = Boots.MOST + 1 + MAX_VOTERS;
+  private static final int MAX_WORDS = Boots.MAX_PROCESSES + 1 + MAX_VOTERS;
 
   /** The maximum length of one copy. */
   static final int MAX_BYTES = HEADER_BYTES + MAX_WORDS * Long.BYTES;

@@ -35,11 +35,11 @@ public final class IdentityFile implements Closeable {
 
   private final DualCopyFile<IdentityCopy> copies;
 
-  private final Optional<String> objection;
+  private final Optional<String> voterMismatch;
 
-  private IdentityFile(DualCopyFile<IdentityCopy> copies, Optional<String> objection) {
+  private IdentityFile(DualCopyFile<IdentityCopy> copies, Optional<String> voterMismatch) {
     this.copies = copies;
-    this.objection = objection;
+    this.voterMismatch = voterMismatch;
   }
 
   /** Creates the identity of a new log, durably. */
@@ -73,7 +73,7 @@ public final class IdentityFile implements Closeable {
     DualCopyFile<IdentityCopy> copies = DualCopyFile.open(directory, LAYOUT);
     try {
       checkOwner(copies, cluster, node);
-      return new IdentityFile(copies, copies.newest().epoch().objectionTo(voters));
+      return new IdentityFile(copies, copies.newest().epoch().mismatchWith(voters));
     } catch (IOException | RuntimeException e) {
       copies.close();
       throw e;
@@ -104,8 +104,8 @@ public final class IdentityFile implements Closeable {
    * if the log is still in the first epoch. In later epochs, the log itself contains the voters.
    */
   public void requireVoters() throws IOException {
-    if (objection.isPresent()) {
-      throw new IOException(copies.path() + " " + objection.get());
+    if (voterMismatch.isPresent()) {
+      throw new IOException(copies.path() + " " + voterMismatch.get());
     }
   }
 

@@ -21,14 +21,14 @@ import org.jspecify.annotations.Nullable;
  * @param generation the number of changes so far; the copy with the higher number is current
  * @param isAdmitted whether every other member has confirmed this data directory
  * @param isRejected whether a peer has permanently rejected this data directory
- * @param met the data directories of the peers
+ * @param knownPeers the data directories of the peers
  */
 public record PeersCopy(
     long incarnation,
     long generation,
     boolean isAdmitted,
     boolean isRejected,
-    SortedMap<NodeId, KnownPeer> met)
+    SortedMap<NodeId, KnownPeer> knownPeers)
     implements DualCopyFile.Copy {
 
   /** The distance between the copies, and the maximum length of a copy, in bytes. */
@@ -45,7 +45,7 @@ public record PeersCopy(
 
   /** Takes an unmodifiable copy of the peers. */
   public PeersCopy {
-    met = Collections.unmodifiableSortedMap(new TreeMap<>(met));
+    knownPeers = Collections.unmodifiableSortedMap(new TreeMap<>(knownPeers));
   }
 
   /** Returns the content for a new data directory. */
@@ -54,36 +54,36 @@ public record PeersCopy(
   }
 
   PeersCopy with(KnownPeer peer) {
-    TreeMap<NodeId, KnownPeer> more = new TreeMap<>(met);
+    TreeMap<NodeId, KnownPeer> more = new TreeMap<>(knownPeers);
     more.put(peer.node(), peer);
     return new PeersCopy(incarnation, generation + 1, isAdmitted, isRejected, more);
   }
 
   PeersCopy admitted() {
-    return new PeersCopy(incarnation, generation + 1, true, isRejected, met);
+    return new PeersCopy(incarnation, generation + 1, true, isRejected, knownPeers);
   }
 
   PeersCopy rejected() {
-    return new PeersCopy(incarnation, generation + 1, isAdmitted, true, met);
+    return new PeersCopy(incarnation, generation + 1, isAdmitted, true, knownPeers);
   }
 
   @Override
   public ByteBuffer encode() throws IOException {
-    if (met.size() > MAX_PEERS) {
+    if (knownPeers.size() > MAX_PEERS) {
       throw new IOException(
-          "the file supports up to " + MAX_PEERS + " peers, but there are " + met.size());
+          "the file supports up to " + MAX_PEERS + " peers, but there are " + knownPeers.size());
     }
-    int checksumAt = HEADER_BYTES + met.size() * PEER_BYTES;
+    int checksumAt = HEADER_BYTES + knownPeers.size() * PEER_BYTES;
     ByteBuffer to = ByteBuffer.allocate(checksumAt + CHECKSUM_BYTES);
     to.putInt(MAGIC)
         .putShort(VERSION)
         .putShort((short) ((isAdmitted ? ADMITTED : 0) | (isRejected ? REJECTED : 0)));
-    to.putLong(incarnation).putLong(generation).putInt(met.size());
-    for (KnownPeer peer : met.values()) {
+    to.putLong(incarnation).putLong(generation).putInt(knownPeers.size());
+    for (KnownPeer peer : knownPeers.values()) {
       to.putInt(peer.node().value()).putLong(peer.incarnation());
       to.putLong(peer.boot()).putLong(peer.process());
       Ballot ballot = peer.reached().ballot();
-      to.putLong(ballot.round()).putInt(ballot.node().value()).putLong(peer.reached().slot());
+      to.putLong(ballot.counter()).putInt(ballot.node().value()).putLong(peer.reached().slot());
     }
     return to.putInt(checksum(to, checksumAt)).flip();
   }
@@ -124,7 +124,7 @@ public record PeersCopy(
   }
 
   private static SortedMap<NodeId, KnownPeer> peers(ByteBuffer from, int count) {
-    SortedMap<NodeId, KnownPeer> met = new TreeMap<>();
+    SortedMap<NodeId, KnownPeer> knownPeers = new TreeMap<>();
     for (int i = 0; i < count; i++) {
       NodeId node = NodeId.of(from.getInt());
       long incarnation = from.getLong();
@@ -132,8 +132,8 @@ public record PeersCopy(
       long process = from.getLong();
       Ballot ballot = new Ballot(from.getLong(), NodeId.of(from.getInt()));
       LogPosition reached = new LogPosition(ballot, from.getLong());
-      met.put(node, new KnownPeer(node, incarnation, boot, process, reached));
+      knownPeers.put(node, new KnownPeer(node, incarnation, boot, process, reached));
     }
-    return met;
+    return knownPeers;
   }
 }

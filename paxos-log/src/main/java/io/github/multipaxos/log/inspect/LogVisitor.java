@@ -30,7 +30,7 @@ public interface LogVisitor {
    * Called once with the peers in the peers file. Not called if the file is missing or has no
    * readable copy.
    */
-  default void peers(PeersCopy met) {}
+  default void peers(PeersCopy recorded) {}
 
   /**
    * Called at the beginning of each segment.

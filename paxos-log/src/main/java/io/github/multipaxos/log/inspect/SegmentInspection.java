@@ -3,10 +3,10 @@ package io.github.multipaxos.log.inspect;
 import io.github.multipaxos.log.format.LogFormat;
 import io.github.multipaxos.log.frame.FaultTolerantReader;
 import io.github.multipaxos.log.frame.FrameHeader;
-import io.github.multipaxos.log.frame.LogFrameReader.Condition;
-import io.github.multipaxos.log.frame.LogFrameReader.Frame;
+import io.github.multipaxos.log.frame.LogFrameReader.Integrity;
+import io.github.multipaxos.log.frame.LogFrameReader.ScannedFrame;
 import io.github.multipaxos.log.recovery.TornTailDetector;
-import io.github.multipaxos.log.recovery.TornTailDetector.Verdict;
+import io.github.multipaxos.log.recovery.TornTailDetector.Diagnosis;
 import io.github.multipaxos.log.segment.Segment;
 import io.github.multipaxos.log.segment.SegmentHeader;
 import java.io.IOException;
@@ -82,17 +82,17 @@ final class SegmentInspection {
 
   /** Inspects the frame at the current offset. Returns false if the log ends there. */
   private boolean step() throws IOException {
-    Frame frame = reader.frame(at);
+    ScannedFrame frame = reader.frame(at);
     FrameHeader found = frame.header();
     String unsupported = found == null ? null : found.unsupportedReason();
     if (found != null && unsupported != null) {
       skipUnsupported(found, unsupported);
-    } else if (found != null && frame.condition() == Condition.INTACT) {
+    } else if (found != null && frame.condition() == Integrity.INTACT) {
       visit(frame, found);
-    } else if (!context.hasOwnHeader() && frame.condition() == Condition.UNWRITTEN) {
+    } else if (!context.hasOwnHeader() && frame.condition() == Integrity.UNWRITTEN) {
       at += LogFormat.SECTOR_BYTES;
     } else {
-      return judge(frame);
+      return reportDamage(frame);
     }
     return true;
   }
@@ -104,7 +104,7 @@ final class SegmentInspection {
     nextSequence = found.sequence() + 1;
   }
 
-  private void visit(Frame frame, FrameHeader found) throws IOException {
+  private void visit(ScannedFrame frame, FrameHeader found) throws IOException {
     int bytes = found.paddedBytes(header.blockBytes());
     String name = "frame " + found.sequence();
     if (nextSequence != UNKNOWN && found.sequence() != nextSequence) {
@@ -121,22 +121,22 @@ final class SegmentInspection {
   }
 
   /** Reports a frame that is not intact. Returns false if the log ends there. */
-  private boolean judge(Frame frame) {
-    Verdict verdict = detector.judge(frame);
-    if (verdict == Verdict.END_OF_LOG) {
+  private boolean reportDamage(ScannedFrame frame) {
+    Diagnosis verdict = detector.classify(frame);
+    if (verdict == Diagnosis.END_OF_LOG) {
       return false;
     }
     if (context.inUse() && becomesIntact(detector.wasDurable(frame.at()) ? 1 : MAX_REREADS)) {
       detector.invalidate();
       return true;
     }
-    if (verdict == Verdict.TORN_WRITE) {
+    if (verdict == Diagnosis.TORN_WRITE) {
       long writtenEnd = detector.writtenEnd(frame.at());
       visitor.finding(LogFinding.tornTail(segment.path(), at, writtenEnd - at));
       return false;
     }
     LogFinding damage = skipDamaged(frame);
-    visitor.finding(verdict == Verdict.DAMAGED_FENCE ? damage.ofEmptyFrame() : damage);
+    visitor.finding(verdict == Diagnosis.DAMAGED_FENCE ? damage.ofEmptyFrame() : damage);
     return true;
   }
 
@@ -150,7 +150,7 @@ final class SegmentInspection {
         LockSupport.parkNanos(REREAD_PAUSE_NANOS);
       }
       reader.invalidate();
-      if (reader.frame(at).condition() == Condition.INTACT) {
+      if (reader.frame(at).condition() == Integrity.INTACT) {
         return true;
       }
     }
@@ -158,7 +158,7 @@ final class SegmentInspection {
   }
 
   /** Skips a damaged frame, and returns a finding that describes it. */
-  private LogFinding skipDamaged(Frame frame) {
+  private LogFinding skipDamaged(ScannedFrame frame) {
     FrameHeader found = frame.header();
     String problem = describe(frame);
     long from = at;
@@ -175,8 +175,8 @@ final class SegmentInspection {
         problem + lost + ", although " + detector.evidence(frame));
   }
 
-  private String describe(Frame frame) {
-    if (frame.condition() == Condition.UNREADABLE) {
+  private String describe(ScannedFrame frame) {
+    if (frame.condition() == Integrity.UNREADABLE) {
       return "it cannot be read (" + reader.lastError() + ")";
     }
     FrameHeader found = frame.header();
@@ -186,11 +186,11 @@ final class SegmentInspection {
           + " with "
           + found.recordCount()
           + (found.recordCount() == 1 ? " record" : " records")
-          + (frame.condition() == Condition.INCOMPLETE
+          + (frame.condition() == Integrity.INCOMPLETE
               ? " has sectors that were never written"
               : " has a wrong checksum");
     }
-    return frame.condition() == Condition.UNWRITTEN
+    return frame.condition() == Integrity.UNWRITTEN
         ? "nothing was written there"
         : "no intact frame is there";
   }
@@ -222,7 +222,7 @@ final class SegmentInspection {
       return;
     }
     long sequence = nextSequence == UNKNOWN ? next.firstSequence() : nextSequence;
-    if (detector.judgeEnd(at, sequence) == TornTailDetector.End.AS_STATED) {
+    if (detector.checkEnd(at, sequence) == TornTailDetector.EndCheck.AS_STATED) {
       return;
     }
     String problem =

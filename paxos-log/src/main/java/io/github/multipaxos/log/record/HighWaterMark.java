@@ -34,7 +34,7 @@ public final class HighWaterMark {
   /** Writes the mark in {@link #BYTES} bytes. */
   public void write(ByteBuffer to) {
     Ballot promised = reached.promised();
-    to.putLong(promised.round()).putInt(promised.node().value());
+    to.putLong(promised.counter()).putInt(promised.node().value());
     to.putLong(reached.votedThrough()).putLong(reached.compactedThrough());
   }
 

@@ -81,7 +81,7 @@ public final class RecordCodec {
   }
 
   private static void write(Ballot ballot, ByteBuffer to) {
-    to.putLong(ballot.round()).putInt(ballot.node().value());
+    to.putLong(ballot.counter()).putInt(ballot.node().value());
   }
 
   /** Reads one record and leaves {@code from} positioned after it. */

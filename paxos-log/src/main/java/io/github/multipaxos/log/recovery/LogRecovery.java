@@ -8,9 +8,9 @@ import io.github.multipaxos.log.format.Advice;
 import io.github.multipaxos.log.format.DataDirectoryFiles;
 import io.github.multipaxos.log.format.LogFormat;
 import io.github.multipaxos.log.frame.FaultTolerantReader;
-import io.github.multipaxos.log.frame.LogFrameReader.Frame;
+import io.github.multipaxos.log.frame.LogFrameReader.ScannedFrame;
 import io.github.multipaxos.log.identity.IdentityFile;
-import io.github.multipaxos.log.recovery.TornTailDetector.Verdict;
+import io.github.multipaxos.log.recovery.TornTailDetector.Diagnosis;
 import io.github.multipaxos.log.segment.Segment;
 import io.github.multipaxos.log.segment.SegmentAllocator;
 import io.github.multipaxos.log.segment.SegmentHeader;
@@ -194,11 +194,11 @@ public final class LogRecovery {
   private static void checkEnd(
       SegmentScan scan, TornTailDetector detector, DamagedLogException damage)
       throws DamagedLogException {
-    TornTailDetector.End end = detector.judgeEnd(scan.end(), scan.nextSequence());
-    if (end == TornTailDetector.End.CONTRADICTED) {
+    TornTailDetector.EndCheck end = detector.checkEnd(scan.end(), scan.nextSequence());
+    if (end == TornTailDetector.EndCheck.CONTRADICTED) {
       throw damage;
     }
-    if (end == TornTailDetector.End.FRAMES_MISSING && !scan.isAfterLoss()) {
+    if (end == TornTailDetector.EndCheck.FRAMES_MISSING && !scan.isAfterLoss()) {
       scan.reportLoss(damage);
     }
   }
@@ -239,14 +239,14 @@ public final class LogRecovery {
   private static long replay(Segment segment, SegmentScan scan, TornTailDetector detector)
       throws IOException {
     long limit = detector.limit();
-    Frame bad = scan.replayBefore(limit);
+    ScannedFrame bad = scan.replayBefore(limit);
     while (bad != null) {
-      Verdict verdict = detector.judge(bad);
-      if (verdict == Verdict.END_OF_LOG || verdict == Verdict.TORN_WRITE) {
+      Diagnosis verdict = detector.classify(bad);
+      if (verdict == Diagnosis.END_OF_LOG || verdict == Diagnosis.TORN_WRITE) {
         return detector.writtenEnd(bad.at()) - scan.end();
       }
       DamagedLogException damage = damaged(segment, scan, detector.evidence(bad));
-      if (verdict == Verdict.DAMAGED_FENCE) {
+      if (verdict == Diagnosis.DAMAGED_FENCE) {
         scan.ignoreDamagedFence(damage);
         return 0;
       }

@@ -3,8 +3,8 @@ package io.github.multipaxos.log.recovery;
 import io.github.multipaxos.log.DamagedLogException;
 import io.github.multipaxos.log.frame.FaultTolerantReader;
 import io.github.multipaxos.log.frame.FrameHeader;
-import io.github.multipaxos.log.frame.LogFrameReader.Condition;
-import io.github.multipaxos.log.frame.LogFrameReader.Frame;
+import io.github.multipaxos.log.frame.LogFrameReader.Integrity;
+import io.github.multipaxos.log.frame.LogFrameReader.ScannedFrame;
 import io.github.multipaxos.log.record.HighWaterMark;
 import io.github.multipaxos.log.record.MalformedRecordException;
 import io.github.multipaxos.log.record.RecordCodec;
@@ -52,14 +52,14 @@ final class SegmentScan {
    * Replays all intact frames before {@code offset}. Stops at the first frame that is not intact
    * and returns it; returns null if there is none.
    */
-  @Nullable Frame replayBefore(long offset) throws IOException {
+  @Nullable ScannedFrame replayBefore(long offset) throws IOException {
     while (end < offset) {
-      Frame frame = reader.frame(end);
+      ScannedFrame frame = reader.frame(end);
       FrameHeader header = frame.header();
       if (header != null) {
         checkKnown(header);
       }
-      if (header == null || frame.condition() != Condition.INTACT) {
+      if (header == null || frame.condition() != Integrity.INTACT) {
         return frame;
       }
       replay(frame, header);
@@ -87,7 +87,7 @@ final class SegmentScan {
         "frame " + header.sequence() + " was found where frame " + nextSequence + " is expected");
   }
 
-  private void replay(Frame frame, FrameHeader header) throws IOException {
+  private void replay(ScannedFrame frame, FrameHeader header) throws IOException {
     ByteBuffer payload = reader.payload(frame);
     SlotRanges slots = new SlotRanges();
     replay.startFrame(head(payload));
@@ -160,7 +160,7 @@ final class SegmentScan {
   }
 
   /** Skips a damaged frame, and continues at {@code offset} (rule D5). */
-  void skip(Frame lost, long offset) {
+  void skip(ScannedFrame lost, long offset) {
     FrameHeader header = lost.header();
     isAfterLoss = header == null;
     nextSequence = header == null ? nextSequence : header.sequence() + 1;

@@ -3,8 +3,8 @@ package io.github.multipaxos.log.recovery;
 import io.github.multipaxos.log.format.LogFormat;
 import io.github.multipaxos.log.frame.FaultTolerantReader;
 import io.github.multipaxos.log.frame.FrameHeader;
-import io.github.multipaxos.log.frame.LogFrameReader.Condition;
-import io.github.multipaxos.log.frame.LogFrameReader.Frame;
+import io.github.multipaxos.log.frame.LogFrameReader.Integrity;
+import io.github.multipaxos.log.frame.LogFrameReader.ScannedFrame;
 import io.github.multipaxos.log.segment.Segment;
 import io.github.multipaxos.log.segment.SegmentHeader;
 import io.github.multipaxos.log.segment.SegmentOffset;
@@ -50,7 +50,7 @@ public final class TornTailDetector {
   }
 
   /** The meaning of a position at which there is no intact frame. */
-  public enum Verdict {
+  public enum Diagnosis {
     /** Nothing was written there or later: the log ends cleanly. */
     END_OF_LOG,
     /** A crash interrupted the last write. It was never acknowledged. */
@@ -67,7 +67,7 @@ public final class TornTailDetector {
   /**
    * The result of comparing the end of the frames with the end offset in the next segment's header.
    */
-  public enum End {
+  public enum EndCheck {
     /** The frames end at the stated offset, or no intact header states the end. */
     AS_STATED,
     /** The last frames are missing. */
@@ -83,10 +83,10 @@ public final class TornTailDetector {
    * A summary of the sectors of a segment after the first damaged frame.
    *
    * @param writtenEnd nothing after this offset has been written since this segment was allocated
-   * @param witness the frame header with the highest watermark; null if there is no intact header
-   * @param witnessOffset the offset of that frame
+   * @param proof the frame header with the highest watermark; null if there is no intact header
+   * @param proofOffset the offset of that frame
    */
-  private record Tail(long writtenEnd, @Nullable FrameHeader witness, long witnessOffset) {}
+  private record Tail(long writtenEnd, @Nullable FrameHeader proof, long proofOffset) {}
 
   /** Returns the exclusive upper bound on the offsets of the segment's frames. */
   public long limit() {
@@ -95,13 +95,13 @@ public final class TornTailDetector {
   }
 
   /** Decides whether a damaged frame is a torn write, the end of the log, or a loss of records. */
-  public Verdict judge(Frame bad) {
+  public Diagnosis classify(ScannedFrame bad) {
     boolean isIncomplete =
-        bad.condition() == Condition.UNWRITTEN || bad.condition() == Condition.INCOMPLETE;
+        bad.condition() == Integrity.UNWRITTEN || bad.condition() == Integrity.INCOMPLETE;
     if (!isIncomplete || wasDurable(bad.at())) {
-      return isEndOfFence(bad.at()) ? Verdict.DAMAGED_FENCE : Verdict.DAMAGED;
+      return isEndOfFence(bad.at()) ? Diagnosis.DAMAGED_FENCE : Diagnosis.DAMAGED;
     }
-    return writtenEnd(bad.at()) > bad.at().offset() ? Verdict.TORN_WRITE : Verdict.END_OF_LOG;
+    return writtenEnd(bad.at()) > bad.at().offset() ? Diagnosis.TORN_WRITE : Diagnosis.END_OF_LOG;
   }
 
   /**
@@ -109,7 +109,7 @@ public final class TornTailDetector {
    * its header is intact, and otherwise the next intact header. Frames begin at block boundaries,
    * so they can be found. The result is at least {@link #limit} if there are no more frames.
    */
-  public long resumeAfter(Frame bad) {
+  public long resumeAfter(ScannedFrame bad) {
     int blockBytes = segment.header().blockBytes();
     FrameHeader header = bad.header();
     if (header != null) {
@@ -128,14 +128,14 @@ public final class TornTailDetector {
    * @param end the offset after the last frame
    * @param nextSequence the sequence number after that of the last frame
    */
-  public End judgeEnd(long end, long nextSequence) {
+  public EndCheck checkEnd(long end, long nextSequence) {
     if (next == null) {
-      return End.AS_STATED;
+      return EndCheck.AS_STATED;
     }
     if (end != next.previousEnd() || nextSequence > next.firstSequence()) {
-      return End.CONTRADICTED;
+      return EndCheck.CONTRADICTED;
     }
-    return nextSequence < next.firstSequence() ? End.FRAMES_MISSING : End.AS_STATED;
+    return nextSequence < next.firstSequence() ? EndCheck.FRAMES_MISSING : EndCheck.AS_STATED;
   }
 
   /**
@@ -148,10 +148,10 @@ public final class TornTailDetector {
     if (next != null || writtenEnd(at) > at.offset() + blockBytes) {
       return false;
     }
-    Frame before = reader.frame(at.offset() - blockBytes);
+    ScannedFrame before = reader.frame(at.offset() - blockBytes);
     FrameHeader header = before.header();
     return header != null
-        && before.condition() == Condition.INTACT
+        && before.condition() == Integrity.INTACT
         && header.recordCount() == 0
         && header.watermark().equals(before.at());
   }
@@ -161,8 +161,8 @@ public final class TornTailDetector {
     if (next != null) {
       return true;
     }
-    FrameHeader witness = tailFrom(at).witness();
-    return witness != null && witness.watermark().compareTo(at) > 0;
+    FrameHeader proof = tailFrom(at).proof();
+    return proof != null && proof.watermark().compareTo(at) > 0;
   }
 
   /** Returns the end of the data that was written at {@code at} or after it. */
@@ -171,17 +171,17 @@ public final class TornTailDetector {
   }
 
   /** Returns the evidence that a frame was damaged later and not torn by a crash, for messages. */
-  public String evidence(Frame bad) {
+  public String evidence(ScannedFrame bad) {
     if (next != null) {
       return next.previousEndStatement();
     }
     Tail behind = tailFrom(bad.at());
-    FrameHeader witness = behind.witness();
-    return witness != null && wasDurable(bad.at())
+    FrameHeader proof = behind.proof();
+    return proof != null && wasDurable(bad.at())
         ? "frame "
-            + witness.sequence()
+            + proof.sequence()
             + " at offset "
-            + behind.witnessOffset()
+            + behind.proofOffset()
             + " states that it was durable"
         : "it was written completely";
   }
@@ -206,8 +206,8 @@ public final class TornTailDetector {
 
   private Tail scan(long from) {
     long writtenEnd = from;
-    FrameHeader witness = null;
-    long witnessOffset = 0;
+    FrameHeader proof = null;
+    long proofOffset = 0;
     int blockBytes = segment.header().blockBytes();
     for (long at = from; at < segment.header().segmentBytes(); at += LogFormat.SECTOR_BYTES) {
       if (reader.isUnwritten(at)) {
@@ -216,11 +216,11 @@ public final class TornTailDetector {
       writtenEnd = at + LogFormat.SECTOR_BYTES;
       FrameHeader header = at % blockBytes == 0 ? reader.header(at) : null;
       if (header != null
-          && (witness == null || header.watermark().compareTo(witness.watermark()) > 0)) {
-        witness = header;
-        witnessOffset = at;
+          && (proof == null || header.watermark().compareTo(proof.watermark()) > 0)) {
+        proof = header;
+        proofOffset = at;
       }
     }
-    return new Tail(writtenEnd, witness, witnessOffset);
+    return new Tail(writtenEnd, proof, proofOffset);
   }
 }

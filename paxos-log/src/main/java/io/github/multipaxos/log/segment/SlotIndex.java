@@ -92,7 +92,7 @@ public final class SlotIndex {
   }
 
   /** Removes the segments before {@code segment} from the index. */
-  public synchronized void forgetBefore(long segment) {
+  public synchronized void removeBefore(long segment) {
     segments.removeIf(slots -> slots.segment < segment);
   }
 
@@ -122,7 +122,7 @@ public final class SlotIndex {
   private static final class SegmentSlots {
     private final long segment;
     private final SlotRanges all = new SlotRanges();
-    private final List<Stretch> stretches = new ArrayList<>();
+    private final List<IndexedExtent> extents = new ArrayList<>();
     private long bytes;
 
     SegmentSlots(long segment) {
@@ -130,8 +130,8 @@ public final class SlotIndex {
     }
 
     void add(SegmentOffset at, int bytes, SlotRanges slots) {
-      if (stretches.isEmpty() || !newest().takes(at, bytes)) {
-        stretches.add(new Stretch(at));
+      if (extents.isEmpty() || !newest().takes(at, bytes)) {
+        extents.add(new IndexedExtent(at));
       }
       newest().bytes += bytes;
       this.bytes += bytes;
@@ -147,22 +147,22 @@ public final class SlotIndex {
         return bytes; // common case: the range covers the whole segment
       }
       long some = 0;
-      for (Stretch stretch : stretches) {
+      for (IndexedExtent stretch : extents) {
         some += stretch.slots.overlaps(firstSlot, throughSlot) ? stretch.bytes : 0;
       }
       return some;
     }
 
-    private Stretch newest() {
-      return stretches.get(stretches.size() - 1);
+    private IndexedExtent newest() {
+      return extents.get(extents.size() - 1);
     }
 
     void find(long firstSlot, long throughSlot, List<Candidate> found) {
       if (!all.overlaps(firstSlot, throughSlot)) {
         return;
       }
-      for (int i = stretches.size() - 1; i >= 0; i--) {
-        Stretch stretch = stretches.get(i);
+      for (int i = extents.size() - 1; i >= 0; i--) {
+        IndexedExtent stretch = extents.get(i);
         if (stretch.slots.overlaps(firstSlot, throughSlot)) {
           Extent extent = new Extent(stretch.at, stretch.bytes);
           found.add(new Candidate(extent, stretch.slots.copy()));
@@ -171,12 +171,12 @@ public final class SlotIndex {
     }
   }
 
-  private static final class Stretch {
+  private static final class IndexedExtent {
     private final SegmentOffset at;
     private final SlotRanges slots = new SlotRanges();
     private int bytes;
 
-    Stretch(SegmentOffset at) {
+    IndexedExtent(SegmentOffset at) {
       this.at = at;
     }
 

@@ -179,7 +179,7 @@ final class LogCommand implements Callable<Integer> {
       return statistics.exitCode();
     }
 
-    private RecordPrinter.Selection selection() {
+    private RecordPrinter.RecordFilter selection() {
       long first = requirePositive("--from-slot", firstSlot, 1);
       long through = requirePositive("--through-slot", throughSlot, Long.MAX_VALUE);
       if (first > through) {
@@ -187,7 +187,7 @@ final class LogCommand implements Callable<Integer> {
             spec.commandLine(), "--from-slot must not be above --through-slot");
       }
       boolean all = firstSlot == null && throughSlot == null;
-      return new RecordPrinter.Selection(
+      return new RecordPrinter.RecordFilter(
           first, through, all, requirePositive("--limit", limit, Long.MAX_VALUE), payload);
     }
 

@@ -57,9 +57,9 @@ record NewCluster(ClusterId cluster, NodeId node, Path target) {
   }
 
   /** The history with which the new cluster begins. */
-  interface History {
+  interface HistorySource {
     /** Writes the history to a new log. The records need not be durable on return. */
-    End writeTo(OpenLog log) throws IOException;
+    HistoryEnd writeTo(OpenLog log) throws IOException;
   }
 
   /**
@@ -69,7 +69,7 @@ record NewCluster(ClusterId cluster, NodeId node, Path target) {
    * @param members the configuration in effect after that slot
    * @param nextEpoch an epoch number higher than every known epoch of the old cluster
    */
-  record End(long slot, ClusterConfiguration members, long nextEpoch) {}
+  record HistoryEnd(long slot, ClusterConfiguration members, long nextEpoch) {}
 
   /**
    * Checks that the directory can be created.
@@ -89,7 +89,7 @@ record NewCluster(ClusterId cluster, NodeId node, Path target) {
    * @param warnings receives periodic warnings while the disk is full
    * @throws IOException if the directory exists already, or cannot be written
    */
-  void write(History history, String origin, Consumer<String> warnings) throws IOException {
+  void write(HistorySource history, String origin, Consumer<String> warnings) throws IOException {
     requireNew();
     Path unfinished = target.resolveSibling(target.getFileName() + UNFINISHED);
     deleteLeftovers(unfinished);
@@ -97,7 +97,7 @@ record NewCluster(ClusterId cluster, NodeId node, Path target) {
     try (OpenLog log =
         OpenLog.Setup.onDisk(unfinished, FileLogOptions.DEFAULT)
             .open(cluster, node, Set.of(node), record -> {}, new Failures(durable, warnings))) {
-      End end = history.writeTo(log);
+      HistoryEnd end = history.writeTo(log);
       log.append(beginning(end, log.identity().incarnation()), () -> durable.complete(null));
       await(durable);
     }
@@ -143,12 +143,12 @@ record NewCluster(ClusterId cluster, NodeId node, Path target) {
   }
 
   /** Returns the records that begin an epoch in which this node is the only voter. */
-  private List<LogRecord> beginning(End end, long incarnation) {
+  private List<LogRecord> beginning(HistoryEnd end, long incarnation) {
     List<LogRecord> records = new ArrayList<>();
     ClusterConfiguration next = end.members().recovered(end.nextEpoch(), node, incarnation);
     records.add(new LogRecord.Learnt(end.slot() + 1, new StopSign(next, node)));
     records.add(new LogRecord.ChosenThrough(end.slot() + 1));
-    records.add(new LogRecord.Promised(Ballot.beginning(next.epoch()))); // as at any epoch's start
+    records.add(new LogRecord.Promised(Ballot.lowestOf(next.epoch()))); // as at any epoch's start
     return records;
   }
 

@@ -19,12 +19,12 @@ final class RecordPrinter implements LogVisitor {
   private static final int LINES_BETWEEN_CHECKS = 256;
 
   private final PrintWriter out;
-  private final Selection selection;
+  private final RecordFilter selection;
   private final JsonOption json;
   private long printed;
   private boolean isOutputClosed; // the reader of the output has closed it
 
-  RecordPrinter(PrintWriter out, Selection selection, JsonOption json) {
+  RecordPrinter(PrintWriter out, RecordFilter selection, JsonOption json) {
     this.out = out;
     this.json = json;
     this.selection = selection;
@@ -39,7 +39,7 @@ final class RecordPrinter implements LogVisitor {
    * @param limit the maximum number of records to print
    * @param payload whether the bytes of commands are printed
    */
-  record Selection(
+  record RecordFilter(
       long firstSlot, long throughSlot, boolean includesSlotless, long limit, boolean payload) {
 
     boolean includes(RecordSummary parts) {

@@ -20,7 +20,7 @@ import java.util.function.Consumer;
  * @param progress receives periodic progress lines
  */
 record RecoveredCluster(SurvivingHistory history, Consumer<String> progress)
-    implements NewCluster.History {
+    implements NewCluster.HistorySource {
 
   /**
    * Checks that nothing will be written into a directory of the old cluster.
@@ -40,7 +40,7 @@ record RecoveredCluster(SurvivingHistory history, Consumer<String> progress)
   }
 
   @Override
-  public NewCluster.End writeTo(OpenLog log) throws IOException {
+  public NewCluster.HistoryEnd writeTo(OpenLog log) throws IOException {
     copySnapshot(log.snapshots());
     copyRecords(log);
     List<LogRecord> records = new ArrayList<>();
@@ -49,7 +49,7 @@ record RecoveredCluster(SurvivingHistory history, Consumer<String> progress)
     }
     history.adopted().forEach((slot, decree) -> records.add(new LogRecord.Learnt(slot, decree)));
     log.append(records, () -> {});
-    return new NewCluster.End(history.throughSlot(), history.members(), history.nextEpoch());
+    return new NewCluster.HistoryEnd(history.throughSlot(), history.members(), history.nextEpoch());
   }
 
   private void copySnapshot(SnapshotStore store) throws IOException {

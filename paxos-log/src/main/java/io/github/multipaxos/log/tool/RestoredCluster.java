@@ -38,18 +38,18 @@ import java.util.zip.CheckedInputStream;
  * @param progress receives periodic progress lines
  */
 record RestoredCluster(Path file, long slot, Consumer<String> progress)
-    implements NewCluster.History {
+    implements NewCluster.HistorySource {
 
   /**
    * The number of slots to skip after the backup if the clock is wrong. It exceeds the number of
    * slots that a cluster can use between a backup and its restore.
    */
-  private static final long LEAP = 1L << 40;
+  private static final long SLOTS_TO_SKIP = 1L << 40;
 
   /** Returns the slot of the first snapshot of a cluster that is restored at {@code now}. */
   static long slotAfter(Backup backup, Instant now) {
     long present = ChronoUnit.MICROS.between(Instant.EPOCH, now);
-    return present > backup.slot() ? present : Math.addExact(backup.slot(), LEAP);
+    return present > backup.slot() ? present : Math.addExact(backup.slot(), SLOTS_TO_SKIP);
   }
 
   /** Returns the id of the first member. It is higher than every node id in the backup. */
@@ -65,7 +65,7 @@ record RestoredCluster(Path file, long slot, Consumer<String> progress)
    * than when the backup was first verified.
    */
   @Override
-  public NewCluster.End writeTo(OpenLog log) throws IOException {
+  public NewCluster.HistoryEnd writeTo(OpenLog log) throws IOException {
     ClusterConfiguration members;
     try (InputStream in = new BufferedInputStream(Files.newInputStream(file));
         SnapshotStore.Draft draft = log.snapshots().begin(slot)) {
@@ -82,6 +82,6 @@ record RestoredCluster(Path file, long slot, Consumer<String> progress)
       members = content.members();
     }
     log.append(List.of(new LogRecord.Installed(slot)), () -> {});
-    return new NewCluster.End(slot, members, members.epoch() + 1);
+    return new NewCluster.HistoryEnd(slot, members, members.epoch() + 1);
   }
 }

@@ -98,9 +98,9 @@ final class Survivor implements LogVisitor {
   }
 
   @Override
-  public void peers(PeersCopy met) {
-    peers.putAll(met.met());
-    isRejected = met.isRejected();
+  public void peers(PeersCopy recorded) {
+    peers.putAll(recorded.knownPeers());
+    isRejected = recorded.isRejected();
   }
 
   @Override
@@ -208,21 +208,22 @@ final class Survivor implements LogVisitor {
 
   private SortedMap<NodeId, Long> incarnations() {
     SortedMap<NodeId, Long> incarnations = new TreeMap<>();
-    peers.forEach((node, met) -> incarnations.put(node, met.incarnation()));
+    peers.forEach((node, recorded) -> incarnations.put(node, recorded.incarnation()));
     incarnations.put(identity().node(), identity().incarnation());
     return incarnations;
   }
 
   /** Returns whether the other node would refuse this directory, or any peer has (rule N3). */
   boolean isRefusedBy(Survivor other) {
-    KnownPeer met = other.peers.get(identity().node());
+    KnownPeer recorded = other.peers.get(identity().node());
     return isRejected
-        || met != null && met.amnesiaOf(identity().openedAt(met.reached())).isPresent();
+        || recorded != null
+            && recorded.amnesiaOf(identity().openedAt(recorded.reached())).isPresent();
   }
 
   /** Returns the highest node id among past and present members, known peers and this node. */
   int highestId() {
-    int met = peers.isEmpty() ? 0 : peers.lastKey().value();
-    return Math.max(Math.max(met, members().lastId()), identity().node().value());
+    int recorded = peers.isEmpty() ? 0 : peers.lastKey().value();
+    return Math.max(Math.max(recorded, members().lastId()), identity().node().value());
   }
 }

@@ -30,9 +30,9 @@ record TeeVisitor(LogVisitor first, LogVisitor second) implements LogVisitor {
   }
 
   @Override
-  public void peers(PeersCopy met) {
-    first.peers(met);
-    second.peers(met);
+  public void peers(PeersCopy recorded) {
+    first.peers(recorded);
+    second.peers(recorded);
   }
 
   @Override

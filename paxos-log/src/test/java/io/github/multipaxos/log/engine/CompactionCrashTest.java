@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Test;
 class CompactionCrashTest {
 
   /** A node that appends and compacts, also at the same time, until it crashes. */
-  private static final class Life {
+  private static final class RunUntilCrash {
     private final PowerCutDirectory directory;
     private final CheckedLog node;
     private final List<LogRecord> appended = new ArrayList<>();
@@ -35,13 +35,13 @@ class CompactionCrashTest {
     private int gone;
     private boolean ended;
 
-    Life(PowerCutDirectory directory) {
+    RunUntilCrash(PowerCutDirectory directory) {
       this.directory = directory;
       this.node = new CheckedLog(directory);
     }
 
     /** Runs until the given file operation, counted from now, or to the end. */
-    Life until(int operation) throws IOException {
+    RunUntilCrash until(int operation) throws IOException {
       PowerCutDirectory.Fault cut = PowerCut.after(operation);
       directory.fault(cut);
       try {
@@ -104,7 +104,7 @@ class CompactionCrashTest {
    * After a restart, all records that are still needed exist; only segments at the front were
    * removed.
    */
-  private static void assertFinds(List<LogRecord> found, Life life) {
+  private static void assertFinds(List<LogRecord> found, RunUntilCrash life) {
     List<LogRecord> all = life.all();
     int dropped = found.isEmpty() ? 0 : Collections.lastIndexOfSubList(all, found);
     int compacted = lastCompacted(all.subList(0, life.owed()));
@@ -143,12 +143,12 @@ class CompactionCrashTest {
     int compacted = 0;
     boolean ended = false;
     for (int operation = 0; !ended; operation++) {
-      Life life = new Life(new PowerCutDirectory()).until(operation);
+      RunUntilCrash life = new RunUntilCrash(new PowerCutDirectory()).until(operation);
       ended = life.ended;
       for (Survival survival : CrashOutcomes.of(operation)) {
         PowerCutDirectory after = life.directory.afterCrash(survival);
 
-        Life next = new Life(after).until(Integer.MAX_VALUE);
+        RunUntilCrash next = new RunUntilCrash(after).until(Integer.MAX_VALUE);
 
         assertFinds(next.node.replayed(), life);
         assertThat(next.ended).isTrue();
@@ -163,7 +163,7 @@ class CompactionCrashTest {
   void losesNothingThatCountsWhenThePowerFailsAgainWhileTheLogIsOpened() throws IOException {
     boolean ended = false;
     for (int operation = 60; !ended; operation += 2) {
-      Life life = new Life(new PowerCutDirectory()).until(operation);
+      RunUntilCrash life = new RunUntilCrash(new PowerCutDirectory()).until(operation);
       ended = life.ended;
       List<Survival> survivals = CrashOutcomes.of(operation);
       for (int again = 0; again < 18; again++) {
@@ -171,7 +171,7 @@ class CompactionCrashTest {
         openUntil(again, after);
         PowerCutDirectory third = after.afterCrash(survivals.get((again + 3) % 6));
 
-        Life next = new Life(third).until(Integer.MAX_VALUE);
+        RunUntilCrash next = new RunUntilCrash(third).until(Integer.MAX_VALUE);
 
         assertFinds(next.node.replayed(), life);
         assertNoLeftovers(third);
@@ -192,7 +192,7 @@ class CompactionCrashTest {
   void losesNothingThatCountsWhenAProcessIsKilledAndThePowerFailsNext() throws IOException {
     boolean ended = false;
     for (int operation = 60; !ended; operation++) {
-      Life killed = new Life(new PowerCutDirectory()).until(operation);
+      RunUntilCrash killed = new RunUntilCrash(new PowerCutDirectory()).until(operation);
       ended = killed.ended;
       killed.directory.killProcess();
       List<LogRecord> replayed = CheckedLog.recover(killed.directory);
@@ -208,7 +208,7 @@ class CompactionCrashTest {
 
   @Test
   void theStoryOfTheseTestsDropsSegmentsMoreThanOnceAndUsesThemAgain() throws IOException {
-    Life life = new Life(new PowerCutDirectory()).until(Integer.MAX_VALUE);
+    RunUntilCrash life = new RunUntilCrash(new PowerCutDirectory()).until(Integer.MAX_VALUE);
 
     assertThat(life.ended).isTrue();
     assertThat(life.gone).isGreaterThan(4);

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 /** Tests a log with very many segments. */
 class ManySegmentsTest {
 
-  private static final Duration PATIENCE = Duration.ofSeconds(60);
+  private static final Duration MAX_WAIT = Duration.ofSeconds(60);
 
   /** The cost of an operation on a log. */
   private record Cost(long operations, long listedNames) {
@@ -80,7 +80,7 @@ class ManySegmentsTest {
     CountingDirectory large = ofSegments(10_000);
 
     List<Cost> ofSmall = costs(small, 1_000);
-    List<Cost> ofLarge = assertTimeoutPreemptively(PATIENCE, () -> costs(large, 10_000));
+    List<Cost> ofLarge = assertTimeoutPreemptively(MAX_WAIT, () -> costs(large, 10_000));
 
     for (int i = 0; i < ofSmall.size(); i++) {
       ofSmall.get(i).assertGrowsLikeTheLog(ofLarge.get(i));

@@ -52,7 +52,7 @@ class IdentityFileTest {
 
   private static List<Long> latest(long process) {
     List<Long> processes = new ArrayList<>();
-    for (long each = process; each > 0 && processes.size() < Boots.MOST; each--) {
+    for (long each = process; each > 0 && processes.size() < Boots.MAX_PROCESSES; each--) {
       processes.add(each);
     }
     return processes;

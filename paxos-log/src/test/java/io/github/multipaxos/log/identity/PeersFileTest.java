@@ -46,8 +46,8 @@ class PeersFileTest {
   /** Creates a directory whose node has met both peers and was admitted. */
   private static PowerCutDirectory acquainted() throws IOException {
     CheckedLog node = opened(new PowerCutDirectory());
-    node.log().peers().note(met(NODE_2, 4), () -> {});
-    node.log().peers().note(met(NODE_3, 5), () -> {});
+    node.log().peers().put(met(NODE_2, 4), () -> {});
+    node.log().peers().put(met(NODE_3, 5), () -> {});
     node.log().peers().admit(() -> {});
     node.threads().turns();
     node.close();
@@ -75,9 +75,9 @@ class PeersFileTest {
     CheckedLog node = opened(new PowerCutDirectory());
     PeerMemory peers = node.log().peers();
 
-    peers.note(met(NODE_2, 3), () -> {});
-    peers.note(met(NODE_2, 4), () -> {});
-    peers.note(met(NODE_3, 5), () -> {});
+    peers.put(met(NODE_2, 3), () -> {});
+    peers.put(met(NODE_2, 4), () -> {});
+    peers.put(met(NODE_3, 5), () -> {});
     peers.admit(() -> {});
 
     assertThat(peers.of(NODE_2)).contains(met(NODE_2, 4));
@@ -92,8 +92,8 @@ class PeersFileTest {
     int before = node.directory().operations().size();
 
     node.log().append(List.of(promised(1)), () -> told.add("record"));
-    node.log().peers().note(met(NODE_2, 3), () -> told.add("met"));
-    node.log().peers().note(met(NODE_2, 3), () -> told.add("met again"));
+    node.log().peers().put(met(NODE_2, 3), () -> told.add("met"));
+    node.log().peers().put(met(NODE_2, 3), () -> told.add("met again"));
     node.log().peers().admit(() -> told.add("admitted"));
 
     assertThat(told).isEmpty();
@@ -117,7 +117,7 @@ class PeersFileTest {
               }
             });
 
-    node.log().peers().note(met(NODE_2, 3), () -> told.add("met"));
+    node.log().peers().put(met(NODE_2, 3), () -> told.add("met"));
     node.log().append(List.of(promised(1)), () -> told.add("record"));
     node.threads().turns();
 
@@ -182,7 +182,7 @@ class PeersFileTest {
       node.open();
       for (long boot = 1; boot <= 4; boot++) {
         long shown = boot;
-        node.log().peers().note(met(NODE_2, boot), () -> durable[0] = shown);
+        node.log().peers().put(met(NODE_2, boot), () -> durable[0] = shown);
         node.threads().turns();
         node.persist(promised(boot));
         if (boot == 2) {
@@ -262,7 +262,7 @@ class PeersFileTest {
     node.threads().turns();
     long syncs = node.directory().operations().stream().filter("force peers"::equals).count();
 
-    node.log().peers().note(met(NODE_2, 4).reaching(position), () -> {});
+    node.log().peers().put(met(NODE_2, 4).withPosition(position), () -> {});
     node.threads().turns();
 
     assertThat(node.directory().operations().stream().filter("force peers"::equals))
@@ -270,7 +270,7 @@ class PeersFileTest {
     for (boolean isKept : new boolean[] {true, false}) {
       CheckedLog next = opened(node.directory().afterCrash(keeping(isKept)));
       assertThat(next.log().peers().of(NODE_2))
-          .contains(met(NODE_2, 4).reaching(isKept ? position : LogPosition.NONE));
+          .contains(met(NODE_2, 4).withPosition(isKept ? position : LogPosition.NONE));
       assertThat(next.log().peers().of(NODE_3)).contains(met(NODE_3, 5));
       assertThat(next.log().peers().isAdmitted()).isTrue();
     }

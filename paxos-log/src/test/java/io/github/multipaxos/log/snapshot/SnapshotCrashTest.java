@@ -23,13 +23,13 @@ import org.junit.jupiter.api.Test;
 class SnapshotCrashTest {
 
   /** A node that takes, removes, replaces and fetches snapshots until it crashes. */
-  private static final class Life {
+  private static final class RunUntilCrash {
     private final PowerCutDirectory directory;
-    private final Map<SnapshotId, byte[]> contents = new TreeMap<>(Life::compare);
+    private final Map<SnapshotId, byte[]> contents = new TreeMap<>(RunUntilCrash::compare);
     private final Map<Long, Set<SnapshotId>> mayHold = new TreeMap<>(); // NONE: nothing
     private boolean ended;
 
-    Life(PowerCutDirectory directory) {
+    RunUntilCrash(PowerCutDirectory directory) {
       this.directory = directory;
     }
 
@@ -38,7 +38,7 @@ class SnapshotCrashTest {
     }
 
     /** Runs until the given file operation, counted from now, or to the end. */
-    Life until(int operation) throws IOException {
+    RunUntilCrash until(int operation) throws IOException {
       directory.fault(PowerCut.after(operation));
       CheckedLog node = new CheckedLog(directory);
       try {
@@ -117,14 +117,14 @@ class SnapshotCrashTest {
   void thereIsTheOldOrTheNewWhereverThePowerFails() throws IOException {
     boolean ended = false;
     for (int operation = 0; !ended; operation++) {
-      Life life = new Life(new PowerCutDirectory()).until(operation);
+      RunUntilCrash life = new RunUntilCrash(new PowerCutDirectory()).until(operation);
       ended = life.ended;
       for (Survival survival : CrashOutcomes.of(operation)) {
         PowerCutDirectory after = life.directory.afterCrash(survival);
 
         life.assertHolds(after);
 
-        assertThat(new Life(after).until(Integer.MAX_VALUE).ended).isTrue();
+        assertThat(new RunUntilCrash(after).until(Integer.MAX_VALUE).ended).isTrue();
       }
     }
   }
@@ -133,13 +133,13 @@ class SnapshotCrashTest {
   void thereIsTheOldOrTheNewWhereverTheProcessIsKilled() throws IOException {
     boolean ended = false;
     for (int operation = 0; !ended; operation++) {
-      Life life = new Life(new PowerCutDirectory()).until(operation);
+      RunUntilCrash life = new RunUntilCrash(new PowerCutDirectory()).until(operation);
       ended = life.ended;
       life.directory.killProcess();
 
       life.assertHolds(life.directory);
 
-      Life next = new Life(life.directory).until(Integer.MAX_VALUE);
+      RunUntilCrash next = new RunUntilCrash(life.directory).until(Integer.MAX_VALUE);
       assertThat(next.ended).isTrue();
       next.directory.killProcess();
       next.assertHolds(next.directory.afterCrash(PowerCutDirectory.NOTHING));
@@ -150,12 +150,12 @@ class SnapshotCrashTest {
   void thereIsTheOldOrTheNewWhenThePowerFailsAgainWhileTheLogIsOpened() throws IOException {
     boolean ended = false;
     for (int operation = 0; !ended; operation++) {
-      Life life = new Life(new PowerCutDirectory()).until(operation);
+      RunUntilCrash life = new RunUntilCrash(new PowerCutDirectory()).until(operation);
       ended = life.ended;
       List<Survival> survivals = CrashOutcomes.of(operation);
       for (int again = 0; again < 6; again++) {
         PowerCutDirectory after = life.directory.afterCrash(survivals.get(again));
-        new Life(after).until(again);
+        new RunUntilCrash(after).until(again);
 
         life.assertHolds(after.afterCrash(survivals.get(5 - again)));
       }

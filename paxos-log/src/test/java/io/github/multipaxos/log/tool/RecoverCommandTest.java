@@ -110,7 +110,7 @@ class RecoverCommandTest {
       assertThat(members.membership().voters()).containsExactly(NodeId.of(6));
       assertThat(members.members().get(NodeId.of(6)).incarnation())
           .isEqualTo(identity.incarnation());
-      assertThat(state.promised()).isEqualTo(Ballot.beginning(members.epoch()));
+      assertThat(state.promised()).isEqualTo(Ballot.lowestOf(members.epoch()));
       decrees.addAll(log.read(state.snapshotSlot() + 1, state.chosenThrough() - 1, 1 << 20));
     }
     return state;
@@ -342,11 +342,9 @@ class RecoverCommandTest {
     Path own = survivor(2, voted(1, 1, "own"));
     Path foreign = survivor(4, voted(1, 1, "foreign"));
     changePeers(
-        own, 2, it -> it.note(new KnownPeer(NodeId.of(1), 7, 1, 1, LogPosition.NONE), () -> {}));
+        own, 2, it -> it.put(new KnownPeer(NodeId.of(1), 7, 1, 1, LogPosition.NONE), () -> {}));
     changePeers(
-        foreign,
-        4,
-        it -> it.note(new KnownPeer(NodeId.of(1), 8, 1, 1, LogPosition.NONE), () -> {}));
+        foreign, 4, it -> it.put(new KnownPeer(NodeId.of(1), 8, 1, 1, LogPosition.NONE), () -> {}));
 
     assertThat(write(directory.resolve("new"), own, foreign)).isNotZero();
 

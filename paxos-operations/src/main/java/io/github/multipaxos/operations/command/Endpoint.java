@@ -156,7 +156,7 @@ final class Endpoint {
    *
    * @param waiting is called from time to time while the node works
    */
-  String post(String path, List<String> words, Progress waiting)
+  String post(String path, List<String> words, ProgressPoll waiting)
       throws Failure, IOException, InterruptedException {
     HttpResponse<String> answer = send(path, words, BodyHandlers.ofString(), waiting);
     requireDone(answer.statusCode(), answer.body());
@@ -164,7 +164,7 @@ final class Endpoint {
   }
 
   /** Requests data from the node. The caller closes the stream. */
-  HttpResponse<InputStream> download(String path, Progress waiting)
+  HttpResponse<InputStream> download(String path, ProgressPoll waiting)
       throws Failure, IOException, InterruptedException {
     HttpResponse<InputStream> answer = send(path, List.of(), BodyHandlers.ofInputStream(), waiting);
     if (answer.statusCode() != 200) {
@@ -176,12 +176,12 @@ final class Endpoint {
   }
 
   /** Is called while the node works. */
-  interface Progress {
-    void look() throws Failure, IOException, InterruptedException;
+  interface ProgressPoll {
+    void poll() throws Failure, IOException, InterruptedException;
   }
 
   private <T> HttpResponse<T> send(
-      String path, List<String> words, BodyHandler<T> body, Progress waiting)
+      String path, List<String> words, BodyHandler<T> body, ProgressPoll waiting)
       throws Failure, IOException, InterruptedException {
     get("/live"); // a node that cannot be reached has certainly done nothing
     HttpRequest request =

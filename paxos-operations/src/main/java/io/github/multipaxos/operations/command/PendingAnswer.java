@@ -19,7 +19,7 @@ record PendingAnswer<T>(CompletableFuture<HttpResponse<T>> answer) {
   private static final long SECONDS_BETWEEN_LOOKS = 2;
 
   /** Returns the answer. Calls {@code waiting} every two seconds until then. */
-  HttpResponse<T> await(Endpoint.Progress waiting)
+  HttpResponse<T> await(Endpoint.ProgressPoll waiting)
       throws Failure, IOException, InterruptedException {
     while (true) {
       try {
@@ -33,10 +33,10 @@ record PendingAnswer<T>(CompletableFuture<HttpResponse<T>> answer) {
   }
 
   /** A node that became unreachable may still have executed the request. */
-  private static void look(Endpoint.Progress waiting)
+  private static void look(Endpoint.ProgressPoll waiting)
       throws Failure, IOException, InterruptedException {
     try {
-      waiting.look();
+      waiting.poll();
     } catch (Failure e) {
       throw e.exitCode() == Endpoint.UNREACHABLE ? unknown(e.getMessage()) : e;
     }

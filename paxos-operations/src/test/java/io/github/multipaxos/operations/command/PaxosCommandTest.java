@@ -23,7 +23,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Runs each subcommand that needs a running node. */
 class PaxosCommandTest {
 
-  private static final Duration PATIENCE = Duration.ofSeconds(60);
+  private static final Duration MAX_WAIT = Duration.ofSeconds(60);
 
   private final MemoryCluster<Total, Long, Long> cluster = Total.cluster(3);
   private final Terminal terminal = new Terminal();
@@ -47,7 +47,7 @@ class PaxosCommandTest {
     cluster.kill(2);
     cluster.kill(3);
 
-    await().atMost(PATIENCE).until(() -> terminal.ask(node, "status") == 1);
+    await().atMost(MAX_WAIT).until(() -> terminal.ask(node, "status") == 1);
 
     assertThat(terminal.out())
         .startsWith("node 1 of cluster memory is not ready\n")
@@ -94,7 +94,7 @@ class PaxosCommandTest {
     Thread late =
         new Thread(
             () -> {
-              await().atMost(PATIENCE).until(() -> !terminal.err().isEmpty());
+              await().atMost(MAX_WAIT).until(() -> !terminal.err().isEmpty());
               cluster.join(4);
             });
     late.start();
@@ -111,11 +111,11 @@ class PaxosCommandTest {
   void saysThatAChangeWaitsForAQuorumAndThatItsOutcomeIsUnknown() {
     cluster.kill(2);
     cluster.kill(3);
-    await().atMost(PATIENCE).until(() -> terminal.ask(node, "status") == 1);
+    await().atMost(MAX_WAIT).until(() -> terminal.ask(node, "status") == 1);
 
     CompletableFuture<Integer> change =
         CompletableFuture.supplyAsync(() -> terminal.ask(node, "members", "remove", 3));
-    await().atMost(PATIENCE).until(() -> terminal.err().contains("\n"));
+    await().atMost(MAX_WAIT).until(() -> terminal.err().contains("\n"));
 
     assertThat(terminal.err())
         .startsWith("waiting for the cluster; the change may be made later")

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 /** An operator who has only the command finds out why members are not connected. */
 class UnconnectedMembersTest {
 
-  private static final Duration PATIENCE = Duration.ofSeconds(60);
+  private static final Duration MAX_WAIT = Duration.ofSeconds(60);
 
   private final Terminal terminal = new Terminal();
   private MisconfiguredCluster cluster;
@@ -35,7 +35,7 @@ class UnconnectedMembersTest {
 
   private void awaitOutput(String text, Object... words) {
     await()
-        .atMost(PATIENCE)
+        .atMost(MAX_WAIT)
         .untilAsserted(
             () -> {
               terminal.ask(server, words);

@@ -60,7 +60,7 @@ public final class History<I, O> {
     private final int process;
     private final I input;
     private final long invokedNanos = nanos();
-    private final AtomicReference<@Nullable Outcome<O>> outcome = new AtomicReference<>();
+    private final AtomicReference<@Nullable CallResult<O>> outcome = new AtomicReference<>();
 
     private Invocation(int process, I input) {
       this.process = process;
@@ -84,7 +84,7 @@ public final class History<I, O> {
       complete(new Info<>());
     }
 
-    private void complete(Outcome<O> completed) {
+    private void complete(CallResult<O> completed) {
       if (!outcome.compareAndSet(null, completed)) {
         throw new IllegalStateException(
             "process " + process + ": " + input + " is already completed, as " + outcome.get());
@@ -92,7 +92,7 @@ public final class History<I, O> {
     }
 
     private void addTo(List<Operation<I, O>> operations) {
-      Outcome<O> completed = outcome.get();
+      CallResult<O> completed = outcome.get();
       if (completed instanceof Ok<O> ok) {
         operations.add(
             new Operation<>(process, input, ok.output(), invokedNanos, ok.returnedNanos()));
@@ -102,11 +102,11 @@ public final class History<I, O> {
     }
   }
 
-  private sealed interface Outcome<O> {}
+  private sealed interface CallResult<O> {}
 
-  private record Ok<O>(O output, long returnedNanos) implements Outcome<O> {}
+  private record Ok<O>(O output, long returnedNanos) implements CallResult<O> {}
 
-  private record Fail<O>() implements Outcome<O> {}
+  private record Fail<O>() implements CallResult<O> {}
 
-  private record Info<O>() implements Outcome<O> {}
+  private record Info<O>() implements CallResult<O> {}
 }

@@ -100,7 +100,7 @@ public final class KeyValue implements Model<Optional<String>, KeyValue.Input, K
   private static final Done DONE = new Done();
   private static final NotANumber NOT_A_NUMBER = new NotANumber();
 
-  private record Step(Optional<String> state, Output output) {}
+  private record ModelStep(Optional<String> state, Output output) {}
 
   /** Creates the model of an empty store. */
   public KeyValue() {}
@@ -118,7 +118,7 @@ public final class KeyValue implements Model<Optional<String>, KeyValue.Input, K
   @Override
   public @Nullable Optional<String> after(
       Optional<String> state, Input input, @Nullable Output output) {
-    Step step = step(state, input);
+    ModelStep step = step(state, input);
     return output == null || output.equals(step.output()) ? step.state() : null;
   }
 
@@ -132,31 +132,31 @@ public final class KeyValue implements Model<Optional<String>, KeyValue.Input, K
     return step(state, input).output();
   }
 
-  private static Step step(Optional<String> state, Input input) {
+  private static ModelStep step(Optional<String> state, Input input) {
     if (input instanceof Read) {
-      return new Step(state, new Found(state));
+      return new ModelStep(state, new Found(state));
     } else if (input instanceof Write write) {
-      return new Step(Optional.of(write.value()), DONE);
+      return new ModelStep(Optional.of(write.value()), DONE);
     } else if (input instanceof CompareAndSet cas) {
       boolean changes = state.equals(cas.expected());
-      return new Step(changes ? Optional.of(cas.value()) : state, new Changed(changes));
+      return new ModelStep(changes ? Optional.of(cas.value()) : state, new Changed(changes));
     } else if (input instanceof Increment increment) {
       return increment(state, increment.by());
     } else if (input instanceof Append append) {
       String value = state.orElse("") + append.suffix();
-      return new Step(Optional.of(value), new Number(value.length()));
+      return new ModelStep(Optional.of(value), new Number(value.length()));
     } else if (input instanceof Delete) {
-      return new Step(Optional.empty(), new Changed(state.isPresent()));
+      return new ModelStep(Optional.empty(), new Changed(state.isPresent()));
     }
     throw new IllegalArgumentException("unknown input: " + input);
   }
 
-  private static Step increment(Optional<String> state, long by) {
+  private static ModelStep increment(Optional<String> state, long by) {
     try {
       long sum = Math.addExact(Long.parseLong(state.orElse("0")), by);
-      return new Step(Optional.of(Long.toString(sum)), new Number(sum));
+      return new ModelStep(Optional.of(Long.toString(sum)), new Number(sum));
     } catch (ArithmeticException | NumberFormatException e) {
-      return new Step(state, NOT_A_NUMBER);
+      return new ModelStep(state, NOT_A_NUMBER);
     }
   }
 }

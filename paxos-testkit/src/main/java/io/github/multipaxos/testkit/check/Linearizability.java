@@ -56,7 +56,7 @@ public final class Linearizability<S, I, O> {
       if (found instanceof Verdict.Illegal) {
         return found;
       }
-      verdict = verdict instanceof Verdict.Unknown ? verdict : found;
+      verdict = verdict instanceof Verdict.Inconclusive ? verdict : found;
     }
     return verdict;
   }

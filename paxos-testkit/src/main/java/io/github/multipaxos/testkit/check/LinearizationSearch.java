@@ -1,6 +1,6 @@
 package io.github.multipaxos.testkit.check;
 
-import io.github.multipaxos.testkit.check.PendingEvents.Event;
+import io.github.multipaxos.testkit.check.PendingEvents.CallEvent;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class LinearizationSearch<S, I, O> {
 
-  private record Step<S>(Event invocation, S stateBefore) {}
+  private record SearchStep<S>(CallEvent invocation, S stateBefore) {}
 
   private record Seen<S>(LinearizedSet.Key linearized, S state) {}
 
@@ -34,7 +34,7 @@ final class LinearizationSearch<S, I, O> {
   private final BudgetTracker tracker;
   private final PendingEvents events;
   private final LinearizedSet linearized;
-  private final Deque<Step<S>> order = new ArrayDeque<>();
+  private final Deque<SearchStep<S>> order = new ArrayDeque<>();
   private final Set<Seen<S>> memo = new HashSet<>();
   private S state;
   private int knownLeft;
@@ -56,13 +56,14 @@ final class LinearizationSearch<S, I, O> {
   }
 
   Verdict<I, O> run() {
-    Event event = events.first();
+    CallEvent event = events.first();
     while (knownLeft > 0 && event != null) {
       if (event.isReturn) {
         noteStuckAt(event);
         event = backtrack();
       } else if (!tracker.allowStep()) {
-        return new Verdict.Unknown<>(part, String.valueOf(tracker.exceeded()), tracker.steps());
+        return new Verdict.Inconclusive<>(
+            part, String.valueOf(tracker.exceeded()), tracker.steps());
       } else {
         event = linearize(event) ? events.first() : event.after;
       }
@@ -74,7 +75,7 @@ final class LinearizationSearch<S, I, O> {
    * Appends an operation to the order. Returns false if the model does not allow it, or if the
    * result is known to lead to no solution.
    */
-  private boolean linearize(Event invocation) {
+  private boolean linearize(CallEvent invocation) {
     Operation<I, O> operation = operations.get(invocation.id);
     S after = model.after(state, operation.input(), operation.output());
     if (after == null || (!operation.isKnown() && after.equals(state))) {
@@ -85,7 +86,7 @@ final class LinearizationSearch<S, I, O> {
       linearized.remove(invocation.id);
       return false;
     }
-    order.push(new Step<>(invocation, state));
+    order.push(new SearchStep<>(invocation, state));
     state = after;
     knownLeft -= operation.isKnown() ? 1 : 0;
     events.remove(invocation);
@@ -105,11 +106,11 @@ final class LinearizationSearch<S, I, O> {
    * Removes the last operation from the order, and returns the event to continue with; null if the
    * order is empty.
    */
-  private @Nullable Event backtrack() {
+  private @Nullable CallEvent backtrack() {
     if (order.isEmpty()) {
       return null;
     }
-    Step<S> step = order.pop();
+    SearchStep<S> step = order.pop();
     linearized.remove(step.invocation().id);
     state = step.stateBefore();
     knownLeft += operations.get(step.invocation().id).isKnown() ? 1 : 0;
@@ -121,7 +122,7 @@ final class LinearizationSearch<S, I, O> {
    * Records the return at which the current order ends. Every order tried so far ends at this
    * return or at an earlier one. The order that gets furthest explains the most, and is reported.
    */
-  private void noteStuckAt(Event returning) {
+  private void noteStuckAt(CallEvent returning) {
     if (farthest != null && returning.nanos <= farthestNanos) {
       return;
     }

@@ -37,7 +37,7 @@ public final class LogChecker<S, I, O> {
   private final Model<S, I, O> model;
   private final Map<Object, Submitted<I, O>> commandsById = new HashMap<>();
   private final List<Submitted<I, O>> commands = new ArrayList<>();
-  private final List<Entry> log = new ArrayList<>();
+  private final List<LoggedCommand> log = new ArrayList<>();
   private final List<LogRead<I, O>> reads = new ArrayList<>();
 
   /** Creates a checker for one history, which should behave like the model. */
@@ -50,7 +50,7 @@ public final class LogChecker<S, I, O> {
     private final Object id;
     private final Operation<I, O> operation;
     private final boolean isRejected;
-    private @Nullable Entry entry;
+    private @Nullable LoggedCommand entry;
 
     private Submitted(Object id, Operation<I, O> operation, boolean isRejected) {
       this.id = id;
@@ -64,9 +64,9 @@ public final class LogChecker<S, I, O> {
     }
   }
 
-  private record Entry(long slot, int position, Object id) {
-    private static final Comparator<Entry> IN_ORDER =
-        Comparator.comparingLong(Entry::slot).thenComparingInt(Entry::position);
+  private record LoggedCommand(long slot, int position, Object id) {
+    private static final Comparator<LoggedCommand> IN_ORDER =
+        Comparator.comparingLong(LoggedCommand::slot).thenComparingInt(LoggedCommand::position);
 
     @Override
     public String toString() {
@@ -84,7 +84,7 @@ public final class LogChecker<S, I, O> {
    * @param id identifies the command within this history; has {@code equals}
    */
   public void chosen(long slot, int position, Object id) {
-    log.add(new Entry(slot, position, id));
+    log.add(new LoggedCommand(slot, position, id));
   }
 
   /**
@@ -127,7 +127,7 @@ public final class LogChecker<S, I, O> {
 
   /** Returns the first violation, with its operation, or empty if the log explains the history. */
   public Optional<String> violation() {
-    log.sort(Entry.IN_ORDER);
+    log.sort(LoggedCommand.IN_ORDER);
     commands.forEach(command -> command.entry = null);
     String violation = violationInLog();
     if (violation == null) {
@@ -138,8 +138,8 @@ public final class LogChecker<S, I, O> {
 
   /** Compares the log with the submitted commands. */
   private @Nullable String violationInLog() {
-    Entry previous = null;
-    for (Entry entry : log) {
+    LoggedCommand previous = null;
+    for (LoggedCommand entry : log) {
       Submitted<I, O> command = commandsById.get(entry.id);
       if (command == null) {
         return "command "
@@ -151,7 +151,7 @@ public final class LogChecker<S, I, O> {
         return command + " was rejected, but is in the log at " + entry;
       } else if (command.entry != null) {
         return command + " is in the log twice, at " + command.entry + " and at " + entry;
-      } else if (previous != null && Entry.IN_ORDER.compare(previous, entry) == 0) {
+      } else if (previous != null && LoggedCommand.IN_ORDER.compare(previous, entry) == 0) {
         return command + " is in the log at " + entry + ", and so is command " + previous.id;
       }
       command.entry = entry;
@@ -174,7 +174,7 @@ public final class LogChecker<S, I, O> {
     reads.sort(Comparator.comparingLong(LogRead::throughSlot));
     ModelReplay<S, I, O> replay = new ModelReplay<>(model);
     int next = 0;
-    for (Entry entry : log) {
+    for (LoggedCommand entry : log) {
       int first = next;
       while (next < reads.size() && reads.get(next).throughSlot < entry.slot) {
         next++;

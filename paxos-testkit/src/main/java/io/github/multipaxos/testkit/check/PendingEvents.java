@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 final class PendingEvents {
 
   /** An invocation, or the return of operation {@code id}. */
-  static final class Event {
+  static final class CallEvent {
     final int id;
     final long nanos;
 
@@ -20,13 +20,13 @@ final class PendingEvents {
      * The return of the operation invoked here; null if this event is a return, or if the operation
      * never returned.
      */
-    final @Nullable Event returning;
+    final @Nullable CallEvent returning;
 
     final boolean isReturn;
-    @Nullable Event before;
-    @Nullable Event after;
+    @Nullable CallEvent before;
+    @Nullable CallEvent after;
 
-    private Event(int id, long nanos, @Nullable Event returning, boolean isReturn) {
+    private CallEvent(int id, long nanos, @Nullable CallEvent returning, boolean isReturn) {
       this.id = id;
       this.nanos = nanos;
       this.returning = returning;
@@ -34,38 +34,38 @@ final class PendingEvents {
     }
   }
 
-  private final Event head = new Event(-1, Long.MIN_VALUE, null, false);
+  private final CallEvent head = new CallEvent(-1, Long.MIN_VALUE, null, false);
 
   /** Adds the operations. The id of an operation is its index in the list. */
   PendingEvents(List<? extends Operation<?, ?>> operations) {
-    List<Event> events = new ArrayList<>();
+    List<CallEvent> events = new ArrayList<>();
     for (int id = 0; id < operations.size(); id++) {
       Operation<?, ?> operation = operations.get(id);
-      Event returning = null;
+      CallEvent returning = null;
       if (operation.isKnown()) {
-        returning = new Event(id, operation.returnedNanos(), null, true);
+        returning = new CallEvent(id, operation.returnedNanos(), null, true);
         events.add(returning);
       }
-      events.add(new Event(id, operation.invokedNanos(), returning, false));
+      events.add(new CallEvent(id, operation.invokedNanos(), returning, false));
     }
     // invocations sort before returns at the same time: such operations count as simultaneous
     events.sort(
-        Comparator.comparingLong((Event event) -> event.nanos)
+        Comparator.comparingLong((CallEvent event) -> event.nanos)
             .thenComparing(event -> event.isReturn));
-    Event last = head;
-    for (Event event : events) {
+    CallEvent last = head;
+    for (CallEvent event : events) {
       last.after = event;
       event.before = last;
       last = event;
     }
   }
 
-  @Nullable Event first() {
+  @Nullable CallEvent first() {
     return head.after;
   }
 
   /** Removes an operation, given its invocation. */
-  void remove(Event invocation) {
+  void remove(CallEvent invocation) {
     unlink(invocation);
     if (invocation.returning != null) {
       unlink(invocation.returning);
@@ -73,14 +73,14 @@ final class PendingEvents {
   }
 
   /** Restores the operation that was removed most recently. */
-  void restore(Event invocation) {
+  void restore(CallEvent invocation) {
     if (invocation.returning != null) {
       link(invocation.returning);
     }
     link(invocation);
   }
 
-  private static void unlink(Event event) {
+  private static void unlink(CallEvent event) {
     if (event.before != null) {
       event.before.after = event.after;
     }
@@ -89,7 +89,7 @@ final class PendingEvents {
     }
   }
 
-  private static void link(Event event) {
+  private static void link(CallEvent event) {
     if (event.before != null) {
       event.before.after = event;
     }

@@ -3,8 +3,8 @@ package io.github.multipaxos.testkit.check;
 import java.util.List;
 
 /**
- * The result of a check. Only {@link Legal} is a success. {@link Unknown} means that nothing was
- * shown, so a test that accepts it tests nothing.
+ * The result of a check. Only {@link Legal} is a success. {@link Inconclusive} means that nothing
+ * was shown, so a test that accepts it tests nothing.
  *
  * @param <I> the input of an operation
  * @param <O> the output of an operation
@@ -83,7 +83,7 @@ public sealed interface Verdict<I, O> {
    * @param reason the limit that was exceeded
    * @param steps how many times the search tried an operation
    */
-  record Unknown<I, O>(Object part, String reason, long steps) implements Verdict<I, O> {
+  record Inconclusive<I, O>(Object part, String reason, long steps) implements Verdict<I, O> {
     @Override
     public String toString() {
       return "no verdict: the check of part "

@@ -120,7 +120,7 @@ public interface LogOpeningConformance extends LogFixture {
   default void keepsTheProcessNumbersOfEarlierBoots() throws Exception {
     LogStorage storage = newStorage();
     Boots seen = Boots.NONE;
-    for (int i = 0; i < Boots.MOST + 2; i++) {
+    for (int i = 0; i < Boots.MAX_PROCESSES + 2; i++) {
       try (LogProbe log = LogProbe.open(this, storage)) {
         Boots boots = log.identity().boots();
         assertEquals(

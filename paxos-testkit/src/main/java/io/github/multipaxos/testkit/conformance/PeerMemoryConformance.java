@@ -27,9 +27,9 @@ public interface PeerMemoryConformance extends LogFixture {
 
   private static void storeEntries(LogProbe log) throws Exception {
     CompletableFuture<Void> durable = new CompletableFuture<>();
-    log.peers().note(entry(2, 7), () -> {});
-    log.peers().note(entry(3, 8), () -> {});
-    log.peers().note(entry(2, 9), () -> {});
+    log.peers().put(entry(2, 7), () -> {});
+    log.peers().put(entry(3, 8), () -> {});
+    log.peers().put(entry(2, 9), () -> {});
     log.peers().admit(() -> durable.complete(null));
     log.await(durable, "the log ran the callback of PeerMemory.admit");
   }
@@ -60,7 +60,7 @@ public interface PeerMemoryConformance extends LogFixture {
   @Test
   default void returnsANewEntryAtOnce() throws Exception {
     try (LogProbe log = LogProbe.open(this, newStorage())) {
-      log.peers().note(entry(2, 7), () -> {});
+      log.peers().put(entry(2, 7), () -> {});
 
       assertEquals(
           Optional.of(entry(2, 7)),
@@ -100,8 +100,8 @@ public interface PeerMemoryConformance extends LogFixture {
       CompletableFuture<Void> durable = new CompletableFuture<>();
       try {
         log.append(List.of(SampleRecords.voted(1)), () -> callbacks.add("vote"));
-        log.peers().note(entry(2, 7), () -> callbacks.add("entry"));
-        log.peers().note(entry(2, 7), () -> durable.complete(null)); // equal, so not written
+        log.peers().put(entry(2, 7), () -> callbacks.add("entry"));
+        log.peers().put(entry(2, 7), () -> durable.complete(null)); // equal, so not written
         assertTrue(
             callbacks.isEmpty() && !durable.isDone(),
             "callbacks must not run before the sync has finished");

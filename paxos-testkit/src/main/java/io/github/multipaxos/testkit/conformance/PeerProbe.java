@@ -28,7 +28,7 @@ import java.util.function.BooleanSupplier;
 final class PeerProbe implements Transport.Receiver, AutoCloseable {
 
   /** A message with its sender and the thread that delivered it. */
-  record Received(NodeId from, Message message, Thread thread) {}
+  record ReceivedMessage(NodeId from, Message message, Thread thread) {}
 
   static final ClusterId CLUSTER = new ClusterId("conformance");
 
@@ -38,7 +38,7 @@ final class PeerProbe implements Transport.Receiver, AutoCloseable {
   private final TransportFixture fixture;
   private final NodeId id;
   private final Transport transport;
-  private final List<Received> received = new ArrayList<>();
+  private final List<ReceivedMessage> received = new ArrayList<>();
   private final Set<NodeId> connected = new HashSet<>();
   private final Set<NodeId> confirmers = new HashSet<>();
   private final List<String> rejecters = new ArrayList<>();
@@ -119,7 +119,7 @@ final class PeerProbe implements Transport.Receiver, AutoCloseable {
       noteCall("received " + message.getClass().getSimpleName());
       receivedBytes += message.bytes();
       if (keepsMessages) {
-        received.add(new Received(from, message, Thread.currentThread()));
+        received.add(new ReceivedMessage(from, message, Thread.currentThread()));
       }
       notifyAll();
       resumes = resumesItself;
@@ -167,7 +167,7 @@ final class PeerProbe implements Transport.Receiver, AutoCloseable {
     }
   }
 
-  synchronized List<Received> received() {
+  synchronized List<ReceivedMessage> received() {
     return List.copyOf(received);
   }
 

@@ -38,8 +38,8 @@ final class StalledPeerMemory extends ForwardingPeerMemory {
   }
 
   @Override
-  public void note(KnownPeer met, Runnable whenDurable) {
-    peers.note(met, () -> runOrHold(whenDurable));
+  public void put(KnownPeer met, Runnable whenDurable) {
+    peers.put(met, () -> runOrHold(whenDurable));
   }
 
   @Override

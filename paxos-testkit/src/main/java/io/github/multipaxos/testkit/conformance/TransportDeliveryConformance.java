@@ -28,7 +28,7 @@ public interface TransportDeliveryConformance extends TransportFixture {
         one.sendUntilReceived(two, message);
       }
 
-      for (PeerProbe.Received each : two.received()) {
+      for (PeerProbe.ReceivedMessage each : two.received()) {
         assertTrue(
             messages.contains(each.message()),
             "a transport must not alter a message, but delivered " + each.message());
@@ -53,7 +53,7 @@ public interface TransportDeliveryConformance extends TransportFixture {
       nodes.sendBetweenAllPairs();
 
       for (PeerProbe peer : nodes.peers()) {
-        for (PeerProbe.Received each : peer.received()) {
+        for (PeerProbe.ReceivedMessage each : peer.received()) {
           NodeId sender = ((Message.Chosen) each.message()).ballot().node();
           assertEquals(
               sender,
@@ -71,7 +71,7 @@ public interface TransportDeliveryConformance extends TransportFixture {
       nodes.sendBetweenAllPairs();
 
       for (PeerProbe peer : nodes.peers()) {
-        for (PeerProbe.Received each : peer.received()) {
+        for (PeerProbe.ReceivedMessage each : peer.received()) {
           long addressee = ((Message.Chosen) each.message()).through();
           assertEquals(
               peer.id().value(),
@@ -132,7 +132,7 @@ public interface TransportDeliveryConformance extends TransportFixture {
     sender.transport().flush();
   }
 
-  private static List<Long> numbersFrom(List<PeerProbe.Received> received) {
+  private static List<Long> numbersFrom(List<PeerProbe.ReceivedMessage> received) {
     return received.stream().map(each -> ((Message.Chosen) each.message()).through()).toList();
   }
 
@@ -154,7 +154,7 @@ public interface TransportDeliveryConformance extends TransportFixture {
         one.sendUntilReceived(two, SampleMessages.numbered(one.id(), number));
       }
 
-      for (PeerProbe.Received each : two.received()) {
+      for (PeerProbe.ReceivedMessage each : two.received()) {
         assertFalse(
             each.thread() == Thread.currentThread(),
             "the receiver must be called on a thread of the transport, not of the sender");

@@ -146,7 +146,7 @@ public interface TransportIdentityConformance extends TransportFixture {
   @Test
   default void rejectsACopyWithAHigherBootCount() throws Exception {
     assertRejected(20, bootHistoryOfCopy(4, 8));
-    assertRejected(20, bootHistoryOfCopy(2, 5 + Boots.MOST - 1));
+    assertRejected(20, bootHistoryOfCopy(2, 5 + Boots.MAX_PROCESSES - 1));
   }
 
   /**
@@ -192,8 +192,8 @@ public interface TransportIdentityConformance extends TransportFixture {
     Members members = newMembers(3);
     MemoryPeers ofOne = new MemoryPeers();
     MemoryPeers ofTwo = new MemoryPeers();
-    ofOne.note(new KnownPeer(NodeId.of(2), 20, 1, 1, LogPosition.NONE), () -> {});
-    ofTwo.note(new KnownPeer(NodeId.of(1), 11, 1, 1, LogPosition.NONE), () -> {});
+    ofOne.put(new KnownPeer(NodeId.of(2), 20, 1, 1, LogPosition.NONE), () -> {});
+    ofTwo.put(new KnownPeer(NodeId.of(1), 11, 1, 1, LogPosition.NONE), () -> {});
     try (PeerProbe one = start(members, 1, 10, bootHistory(2), ofOne);
         PeerProbe two = start(members, 2, 21, bootHistory(2), ofTwo);
         PeerProbe three = PeerProbe.start(this, members, 3)) {
@@ -246,7 +246,7 @@ public interface TransportIdentityConformance extends TransportFixture {
   default void acceptsANodeThatWasRestartedVeryOften() throws Exception {
     Members members = newMembers(2);
     MemoryPeers ofOne = new MemoryPeers();
-    for (long boots : new long[] {1, 3 + Boots.MOST, 2 + 3 * Boots.MOST}) {
+    for (long boots : new long[] {1, 3 + Boots.MAX_PROCESSES, 2 + 3 * Boots.MAX_PROCESSES}) {
       try (PeerProbe one = start(members, 1, 10, bootHistory(boots), ofOne);
           PeerProbe two = start(members, 2, 20, bootHistory(boots), new MemoryPeers())) {
         one.awaitConnection(two);

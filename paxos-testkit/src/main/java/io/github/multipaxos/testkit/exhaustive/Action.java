@@ -13,10 +13,10 @@ sealed interface Action {
   record Sync() implements Action {}
 
   /** The node loses power and restarts. The given number of unsynced records survives. */
-  record Crash(int survivors) implements Action {}
+  record PowerCut(int survivors) implements Action {}
 
   /** The node's election timeout passes, and all other nodes grant its pre-vote. */
-  record Campaign() implements Action {}
+  record StartElection() implements Action {}
 
   /** A client proposes the command with this number. */
   record Propose(int number) implements Action {}

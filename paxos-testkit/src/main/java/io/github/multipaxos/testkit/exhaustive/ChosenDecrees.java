@@ -23,13 +23,13 @@ final class ChosenDecrees {
       Comparator.comparingLong(SlotInBallot::slot).thenComparing(SlotInBallot::ballot);
 
   private final Membership first;
-  private final Map<SlotInBallot, Tally> tallies = new TreeMap<>(BY_SLOT);
+  private final Map<SlotInBallot, DecreeVotes> tallies = new TreeMap<>(BY_SLOT);
   private final Map<Long, Ballot> ballots = new HashMap<>();
   private final Map<Long, Decree> decrees = new HashMap<>();
 
   private record SlotInBallot(long slot, Ballot ballot) {}
 
-  private record Tally(Decree decree, Set<NodeId> voters) {}
+  private record DecreeVotes(Decree decree, Set<NodeId> voters) {}
 
   ChosenDecrees(Membership first) {
     this.first = first;
@@ -37,10 +37,10 @@ final class ChosenDecrees {
 
   /** Counts a vote. Returns false if its ballot has another decree in that slot. */
   boolean count(NodeId voter, DurableVote vote) {
-    Tally tally =
+    DecreeVotes tally =
         tallies.computeIfAbsent(
             new SlotInBallot(vote.slot(), vote.ballot()),
-            key -> new Tally(vote.decree(), new TreeSet<>()));
+            key -> new DecreeVotes(vote.decree(), new TreeSet<>()));
     tally.voters.add(voter);
     return tally.decree.equals(vote.decree());
   }
@@ -52,7 +52,7 @@ final class ChosenDecrees {
     for (var entry : tallies.entrySet()) {
       long slot = entry.getKey().slot();
       Ballot ballot = entry.getKey().ballot();
-      Tally tally = entry.getValue();
+      DecreeVotes tally = entry.getValue();
       boolean isFirstEpoch = ballot.epoch() == 0;
       if (!isFirstEpoch && slot <= stopSlot) {
         return "slot " + slot + " has a vote in " + ballot + ", but follows no chosen stop sign";

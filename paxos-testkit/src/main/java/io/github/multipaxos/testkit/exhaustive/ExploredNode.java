@@ -22,11 +22,11 @@ import io.github.multipaxos.protocol.Effects;
 import io.github.multipaxos.protocol.Event;
 import io.github.multipaxos.protocol.LeaseTerms;
 import io.github.multipaxos.protocol.LogWrite;
+import io.github.multipaxos.protocol.ProtocolConfig;
+import io.github.multipaxos.protocol.ProtocolCore;
+import io.github.multipaxos.protocol.ProtocolLimits;
+import io.github.multipaxos.protocol.ProtocolTiming;
 import io.github.multipaxos.protocol.RecoveredState;
-import io.github.multipaxos.protocol.Replica;
-import io.github.multipaxos.protocol.ReplicaConfig;
-import io.github.multipaxos.protocol.ReplicaLimits;
-import io.github.multipaxos.protocol.ReplicaTiming;
 import io.github.multipaxos.protocol.StorageTask;
 import io.github.multipaxos.record.LogRecord;
 import io.github.multipaxos.testkit.scenario.ReplicaDisk;
@@ -51,9 +51,9 @@ final class ExploredNode implements EffectHandler {
   private static final long MILLIS = 1_000_000;
 
   /** Nothing is sent again, because the explorer can deliver each message at any later time. */
-  private static final ReplicaTiming TIMING = new ReplicaTiming(2, 10, 1_000_000, LeaseTerms.OFF);
+  private static final ProtocolTiming TIMING = new ProtocolTiming(2, 10, 1_000_000, LeaseTerms.OFF);
 
-  private static final ReplicaLimits LIMITS = new ReplicaLimits(8, 1 << 16, 200, 2000, 1 << 20);
+  private static final ProtocolLimits LIMITS = new ProtocolLimits(8, 1 << 16, 200, 2000, 1 << 20);
 
   private final NodeId id;
   private final Membership membership;
@@ -66,7 +66,7 @@ final class ExploredNode implements EffectHandler {
   private List<Envelope<Message>> sent = new ArrayList<>();
   private @Nullable PreVoteRequest preVote;
   private boolean isWaiting;
-  private Replica replica;
+  private ProtocolCore core;
   private EffectDispatcher dispatcher;
   private long boot = 1;
   private long tick;
@@ -77,12 +77,12 @@ final class ExploredNode implements EffectHandler {
     this.syncsApart = syncsApart;
     this.faults = faults;
     RecoveredState recovered = disk.recover();
-    this.replica = new Replica(config(), recovered);
-    this.dispatcher = EffectDispatcher.withoutDelay(id, replica, recovered, this);
+    this.core = new ProtocolCore(config(), recovered);
+    this.dispatcher = EffectDispatcher.withoutDelay(id, core, recovered, this);
   }
 
-  private ReplicaConfig config() {
-    return new ReplicaConfig(id, boot, membership, TIMING, LIMITS, id.value());
+  private ProtocolConfig config() {
+    return new ProtocolConfig(id, boot, membership, TIMING, LIMITS, id.value());
   }
 
   /** Carries out an action and returns the messages that the node sends. */
@@ -93,9 +93,9 @@ final class ExploredNode implements EffectHandler {
     } else if (action instanceof Action.Sync) {
       disk.sync();
       takeInbox();
-    } else if (action instanceof Action.Crash crash) {
+    } else if (action instanceof Action.PowerCut crash) {
       crash(crash.survivors());
-    } else if (action instanceof Action.Campaign) {
+    } else if (action instanceof Action.StartElection) {
       campaign();
     } else if (action instanceof Action.Reconfigure) {
       reconfigure();
@@ -120,7 +120,7 @@ final class ExploredNode implements EffectHandler {
   }
 
   private void turn(Event event) {
-    Effects effects = replica.step(List.of(event));
+    Effects effects = core.step(List.of(event));
     effects.notices().forEach(notice -> lines.add(ScenarioLines.notice(id, notice)));
     dispatcher.dispatch(effects, tick);
   }
@@ -135,7 +135,7 @@ final class ExploredNode implements EffectHandler {
             || message instanceof PreVoteRequest
             || message instanceof PreVoteResponse
             || (message instanceof Message.Heartbeat heartbeat
-                && heartbeat.ballot().epoch() == replica.configuration().epoch())
+                && heartbeat.ballot().epoch() == core.configuration().epoch())
             || message instanceof Message.HeartbeatAck;
     if (!isLeftOut) {
       Message actual = faults.replaces().apply(message);
@@ -175,14 +175,14 @@ final class ExploredNode implements EffectHandler {
 
   @Override
   public void apply(Effects effects) {
-    for (Effects.Chosen chosen : effects.chosen()) {
+    for (Effects.ChosenDecree chosen : effects.chosen()) {
       lines.add(ScenarioLines.chosen(id, chosen));
       handed.put(chosen.slot(), chosen.decree());
     }
   }
 
   @Override
-  public void settle(Effects effects) {} // no client waits for an outcome
+  public void reportFailures(Effects effects) {} // no client waits for an outcome
 
   @Override
   public void readBack(Effects.ReadBack request) {
@@ -217,8 +217,8 @@ final class ExploredNode implements EffectHandler {
     boot++;
     tick = 0;
     RecoveredState recovered = disk.recover(faults.recovers());
-    replica = new Replica(config(), recovered);
-    dispatcher = EffectDispatcher.withoutDelay(id, replica, recovered, this);
+    core = new ProtocolCore(config(), recovered);
+    dispatcher = EffectDispatcher.withoutDelay(id, core, recovered, this);
     // The log passes these decrees to the state machine again after the restart
     handed.clear();
     for (long slot = 1; slot <= recovered.chosenThrough(); slot++) {
@@ -228,13 +228,13 @@ final class ExploredNode implements EffectHandler {
 
   private void campaign() {
     lines.add("campaign " + id);
-    Ballot before = replica.promised();
+    Ballot before = core.promised();
     for (int ticks = 0; ticks < MAX_CAMPAIGN_TICKS; ticks++) {
       PreVoteRequest request = waitOneTick();
       if (request != null) {
         grantPreVote(request);
       }
-      if (replica.promised().isAbove(before) || replica.role() == Role.LEADER) {
+      if (core.promised().isAbove(before) || core.role() == Role.LEADER) {
         return;
       }
     }
@@ -274,12 +274,12 @@ final class ExploredNode implements EffectHandler {
    */
   private void reconfigure() {
     lines.add("reconfigure " + id + ", remove " + membership.voters().last());
-    ClusterConfiguration now = replica.configuration();
+    ClusterConfiguration now = core.configuration();
     WantedMembers wanted = new WantedMembers(now.members().headMap(membership.voters().last()));
     ClusterConfiguration next = now.towards(wanted, new CommandId(id, boot, 0));
     step(new Event.MembershipRequested(new MembershipRequest(next)));
     passTick(); // only answers in a later tick than the request count
-    Message ready = new Message.HeartbeatAck(replica.leader(), 0, replica.chosenThrough());
+    Message ready = new Message.HeartbeatAck(core.leader(), 0, core.chosenThrough());
     for (NodeId other : membership.voters()) {
       if (!other.equals(id)) {
         step(new Event.Received(other, ready));
@@ -300,7 +300,7 @@ final class ExploredNode implements EffectHandler {
   }
 
   boolean isLeading() {
-    return replica.role() == Role.LEADER;
+    return core.role() == Role.LEADER;
   }
 
   int unsyncedWrites() {
@@ -320,11 +320,11 @@ final class ExploredNode implements EffectHandler {
   }
 
   long epoch() {
-    return replica.configuration().epoch();
+    return core.configuration().epoch();
   }
 
   Ballot promised() {
-    return replica.promised();
+    return core.promised();
   }
 
   /** Returns the output lines since the last call. */
@@ -343,6 +343,6 @@ final class ExploredNode implements EffectHandler {
     for (LogWrite write : disk.writes()) {
       waiting.add(List.of(write.records(), write.vows(), write.chosenThrough()));
     }
-    return Fingerprint.of(replica, disk.durable(), waiting, disk.readableThrough(), boot, tick);
+    return Fingerprint.of(core, disk.durable(), waiting, disk.readableThrough(), boot, tick);
   }
 }

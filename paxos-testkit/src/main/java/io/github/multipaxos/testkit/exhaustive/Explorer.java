@@ -114,7 +114,7 @@ public final class Explorer {
         go(node, "sync", new Action.Sync(), budget);
       }
       if (!local.isLeading() && used(0) < scope.campaigns()) {
-        go(node, "campaign", new Action.Campaign(), usedAfter(0));
+        go(node, "campaign", new Action.StartElection(), usedAfter(0));
       }
       if (local.isLeading() && used(1) < scope.commands()) {
         int number = used(1) + 1;
@@ -125,7 +125,7 @@ public final class Explorer {
       }
       if (used(2) < scope.crashes()) {
         for (int kept = 0; kept <= local.unsyncedRecords(); kept++) {
-          go(node, "crash " + kept, new Action.Crash(kept), usedAfter(2));
+          go(node, "crash " + kept, new Action.PowerCut(kept), usedAfter(2));
         }
       }
     }
@@ -212,11 +212,11 @@ public final class Explorer {
 
   // The path to a violation
 
-  private record Step(int node, int from, Action action) {}
+  private record TraceStep(int node, int from, Action action) {}
 
   private void report(String sentence, int node, Action action) {
-    List<Step> steps = new ArrayList<>();
-    steps.add(new Step(node, state[node], action));
+    List<TraceStep> steps = new ArrayList<>();
+    steps.add(new TraceStep(node, state[node], action));
     int[] after = new int[state.length];
     int[] before = new int[state.length];
     for (int index = at; table.parent(index) >= 0; index = table.parent(index)) {
@@ -225,18 +225,18 @@ public final class Explorer {
       steps.add(0, between(before, after));
     }
     List<String> path = new ArrayList<>();
-    for (Step step : steps) {
+    for (TraceStep step : steps) {
       path.addAll(locals.get(step.node).linesOf(step.from, step.action));
     }
     violation = new Violation(sentence, path);
   }
 
   /** Finds the step that led from one state to another, because only the states are stored. */
-  private Step between(int[] before, int[] after) {
+  private TraceStep between(int[] before, int[] after) {
     int[] kept = state.clone();
     System.arraycopy(before, 0, state, 0, before.length);
     try {
-      for (Step step : candidates(before)) {
+      for (TraceStep step : candidates(before)) {
         if (leadsTo(step, before, after)) {
           return step;
         }
@@ -247,31 +247,31 @@ public final class Explorer {
     }
   }
 
-  private List<Step> candidates(int[] before) {
-    List<Step> steps = new ArrayList<>();
+  private List<TraceStep> candidates(int[] before) {
+    List<TraceStep> steps = new ArrayList<>();
     for (int number : sentMessages.set(before[scope.nodes()])) {
       SentMessage one = sentMessages.get(number);
       int node = one.to().value() - 1;
-      steps.add(new Step(node, before[node], new Action.Deliver(one.from(), one.message())));
+      steps.add(new TraceStep(node, before[node], new Action.Deliver(one.from(), one.message())));
     }
     for (int node = 0; node < scope.nodes(); node++) {
       LocalState local = locals.get(node).get(before[node]);
       if (local.unsyncedWrites() > 0) {
-        steps.add(new Step(node, before[node], new Action.Sync()));
+        steps.add(new TraceStep(node, before[node], new Action.Sync()));
       }
-      steps.add(new Step(node, before[node], new Action.Campaign()));
-      steps.add(new Step(node, before[node], new Action.Propose(used(1) + 1)));
+      steps.add(new TraceStep(node, before[node], new Action.StartElection()));
+      steps.add(new TraceStep(node, before[node], new Action.Propose(used(1) + 1)));
       if (scope.reconfigures() && local.isLeading()) {
-        steps.add(new Step(node, before[node], new Action.Reconfigure()));
+        steps.add(new TraceStep(node, before[node], new Action.Reconfigure()));
       }
       for (int kept = 0; kept <= local.unsyncedRecords(); kept++) {
-        steps.add(new Step(node, before[node], new Action.Crash(kept)));
+        steps.add(new TraceStep(node, before[node], new Action.PowerCut(kept)));
       }
     }
     return steps;
   }
 
-  private boolean leadsTo(Step step, int[] before, int[] after) {
+  private boolean leadsTo(TraceStep step, int[] before, int[] after) {
     for (int node = 0; node < scope.nodes(); node++) {
       if (node != step.node && before[node] != after[node]) {
         return false;
@@ -298,7 +298,7 @@ public final class Explorer {
   private static String keyOf(Action action) {
     if (action instanceof Action.Propose propose) {
       return "propose " + propose.number();
-    } else if (action instanceof Action.Crash crash) {
+    } else if (action instanceof Action.PowerCut crash) {
       return "crash " + crash.survivors();
     } else if (action instanceof Action.Reconfigure) {
       return "reconfigure";

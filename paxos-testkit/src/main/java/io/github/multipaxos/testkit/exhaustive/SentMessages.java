@@ -14,15 +14,15 @@ final class SentMessages {
   private final List<SentMessage> messages = new ArrayList<>();
   private final Map<SentMessage, Integer> messageNumbers = new HashMap<>();
   private final List<int[]> sets = new ArrayList<>();
-  private final Map<Set, Integer> setNumbers = new HashMap<>();
+  private final Map<MessageSet, Integer> setNumbers = new HashMap<>();
 
   /** A message with its sender and its receiver. */
   record SentMessage(NodeId from, NodeId to, Message message) {}
 
-  private record Set(int[] messages) {
+  private record MessageSet(int[] messages) {
     @Override
     public boolean equals(Object other) {
-      return other instanceof Set that && Arrays.equals(messages, that.messages);
+      return other instanceof MessageSet that && Arrays.equals(messages, that.messages);
     }
 
     @Override
@@ -33,7 +33,7 @@ final class SentMessages {
 
   SentMessages() {
     sets.add(new int[0]);
-    setNumbers.put(new Set(new int[0]), 0);
+    setNumbers.put(new MessageSet(new int[0]), 0);
   }
 
   int numberOf(SentMessage message) {
@@ -69,7 +69,7 @@ final class SentMessages {
     System.arraycopy(before, 0, after, 0, place);
     after[place] = message;
     System.arraycopy(before, place, after, place + 1, before.length - place);
-    Integer known = setNumbers.putIfAbsent(new Set(after), sets.size());
+    Integer known = setNumbers.putIfAbsent(new MessageSet(after), sets.size());
     if (known == null) {
       sets.add(after);
       return sets.size() - 1;

@@ -229,7 +229,7 @@ public final class MemoryDisk {
       reached = reached.with(record);
     }
     boolean isFirstEpoch = epoch != null && reached.promised().epoch() == 0;
-    Optional<String> objection = isFirstEpoch ? epoch.objectionTo(voters) : Optional.empty();
+    Optional<String> objection = isFirstEpoch ? epoch.mismatchWith(voters) : Optional.empty();
     if (objection.isPresent()) {
       throw new IOException("the memory disk of node " + node + " " + objection.get());
     }

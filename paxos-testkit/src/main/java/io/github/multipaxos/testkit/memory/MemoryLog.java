@@ -33,7 +33,7 @@ public final class MemoryLog implements DurableLog {
 
   private record PendingAppend(int throughRecord, Runnable whenDurable) {}
 
-  private enum State {
+  private enum Lifecycle {
     NEW,
     OPEN,
     CLOSING,
@@ -44,7 +44,7 @@ public final class MemoryLog implements DurableLog {
   private final boolean stepped;
   private final Object lock = new Object();
   private final Deque<PendingAppend> pending = new ArrayDeque<>();
-  private State state = State.NEW;
+  private Lifecycle state = Lifecycle.NEW;
   private @Nullable IOException writeFailure;
   private @Nullable Throwable failure;
   private @Nullable FailureListener listener;
@@ -78,7 +78,7 @@ public final class MemoryLog implements DurableLog {
       FailureListener listener)
       throws IOException {
     synchronized (lock) {
-      if (state != State.NEW) {
+      if (state != Lifecycle.NEW) {
         throw new IllegalStateException(
             "a memory log can be opened only once; create another log on its disk");
       }
@@ -94,7 +94,9 @@ public final class MemoryLog implements DurableLog {
     synchronized (lock) {
       this.listener = listener;
       state =
-          state == State.NEW ? State.OPEN : state; // a simulated crash may have detached it already
+          state == Lifecycle.NEW
+              ? Lifecycle.OPEN
+              : state; // a simulated crash may have detached it already
     }
     if (!stepped) {
       thread = new Thread(this::work, "paxos-memory-log-" + node);
@@ -120,7 +122,7 @@ public final class MemoryLog implements DurableLog {
 
   private boolean isTakingRecords() {
     synchronized (lock) {
-      return state == State.OPEN && failure == null && writeFailure == null;
+      return state == Lifecycle.OPEN && failure == null && writeFailure == null;
     }
   }
 
@@ -217,8 +219,8 @@ public final class MemoryLog implements DurableLog {
   @Override
   public void close() throws IOException {
     synchronized (lock) {
-      if (state == State.OPEN) {
-        state = State.CLOSING;
+      if (state == Lifecycle.OPEN) {
+        state = Lifecycle.CLOSING;
       }
       lock.notifyAll();
     }
@@ -233,8 +235,8 @@ public final class MemoryLog implements DurableLog {
 
   private void throwIfNotDurable() throws IOException {
     synchronized (lock) {
-      boolean lostRecords = state == State.CLOSING && failure != null;
-      state = State.ENDED;
+      boolean lostRecords = state == Lifecycle.CLOSING && failure != null;
+      state = Lifecycle.ENDED;
       if (lostRecords) {
         throw new IOException(
             "the memory log is closed, but not all appended records are durable", failure);
@@ -266,7 +268,7 @@ public final class MemoryLog implements DurableLog {
 
   private boolean awaitAppend() {
     synchronized (lock) {
-      while (isIdle() && state == State.OPEN) {
+      while (isIdle() && state == Lifecycle.OPEN) {
         try {
           lock.wait();
         } catch (InterruptedException e) {
@@ -279,7 +281,9 @@ public final class MemoryLog implements DurableLog {
 
   private boolean isIdle() {
     synchronized (lock) {
-      return state == State.ENDED || failure != null || (pending.isEmpty() && writeFailure == null);
+      return state == Lifecycle.ENDED
+          || failure != null
+          || (pending.isEmpty() && writeFailure == null);
     }
   }
 
@@ -335,7 +339,7 @@ public final class MemoryLog implements DurableLog {
    */
   void cutOff() {
     synchronized (lock) {
-      state = State.ENDED;
+      state = Lifecycle.ENDED;
       pending.clear();
       lock.notifyAll();
     }

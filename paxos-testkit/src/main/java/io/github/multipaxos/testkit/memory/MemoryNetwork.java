@@ -231,8 +231,8 @@ public final class MemoryNetwork {
             connect(one, other);
           }
         };
-    one.peers().note(KnownPeer.of(other.self()), noted);
-    other.peers().note(KnownPeer.of(one.self()), noted);
+    one.peers().put(KnownPeer.of(other.self()), noted);
+    other.peers().put(KnownPeer.of(one.self()), noted);
   }
 
   private synchronized void connect(MemoryTransport one, MemoryTransport other) {

@@ -46,9 +46,9 @@ public final class MemoryPeers implements PeerMemory {
       }
 
       @Override
-      public void note(KnownPeer met, Runnable whenDurable) {
-        opened.note(met, () -> {});
-        syncs.accept(() -> MemoryPeers.this.note(met, whenDurable));
+      public void put(KnownPeer met, Runnable whenDurable) {
+        opened.put(met, () -> {});
+        syncs.accept(() -> MemoryPeers.this.put(met, whenDurable));
       }
 
       @Override
@@ -81,7 +81,7 @@ public final class MemoryPeers implements PeerMemory {
   }
 
   @Override
-  public void note(KnownPeer peer, Runnable whenDurable) {
+  public void put(KnownPeer peer, Runnable whenDurable) {
     synchronized (this) {
       met.put(peer.node(), peer);
     }

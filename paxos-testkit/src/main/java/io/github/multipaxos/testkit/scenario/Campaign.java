@@ -45,7 +45,7 @@ final class Campaign {
     if (node.isLeading()) {
       throw new UsageException("node " + node.id() + " leads already");
     }
-    Ballot before = node.replica().promised();
+    Ballot before = node.core().promised();
     int maxTicks = MAX_ELECTION_TIMEOUTS * cluster.settings().timing().electionTicks();
     for (int ticks = 0; ticks < maxTicks; ticks++) {
       List<Message> unsent =
@@ -53,7 +53,7 @@ final class Campaign {
       if (!unsent.isEmpty()) {
         node.step(support((PreVoteRequest) unsent.get(0), cluster, node));
       }
-      if (isOwn(node.replica().promised(), before, node.id())) {
+      if (isOwn(node.core().promised(), before, node.id())) {
         return;
       }
     }

@@ -34,7 +34,7 @@ final class ClusterDirectives {
         .answer(
             String.format(
                 "%-5s leads ballot=%s chosen=%s",
-                leader.id(), leader.replica().leader(), leader.handedThrough()));
+                leader.id(), leader.core().leader(), leader.handedThrough()));
   }
 
   private static void show(ScenarioRun run, Words words) {
@@ -58,11 +58,11 @@ final class ClusterDirectives {
     String role =
         node.isUp()
             ? "role="
-                + node.replica().role().name().toLowerCase(Locale.ROOT)
+                + node.core().role().name().toLowerCase(Locale.ROOT)
                 + " leader="
-                + node.replica().leader()
+                + node.core().leader()
                 + " promised="
-                + node.replica().promised()
+                + node.core().promised()
             : "down promised=" + memory.promised();
     tell(cluster, node, role + " chosen=" + node.handedThrough());
     tell(cluster, node, ("chosen   " + decrees(node, node.handedThrough())).strip());

@@ -4,9 +4,9 @@ import io.github.multipaxos.model.Membership;
 import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.model.Quorums;
 import io.github.multipaxos.protocol.LeaseTerms;
-import io.github.multipaxos.protocol.ReplicaConfig;
-import io.github.multipaxos.protocol.ReplicaLimits;
-import io.github.multipaxos.protocol.ReplicaTiming;
+import io.github.multipaxos.protocol.ProtocolConfig;
+import io.github.multipaxos.protocol.ProtocolLimits;
+import io.github.multipaxos.protocol.ProtocolTiming;
 import java.util.TreeSet;
 
 /**
@@ -18,8 +18,8 @@ import java.util.TreeSet;
  */
 record ClusterSettings(
     Membership membership,
-    ReplicaTiming timing,
-    ReplicaLimits limits,
+    ProtocolTiming timing,
+    ProtocolLimits limits,
     int fetchSlots,
     int snapshotParts,
     BrokenRule broken) {
@@ -52,12 +52,12 @@ record ClusterSettings(
               (int) words.option("accept", majority.accept()));
       return new ClusterSettings(
           new Membership(voters, quorums),
-          new ReplicaTiming(
+          new ProtocolTiming(
               (int) words.option("heartbeat", 2),
               (int) words.option("election", 10),
               (int) words.option("retransmit", 4),
               LeaseTerms.of(words.option("lease", 0), DRIFT, TICK_NANOS)),
-          new ReplicaLimits(
+          new ProtocolLimits(
               (int) words.option("window", 16),
               words.option("window_bytes", 1 << 20),
               (int) words.option("batch_bytes", 1 << 16),
@@ -71,7 +71,7 @@ record ClusterSettings(
     }
   }
 
-  ReplicaConfig of(NodeId self, long boot) {
-    return new ReplicaConfig(self, boot, membership, timing, limits, self.value() * 31L + boot);
+  ProtocolConfig of(NodeId self, long boot) {
+    return new ProtocolConfig(self, boot, membership, timing, limits, self.value() * 31L + boot);
   }
 }

@@ -10,7 +10,7 @@ import java.util.List;
  * @param messages the messages in flight and those held, oldest first
  * @param cuts the links that lose messages, as {@code 1->2}
  */
-public record ClusterView(List<Node> nodes, List<Packet> messages, List<String> cuts) {
+public record ClusterView(List<Node> nodes, List<PacketView> messages, List<String> cuts) {
 
   /** A cluster without nodes. */
   public static final ClusterView NONE = new ClusterView(List.of(), List.of(), List.of());
@@ -34,7 +34,7 @@ public record ClusterView(List<Node> nodes, List<Packet> messages, List<String> 
       String promisedOnDisk,
       long chosenThrough,
       boolean isStalled,
-      List<Entry> entries) {}
+      List<SlotView> entries) {}
 
   /**
    * A vote in a slot, or a decree that was learnt without a vote.
@@ -42,7 +42,7 @@ public record ClusterView(List<Node> nodes, List<Packet> messages, List<String> 
    * @param ballot the ballot of the vote; empty if the decree was only learnt
    * @param isDurable whether the record is on disk, and not only in memory
    */
-  public record Entry(long slot, String ballot, String decree, boolean isDurable) {}
+  public record SlotView(long slot, String ballot, String decree, boolean isDurable) {}
 
   /**
    * A message.
@@ -51,6 +51,6 @@ public record ClusterView(List<Node> nodes, List<Packet> messages, List<String> 
    * @param isHeld whether the message waits for {@code release}
    * @param selection the words that select this message in a directive
    */
-  public record Packet(
+  public record PacketView(
       int from, int to, String kind, String text, boolean isHeld, String selection) {}
 }

@@ -17,7 +17,7 @@ final class ClusterViewer {
   }
 
   ClusterView view() {
-    List<ClusterView.Packet> messages = new ArrayList<>();
+    List<ClusterView.PacketView> messages = new ArrayList<>();
     addMessages(cluster.network().inFlight(), false, messages);
     addMessages(cluster.network().held(), true, messages);
     return new ClusterView(
@@ -25,11 +25,11 @@ final class ClusterViewer {
   }
 
   private void addMessages(
-      List<Packet> packets, boolean areHeld, List<ClusterView.Packet> messages) {
+      List<Packet> packets, boolean areHeld, List<ClusterView.PacketView> messages) {
     SelectionFinder selections = new SelectionFinder(packets, cluster.formatter());
     for (Packet packet : packets) {
       messages.add(
-          new ClusterView.Packet(
+          new ClusterView.PacketView(
               packet.from().value(),
               packet.to().value(),
               ValueFormatter.kind(packet.message()),
@@ -53,15 +53,15 @@ final class ClusterViewer {
 
   private static ClusterView.Node node(ScriptedNode node) {
     RecoveredState onDisk = node.disk().rememberDurable();
-    List<ClusterView.Entry> entries = new ArrayList<>();
+    List<ClusterView.SlotView> entries = new ArrayList<>();
     addEntries(node.disk().durable(), true, entries);
     addEntries(node.disk().unsynced(), false, entries);
     NodeId id = node.id();
     return new ClusterView.Node(
         id.value(),
-        node.isUp() ? node.replica().role().name().toLowerCase(Locale.ROOT) : "down",
-        node.isUp() ? node.replica().leader().toString() : "",
-        node.isUp() ? node.replica().promised().toString() : "",
+        node.isUp() ? node.core().role().name().toLowerCase(Locale.ROOT) : "down",
+        node.isUp() ? node.core().leader().toString() : "",
+        node.isUp() ? node.core().promised().toString() : "",
         onDisk.promised().toString(),
         node.handedThrough(),
         node.disk().isStalled(),
@@ -69,18 +69,18 @@ final class ClusterViewer {
   }
 
   private static void addEntries(
-      List<LogRecord> records, boolean areDurable, List<ClusterView.Entry> entries) {
+      List<LogRecord> records, boolean areDurable, List<ClusterView.SlotView> entries) {
     for (LogRecord record : records) {
       if (record instanceof LogRecord.Voted voted) {
         entries.add(
-            new ClusterView.Entry(
+            new ClusterView.SlotView(
                 voted.slot(),
                 voted.vote().ballot().toString(),
                 ValueFormatter.of(voted.vote().decree()),
                 areDurable));
       } else if (record instanceof LogRecord.Learnt learnt) {
         entries.add(
-            new ClusterView.Entry(
+            new ClusterView.SlotView(
                 learnt.slot(), "", ValueFormatter.of(learnt.decree()), areDurable));
       }
     }

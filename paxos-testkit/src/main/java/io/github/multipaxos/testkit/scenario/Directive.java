@@ -11,7 +11,7 @@ import java.util.TreeMap;
  * @param usage the name of the directive and its arguments
  * @param action the implementation
  */
-record Directive(String usage, Action action) {
+record Directive(String usage, DirectiveHandler action) {
 
   private static final SortedMap<String, Directive> BY_NAME = new TreeMap<>();
 
@@ -26,7 +26,7 @@ record Directive(String usage, Action action) {
 
   /** Carries out a directive. */
   @FunctionalInterface
-  interface Action {
+  interface DirectiveHandler {
     /** Parses the words, fails if any are left over, and carries out the directive. */
     void run(ScenarioRun run, Words words);
   }

@@ -14,9 +14,9 @@ import java.util.TreeMap;
  */
 final class DisagreementFinder extends AgreementChecker {
 
-  private final Map<Long, Applied> bySlot = new TreeMap<>();
+  private final Map<Long, AppliedDecree> bySlot = new TreeMap<>();
 
-  private record Applied(NodeId node, Decree decree) {}
+  private record AppliedDecree(NodeId node, Decree decree) {}
 
   DisagreementFinder(Membership membership) {
     super(membership);
@@ -27,7 +27,7 @@ final class DisagreementFinder extends AgreementChecker {
 
   @Override
   void onLearnt(NodeId node, long slot, Decree decree) {
-    Applied first = bySlot.putIfAbsent(slot, new Applied(node, decree));
+    AppliedDecree first = bySlot.putIfAbsent(slot, new AppliedDecree(node, decree));
     if (first != null) {
       require(
           first.decree.equals(decree),

@@ -48,7 +48,7 @@ final class MessageFormatter {
     } else if (message instanceof Accepted accepted) {
       return "ballot=" + accepted.ballot() + " slot=" + accepted.slot();
     } else if (message instanceof Nack nack) {
-      return "asked=" + nack.asked() + " promised=" + nack.promised();
+      return "asked=" + nack.rejected() + " promised=" + nack.promised();
     } else if (message instanceof Chosen chosen) {
       return "ballot=" + chosen.ballot() + through(chosen.through());
     } else if (message instanceof PreVoteRequest preVote) {
@@ -83,12 +83,12 @@ final class MessageFormatter {
     } else if (message instanceof Refused refused) {
       return of(refused);
     } else if (message instanceof ReadIndexRequest ask) {
-      return "boot=" + ask.boot() + " ask=" + ask.ask() + lease(ask.mayLease());
+      return "boot=" + ask.boot() + " ask=" + ask.requestId() + lease(ask.mayLease());
     } else if (message instanceof ReadIndexResponse index) {
       return "boot="
           + index.boot()
           + " ask="
-          + index.ask()
+          + index.requestId()
           + " slot="
           + index.slot()
           + lease(index.mayLease());

@@ -30,7 +30,7 @@ public final class ScenarioLines {
   }
 
   /** Returns the line of a decree that a node has learnt. */
-  public static String chosen(NodeId node, Effects.Chosen chosen) {
+  public static String chosen(NodeId node, Effects.ChosenDecree chosen) {
     return node(
         node,
         String.format(

@@ -36,12 +36,12 @@ final class ScriptedClients {
   Event read(long withinTicks) {
     long read = cluster.nextRead();
     floorByRead.put(read, cluster.agreement().handedThrough());
-    return new Event.ReadAsked(read, node.tick() + withinTicks);
+    return new Event.ReadRequested(read, node.tick() + withinTicks);
   }
 
   Event readLeased(long withinTicks) {
-    Event.Read asked = (Event.Read) read(withinTicks);
-    return new Event.LeasedReadAsked(asked.read(), asked.deadlineTick());
+    Event.ClientRead asked = (Event.ClientRead) read(withinTicks);
+    return new Event.LeasedReadRequested(asked.read(), asked.deadlineTick());
   }
 
   /**
@@ -51,7 +51,7 @@ final class ScriptedClients {
   Event readStale(long staleTicks, long withinTicks) {
     long read = cluster.nextRead();
     floorByRead.put(read, 0L);
-    return new Event.StaleReadAsked(read, node.tick() + withinTicks, staleTicks);
+    return new Event.StaleReadRequested(read, node.tick() + withinTicks, staleTicks);
   }
 
   private CommandId id(long ofSequence) {

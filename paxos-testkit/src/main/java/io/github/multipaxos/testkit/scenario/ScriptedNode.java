@@ -10,8 +10,8 @@ import io.github.multipaxos.protocol.EffectHandler;
 import io.github.multipaxos.protocol.Effects;
 import io.github.multipaxos.protocol.Event;
 import io.github.multipaxos.protocol.LogWrite;
+import io.github.multipaxos.protocol.ProtocolCore;
 import io.github.multipaxos.protocol.RecoveredState;
-import io.github.multipaxos.protocol.Replica;
 import io.github.multipaxos.protocol.StorageTask;
 import io.github.multipaxos.record.LogRecord;
 import java.util.ArrayList;
@@ -32,7 +32,7 @@ final class ScriptedNode implements EffectHandler {
   private final List<Event> inbox = new ArrayList<>();
   private final List<Message> unsent = new ArrayList<>();
   private Predicate<Message> isSent = message -> true;
-  private Replica replica;
+  private ProtocolCore core;
   private EffectDispatcher dispatcher;
   private boolean isUp = true;
   private long boot = 1;
@@ -45,8 +45,8 @@ final class ScriptedNode implements EffectHandler {
     this.cluster = cluster;
     this.clients = new ScriptedClients(this, cluster);
     RecoveredState recovered = disk.recover();
-    this.replica = new Replica(cluster.settings().of(id, boot), recovered);
-    this.dispatcher = new EffectDispatcher(id, replica, recovered, this);
+    this.core = new ProtocolCore(cluster.settings().of(id, boot), recovered);
+    this.dispatcher = new EffectDispatcher(id, core, recovered, this);
   }
 
   NodeId id() {
@@ -61,8 +61,8 @@ final class ScriptedNode implements EffectHandler {
     return clients;
   }
 
-  Replica replica() {
-    return replica;
+  ProtocolCore core() {
+    return core;
   }
 
   boolean isUp() {
@@ -83,7 +83,7 @@ final class ScriptedNode implements EffectHandler {
   }
 
   boolean isLeading() {
-    return isUp && replica.role() == Role.LEADER;
+    return isUp && core.role() == Role.LEADER;
   }
 
   /**
@@ -106,7 +106,7 @@ final class ScriptedNode implements EffectHandler {
   }
 
   private void turn(List<Event> events) {
-    Effects effects = replica.step(cluster.settings().broken().distort(id, nodes(), events));
+    Effects effects = core.step(cluster.settings().broken().distort(id, nodes(), events));
     effects.notices().forEach(notice -> cluster.transcript().event(id, notice.toString()));
     dispatcher.dispatch(effects, tick);
   }
@@ -177,7 +177,7 @@ final class ScriptedNode implements EffectHandler {
 
   @Override
   public void apply(Effects effects) {
-    for (Effects.Chosen one : effects.chosen()) {
+    for (Effects.ChosenDecree one : effects.chosen()) {
       resume(one.slot() - 1);
       apply(one);
     }
@@ -186,7 +186,7 @@ final class ScriptedNode implements EffectHandler {
   }
 
   /** Rule L2. */
-  private void apply(Effects.Chosen one) {
+  private void apply(Effects.ChosenDecree one) {
     AgreementChecker.require(
         one.slot() == handedThrough + 1, "node %s applies slot %s out of order", id, one.slot());
     handedThrough = one.slot();
@@ -205,7 +205,7 @@ final class ScriptedNode implements EffectHandler {
   }
 
   @Override
-  public void settle(Effects effects) {
+  public void reportFailures(Effects effects) {
     clients.settle(effects);
   }
 
@@ -274,8 +274,8 @@ final class ScriptedNode implements EffectHandler {
     clients.restart();
     disk.stall(false);
     RecoveredState recovered = disk.recover();
-    replica = new Replica(cluster.settings().of(id, boot), recovered);
-    dispatcher = new EffectDispatcher(id, replica, recovered, this);
+    core = new ProtocolCore(cluster.settings().of(id, boot), recovered);
+    dispatcher = new EffectDispatcher(id, core, recovered, this);
     handedThrough = recovered.chosenThrough();
     resumesThrough = 0;
   }

@@ -6,10 +6,10 @@ import java.util.List;
 /** Finds short words with which a directive selects one packet, as {@link Selection} reads them. */
 final class SelectionFinder {
 
-  private final List<Line> lines = new ArrayList<>();
+  private final List<PacketWords> lines = new ArrayList<>();
 
   /** The words that a selection can name. */
-  private record Line(Packet packet, String kind, List<String> words) {
+  private record PacketWords(Packet packet, String kind, List<String> words) {
 
     boolean isOnLinkOf(Packet other) {
       return packet.from().equals(other.from()) && packet.to().equals(other.to());
@@ -21,7 +21,7 @@ final class SelectionFinder {
       String kind = ValueFormatter.kind(packet.message());
       List<String> words = new ArrayList<>(List.of(formatter.of(packet.message()).split(" ")));
       words.add(0, kind);
-      lines.add(new Line(packet, kind, words));
+      lines.add(new PacketWords(packet, kind, words));
     }
   }
 
@@ -30,9 +30,9 @@ final class SelectionFinder {
    * words select the oldest or the newest of them.
    */
   String find(Packet packet) {
-    List<Line> left = new ArrayList<>(lines);
+    List<PacketWords> left = new ArrayList<>(lines);
     left.removeIf(line -> !line.isOnLinkOf(packet));
-    Line own = left.stream().filter(line -> line.packet == packet).findFirst().orElseThrow();
+    PacketWords own = left.stream().filter(line -> line.packet == packet).findFirst().orElseThrow();
     StringBuilder selection = new StringBuilder(packet.to() + " from " + packet.from());
     for (String word : own.words) {
       boolean isNarrower = left.removeIf(line -> !line.words.contains(word));

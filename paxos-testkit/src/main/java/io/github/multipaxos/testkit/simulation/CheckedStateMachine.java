@@ -103,7 +103,7 @@ final class CheckedStateMachine<C, R> implements StateMachine<NumberedCommand<C>
         node,
         at,
         newestCommandVersion);
-    Reference.Applied<C, R> expected = reference.at(places);
+    Reference.AppliedCommand<C, R> expected = reference.at(places);
     require(
         expected.number() == numbered.number() && expected.at().equals(at),
         places > 0 && reference.at(places - 1).number() == numbered.number() ? "I6" : "I7",

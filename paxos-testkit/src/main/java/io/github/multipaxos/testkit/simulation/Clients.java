@@ -142,7 +142,7 @@ final class Clients<C, R> {
       int client, SimulatedProcess<C, R> process, Duration timeout, Consumer<Boolean> whenDone) {
     Consistency consistency = drawConsistency();
     int floor = floorOf(consistency, process);
-    Plan.Reads<C, R> reads = world.plan().application().reads();
+    Plan.ReadPlan<C, R> reads = world.plan().application().reads();
     C what = reads.command().apply(random);
     OperationTracker.TrackedOperation operation = begin(client, what);
     CompletableFuture<PlacedResult<R>> seen =

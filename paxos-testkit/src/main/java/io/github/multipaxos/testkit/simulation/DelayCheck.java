@@ -128,7 +128,7 @@ final class DelayCheck {
   }
 
   private void remember(Event event, Effects effects) {
-    if (event instanceof Event.AppliedUnseen unseen) {
+    if (event instanceof Event.AppliedFromStorage unseen) {
       applied.addAll(unseen.sequences());
     } else if (event instanceof Event.Received it) {
       if (it.message() instanceof HeartbeatAck ack && ack.ballot().equals(own)) {

@@ -21,10 +21,10 @@ final class DiskReplacement<C, R> {
   private final World<C, R> world;
   private final SimulatedNode<C, R> node;
   private final RandomSource random;
-  private @Nullable Backup backup;
+  private @Nullable DiskCopy backup;
 
   /** The boot and the log position of the node when its disk was copied. */
-  private record Backup(long boot, LogPosition written) {}
+  private record DiskCopy(long boot, LogPosition written) {}
 
   DiskReplacement(World<C, R> world, SimulatedNode<C, R> node, RandomSource random) {
     this.world = world;
@@ -46,7 +46,7 @@ final class DiskReplacement<C, R> {
           .ifPresent(
               process -> {
                 long boot = process.node().identity().boot();
-                backup = new Backup(boot, node.memory().written());
+                backup = new DiskCopy(boot, node.memory().written());
                 disk.backUp();
               });
     }

@@ -132,7 +132,7 @@ final class LivenessPhase<C, R> {
    */
   private void requireStableBallot(Ballot before) {
     Ballot now = leadingBallot();
-    long rounds = now.round() - before.round();
+    long rounds = now.counter() - before.counter();
     require(
         before.equals(Ballot.NONE) || now.epoch() > before.epoch() || rounds <= MOST_ROUNDS,
         "I17",

@@ -36,11 +36,11 @@ final class MembershipChanger<C, R> {
   private final RandomSource random;
   private final boolean mayRot;
   private final int leastVoters;
-  private final List<Request<C, R>> requests = new ArrayList<>();
+  private final List<ChangeRequest<C, R>> requests = new ArrayList<>();
   private @Nullable SimulatedNode<C, R> broken;
 
   /** A request that was made on a process of a node. */
-  private record Request<C, R>(
+  private record ChangeRequest<C, R>(
       NodeId node, SimulatedProcess<C, R> process, CompletableFuture<ClusterConfiguration> future) {
     boolean isPending() {
       return !future.isDone() && !process.isOver();
@@ -69,7 +69,7 @@ final class MembershipChanger<C, R> {
   /** Returns the nodes that still have to answer a request. */
   List<NodeId> pending() {
     requests.removeIf(request -> !request.isPending());
-    return requests.stream().map(Request::node).toList();
+    return requests.stream().map(ChangeRequest::node).toList();
   }
 
   /**
@@ -127,7 +127,7 @@ final class MembershipChanger<C, R> {
       CompletableFuture<ClusterConfiguration> future =
           process.changeMembers(
               current -> withQuorums(requireReplicas(edit(current.members(), lastId))));
-      requests.add(new Request<>(node, process, future));
+      requests.add(new ChangeRequest<>(node, process, future));
       future.whenComplete((members, error) -> world.guard(() -> onAnswer(node, members, error)));
     } catch (IllegalArgumentException e) {
       world.trace().add(node, "cannot change members: " + e.getMessage());

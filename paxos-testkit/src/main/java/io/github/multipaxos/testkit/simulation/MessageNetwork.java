@@ -49,13 +49,13 @@ final class MessageNetwork implements SimulatedNetwork {
   private final LinkFaults linkFaults;
   private final Faults faults;
   private final int capacity;
-  private final @Nullable Endpoint[] endpoints;
+  private final @Nullable ProcessTransport[] endpoints;
   private final int[][] inFlight;
-  private final @Nullable Packet[] kept = new Packet[KEPT];
+  private final @Nullable InFlightMessage[] kept = new InFlightMessage[KEPT];
   private long packets;
   private long accepts;
 
-  private record Packet(NodeId from, NodeId to, Message message) {}
+  private record InFlightMessage(NodeId from, NodeId to, Message message) {}
 
   /** Creates a network for the nodes 1 to {@code lastId}. */
   MessageNetwork(
@@ -68,13 +68,13 @@ final class MessageNetwork implements SimulatedNetwork {
         faults.has(Fault.CAPACITY)
             ? 20 - (int) (18 * faults.degree(Fault.CAPACITY))
             : Integer.MAX_VALUE;
-    this.endpoints = new Endpoint[lastId + 1];
+    this.endpoints = new ProcessTransport[lastId + 1];
     this.inFlight = new int[lastId + 1][lastId + 1];
   }
 
   @Override
   public Transport transport(NodeId node) {
-    Endpoint endpoint = new Endpoint(node);
+    ProcessTransport endpoint = new ProcessTransport(node);
     endpoints[node.value()] = endpoint;
     return endpoint;
   }
@@ -86,9 +86,9 @@ final class MessageNetwork implements SimulatedNetwork {
 
   @Override
   public void replay() {
-    Packet packet = null;
+    InFlightMessage packet = null;
     for (int draw = random.chance(0.3) ? 1 : DRAWS; draw > 0 && packets > 0; draw--) {
-      Packet other = kept[(int) random.below(Math.min(packets, KEPT))];
+      InFlightMessage other = kept[(int) random.below(Math.min(packets, KEPT))];
       if (packet == null || slotOf(other.message) > slotOf(packet.message)) {
         packet = other;
       }
@@ -100,14 +100,15 @@ final class MessageNetwork implements SimulatedNetwork {
 
   @Override
   public void replayTo(NodeId node) {
-    List<Packet> latest = new ArrayList<>();
+    List<InFlightMessage> latest = new ArrayList<>();
     for (int i = 0; i < Math.min(packets, KEPT); i++) {
       if (kept[i].to.equals(node) && slotOf(kept[i].message) > 0) {
         latest.add(kept[i]);
       }
     }
-    latest.sort(Comparator.comparingLong((Packet packet) -> slotOf(packet.message)).reversed());
-    for (Packet packet : latest.subList(0, Math.min(latest.size(), REPLAYED_AT_ONCE))) {
+    latest.sort(
+        Comparator.comparingLong((InFlightMessage packet) -> slotOf(packet.message)).reversed());
+    for (InFlightMessage packet : latest.subList(0, Math.min(latest.size(), REPLAYED_AT_ONCE))) {
       if (!linkFaults.isCut(packet.from, packet.to)) {
         carry(packet);
       }
@@ -124,7 +125,7 @@ final class MessageNetwork implements SimulatedNetwork {
     return message instanceof Message.Accepted accepted ? accepted.slot() : 0;
   }
 
-  private void send(Packet packet) {
+  private void send(InFlightMessage packet) {
     if (faults.has(Fault.REPLAY) && random.chance(worthOf(packet.message))) {
       kept[(int) (packets++ % KEPT)] = packet;
     }
@@ -141,13 +142,14 @@ final class MessageNetwork implements SimulatedNetwork {
   }
 
   /** Delivers some accepts a second time, for a slot that no leader can have reached (rule A6). */
-  private void flip(Packet packet, Accept accept) {
+  private void flip(InFlightMessage packet, Accept accept) {
     long interval = (long) (LEAST_INTACT / faults.degree(Fault.CORRUPTION));
     boolean isDue = ++accepts % interval == 0 && !linkFaults.isFaultFree(packet.from, packet.to);
     if (isDue) {
       long slot = accept.slot() | FLIPPED_BIT;
       Accept flipped = new Accept(accept.ballot(), slot, accept.decree(), accept.chosenThrough());
-      timeline.after(FLIPPED_NANOS, () -> deliver(new Packet(packet.from, packet.to, flipped)));
+      timeline.after(
+          FLIPPED_NANOS, () -> deliver(new InFlightMessage(packet.from, packet.to, flipped)));
     }
   }
 
@@ -160,7 +162,7 @@ final class MessageNetwork implements SimulatedNetwork {
     return isRoutine ? 0.01 : 0.2;
   }
 
-  private void carry(Packet packet) {
+  private void carry(InFlightMessage packet) {
     int[] from = inFlight[packet.from.value()];
     int to = packet.to.value();
     if (from[to] < capacity || linkFaults.isFaultFree(packet.from, packet.to)) {
@@ -178,15 +180,15 @@ final class MessageNetwork implements SimulatedNetwork {
     }
   }
 
-  private void deliver(Packet packet) {
-    Endpoint endpoint = endpoints[packet.to.value()];
+  private void deliver(InFlightMessage packet) {
+    ProcessTransport endpoint = endpoints[packet.to.value()];
     if (endpoint != null && !linkFaults.isCut(packet.from, packet.to)) {
       endpoint.receive(packet);
     }
   }
 
   /** The transport of one process. */
-  private final class Endpoint implements Transport {
+  private final class ProcessTransport implements Transport {
     private final NodeId node;
     private final SortedSet<NodeId> connected = new TreeSet<>();
     private @Nullable Identity self;
@@ -195,7 +197,7 @@ final class MessageNetwork implements SimulatedNetwork {
     private boolean isPaused;
     private long resumes;
 
-    Endpoint(NodeId node) {
+    ProcessTransport(NodeId node) {
       this.node = node;
     }
 
@@ -218,7 +220,7 @@ final class MessageNetwork implements SimulatedNetwork {
       }
     }
 
-    void receive(Packet packet) {
+    void receive(InFlightMessage packet) {
       boolean isKnown = !faults.has(Fault.UPGRADE) || isUnderstood(packet);
       if (receiver != null && !isPaused && isKnown) { // others are lost, as without space
         if (faults.has(Fault.MEMBERSHIP_CHANGE)) {
@@ -234,8 +236,8 @@ final class MessageNetwork implements SimulatedNetwork {
      * Returns whether this node's release can decode a message. A node that is too old for the
      * cluster is rejected by its peers, as in a handshake.
      */
-    private boolean isUnderstood(Packet packet) {
-      Endpoint sender = endpoints[packet.from.value()];
+    private boolean isUnderstood(InFlightMessage packet) {
+      ProcessTransport sender = endpoints[packet.from.value()];
       if (receiver == null || sender == null || sender.receiver == null) {
         return false;
       }
@@ -249,11 +251,11 @@ final class MessageNetwork implements SimulatedNetwork {
      * admitted by its identity.
      */
     private void meet(NodeId peer) {
-      Endpoint other = endpoints[peer.value()];
+      ProcessTransport other = endpoints[peer.value()];
       if (other != null && other.self != null) {
         KnownPeer met = KnownPeer.of(other.self);
         if (peers.of(peer).filter(met::isSameProcess).isEmpty()) {
-          peers.note(met, () -> {});
+          peers.put(met, () -> {});
         }
       }
     }
@@ -271,7 +273,7 @@ final class MessageNetwork implements SimulatedNetwork {
     @Override
     public void send(NodeId to, Message message) {
       if (endpoints[node.value()] == this) {
-        MessageNetwork.this.send(new Packet(node, to, message));
+        MessageNetwork.this.send(new InFlightMessage(node, to, message));
       }
     }
 

@@ -77,7 +77,7 @@ final class ModelDisk implements Storage {
     }
     if (log != null) {
       int survivors = isPowerLost ? random.below(log.waiting.size() + 1) : log.waiting.size();
-      for (Append append : log.waiting.subList(0, survivors)) {
+      for (UnsyncedAppend append : log.waiting.subList(0, survivors)) {
         append.records.forEach(this::keep);
       }
       if (survivors < log.waiting.size()) { // an append is not atomic
@@ -170,13 +170,13 @@ final class ModelDisk implements Storage {
     return Math.max(0, stalledUntilNanos - timeline.nanos()) + sync;
   }
 
-  private record Append(List<LogRecord> records, Runnable whenDurable) {}
+  private record UnsyncedAppend(List<LogRecord> records, Runnable whenDurable) {}
 
   /** The log of one process. */
   private final class Log implements DurableLog {
 
     private Epoch firstEpoch = Epoch.first(Set.of());
-    private final List<Append> waiting = new ArrayList<>();
+    private final List<UnsyncedAppend> waiting = new ArrayList<>();
     private final PeerMemory known = peers.openedBy(task -> append(List.of(), task));
     private @Nullable FailureListener listener;
     private boolean isSyncing;
@@ -205,13 +205,13 @@ final class ModelDisk implements Storage {
 
     @Override
     public void append(List<LogRecord> records, Runnable whenDurable) {
-      waiting.add(new Append(records, whenDurable));
+      waiting.add(new UnsyncedAppend(records, whenDurable));
       sync(false);
     }
 
     @Override
     public void appendNow(List<LogRecord> records, Runnable whenDurable) {
-      waiting.add(new Append(records, whenDurable));
+      waiting.add(new UnsyncedAppend(records, whenDurable));
       sync(true);
     }
 
@@ -252,11 +252,11 @@ final class ModelDisk implements Storage {
         listener.failed("the disk cannot sync", new IOException("simulated"));
         return;
       }
-      List<Append> group = List.copyOf(waiting.subList(0, appends));
+      List<UnsyncedAppend> group = List.copyOf(waiting.subList(0, appends));
       waiting.subList(0, appends).clear();
       group.forEach(append -> append.records.forEach(ModelDisk.this::keep));
       callbacksLeft = group.size();
-      for (Append append : group) {
+      for (UnsyncedAppend append : group) {
         callbacksLeft--;
         append.whenDurable.run(); // may append more, whose turn comes after this group
       }

@@ -15,7 +15,7 @@ import java.util.List;
 final class OperationTracker {
 
   /** The state of an operation. */
-  enum State {
+  enum OperationState {
     IN_FLIGHT,
     ANSWERED,
     REJECTED,
@@ -32,7 +32,7 @@ final class OperationTracker {
   static final class TrackedOperation {
     private final long number;
     private final int floor;
-    private State state = State.IN_FLIGHT;
+    private OperationState state = OperationState.IN_FLIGHT;
     private boolean isChosen;
 
     private TrackedOperation(long number, int floor) {
@@ -44,7 +44,7 @@ final class OperationTracker {
       return number;
     }
 
-    State state() {
+    OperationState state() {
       return state;
     }
   }
@@ -70,7 +70,7 @@ final class OperationTracker {
     TrackedOperation operation = get(number);
     operation.isChosen = true;
     require(
-        operation.state != State.REJECTED,
+        operation.state != OperationState.REJECTED,
         "I12",
         "operation %s was rejected, and is chosen",
         number);
@@ -90,7 +90,7 @@ final class OperationTracker {
 
   /** Records the answer to a command that has this place in the log. */
   void onAnswered(TrackedOperation operation, int place) {
-    finish(operation, State.ANSWERED);
+    finish(operation, OperationState.ANSWERED);
     answered++;
     answeredPlaces = Math.max(answeredPlaces, place + 1);
   }
@@ -108,7 +108,7 @@ final class OperationTracker {
         operation.number,
         places,
         operation.floor);
-    finish(operation, State.ANSWERED);
+    finish(operation, OperationState.ANSWERED);
     answered++;
     answeredPlaces = Math.max(answeredPlaces, places);
   }
@@ -137,7 +137,7 @@ final class OperationTracker {
 
   /** Records the answer to a read that may miss commands that other clients have answers to. */
   void onLocalRead(TrackedOperation operation) {
-    finish(operation, State.ANSWERED);
+    finish(operation, OperationState.ANSWERED);
     answered++;
   }
 
@@ -145,19 +145,19 @@ final class OperationTracker {
   void onRejected(TrackedOperation operation) {
     require(
         !operation.isChosen, "I12", "operation %s is chosen, and was rejected", operation.number);
-    finish(operation, State.REJECTED);
+    finish(operation, OperationState.REJECTED);
     rejected++;
   }
 
   /** Records that the outcome of an operation is unknown. */
   void onUnknown(TrackedOperation operation) {
-    finish(operation, State.UNKNOWN);
+    finish(operation, OperationState.UNKNOWN);
     unknown++;
   }
 
-  private static void finish(TrackedOperation operation, State state) {
+  private static void finish(TrackedOperation operation, OperationState state) {
     require(
-        operation.state == State.IN_FLIGHT,
+        operation.state == OperationState.IN_FLIGHT,
         "I12",
         "operation %s was already %s and becomes %s",
         operation.number,

@@ -39,7 +39,7 @@ record Plan<C, R>(
       Codec<C> codec,
       Function<RandomSource, C> command,
       Function<? super StateMachine<C, R>, Object> digest,
-      Reads<C, R> reads) {}
+      ReadPlan<C, R> reads) {}
 
   /**
    * The reads of clients, which do not go through the log.
@@ -47,7 +47,7 @@ record Plan<C, R>(
    * @param command draws a command that changes nothing, and names what is read
    * @param peek answers such a command from a state machine
    */
-  record Reads<C, R>(
+  record ReadPlan<C, R>(
       Function<RandomSource, @Nullable C> command,
       BiFunction<? super StateMachine<C, R>, @Nullable C, @Nullable R> peek) {}
 

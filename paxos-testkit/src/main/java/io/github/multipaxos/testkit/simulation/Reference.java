@@ -37,7 +37,7 @@ final class Reference<C, R> {
   private final StateMachine<C, R> machine;
   private final Codec<NumberedCommand<C>> codec;
   private final Function<? super StateMachine<C, R>, Object> digest;
-  private final List<Applied<C, R>> applied = new ArrayList<>();
+  private final List<AppliedCommand<C, R>> applied = new ArrayList<>();
   private final Map<Long, C> proposed = new HashMap<>();
   private final List<Object> digests = new ArrayList<>();
   private final List<Integer> placeAfterSlot = new ArrayList<>(List.of(0));
@@ -54,7 +54,7 @@ final class Reference<C, R> {
    * @param at its slot, and the replicated time there
    * @param result what the state machine returned; may be null
    */
-  record Applied<C, R>(long number, C command, Moment at, @Nullable R result) {
+  record AppliedCommand<C, R>(long number, C command, Moment at, @Nullable R result) {
     @Override
     public String toString() {
       return "    slot " + at.slot() + "  #" + number + "  " + command + "  ->  " + result;
@@ -102,9 +102,9 @@ final class Reference<C, R> {
   }
 
   /** Applies a command. Checks invariant U1. */
-  private Applied<C, R> apply(long number, C command, Moment at) {
+  private AppliedCommand<C, R> apply(long number, C command, Moment at) {
     try {
-      return new Applied<>(number, command, at, machine.apply(command, at));
+      return new AppliedCommand<>(number, command, at, machine.apply(command, at));
     } catch (RuntimeException | AssertionError e) {
       throw new SimulationFailure(
           "U1",
@@ -147,7 +147,7 @@ final class Reference<C, R> {
   }
 
   /** Returns the command at that place. Checks invariant I7: the command must be chosen. */
-  Applied<C, R> at(int place) {
+  AppliedCommand<C, R> at(int place) {
     require(
         place < applied.size(),
         "I7",
@@ -165,7 +165,7 @@ final class Reference<C, R> {
   /** Returns the last applied commands, at most {@code commands}, as text. */
   List<String> tail(int commands) {
     return applied.subList(Math.max(0, applied.size() - commands), applied.size()).stream()
-        .map(Applied::toString)
+        .map(AppliedCommand::toString)
         .toList();
   }
 

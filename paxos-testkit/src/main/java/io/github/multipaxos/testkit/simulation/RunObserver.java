@@ -26,7 +26,7 @@ public interface RunObserver<C, R> {
   default void onDurable(NodeId node, LogRecord record) {}
 
   /** A node has learnt that a slot is chosen, and passes its decree to the application. */
-  default void onChosen(NodeId node, Effects.Chosen chosen) {}
+  default void onChosen(NodeId node, Effects.ChosenDecree chosen) {}
 
   /** A node has issued a notice. */
   default void onNotice(NodeId node, Notice notice) {}

@@ -58,7 +58,7 @@ final class RunTrace {
     if (thing instanceof LogRecord record) {
       return (int) record.bytes();
     }
-    return thing instanceof Effects.Chosen chosen ? (int) chosen.slot() : 0;
+    return thing instanceof Effects.ChosenDecree chosen ? (int) chosen.slot() : 0;
   }
 
   /** Returns a hash that is the same for every run with the same events. */
@@ -89,7 +89,7 @@ final class RunTrace {
       return ScenarioLines.record(node, record);
     } else if (thing instanceof Notice notice) {
       return ScenarioLines.notice(node, notice);
-    } else if (thing instanceof Effects.Chosen chosen) {
+    } else if (thing instanceof Effects.ChosenDecree chosen) {
       return ScenarioLines.chosen(node, chosen);
     }
     return ScenarioLines.node(node, thing.toString());

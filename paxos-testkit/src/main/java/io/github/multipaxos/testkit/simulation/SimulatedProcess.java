@@ -11,7 +11,7 @@ import io.github.multipaxos.node.SteppedNode;
 import io.github.multipaxos.protocol.Effects;
 import io.github.multipaxos.protocol.Event;
 import io.github.multipaxos.protocol.Notice;
-import io.github.multipaxos.protocol.Replica;
+import io.github.multipaxos.protocol.ProtocolCore;
 import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -149,7 +149,7 @@ final class SimulatedProcess<C, R> {
   /** Ends the process abruptly, without closing the node. */
   void end() {
     isOver = true;
-    node.die("the process is gone");
+    node.crash("the process is gone");
   }
 
   // Scheduling
@@ -241,7 +241,7 @@ final class SimulatedProcess<C, R> {
   private void turn() {
     isTurning = true;
     world.steps().beginTurn(machine.id());
-    check(node::turn);
+    check(node::runOnce);
     world.steps().endTurn();
     isTurning = false;
     busyUntilNanos = world.timeline().nanos() + machine.costNanos();
@@ -264,7 +264,7 @@ final class SimulatedProcess<C, R> {
     after(
         WATCHDOG_NANOS,
         () -> {
-          check(node::watch);
+          check(node::failOverdue);
           machine.requireBoundedDisk();
           watch();
         });
@@ -323,23 +323,23 @@ final class SimulatedProcess<C, R> {
 
   // Checks
 
-  private void observeLease(Replica replica, Effects effects) {
+  private void observeLease(ProtocolCore core, Effects effects) {
     if (!world.config().leaseDuration().isZero()) {
       long now = world.timeline().nanos();
-      long left = machine.clock().trueNanos(node.nanosUntil(replica.leaseEndTick()));
+      long left = machine.clock().trueNanos(node.nanosUntil(core.leaseEndTick()));
       world.leases().onStep(machine.id(), now, now + left);
       world.coverage().mark("read under a lease", effects.leasedReads().size());
     }
   }
 
-  private void observe(Replica replica, List<Event> events, Effects effects) {
-    role = replica.role();
-    observeLease(replica, effects);
+  private void observe(ProtocolCore core, List<Event> events, Effects effects) {
+    role = core.role();
+    observeLease(core, effects);
     world.steps().onStep(machine.id(), effects);
-    machine.memory().requirePromised(replica.promised());
-    machine.requireBoundedMemory(replica.heldBytes());
-    delays.onStep(events, effects, replica.chosenThrough());
-    for (Effects.Chosen chosen : effects.chosen()) {
+    machine.memory().requirePromised(core.promised());
+    machine.requireBoundedMemory(core.heldBytes());
+    delays.onStep(events, effects, core.chosenThrough());
+    for (Effects.ChosenDecree chosen : effects.chosen()) {
       world.trace().add(machine.id(), chosen);
       world.observer().onChosen(machine.id(), chosen);
       world.global().requireChosen(machine.id(), chosen.slot(), chosen.decree());

@@ -42,7 +42,7 @@ public final class Simulation<M extends StateMachine<C, R>, C, R> {
   private final Function<? super M, ?> digest;
   private final SeedLine line;
   private final @Nullable Faults faults;
-  private final Plan.Reads<C, R> reads;
+  private final Plan.ReadPlan<C, R> reads;
   private final RunObserver<C, R> observer;
 
   private Simulation(
@@ -52,7 +52,7 @@ public final class Simulation<M extends StateMachine<C, R>, C, R> {
       Function<? super M, ?> digest,
       SeedLine line,
       @Nullable Faults faults,
-      Plan.Reads<C, R> reads,
+      Plan.ReadPlan<C, R> reads,
       RunObserver<C, R> observer) {
     this.machine = machine;
     this.codec = codec;
@@ -77,7 +77,7 @@ public final class Simulation<M extends StateMachine<C, R>, C, R> {
         any -> "",
         SeedLine.of(1).withNodes(nodes),
         null,
-        new Plan.Reads<>(random -> null, (any, nothing) -> null),
+        new Plan.ReadPlan<>(random -> null, (any, nothing) -> null),
         new RunObserver<>() {});
   }
 
@@ -103,8 +103,8 @@ public final class Simulation<M extends StateMachine<C, R>, C, R> {
   @SuppressWarnings("unchecked") // the plan passes only state machines of this simulation
   public Simulation<M, C, R> reads(
       Function<RandomSource, C> read, BiFunction<? super M, C, R> peek) {
-    Plan.Reads<C, R> changed =
-        new Plan.Reads<>(read::apply, (any, what) -> peek.apply((M) any, what));
+    Plan.ReadPlan<C, R> changed =
+        new Plan.ReadPlan<>(read::apply, (any, what) -> peek.apply((M) any, what));
     return new Simulation<>(machine, codec, command, digest, line, faults, changed, observer);
   }
 
@@ -164,7 +164,7 @@ public final class Simulation<M extends StateMachine<C, R>, C, R> {
    *     the run, a smaller run that fails in the same way, and the last events
    */
   public Report run() {
-    Outcome outcome = attempt();
+    RunResult outcome = attempt();
     if (outcome.finding().isPresent()) {
       Finding smallest = shrink(outcome.finding().get());
       String code = "    simulation.like(SeedLine.parse(\"";
@@ -185,16 +185,16 @@ public final class Simulation<M extends StateMachine<C, R>, C, R> {
    * @param report the statistics up to the end of the run
    * @param finding the failure, if the run failed
    */
-  public record Outcome(Report report, Optional<Finding> finding) {}
+  public record RunResult(Report report, Optional<Finding> finding) {}
 
   /** Runs the simulation, and returns a failure instead of throwing it. */
-  public Outcome attempt() {
+  public RunResult attempt() {
     Run<C, R> run = new Run<>(plan());
     try {
       run.run();
-      return new Outcome(run.report(), Optional.empty());
+      return new RunResult(run.report(), Optional.empty());
     } catch (SimulationFailure e) {
-      return new Outcome(run.report(), Optional.of(Finding.of(run, line, e)));
+      return new RunResult(run.report(), Optional.of(Finding.of(run, line, e)));
     }
   }
 

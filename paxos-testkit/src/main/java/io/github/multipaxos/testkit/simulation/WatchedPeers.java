@@ -24,9 +24,9 @@ final class WatchedPeers extends ForwardingPeerMemory {
   }
 
   @Override
-  public void note(KnownPeer met, Runnable whenDurable) {
+  public void put(KnownPeer met, Runnable whenDurable) {
     boolean isSynced = peers.of(met.node()).filter(met::isSameProcess).isEmpty(); // rule N8
-    peers.note(
+    peers.put(
         met,
         () -> {
           if (isSynced) {

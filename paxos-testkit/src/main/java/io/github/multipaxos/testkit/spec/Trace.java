@@ -84,7 +84,7 @@ public final class Trace {
       }
     }
     effects.records().forEach(traced::onAppended);
-    for (Effects.Chosen chosen : effects.chosen()) {
+    for (Effects.ChosenDecree chosen : effects.chosen()) {
       event(
           TraceLine.of("handed", node)
               .with("slot", chosen.slot())

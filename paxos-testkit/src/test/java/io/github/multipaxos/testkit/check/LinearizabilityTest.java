@@ -150,7 +150,7 @@ class LinearizabilityTest {
     Verdict<Input, Output> verdict =
         CHECKER.within(new Budget(Duration.ofDays(1), 50_000, Long.MAX_VALUE)).check(hard);
 
-    assertThat(verdict).isInstanceOf(Verdict.Unknown.class);
+    assertThat(verdict).isInstanceOf(Verdict.Inconclusive.class);
     assertThat(verdict.isLegal()).isFalse();
     assertThatThrownBy(verdict::requireLegal)
         .isInstanceOf(AssertionError.class)
@@ -192,7 +192,7 @@ class LinearizabilityTest {
     write("other", "1", 10, 20);
     Budget budget = new Budget(Duration.ofDays(1), Long.MAX_VALUE, 1 << 20);
 
-    assertThat(CHECKER.within(budget).check(history)).isInstanceOf(Verdict.Unknown.class);
+    assertThat(CHECKER.within(budget).check(history)).isInstanceOf(Verdict.Inconclusive.class);
   }
 
   /** Distinct values appended at the same time, in an order that none explains: all are tried. */

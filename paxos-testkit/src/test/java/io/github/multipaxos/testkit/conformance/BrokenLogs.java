@@ -95,7 +95,7 @@ final class BrokenLogs {
       }
 
       @Override
-      public void note(KnownPeer met, Runnable whenDurable) {
+      public void put(KnownPeer met, Runnable whenDurable) {
         whenDurable.run();
       }
 

@@ -367,8 +367,8 @@ final class BrokenTransports {
     }
 
     @Override
-    public void note(KnownPeer met, Runnable whenDurable) {
-      peers.note(met, () -> {});
+    public void put(KnownPeer met, Runnable whenDurable) {
+      peers.put(met, () -> {});
       whenDurable.run();
     }
   }

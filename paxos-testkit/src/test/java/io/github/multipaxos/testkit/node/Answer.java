@@ -55,7 +55,7 @@ sealed interface Answer {
   /** Waits for the answer. That there is none, ever, is the one thing that must not happen. */
   static Answer of(CompletableFuture<?> future) {
     try {
-      return new Done(future.get(Sightings.PATIENCE.toMillis(), TimeUnit.MILLISECONDS));
+      return new Done(future.get(Observations.MAX_WAIT.toMillis(), TimeUnit.MILLISECONDS));
     } catch (ExecutionException e) {
       return ofFailure(e.getCause());
     } catch (TimeoutException e) {

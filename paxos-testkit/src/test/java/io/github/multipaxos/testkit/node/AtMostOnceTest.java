@@ -48,8 +48,8 @@ class AtMostOnceTest {
   void aCallerOnAFollowerGetsItsResultWhenTheLeaderDies(Death death) {
     try (Cluster<Journal> cluster = Cluster.stubborn(3).startLed()) {
       Journals.settle(cluster);
-      Seat<Journal> leader = cluster.seat(Cluster.LEADER);
-      Sightings<SentMessage> reached = new Sightings<>();
+      TestMember<Journal> leader = cluster.testMember(Cluster.LEADER);
+      Observations<SentMessage> reached = new Observations<>();
       cluster
           .network()
           .loseIf(
@@ -60,12 +60,12 @@ class AtMostOnceTest {
                 return death.loses(sent);
               });
 
-      CompletableFuture<String> forwarded = cluster.seat(3).propose("forwarded");
+      CompletableFuture<String> forwarded = cluster.testMember(3).propose("forwarded");
       reached.awaitOne("the command to come so far", sent -> true);
       leader.losePower();
       cluster.network().loseIf(sent -> false);
-      cluster.network().heal(cluster.seat(1).id(), cluster.seat(3).id());
-      cluster.network().heal(cluster.seat(3).id(), cluster.seat(1).id());
+      cluster.network().heal(cluster.testMember(1).id(), cluster.testMember(3).id());
+      cluster.network().heal(cluster.testMember(3).id(), cluster.testMember(1).id());
       Answer answer = Answer.of(forwarded);
       leader.restart();
 

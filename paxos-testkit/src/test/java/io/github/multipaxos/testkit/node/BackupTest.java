@@ -28,12 +28,12 @@ class BackupTest {
   @Test
   void isTakenOnAnyNodeAndContainsWhatWasAcknowledgedOnAnother() throws IOException {
     try (Cluster<Journal> cluster = Cluster.quick(3).start()) {
-      cluster.seat(1).write();
-      long written = cluster.seat(1).node().status().appliedSlot();
+      cluster.testMember(1).write();
+      long written = cluster.testMember(1).node().status().appliedSlot();
 
       for (int id = 1; id <= 3; id++) {
         Path file = directory.resolve("node-" + id);
-        long slot = cluster.seat(id).node().backup(file).join();
+        long slot = cluster.testMember(id).node().backup(file).join();
 
         Backup backup = Backup.verify(file);
         assertThat(slot).isEqualTo(backup.slot()).isGreaterThanOrEqualTo(written);
@@ -46,9 +46,9 @@ class BackupTest {
   void neverReplacesAFile() throws IOException {
     Files.writeString(file(), "precious");
     try (Cluster<Journal> cluster = Cluster.quick(1).start()) {
-      cluster.seat(1).write();
+      cluster.testMember(1).write();
 
-      assertThatThrownBy(() -> cluster.seat(1).node().backup(file()).join())
+      assertThatThrownBy(() -> cluster.testMember(1).node().backup(file()).join())
           .hasCauseInstanceOf(FileAlreadyExistsException.class)
           .hasMessageContaining("exists already");
     }
@@ -60,7 +60,7 @@ class BackupTest {
   void isRejectedByAClosedNode() {
     PaxosNode<?, ?> node;
     try (Cluster<Journal> cluster = Cluster.quick(1).start()) {
-      node = cluster.seat(1).node();
+      node = cluster.testMember(1).node();
     }
 
     assertThat(Answer.of(node.backup(file())))
@@ -70,8 +70,8 @@ class BackupTest {
 
   private byte[] backup() throws IOException {
     try (Cluster<Journal> cluster = Cluster.quick(1).start()) {
-      cluster.seat(1).write();
-      try (InputStream in = cluster.seat(1).node().backup().join()) {
+      cluster.testMember(1).write();
+      try (InputStream in = cluster.testMember(1).node().backup().join()) {
         return in.readAllBytes();
       }
     }

@@ -43,13 +43,13 @@ class CallbackTest {
   @MethodSource("places")
   void closesFromACallback(Place place) {
     try (Cluster<Journal> cluster = Cluster.quick(1).start()) {
-      Seat<Journal> seat = cluster.seat(1);
+      TestMember<Journal> testMember = cluster.testMember(1);
 
-      place.accept(seat.node(), seat.node()::close);
+      place.accept(testMember.node(), testMember.node()::close);
 
       assertHasEnded(cluster);
-      seat.node().close();
-      assertThat(Answer.of(seat.propose("late"))).isEqualTo(Answer.STOPPED);
+      testMember.node().close();
+      assertThat(Answer.of(testMember.propose("late"))).isEqualTo(Answer.STOPPED);
     }
   }
 
@@ -57,16 +57,16 @@ class CallbackTest {
   @ValueSource(booleans = {true, false})
   void closesFromTheListener(boolean whenItLeads) {
     try (Cluster<Journal> cluster = Cluster.quick(1)) {
-      Seat<Journal> seat = cluster.seat(1);
+      TestMember<Journal> testMember = cluster.testMember(1);
       Gate started = new Gate();
-      seat.listener(
+      testMember.listener(
           event -> {
             if (event instanceof NodeEvent.LeaderChanged == whenItLeads) {
               started.pass();
-              seat.node().close();
+              testMember.node().close();
             }
           });
-      seat.start();
+      testMember.start();
       started.open();
 
       assertHasEnded(cluster);
@@ -74,10 +74,10 @@ class CallbackTest {
   }
 
   private static void assertHasEnded(Cluster<Journal> cluster) {
-    Seat<Journal> seat = cluster.seat(1);
-    seat.events().awaitOne("the node to stop", it -> it instanceof NodeEvent.Stopped);
+    TestMember<Journal> testMember = cluster.testMember(1);
+    testMember.events().awaitOne("the node to stop", it -> it instanceof NodeEvent.Stopped);
     Threads.awaitEnd("paxos-" + cluster.name());
-    assertThat(seat.events().all()).endsWith(new NodeEvent.Stopped(Optional.empty()));
-    assertThat(seat.node().status().pendingOperations()).isZero();
+    assertThat(testMember.events().all()).endsWith(new NodeEvent.Stopped(Optional.empty()));
+    assertThat(testMember.node().status().pendingOperations()).isZero();
   }
 }

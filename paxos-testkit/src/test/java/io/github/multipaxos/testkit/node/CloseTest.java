@@ -30,13 +30,15 @@ class CloseTest {
   @Test
   void handsLeadershipOverWithoutAnElectionTimeout() {
     try (Cluster<Journal> cluster = Cluster.steady(3)) {
-      Seat<Journal> leader = cluster.seat(Cluster.LEADER).config(it -> it.closeTimeout(LONG));
+      TestMember<Journal> leader =
+          cluster.testMember(Cluster.LEADER).config(it -> it.closeTimeout(LONG));
       cluster.startLed();
       String before = leader.write();
       Ballot ballot = leader.node().status().ballot();
 
       leader.close();
-      Seat<Journal> successor = cluster.awaitLeader(1, 3); // the other one bears minutes of silence
+      TestMember<Journal> successor =
+          cluster.awaitLeader(1, 3); // the other one bears minutes of silence
 
       assertThat(leader.events().all())
           .filteredOn(NodeEvent.RoleChanged.class::isInstance)
@@ -52,7 +54,7 @@ class CloseTest {
   @ValueSource(ints = {Cluster.LEADER, 3})
   void finishesWhatIsUnderWayWhetherItLeadsOrNot(int id) {
     try (Cluster<Journal> cluster = Cluster.steady(3)) {
-      Seat<Journal> closing = cluster.seat(id).config(it -> it.closeTimeout(LONG));
+      TestMember<Journal> closing = cluster.testMember(id).config(it -> it.closeTimeout(LONG));
       cluster.startLed();
       List<CompletableFuture<?>> underWay = new ArrayList<>();
       for (int i = 0; i < 200; i++) {
@@ -71,16 +73,16 @@ class CloseTest {
   @Test
   void waitsLongerThanByDefaultForWhatIsUnderWayIfToldTo() throws InterruptedException {
     try (Cluster<Journal> cluster = Cluster.quick(1)) {
-      Seat<Journal> seat = cluster.seat(1).config(it -> it.closeTimeout(LONG));
+      TestMember<Journal> testMember = cluster.testMember(1).config(it -> it.closeTimeout(LONG));
       cluster.start();
-      seat.write();
-      seat.disk().stallSyncs();
-      CompletableFuture<String> underWay = seat.propose("under way", LONG);
+      testMember.write();
+      testMember.disk().stallSyncs();
+      CompletableFuture<String> underWay = testMember.propose("under way", LONG);
 
-      Thread closing = new Thread(() -> seat.node().close(), "closing");
+      Thread closing = new Thread(() -> testMember.node().close(), "closing");
       closing.start();
       closing.join(PaxosConfig.defaults().closeTimeout().toMillis() + 500);
-      seat.disk().resumeSyncs();
+      testMember.disk().resumeSyncs();
       closing.join();
 
       assertThat(Answer.of(underWay).isDone()).isTrue();
@@ -90,20 +92,20 @@ class CloseTest {
   @Test
   void rejectsWhatNoLeaderHasAndDoesNotKnowWhatBecameOfWhatOneHas() {
     try (Cluster<Journal> cluster = Cluster.steady(3).startLed()) {
-      Seat<Journal> leader = cluster.seat(Cluster.LEADER);
-      Seat<Journal> leaderless = cluster.seat(1);
-      Seat<Journal> follower = cluster.seat(3);
+      TestMember<Journal> leader = cluster.testMember(Cluster.LEADER);
+      TestMember<Journal> leaderless = cluster.testMember(1);
+      TestMember<Journal> follower = cluster.testMember(3);
       leaderless.close();
       cluster.isolate(leaderless.id());
       leaderless.start();
-      Sightings<Message> forwards = new Sightings<>();
+      Observations<Message> forwards = new Observations<>();
       cluster.network().loseIf(sent -> isForward(sent.message(), forwards));
 
       CompletableFuture<String> waiting = leaderless.propose("waiting");
       CompletableFuture<String> proposed = leader.propose("proposed");
       CompletableFuture<String> forwarded = follower.propose("forwarded");
       forwards.awaitOne("the command to be forwarded", message -> true);
-      cluster.running().forEach(Seat::close);
+      cluster.running().forEach(TestMember::close);
 
       assertThat(Answer.of(waiting)).isEqualTo(Answer.STOPPED);
       assertThat(Answer.of(proposed)).isEqualTo(Answer.UNKNOWN_AT_STOP);
@@ -112,7 +114,7 @@ class CloseTest {
   }
 
   /** Loses every vote, so that nothing is chosen any more. */
-  private static boolean isForward(Message message, Sightings<Message> forwards) {
+  private static boolean isForward(Message message, Observations<Message> forwards) {
     if (message instanceof Forward) {
       forwards.add(message);
     }
@@ -122,11 +124,14 @@ class CloseTest {
   @Test
   void rejectsWhateverIsAskedAfterwards() {
     try (Cluster<Journal> cluster = Cluster.steady(3).startLed()) {
-      Seat<Journal> seat = cluster.seat(3);
-      seat.node().close();
+      TestMember<Journal> testMember = cluster.testMember(3);
+      testMember.node().close();
 
       List<CompletableFuture<?>> late =
-          List.of(seat.propose("late"), seat.read(it -> it), seat.readLocally(it -> it));
+          List.of(
+              testMember.propose("late"),
+              testMember.read(it -> it),
+              testMember.readLocally(it -> it));
 
       assertThat(late).allMatch(CompletableFuture::isDone);
       assertThat(late).allMatch(it -> Answer.of(it).equals(Answer.STOPPED));
@@ -136,18 +141,18 @@ class CloseTest {
   @Test
   void answersEveryProposalMadeWhileItCloses() throws InterruptedException {
     try (Cluster<Journal> cluster = Cluster.steady(3).startLed()) {
-      Seat<Journal> seat = cluster.seat(3);
+      TestMember<Journal> testMember = cluster.testMember(3);
       List<Load> loads = new ArrayList<>();
       for (int i = 0; i < 8; i++) {
-        loads.add(Load.on(seat, "load" + i, LONG));
+        loads.add(Load.on(testMember, "load" + i, LONG));
       }
       loads.forEach(load -> load.awaitSuccesses(5));
 
-      seat.node().close();
+      testMember.node().close();
       loads.forEach(Load::awaitStopped);
       loads.forEach(Load::close);
 
-      Set<String> applied = new HashSet<>(cluster.seat(1).machine().commands());
+      Set<String> applied = new HashSet<>(cluster.testMember(1).machine().commands());
       for (Load load : loads) {
         assertThat(load.ended()).noneMatch(it -> it.answer() instanceof Answer.Thrown);
         assertThat(load.commands(Answer.STOPPED::equals)).isNotEmpty().noneMatch(applied::contains);
@@ -158,19 +163,19 @@ class CloseTest {
   @Test
   void mayBeClosedAgainAndBySeveralThreadsAtOnce() throws InterruptedException {
     try (Cluster<Journal> cluster = Cluster.steady(3).startLed()) {
-      Seat<Journal> seat = cluster.seat(Cluster.LEADER);
+      TestMember<Journal> testMember = cluster.testMember(Cluster.LEADER);
       List<Thread> closers = new ArrayList<>();
       for (int i = 0; i < 4; i++) {
-        closers.add(new Thread(() -> seat.node().close(), "closer"));
+        closers.add(new Thread(() -> testMember.node().close(), "closer"));
       }
 
       closers.forEach(Thread::start);
       for (Thread closer : closers) {
         closer.join();
       }
-      seat.node().close();
+      testMember.node().close();
 
-      assertThat(seat.events().all())
+      assertThat(testMember.events().all())
           .filteredOn(NodeEvent.Stopped.class::isInstance)
           .containsExactly(new NodeEvent.Stopped(Optional.empty()));
     }
@@ -182,7 +187,7 @@ class CloseTest {
     try (Cluster<Journal> cluster = Cluster.steady(3).startLed()) {
       Journals.settle(cluster);
 
-      cluster.running().forEach(Seat::close);
+      cluster.running().forEach(TestMember::close);
 
       for (Thread thread : Threads.named("paxos-")) {
         if (!before.contains(thread)) {
@@ -191,7 +196,7 @@ class CloseTest {
         }
       }
       cluster.startLed(); // on the same disks and under the same names
-      assertThat(cluster.seat(1).node().status().identity().boot()).isEqualTo(2);
+      assertThat(cluster.testMember(1).node().status().identity().boot()).isEqualTo(2);
     }
   }
 
@@ -199,7 +204,7 @@ class CloseTest {
   @ValueSource(ints = {Cluster.LEADER, 3})
   void showsThatItHasStoppedWhateverItWasBefore(int id) {
     try (Cluster<Journal> cluster = Cluster.steady(3).startLed()) {
-      PaxosNode<String, String> node = cluster.seat(id).node();
+      PaxosNode<String, String> node = cluster.testMember(id).node();
 
       node.close();
 
@@ -213,23 +218,23 @@ class CloseTest {
   @Test
   void letsAThreadWaitUntilItHasStopped() throws InterruptedException {
     try (Cluster<Journal> cluster = Cluster.quick(1).start()) {
-      Seat<Journal> seat = cluster.seat(1);
+      TestMember<Journal> testMember = cluster.testMember(1);
       AtomicReference<Optional<String>> reason = new AtomicReference<>();
-      Thread waiting = new Thread(() -> reason.set(awaitStop(seat)), "waiting");
+      Thread waiting = new Thread(() -> reason.set(awaitStop(testMember)), "waiting");
       waiting.start();
 
-      seat.disk().failNextSync("bad sector 17");
-      seat.propose("the straw");
+      testMember.disk().failNextSync("bad sector 17");
+      testMember.propose("the straw");
       waiting.join();
 
       assertThat(reason.get().orElseThrow()).contains("bad sector 17");
-      assertThat(seat.node().status().role()).isEqualTo(Role.STOPPED);
+      assertThat(testMember.node().status().role()).isEqualTo(Role.STOPPED);
     }
   }
 
-  private static Optional<String> awaitStop(Seat<Journal> seat) {
+  private static Optional<String> awaitStop(TestMember<Journal> testMember) {
     try {
-      return seat.node().awaitStop();
+      return testMember.node().awaitStop();
     } catch (InterruptedException e) {
       throw new AssertionError("interrupted while waiting for the node to stop", e);
     }
@@ -238,9 +243,9 @@ class CloseTest {
   @Test
   void refusesToWaitForItsOwnEndOnItsOwnThread() {
     try (Cluster<Journal> cluster = Cluster.quick(1).start()) {
-      Seat<Journal> seat = cluster.seat(1);
+      TestMember<Journal> testMember = cluster.testMember(1);
 
-      Answer answer = Answer.of(seat.readLocally(it -> awaitStop(seat)));
+      Answer answer = Answer.of(testMember.readLocally(it -> awaitStop(testMember)));
 
       assertThat(((Answer.Thrown) answer).cause())
           .hasMessageContaining("call it from a thread of your own");
@@ -251,12 +256,12 @@ class CloseTest {
   void isClosedWhenCloseReturnsEvenToAThreadThatIsInterrupted() {
     try (Cluster<Journal> cluster = Cluster.quick(1).start()) {
       Thread.currentThread().interrupt();
-      cluster.seat(1).close();
+      cluster.testMember(1).close();
       boolean isInterrupted = Thread.interrupted();
 
       assertThat(isInterrupted).isTrue();
       Threads.awaitEnd("paxos-" + cluster.name());
-      assertThat(cluster.seat(1).events().all()).last().isInstanceOf(NodeEvent.Stopped.class);
+      assertThat(cluster.testMember(1).events().all()).last().isInstanceOf(NodeEvent.Stopped.class);
       cluster.start();
     }
   }

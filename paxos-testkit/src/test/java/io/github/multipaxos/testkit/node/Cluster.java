@@ -35,13 +35,13 @@ final class Cluster<M extends StateMachine<String, String>> implements AutoClose
 
   private final String name = "cluster" + NAMES.incrementAndGet();
   private final MemoryNetwork network = MemoryNetwork.threaded();
-  private final Sightings<NodeEvent> events = new Sightings<>();
-  private final SortedMap<NodeId, Seat<M>> seats = new TreeMap<>();
+  private final Observations<NodeEvent> events = new Observations<>();
+  private final SortedMap<NodeId, TestMember<M>> testMembers = new TreeMap<>();
 
   Cluster(int size, Function<NodeId, M> machines) {
     for (int number = 1; number <= size; number++) {
       NodeId id = NodeId.of(number);
-      seats.put(id, new Seat<>(id, this, machines, shortTimes()));
+      testMembers.put(id, new TestMember<>(id, this, machines, shortTimes()));
     }
   }
 
@@ -58,7 +58,9 @@ final class Cluster<M extends StateMachine<String, String>> implements AutoClose
   /** A cluster in which a silent leader is soon replaced. Not started yet. */
   static Cluster<Journal> quick(int size) {
     Cluster<Journal> cluster = new Cluster<>(size, Journal::new);
-    cluster.seats().forEach(seat -> seat.config(it -> it.applyApart(true))); // it may be held up
+    cluster
+        .testMembers()
+        .forEach(testMember -> testMember.config(it -> it.applyApart(true))); // it may be held up
     return cluster;
   }
 
@@ -69,15 +71,19 @@ final class Cluster<M extends StateMachine<String, String>> implements AutoClose
    */
   static Cluster<Journal> steady(int size) {
     Cluster<Journal> cluster = quick(size);
-    cluster.seats().stream().skip(1).forEach(seat -> seat.config(it -> it.electionTimeout(CALM)));
+    cluster.testMembers().stream()
+        .skip(1)
+        .forEach(testMember -> testMember.config(it -> it.electionTimeout(CALM)));
     return cluster;
   }
 
   /** As {@link #quick}, but {@link #LEADER} goes on believing that it leads for minutes. */
   static Cluster<Journal> stubborn(int size) {
     Cluster<Journal> cluster = quick(size);
-    cluster.seats().forEach(seat -> seat.config(it -> it.electionTimeout(QUICK.multipliedBy(4))));
-    cluster.seat(LEADER).config(it -> it.electionTimeout(CALM));
+    cluster
+        .testMembers()
+        .forEach(testMember -> testMember.config(it -> it.electionTimeout(QUICK.multipliedBy(4))));
+    cluster.testMember(LEADER).config(it -> it.electionTimeout(CALM));
     return cluster;
   }
 
@@ -85,7 +91,7 @@ final class Cluster<M extends StateMachine<String, String>> implements AutoClose
 
   /** Starts every node, and waits for a leader. */
   Cluster<M> start() {
-    seats().forEach(Seat::start);
+    testMembers().forEach(TestMember::start);
     awaitLeader();
     return this;
   }
@@ -93,7 +99,7 @@ final class Cluster<M extends StateMachine<String, String>> implements AutoClose
   /** Starts every node, and waits until {@link #LEADER} leads. */
   Cluster<M> startLed() {
     start();
-    if (seats.size() > 1) {
+    if (testMembers.size() > 1) {
       makeLead(LEADER);
     }
     return this;
@@ -101,10 +107,10 @@ final class Cluster<M extends StateMachine<String, String>> implements AutoClose
 
   /** Requests leadership transfers until that node leads. */
   void makeLead(int id) {
-    while (!seat(id).leads()) {
+    while (!testMember(id).leads()) {
       Answer.of(awaitLeader().node().transferLeadership(NodeId.of(id)));
     }
-    seat(id)
+    testMember(id)
         .events()
         .awaitOne("node " + id + " to be told so", event -> isLeadBy(NodeId.of(id), event));
   }
@@ -119,10 +125,10 @@ final class Cluster<M extends StateMachine<String, String>> implements AutoClose
   public void close() {
     network.healAll();
     List<Thread> closers = new ArrayList<>();
-    for (Seat<M> seat : seats()) {
-      seat.disk().resumeSyncs();
-      if (seat.isUp()) {
-        closers.add(new Thread(seat::close, "closer-" + seat.id()));
+    for (TestMember<M> testMember : testMembers()) {
+      testMember.disk().resumeSyncs();
+      if (testMember.isUp()) {
+        closers.add(new Thread(testMember::close, "closer-" + testMember.id()));
       }
     }
     closers.forEach(Thread::start);
@@ -149,28 +155,28 @@ final class Cluster<M extends StateMachine<String, String>> implements AutoClose
 
   Members members() {
     return Members.of(
-        seats.keySet().stream().map(id -> new Member(id, "memory", id.value())).toList());
+        testMembers.keySet().stream().map(id -> new Member(id, "memory", id.value())).toList());
   }
 
-  Collection<Seat<M>> seats() {
-    return seats.values();
+  Collection<TestMember<M>> testMembers() {
+    return testMembers.values();
   }
 
-  List<Seat<M>> running() {
-    return seats().stream().filter(Seat::isUp).toList();
+  List<TestMember<M>> running() {
+    return testMembers().stream().filter(TestMember::isUp).toList();
   }
 
-  Seat<M> seat(int id) {
-    return seats.get(NodeId.of(id));
+  TestMember<M> testMember(int id) {
+    return testMembers.get(NodeId.of(id));
   }
 
-  List<Seat<M>> others(Seat<M> one) {
-    return seats().stream().filter(seat -> seat != one).toList();
+  List<TestMember<M>> others(TestMember<M> one) {
+    return testMembers().stream().filter(testMember -> testMember != one).toList();
   }
 
   /** Isolates that node from all others. */
   void isolate(NodeId id) {
-    network.isolate(id, seats.keySet());
+    network.isolate(id, testMembers.keySet());
   }
 
   void happened(NodeEvent event) {
@@ -178,15 +184,19 @@ final class Cluster<M extends StateMachine<String, String>> implements AutoClose
   }
 
   /** Waits until one of these nodes leads, or one of all if none is named; returns it. */
-  Seat<M> awaitLeader(int... ids) {
-    List<Seat<M>> among =
-        ids.length == 0 ? List.copyOf(seats()) : IntStream.of(ids).mapToObj(this::seat).toList();
+  TestMember<M> awaitLeader(int... ids) {
+    List<TestMember<M>> among =
+        ids.length == 0
+            ? List.copyOf(testMembers())
+            : IntStream.of(ids).mapToObj(this::testMember).toList();
     events.await(
-        "a leader among " + Arrays.toString(ids), all -> among.stream().anyMatch(Seat::leads));
-    return among.stream().filter(Seat::leads).findFirst().orElseGet(() -> awaitLeader(ids));
+        "a leader among " + Arrays.toString(ids),
+        all -> among.stream().anyMatch(TestMember::leads));
+    return among.stream().filter(TestMember::leads).findFirst().orElseGet(() -> awaitLeader(ids));
   }
 
-  Seat<M> awaitLeaderAmong(List<Seat<M>> seats) {
-    return awaitLeader(seats.stream().mapToInt(seat -> seat.id().value()).toArray());
+  TestMember<M> awaitLeaderAmong(List<TestMember<M>> testMembers) {
+    return awaitLeader(
+        testMembers.stream().mapToInt(testMember -> testMember.id().value()).toArray());
   }
 }

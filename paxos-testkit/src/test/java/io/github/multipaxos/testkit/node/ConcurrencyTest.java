@@ -47,12 +47,12 @@ class ConcurrencyTest {
   /** Has every client do its operations while the leader changes. */
   private void run(Cluster<Store> cluster, int round, Consumer<Cluster<Store>> change)
       throws InterruptedException {
-    List<Seat<Store>> seats = cluster.running();
+    List<TestMember<Store>> testMembers = cluster.running();
     List<Thread> clients = new ArrayList<>();
     for (int i = 0; i < CLIENTS; i++) {
       int client = i;
       Random random = new Random(round * 1000L + client);
-      Runnable work = () -> work(client, seats, random, round);
+      Runnable work = () -> work(client, testMembers, random, round);
       clients.add(new Thread(work, "client-" + client));
     }
     clients.forEach(Thread::start);
@@ -63,7 +63,7 @@ class ConcurrencyTest {
   }
 
   private static void cutTheLeaderOff(Cluster<Store> cluster) {
-    Seat<Store> leader = cluster.awaitLeader();
+    TestMember<Store> leader = cluster.awaitLeader();
     cluster.isolate(leader.id());
     cluster.awaitLeaderAmong(cluster.others(leader));
     cluster.network().healAll();
@@ -73,13 +73,13 @@ class ConcurrencyTest {
     cluster.awaitLeader().node().close();
   }
 
-  private void work(int client, List<Seat<Store>> seats, Random random, int round) {
+  private void work(int client, List<TestMember<Store>> testMembers, Random random, int round) {
     for (int i = 0; i < OPERATIONS; i++) {
-      Seat<Store> seat = seats.get(random.nextInt(seats.size()));
+      TestMember<Store> testMember = testMembers.get(random.nextInt(testMembers.size()));
       KeyValue.Input input = anything(random, client + "." + round + "." + i);
       History<KeyValue.Input, KeyValue.Output>.Invocation invocation =
           history.invoke(client, input);
-      settle(invocation, Answer.of(ask(seat, input)));
+      settle(invocation, Answer.of(ask(testMember, input)));
     }
   }
 
@@ -94,14 +94,17 @@ class ConcurrencyTest {
     }
   }
 
-  private static CompletableFuture<KeyValue.Output> ask(Seat<Store> seat, KeyValue.Input input) {
+  private static CompletableFuture<KeyValue.Output> ask(
+      TestMember<Store> testMember, KeyValue.Input input) {
     if (input instanceof KeyValue.Read) {
-      Store store = seat.machine();
-      return seat.node()
+      Store store = testMember.machine();
+      return testMember
+          .node()
           .read(
               Consistency.LINEARIZABLE, at -> new KeyValue.Found(store.get(input.key())), DEADLINE);
     }
-    return seat.propose(Store.command(input), DEADLINE)
+    return testMember
+        .propose(Store.command(input), DEADLINE)
         .thenApply(text -> Store.output(input, text));
   }
 

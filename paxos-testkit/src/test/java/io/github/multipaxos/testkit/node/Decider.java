@@ -15,22 +15,22 @@ import java.util.concurrent.TimeUnit;
 final class Decider {
 
   private final String name;
-  private final List<RegisterSeat> seats;
-  private final Sightings<String> decided = new Sightings<>();
+  private final List<RegisterSeat> testMembers;
+  private final Observations<String> decided = new Observations<>();
   private final SortedMap<String, String> told = new TreeMap<>();
   private final ScheduledExecutorService clock = Executors.newSingleThreadScheduledExecutor();
-  private int seat;
+  private int testMember;
   private int number;
 
-  private Decider(String name, List<RegisterSeat> seats, int seat) {
+  private Decider(String name, List<RegisterSeat> testMembers, int testMember) {
     this.name = name;
-    this.seats = seats;
-    this.seat = seat;
+    this.testMembers = testMembers;
+    this.testMember = testMember;
   }
 
   /** Begins to decide on {@code key-0}, {@code key-1} and so on, at the seat of that number. */
-  static Decider on(List<RegisterSeat> seats, int seat, String name) {
-    Decider decider = new Decider(name, seats, seat);
+  static Decider on(List<RegisterSeat> testMembers, int testMember, String name) {
+    Decider decider = new Decider(name, testMembers, testMember);
     decider.clock.scheduleWithFixedDelay(decider::decideNext, 0, 1, TimeUnit.MILLISECONDS);
     return decider;
   }
@@ -48,13 +48,15 @@ final class Decider {
 
   private Optional<String> decide(String key) {
     while (true) {
-      Answer answer = seats.get(seat).decide(key, name + " " + key);
+      Answer answer = testMembers.get(testMember).decide(key, name + " " + key);
       if (answer instanceof Answer.Done done) {
         return Optional.of(String.valueOf(done.result()));
       } else if (clock.isShutdown()) {
         return Optional.empty();
       }
-      seat = (seat + 1) % seats.size(); // the node was closed, or it would have asked again itself
+      testMember =
+          (testMember + 1)
+              % testMembers.size(); // the node was closed, or it would have asked again itself
     }
   }
 
@@ -68,7 +70,7 @@ final class Decider {
   SortedMap<String, String> end() {
     clock.shutdown();
     try {
-      if (!clock.awaitTermination(Sightings.PATIENCE.toMillis(), TimeUnit.MILLISECONDS)) {
+      if (!clock.awaitTermination(Observations.MAX_WAIT.toMillis(), TimeUnit.MILLISECONDS)) {
         throw new AssertionError(name + " was never answered");
       }
     } catch (InterruptedException e) {

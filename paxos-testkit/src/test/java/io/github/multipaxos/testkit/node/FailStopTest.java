@@ -35,7 +35,10 @@ class FailStopTest {
    * the node might stop at another record, before it has the command, and reject it.
    */
   private static void beforeItsNextVote(
-      Cluster<Journal> cluster, Seat<Journal> seat, Predicate<Message> lost, Runnable failure) {
+      Cluster<Journal> cluster,
+      TestMember<Journal> testMember,
+      Predicate<Message> lost,
+      Runnable failure) {
     AtomicBoolean isDone = new AtomicBoolean();
     cluster
         .network()
@@ -44,7 +47,7 @@ class FailStopTest {
               boolean isCommand =
                   sent.message() instanceof Message.Accept accept
                       && accept.decree() instanceof Decree.CommandBatch
-                      && sent.to().equals(seat.id());
+                      && sent.to().equals(testMember.id());
               if (isCommand && isDone.compareAndSet(false, true)) {
                 failure.run();
               }
@@ -56,7 +59,7 @@ class FailStopTest {
   @MethodSource("failures")
   void stopsWhenItsLogFailsAndTheOthersGoOn(BiConsumer<MemoryDisk, String> failure) {
     try (Cluster<Journal> cluster = Cluster.steady(3).startLed()) {
-      Seat<Journal> failing = cluster.seat(3);
+      TestMember<Journal> failing = cluster.testMember(3);
       Journals.settle(cluster);
       beforeItsNextVote(
           cluster, failing, any -> false, () -> failure.accept(failing.disk(), "bad sector 17"));
@@ -77,7 +80,7 @@ class FailStopTest {
   @Test
   void isReplacedWhenItLedAndItsLogFailsAndComesBackWhenItIsRestarted() {
     try (Cluster<Journal> cluster = Cluster.quick(3).start()) {
-      Seat<Journal> leader = cluster.awaitLeader();
+      TestMember<Journal> leader = cluster.awaitLeader();
       String before = leader.write();
       leader.disk().failNextSync("bad sector 17");
 
@@ -94,22 +97,24 @@ class FailStopTest {
   @Test
   void stopsEveryNodeAtTheSameSlotForTheSameReasonWhenTheStateMachineThrows() {
     try (Cluster<Journal> cluster = Cluster.steady(3).startLed()) {
-      cluster.seats().forEach(seat -> seat.machine().beforeEach(FailStopTest::throwAtPoison));
-      String before = cluster.seat(1).write();
+      cluster
+          .testMembers()
+          .forEach(testMember -> testMember.machine().beforeEach(FailStopTest::throwAtPoison));
+      String before = cluster.testMember(1).write();
 
-      CompletableFuture<String> poison = cluster.seat(1).propose("poison");
+      CompletableFuture<String> poison = cluster.testMember(1).propose("poison");
       Set<String> reasons =
-          cluster.seats().stream().map(Seat::awaitFailure).collect(Collectors.toSet());
+          cluster.testMembers().stream().map(TestMember::awaitFailure).collect(Collectors.toSet());
 
       assertThat(reasons).hasSize(1);
       assertThat(reasons.iterator().next())
           .contains("cannot bear poison")
-          .contains("slot " + (cluster.seat(1).machine().entries().get(0).at().slot() + 1));
+          .contains("slot " + (cluster.testMember(1).machine().entries().get(0).at().slot() + 1));
       assertThat(Answer.of(poison)).isEqualTo(Answer.UNKNOWN_AT_STOP);
-      for (Seat<Journal> seat : cluster.seats()) {
-        assertThat(seat.machine().commands()).containsExactly(before);
-        assertThat(seat.node().status().failure()).contains(first(reasons));
-        assertThat(seat.node().status().pendingOperations()).isZero();
+      for (TestMember<Journal> testMember : cluster.testMembers()) {
+        assertThat(testMember.machine().commands()).containsExactly(before);
+        assertThat(testMember.node().status().failure()).contains(first(reasons));
+        assertThat(testMember.node().status().pendingOperations()).isZero();
       }
     }
   }
@@ -118,21 +123,22 @@ class FailStopTest {
   @Test
   void appliesNothingToAStateMachineThatHasThrown() {
     try (Cluster<Journal> cluster = Cluster.quick(1).start()) {
-      Seat<Journal> seat = cluster.seat(1);
-      seat.write();
-      long slot = seat.machine().entries().get(0).at().slot();
-      seat.machine()
+      TestMember<Journal> testMember = cluster.testMember(1);
+      testMember.write();
+      long slot = testMember.machine().entries().get(0).at().slot();
+      testMember
+          .machine()
           .beforeEach(
               command -> {
                 Threads.awaitBlocked("paxos-" + cluster.name() + "-1-apply");
                 throwAtPoison(command);
               });
 
-      Answer poison = Answer.of(seat.propose("poison"));
+      Answer poison = Answer.of(testMember.propose("poison"));
 
-      assertThat(seat.awaitFailure()).contains("cannot bear poison");
+      assertThat(testMember.awaitFailure()).contains("cannot bear poison");
       assertThat(poison).isEqualTo(Answer.UNKNOWN_AT_STOP);
-      assertThat(seat.node().status().appliedSlot()).isEqualTo(slot);
+      assertThat(testMember.node().status().appliedSlot()).isEqualTo(slot);
     }
   }
 
@@ -151,30 +157,31 @@ class FailStopTest {
                 throwAtPoison(text);
                 return text;
               });
-      cluster.seats().forEach(seat -> seat.codec(codec));
+      cluster.testMembers().forEach(testMember -> testMember.codec(codec));
       cluster.startLed();
-      String before = cluster.seat(1).write();
+      String before = cluster.testMember(1).write();
 
-      CompletableFuture<String> poison = cluster.seat(3).propose("poison");
-      List<String> reasons = cluster.seats().stream().map(Seat::awaitFailure).toList();
+      CompletableFuture<String> poison = cluster.testMember(3).propose("poison");
+      List<String> reasons = cluster.testMembers().stream().map(TestMember::awaitFailure).toList();
 
       assertThat(Set.copyOf(reasons)).hasSize(1);
       assertThat(reasons.get(0)).contains("cannot bear poison");
       assertThat(Answer.of(poison)).isEqualTo(Answer.UNKNOWN_AT_STOP);
-      assertThat(cluster.seats())
-          .allSatisfy(seat -> assertThat(seat.machine().commands()).containsExactly(before));
+      assertThat(cluster.testMembers())
+          .allSatisfy(
+              testMember -> assertThat(testMember.machine().commands()).containsExactly(before));
     }
   }
 
   @Test
   void stopsAloneWhenItsStateMachineAloneThrowsAndCatchesUpWhenItIsMendedAndRestarted() {
     try (Cluster<Journal> cluster = Cluster.steady(3).startLed()) {
-      Seat<Journal> failing = cluster.seat(3);
+      TestMember<Journal> failing = cluster.testMember(3);
       failing.machine().beforeEach(FailStopTest::throwAtPoison);
 
-      Answer answer = Answer.of(cluster.seat(1).propose("poison"));
+      Answer answer = Answer.of(cluster.testMember(1).propose("poison"));
       String reason = failing.awaitFailure();
-      String meanwhile = cluster.seat(1).write();
+      String meanwhile = cluster.testMember(1).write();
       failing.close();
       failing.restart();
 
@@ -187,7 +194,7 @@ class FailStopTest {
   @Test
   void answersEverybodyAndStopsEvenIfNeitherTransportNorLogCanBeClosed() {
     try (Cluster<Journal> cluster = Cluster.steady(3)) {
-      Seat<Journal> failing = cluster.seat(3);
+      TestMember<Journal> failing = cluster.testMember(3);
       failing.transport(BadlyClosingTransport::new).log(FailStopTest::badlyClosing);
       cluster.startLed();
       beforeItsNextVote(

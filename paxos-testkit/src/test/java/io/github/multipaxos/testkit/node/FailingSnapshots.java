@@ -9,7 +9,7 @@ import java.io.IOException;
 /** A store on a disk that is full for as long as a test wants it to be. */
 final class FailingSnapshots extends ForwardingSnapshots {
 
-  private final Sightings<String> failures = new Sightings<>();
+  private final Observations<String> failures = new Observations<>();
   private volatile boolean isFull;
 
   FailingSnapshots(SnapshotStore store) {
@@ -21,7 +21,7 @@ final class FailingSnapshots extends ForwardingSnapshots {
   }
 
   /** What was refused for lack of room. */
-  Sightings<String> failures() {
+  Observations<String> failures() {
     return failures;
   }
 

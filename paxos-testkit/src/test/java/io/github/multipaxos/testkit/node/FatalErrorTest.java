@@ -13,23 +13,23 @@ class FatalErrorTest {
     throw new OutOfMemoryError(MESSAGE);
   }
 
-  private static void assertStops(Seat<Journal> seat) {
-    assertThat(seat.awaitFailure()).contains("OutOfMemoryError", MESSAGE);
-    assertThat(seat.node().status().failure()).isPresent();
-    assertThat(Answer.of(seat.propose("late"))).isEqualTo(Answer.STOPPED);
+  private static void assertStops(TestMember<Journal> testMember) {
+    assertThat(testMember.awaitFailure()).contains("OutOfMemoryError", MESSAGE);
+    assertThat(testMember.node().status().failure()).isPresent();
+    assertThat(Answer.of(testMember.propose("late"))).isEqualTo(Answer.STOPPED);
   }
 
   /** The state machine is not at fault, so the message must not ask to fix it. */
   @Test
   void whileACommandIsApplied() {
     try (Cluster<Journal> cluster = Cluster.quick(1).start()) {
-      Seat<Journal> seat = cluster.seat(1);
-      seat.machine().beforeEach(command -> runOutOfMemory());
+      TestMember<Journal> testMember = cluster.testMember(1);
+      testMember.machine().beforeEach(command -> runOutOfMemory());
 
-      seat.propose("x");
+      testMember.propose("x");
 
-      assertStops(seat);
-      assertThat(seat.awaitFailure())
+      assertStops(testMember);
+      assertThat(testMember.awaitFailure())
           .contains("raise java -Xmx")
           .doesNotContain("fix the state machine");
     }
@@ -38,50 +38,50 @@ class FatalErrorTest {
   @Test
   void whileASnapshotIsWritten() {
     try (Cluster<Journal> cluster = Cluster.quick(1).start()) {
-      Seat<Journal> seat = cluster.seat(1);
-      seat.machine().beforeWriting(FatalErrorTest::runOutOfMemory);
+      TestMember<Journal> testMember = cluster.testMember(1);
+      testMember.machine().beforeWriting(FatalErrorTest::runOutOfMemory);
 
-      seat.node().snapshot();
+      testMember.node().snapshot();
 
-      assertStops(seat);
+      assertStops(testMember);
     }
   }
 
   @Test
   void whileTheStateIsCaptured() {
     try (Cluster<Journal> cluster = Cluster.quick(1).start()) {
-      Seat<Journal> seat = cluster.seat(1);
-      seat.machine().beforeCapture(FatalErrorTest::runOutOfMemory);
+      TestMember<Journal> testMember = cluster.testMember(1);
+      testMember.machine().beforeCapture(FatalErrorTest::runOutOfMemory);
 
-      seat.node().snapshot();
+      testMember.node().snapshot();
 
-      assertStops(seat);
+      assertStops(testMember);
     }
   }
 
   @Test
   void whileAQueryRuns() {
     try (Cluster<Journal> cluster = Cluster.quick(1).start()) {
-      Seat<Journal> seat = cluster.seat(1);
+      TestMember<Journal> testMember = cluster.testMember(1);
 
-      seat.read(
+      testMember.read(
           machine -> {
             runOutOfMemory();
             return 0;
           });
 
-      assertStops(seat);
+      assertStops(testMember);
     }
   }
 
   @Test
   void whileTheListenerIsCalled() {
     try (Cluster<Journal> cluster = Cluster.quick(1)) {
-      Seat<Journal> seat = cluster.seat(1).listener(event -> runOutOfMemory());
+      TestMember<Journal> testMember = cluster.testMember(1).listener(event -> runOutOfMemory());
 
-      seat.start();
+      testMember.start();
 
-      assertStops(seat);
+      assertStops(testMember);
     }
   }
 }

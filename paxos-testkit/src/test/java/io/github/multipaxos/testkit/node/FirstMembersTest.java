@@ -105,7 +105,7 @@ class FirstMembersTest {
   /** Node 2 knows the directory of another cluster's node 1 (rule N9). */
   @Test
   void aVoterDoesNotStopForAJoiningNodeThatRejectsIt() throws IOException {
-    cluster.disk(2).peers().note(new KnownPeer(NodeId.of(1), 99, 1, 1, LogPosition.NONE), () -> {});
+    cluster.disk(2).peers().put(new KnownPeer(NodeId.of(1), 99, 1, 1, LogPosition.NONE), () -> {});
     cluster.start(2, THREE, true);
 
     assertThat(acknowledges(1)).isTrue();

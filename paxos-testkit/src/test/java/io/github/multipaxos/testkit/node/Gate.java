@@ -26,7 +26,7 @@ final class Gate {
 
   private static void await(CountDownLatch latch, String what) {
     try {
-      if (!latch.await(Sightings.PATIENCE.toMillis(), TimeUnit.MILLISECONDS)) {
+      if (!latch.await(Observations.MAX_WAIT.toMillis(), TimeUnit.MILLISECONDS)) {
         throw new AssertionError("in vain waited for " + what);
       }
     } catch (InterruptedException e) {

@@ -11,16 +11,16 @@ import org.junit.jupiter.api.Test;
 class HealingTest {
 
   private final SpyLog[] log = new SpyLog[1];
-  private final Sightings<SentMessage> sentMessages = new Sightings<>();
+  private final Observations<SentMessage> sentMessages = new Observations<>();
 
   @Test
   void aNodeThatCannotReadItsLogSaysThatItLacksWhatAPeerAsksForAndGoesOn() {
     try (Cluster<Journal> cluster = Cluster.steady(3)) {
-      cluster.seat(Cluster.LEADER).log(plain -> log[0] = new SpyLog(plain));
+      cluster.testMember(Cluster.LEADER).log(plain -> log[0] = new SpyLog(plain));
       cluster.startLed();
       cluster.network().loseIf(this::look);
       cluster.isolate(NodeId.of(3));
-      String command = cluster.seat(Cluster.LEADER).write();
+      String command = cluster.testMember(Cluster.LEADER).write();
       log[0].failReads(true);
 
       cluster.network().healAll();
@@ -29,7 +29,7 @@ class HealingTest {
       cluster.network().healAll();
 
       assertThat(Journals.settle(cluster)).contains(command);
-      assertThat(cluster.seat(Cluster.LEADER).node().status().failure()).isEmpty();
+      assertThat(cluster.testMember(Cluster.LEADER).node().status().failure()).isEmpty();
     }
   }
 
@@ -51,24 +51,24 @@ class HealingTest {
   void aNodeThatCannotReadWhatItHasToApplyStopsAndSaysWhatToDo() {
     Gate gate = new Gate();
     try (Cluster<Journal> cluster = Cluster.steady(3)) {
-      Seat<Journal> seat = cluster.seat(3);
-      seat.config(it -> it.applyQueueBytes(1)).log(plain -> log[0] = new SpyLog(plain));
+      TestMember<Journal> testMember = cluster.testMember(3);
+      testMember.config(it -> it.applyQueueBytes(1)).log(plain -> log[0] = new SpyLog(plain));
       cluster.startLed();
-      seat.machine().holdUp("held", gate);
-      Answer.of(cluster.seat(1).propose("held"));
+      testMember.machine().holdUp("held", gate);
+      Answer.of(cluster.testMember(1).propose("held"));
       gate.awaitSomebody();
       log[0].failReads(true);
-      long before = seat.node().status().chosenSlot();
+      long before = testMember.node().status().chosenSlot();
 
       for (int i = 0; i < 3; i++) {
-        cluster.seat(1).write();
+        cluster.testMember(1).write();
       }
-      while (seat.node().status().chosenSlot() < before + 3) {
+      while (testMember.node().status().chosenSlot() < before + 3) {
         Thread.onSpinWait(); // the others are a majority without it
       }
       gate.open();
 
-      assertThat(seat.awaitFailure())
+      assertThat(testMember.awaitFailure())
           .contains("cannot apply slot ")
           .contains("segment is damaged at offset 4096")
           .contains("Restart the node: it learns again from its peers");

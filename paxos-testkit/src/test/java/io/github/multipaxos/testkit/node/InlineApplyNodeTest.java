@@ -47,31 +47,31 @@ class InlineApplyNodeTest {
 
   private static Cluster<Watched> cluster(boolean isApart) {
     Cluster<Watched> cluster = new Cluster<>(1, node -> new Watched());
-    cluster.seat(1).config(it -> it.applyApart(isApart));
+    cluster.testMember(1).config(it -> it.applyApart(isApart));
     return cluster.start();
   }
 
-  private static void propose(Seat<Watched> seat, String command, int times) {
+  private static void propose(TestMember<Watched> testMember, String command, int times) {
     for (int i = 0; i < times; i++) {
-      assertThat(Answer.of(seat.propose(command))).isEqualTo(new Answer.Done(command));
+      assertThat(Answer.of(testMember.propose(command))).isEqualTo(new Answer.Done(command));
     }
   }
 
   @Test
   void appliesQuickCommandsOnTheProtocolThread() {
     try (Cluster<Watched> cluster = cluster(false)) {
-      propose(cluster.seat(1), "quick", 100);
+      propose(cluster.testMember(1), "quick", 100);
 
-      assertThat(cluster.seat(1).machine().threads).hasSize(100).contains("protocol");
+      assertThat(cluster.testMember(1).machine().threads).hasSize(100).contains("protocol");
     }
   }
 
   @Test
   void leavesASlowStateMachineToTheApplyThread() {
     try (Cluster<Watched> cluster = cluster(false)) {
-      propose(cluster.seat(1), "slow", 20);
+      propose(cluster.testMember(1), "slow", 20);
 
-      Queue<String> threads = cluster.seat(1).machine().threads;
+      Queue<String> threads = cluster.testMember(1).machine().threads;
       assertThat(threads.stream().filter("apply"::equals).count()).isGreaterThan(10);
     }
   }
@@ -79,11 +79,11 @@ class InlineApplyNodeTest {
   @Test
   void appliesAndReadsApartIfAskedTo() {
     try (Cluster<Watched> cluster = cluster(true)) {
-      Seat<Watched> seat = cluster.seat(1);
+      TestMember<Watched> testMember = cluster.testMember(1);
 
-      propose(seat, "quick", 20);
-      Watched machine = seat.machine();
-      Answer.of(seat.node().read(Consistency.LINEARIZABLE, machine::note));
+      propose(testMember, "quick", 20);
+      Watched machine = testMember.machine();
+      Answer.of(testMember.node().read(Consistency.LINEARIZABLE, machine::note));
 
       assertThat(machine.threads).hasSize(21).containsOnly("apply");
     }

@@ -21,7 +21,7 @@ final class Journal implements StateMachine<String, String> {
   record Entry(String command, Moment at) {}
 
   private final NodeId node;
-  private final Sightings<Entry> entries = new Sightings<>();
+  private final Observations<Entry> entries = new Observations<>();
   private volatile Consumer<String> before = command -> {};
   private volatile Runnable beforeCapture = () -> {};
   private volatile Runnable beforeWriting = () -> {};

@@ -15,26 +15,28 @@ final class Journals {
    * commands.
    */
   static List<String> settle(Cluster<Journal> cluster) {
-    List<Seat<Journal>> seats = cluster.running();
-    String last = seats.get(0).write();
-    seats.forEach(seat -> seat.machine().await(last));
-    List<Journal.Entry> first = through(last, seats.get(0));
+    List<TestMember<Journal>> testMembers = cluster.running();
+    String last = testMembers.get(0).write();
+    testMembers.forEach(testMember -> testMember.machine().await(last));
+    List<Journal.Entry> first = through(last, testMembers.get(0));
 
-    for (Seat<Journal> seat : seats) {
-      assertThat(through(last, seat)).as("journal of node " + seat.id()).isEqualTo(first);
+    for (TestMember<Journal> testMember : testMembers) {
+      assertThat(through(last, testMember))
+          .as("journal of node " + testMember.id())
+          .isEqualTo(first);
     }
     List<String> commands = first.stream().map(Journal.Entry::command).toList();
     assertThat(commands).doesNotHaveDuplicates();
     return commands;
   }
 
-  private static List<Journal.Entry> through(String last, Seat<Journal> seat) {
-    List<Journal.Entry> entries = seat.machine().entries();
+  private static List<Journal.Entry> through(String last, TestMember<Journal> testMember) {
+    List<Journal.Entry> entries = testMember.machine().entries();
     for (int i = 0; i < entries.size(); i++) {
       if (entries.get(i).command().equals(last)) {
         return entries.subList(0, i + 1);
       }
     }
-    throw new AssertionError("node " + seat.id() + " has not applied " + last);
+    throw new AssertionError("node " + testMember.id() + " has not applied " + last);
   }
 }

@@ -29,17 +29,18 @@ class LeaderLossTest {
 
   private final List<Load> loads = new ArrayList<>();
 
-  static Stream<Named<Consumer<Seat<Journal>>>> ends() {
-    return Stream.of(Named.of("power cut", Seat::losePower), Named.of("closed", Seat::close));
+  static Stream<Named<Consumer<TestMember<Journal>>>> ends() {
+    return Stream.of(
+        Named.of("power cut", TestMember::losePower), Named.of("closed", TestMember::close));
   }
 
   @ParameterizedTest
   @MethodSource("ends")
-  void writesResumeAndEveryAnswerIsTrueWhenTheLeaderGoes(Consumer<Seat<Journal>> end) {
+  void writesResumeAndEveryAnswerIsTrueWhenTheLeaderGoes(Consumer<TestMember<Journal>> end) {
     try (Cluster<Journal> cluster = Cluster.quick(3).start()) {
-      Seat<Journal> leader = cluster.awaitLeader();
+      TestMember<Journal> leader = cluster.awaitLeader();
       List<Load> patient = loadOn(cluster.others(leader), "patient", LONG);
-      loadOn(cluster.seats(), "hasty", SHORT);
+      loadOn(cluster.testMembers(), "hasty", SHORT);
 
       end.accept(leader);
       patient.forEach(load -> load.awaitSuccesses(200));
@@ -53,14 +54,14 @@ class LeaderLossTest {
   @Test
   void writesResumeAndEveryAnswerIsTrueWhenOneLeaderAfterTheOtherIsCutOff() {
     try (Cluster<Journal> cluster = Cluster.quick(3).start()) {
-      List<Load> patient = loadOn(cluster.seats(), "patient", LONG);
-      loadOn(cluster.seats(), "hasty", SHORT);
+      List<Load> patient = loadOn(cluster.testMembers(), "patient", LONG);
+      loadOn(cluster.testMembers(), "hasty", SHORT);
 
       for (int i = 0; i < 3; i++) {
-        Seat<Journal> leader = cluster.awaitLeader();
+        TestMember<Journal> leader = cluster.awaitLeader();
         cluster.isolate(leader.id());
         cluster.awaitLeaderAmong(cluster.others(leader));
-        for (Seat<Journal> other : cluster.others(leader)) {
+        for (TestMember<Journal> other : cluster.others(leader)) {
           patient.get(other.id().value() - 1).awaitSuccesses(100);
         }
         cluster.network().healAll();
@@ -74,8 +75,8 @@ class LeaderLossTest {
   @Test
   void everyAnswerIsTrueWhileLeadershipIsHandedAround() {
     try (Cluster<Journal> cluster = Cluster.quick(3).start()) {
-      List<Load> patient = loadOn(cluster.seats(), "patient", LONG);
-      loadOn(cluster.seats(), "hasty", SHORT);
+      List<Load> patient = loadOn(cluster.testMembers(), "patient", LONG);
+      loadOn(cluster.testMembers(), "hasty", SHORT);
 
       for (int i = 0; i < 6; i++) {
         cluster.makeLead(1 + i % 3);
@@ -86,9 +87,12 @@ class LeaderLossTest {
     }
   }
 
-  private List<Load> loadOn(Collection<Seat<Journal>> seats, String name, Duration deadline) {
+  private List<Load> loadOn(
+      Collection<TestMember<Journal>> testMembers, String name, Duration deadline) {
     List<Load> more =
-        seats.stream().map(seat -> Load.on(seat, name + seat.id(), deadline)).toList();
+        testMembers.stream()
+            .map(testMember -> Load.on(testMember, name + testMember.id(), deadline))
+            .toList();
     loads.addAll(more);
     return more;
   }

@@ -112,7 +112,7 @@ class LeaseClockTest {
                 event -> {},
                 time),
             Runnable::run,
-            (replica, inputs, effects) -> {
+            (core, inputs, effects) -> {
               notices.addAll(effects.notices());
               leasedReads += effects.leasedReads().size();
             },
@@ -130,7 +130,7 @@ class LeaseClockTest {
 
   private void work() {
     do {
-      node.turn();
+      node.runOnce();
       log.sync();
     } while (node.hasEvents());
     while (node.apply()) {
@@ -188,9 +188,9 @@ class LeaseClockTest {
               NodeId.of(9), new Message.Chosen(new Ballot(1, NodeId.of(8)), 1));
         };
 
-    node.turn();
+    node.runOnce();
     assertThat(notices).isEmpty();
-    node.turn();
+    node.runOnce();
 
     assertThat(notices).hasSize(1).hasOnlyElementsOfType(Notice.Ignores.class);
   }

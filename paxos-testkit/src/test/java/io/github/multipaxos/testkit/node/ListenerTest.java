@@ -27,24 +27,24 @@ class ListenerTest {
   @Test
   void tellsTheLifeOfANodeInOrder() {
     Cluster<Journal> cluster = Cluster.steady(1).start();
-    Seat<Journal> seat = cluster.seat(1);
-    Ballot ballot = seat.node().status().ballot();
+    TestMember<Journal> testMember = cluster.testMember(1);
+    Ballot ballot = testMember.node().status().ballot();
 
     cluster.close();
 
-    assertThat(seat.events().all())
+    assertThat(testMember.events().all())
         .containsExactly(
             new RoleChanged(Role.CANDIDATE, ballot),
             new RoleChanged(Role.LEADER, ballot),
-            new LeaderChanged(Optional.of(seat.id()), ballot),
+            new LeaderChanged(Optional.of(testMember.id()), ballot),
             new Stopped(Optional.empty()));
   }
 
   @Test
   void tellsTheRoleBeforeTheLeaderWhereBothChange() {
     try (Cluster<Journal> cluster = Cluster.steady(3).startLed()) {
-      Seat<Journal> next = cluster.seat(3);
-      Seat<Journal> last = cluster.seat(Cluster.LEADER);
+      TestMember<Journal> next = cluster.testMember(3);
+      TestMember<Journal> last = cluster.testMember(Cluster.LEADER);
 
       cluster.makeLead(3);
       last.events()
@@ -80,19 +80,19 @@ class ListenerTest {
   @Test
   void tellsWhichMembersComeAndGo() {
     try (Cluster<Journal> cluster = Cluster.steady(3).startLed()) {
-      Sightings<NodeEvent> events = cluster.seat(1).events();
+      Observations<NodeEvent> events = cluster.testMember(1).events();
       NodeId three = NodeId.of(3);
 
-      cluster.seat(3).close();
+      cluster.testMember(3).close();
       events.awaitOne("node 3 to go", it -> it instanceof MemberDisconnected);
-      boolean isConnected = cluster.seat(1).node().status().connected().get(three);
-      cluster.seat(3).restart();
+      boolean isConnected = cluster.testMember(1).node().status().connected().get(three);
+      cluster.testMember(3).restart();
       events.await(
           "node 3 to come back",
           all -> all.stream().filter(new MemberConnected(three)::equals).count() == 2);
 
       assertThat(isConnected).isFalse();
-      assertThat(cluster.seat(1).node().status().connected())
+      assertThat(cluster.testMember(1).node().status().connected())
           .isEqualTo(Map.of(NodeId.of(2), true, three, true));
       assertThat(events.all())
           .filteredOn(it -> it instanceof MemberDisconnected)
@@ -106,9 +106,9 @@ class ListenerTest {
   void tellsARemovedNodeAndItsCallersThatItWasRemoved() {
     try (Cluster<Journal> cluster = Cluster.steady(3).startLed()) {
       NodeId three = NodeId.of(3);
-      Seat<Journal> removed = cluster.seat(3);
+      TestMember<Journal> removed = cluster.testMember(3);
 
-      cluster.seat(1).node().changeMembers(to -> to.remove(3)).join();
+      cluster.testMember(1).node().changeMembers(to -> to.remove(3)).join();
       removed
           .events()
           .awaitOne(
@@ -133,11 +133,11 @@ class ListenerTest {
     List<NodeEvent> later = new CopyOnWriteArrayList<>();
     Cluster<Journal> cluster = Cluster.steady(1).start();
 
-    cluster.seat(1).node().addListener(later::add);
+    cluster.testMember(1).node().addListener(later::add);
     cluster.close();
 
     assertThat(later).endsWith(new Stopped(Optional.empty()));
-    assertThat(cluster.seat(1).events().all()).endsWith(new Stopped(Optional.empty()));
+    assertThat(cluster.testMember(1).events().all()).endsWith(new Stopped(Optional.empty()));
   }
 
   @Test
@@ -145,15 +145,16 @@ class ListenerTest {
     RuntimeException exception = new IllegalStateException("the listener is broken");
     Error error = new AssertionError("the listener is badly broken");
     try (Cluster<Journal> cluster = Cluster.steady(1)) {
-      Seat<Journal> seat = cluster.seat(1).listener(event -> throwEither(event, exception, error));
+      TestMember<Journal> testMember =
+          cluster.testMember(1).listener(event -> throwEither(event, exception, error));
       cluster.start();
 
-      Answer answer = Answer.of(seat.propose("all the same"));
-      seat.node().close();
+      Answer answer = Answer.of(testMember.propose("all the same"));
+      testMember.node().close();
 
       assertThat(answer.isDone()).isTrue();
-      assertThat(seat.events().all()).hasSize(4).endsWith(new Stopped(Optional.empty()));
-      assertThat(seat.node().status().failure()).isEmpty();
+      assertThat(testMember.events().all()).hasSize(4).endsWith(new Stopped(Optional.empty()));
+      assertThat(testMember.node().status().failure()).isEmpty();
     }
   }
 
@@ -168,17 +169,19 @@ class ListenerTest {
   void isNotHeldUpByAListenerThatBlocks() {
     Gate gate = new Gate();
     try (Cluster<Journal> cluster = Cluster.steady(3)) {
-      cluster.seats().forEach(seat -> seat.listener(event -> gate.pass()));
-      cluster.seats().forEach(Seat::start);
+      cluster.testMembers().forEach(testMember -> testMember.listener(event -> gate.pass()));
+      cluster.testMembers().forEach(TestMember::start);
 
       List<Answer> answers =
-          cluster.seats().stream().map(seat -> Answer.of(seat.propose("by " + seat.id()))).toList();
-      int told = cluster.seat(1).events().size();
+          cluster.testMembers().stream()
+              .map(testMember -> Answer.of(testMember.propose("by " + testMember.id())))
+              .toList();
+      int told = cluster.testMember(1).events().size();
       gate.open();
 
       assertThat(answers).allMatch(Answer::isDone);
       assertThat(told).isEqualTo(1);
-      cluster.seat(1).events().awaitOne("the leader", it -> it instanceof LeaderChanged);
+      cluster.testMember(1).events().awaitOne("the leader", it -> it instanceof LeaderChanged);
     }
   }
 
@@ -186,9 +189,9 @@ class ListenerTest {
   void forgetsTheOldestEventsWhenAListenerBlocksForVeryLong() {
     Gate gate = new Gate();
     try (Cluster<Journal> cluster = Cluster.quick(2)) {
-      Seat<Journal> seat = cluster.seat(1).listener(event -> gate.pass());
+      TestMember<Journal> testMember = cluster.testMember(1).listener(event -> gate.pass());
       Visitor visitor = new Visitor(cluster, NodeId.of(2));
-      seat.start();
+      testMember.start();
       visitor.comeAndGo();
       gate.awaitSomebody();
 
@@ -196,11 +199,11 @@ class ListenerTest {
         visitor.comeAndGo();
       }
       gate.open();
-      seat.node().close();
+      testMember.node().close();
 
       // Of more than 2,000. What happens after the gate has opened is told on top of what was kept.
-      assertThat(seat.events().size()).isBetween(1000, 1500);
-      assertThat(seat.events().all()).endsWith(new Stopped(Optional.empty()));
+      assertThat(testMember.events().size()).isBetween(1000, 1500);
+      assertThat(testMember.events().all()).endsWith(new Stopped(Optional.empty()));
     }
   }
 }

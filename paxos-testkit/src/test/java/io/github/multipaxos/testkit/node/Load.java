@@ -26,19 +26,19 @@ final class Load {
   private final String name;
   private final Duration deadline;
   private final Semaphore free = new Semaphore(AT_A_TIME);
-  private final Sightings<Ended> ended = new Sightings<>();
+  private final Observations<Ended> ended = new Observations<>();
   private final ScheduledExecutorService clock = Executors.newSingleThreadScheduledExecutor();
   private int proposed;
 
-  private Load(Seat<Journal> seat, String name, Duration deadline) {
-    this.node = seat.node();
+  private Load(TestMember<Journal> testMember, String name, Duration deadline) {
+    this.node = testMember.node();
     this.name = name;
     this.deadline = deadline;
   }
 
   /** Begins to propose commands called {@code name-0}, {@code name-1} and so on. */
-  static Load on(Seat<Journal> seat, String name, Duration deadline) {
-    Load load = new Load(seat, name, deadline);
+  static Load on(TestMember<Journal> testMember, String name, Duration deadline) {
+    Load load = new Load(testMember, name, deadline);
     load.clock.scheduleWithFixedDelay(load::proposeNext, 0, 1, TimeUnit.MILLISECONDS);
     return load;
   }
@@ -86,7 +86,7 @@ final class Load {
   void close() {
     clock.shutdown();
     try {
-      long millis = Sightings.PATIENCE.toMillis();
+      long millis = Observations.MAX_WAIT.toMillis();
       if (!clock.awaitTermination(millis, TimeUnit.MILLISECONDS)
           || !free.tryAcquire(AT_A_TIME, millis, TimeUnit.MILLISECONDS)) {
         throw new AssertionError("a proposal of " + name + " was never answered");

@@ -15,24 +15,24 @@ final class Logs {
   /** Watches every log of a cluster that is not started yet. */
   Logs(Cluster<Journal> cluster) {
     this.cluster = cluster;
-    for (Seat<Journal> seat : cluster.seats()) {
-      seat.log(
+    for (TestMember<Journal> testMember : cluster.testMembers()) {
+      testMember.log(
           plain -> {
             SpyLog spy = new SpyLog(plain);
-            logs.put(seat.id(), spy);
+            logs.put(testMember.id(), spy);
             return spy;
           });
     }
   }
 
   /** Returns the log that the node has open since its last start. */
-  SpyLog of(Seat<Journal> seat) {
-    return logs.get(seat.id());
+  SpyLog of(TestMember<Journal> testMember) {
+    return logs.get(testMember.id());
   }
 
   /** Takes a snapshot on that node and returns its slot. */
-  static long snapshot(Seat<Journal> seat) {
-    Answer answer = Answer.of(seat.node().snapshot());
+  static long snapshot(TestMember<Journal> testMember) {
+    Answer answer = Answer.of(testMember.node().snapshot());
     return (Long) ((Answer.Done) answer).result();
   }
 
@@ -41,25 +41,25 @@ final class Logs {
    * their logs are compacted up to the first. On each node, the first snapshot covers all earlier
    * writes; the second is the same on all nodes.
    */
-  void compact(List<Seat<Journal>> seats) {
-    String before = cluster.seat(1).write();
-    seats.forEach(seat -> seat.machine().await(before));
-    List<Long> first = seats.stream().map(Logs::snapshot).toList();
-    String between = cluster.seat(1).write();
-    for (int i = 0; i < seats.size(); i++) {
-      seats.get(i).machine().await(between);
-      snapshot(seats.get(i));
-      awaitCompaction(seats.get(i), first.get(i));
+  void compact(List<TestMember<Journal>> testMembers) {
+    String before = cluster.testMember(1).write();
+    testMembers.forEach(testMember -> testMember.machine().await(before));
+    List<Long> first = testMembers.stream().map(Logs::snapshot).toList();
+    String between = cluster.testMember(1).write();
+    for (int i = 0; i < testMembers.size(); i++) {
+      testMembers.get(i).machine().await(between);
+      snapshot(testMembers.get(i));
+      awaitCompaction(testMembers.get(i), first.get(i));
     }
   }
 
-  void awaitCompaction(Seat<Journal> seat, long throughSlot) {
-    of(seat)
+  void awaitCompaction(TestMember<Journal> testMember, long throughSlot) {
+    of(testMember)
         .compactions()
-        .awaitOne("the log of node " + seat.id() + " to shrink", it -> it >= throughSlot);
+        .awaitOne("the log of node " + testMember.id() + " to shrink", it -> it >= throughSlot);
   }
 
-  static List<Long> snapshots(Seat<Journal> seat) {
-    return seat.disk().snapshots().list().stream().map(SnapshotId::slot).toList();
+  static List<Long> snapshots(TestMember<Journal> testMember) {
+    return testMember.disk().snapshots().list().stream().map(SnapshotId::slot).toList();
   }
 }

@@ -23,18 +23,20 @@ class NoQuorumTest {
   @Test
   void rejectsAtItsDeadlineWhatNoLeaderTook() {
     try (Cluster<Journal> cluster = Cluster.quick(3)) {
-      cluster.seats().forEach(seat -> seat.disk().peers().admit(() -> {})); // none of them is new
-      Seat<Journal> alone = cluster.seat(1);
+      cluster
+          .testMembers()
+          .forEach(testMember -> testMember.disk().peers().admit(() -> {})); // none of them is new
+      TestMember<Journal> alone = cluster.testMember(1);
       alone.start();
 
       CompletableFuture<String> refused = alone.propose("refused", SHORT);
       CompletableFuture<String> patient = alone.propose("patient");
       Answer answer = Answer.of(refused);
-      cluster.seat(2).start();
+      cluster.testMember(2).start();
 
       assertThat(answer).isEqualTo(Answer.NOBODY_LED);
       assertThat(Answer.of(patient).isDone()).isTrue();
-      cluster.seat(3).start();
+      cluster.testMember(3).start();
       assertThat(Journals.settle(cluster)).contains("patient").doesNotContain("refused");
     }
   }
@@ -42,7 +44,7 @@ class NoQuorumTest {
   @Test
   void leadsNoLongerWhenItHearsNobody() {
     try (Cluster<Journal> cluster = Cluster.quick(3).start()) {
-      Seat<Journal> leader = cluster.awaitLeader();
+      TestMember<Journal> leader = cluster.awaitLeader();
       int before = leader.events().size();
 
       cluster.isolate(leader.id());
@@ -62,11 +64,11 @@ class NoQuorumTest {
   @Test
   void doesNotKnowAtItsDeadlineWhatBecameOfACommandForwardedToALeaderThatVanished() {
     try (Cluster<Journal> cluster = Cluster.steady(3).startLed()) {
-      Seat<Journal> leader = cluster.seat(Cluster.LEADER);
+      TestMember<Journal> leader = cluster.testMember(Cluster.LEADER);
       leader.write();
       cluster.others(leader).forEach(it -> cluster.network().cut(leader.id(), it.id()));
 
-      Answer answer = Answer.of(cluster.seat(3).propose("forwarded", SHORT));
+      Answer answer = Answer.of(cluster.testMember(3).propose("forwarded", SHORT));
       cluster.network().healAll();
 
       assertThat(answer).isEqualTo(Answer.UNKNOWN_AT_DEADLINE);
@@ -77,11 +79,11 @@ class NoQuorumTest {
   @Test
   void givesTheNextLeaderWhatTheLastOneTookAndDidNotPropose() {
     try (Cluster<Journal> cluster = Cluster.stubborn(3).startLed()) {
-      Seat<Journal> leader = cluster.seat(Cluster.LEADER);
-      Sightings<Message> forwards = new Sightings<>();
+      TestMember<Journal> leader = cluster.testMember(Cluster.LEADER);
+      Observations<Message> forwards = new Observations<>();
       cluster.network().loseIf(sent -> isForwardOrAccept(sent, forwards));
 
-      CompletableFuture<String> forwarded = cluster.seat(3).propose("forwarded");
+      CompletableFuture<String> forwarded = cluster.testMember(3).propose("forwarded");
       forwards.awaitOne("the command to be forwarded", message -> true);
       cluster.isolate(leader.id());
       Answer answer = Answer.of(forwarded);
@@ -94,7 +96,7 @@ class NoQuorumTest {
   }
 
   private static boolean isForwardOrAccept(
-      MemoryNetwork.SentMessage sent, Sightings<Message> forwards) {
+      MemoryNetwork.SentMessage sent, Observations<Message> forwards) {
     if (sent.message() instanceof Forward) {
       forwards.add(sent.message());
     }
@@ -106,21 +108,21 @@ class NoQuorumTest {
   void needsTheDisksOfAQuorumAndAnswersByTheDeadlineWithoutThem(
       int first, int second, boolean isTooMany) {
     try (Cluster<Journal> cluster = Cluster.steady(3).startLed()) {
-      cluster.seat(1).write();
-      cluster.seat(first).disk().stallSyncs();
-      cluster.seat(second).disk().stallSyncs();
-      Duration timeout = isTooMany ? SHORT : Sightings.PATIENCE;
+      cluster.testMember(1).write();
+      cluster.testMember(first).disk().stallSyncs();
+      cluster.testMember(second).disk().stallSyncs();
+      Duration timeout = isTooMany ? SHORT : Observations.MAX_WAIT;
 
       CompletableFuture<String> onLeader =
-          cluster.seat(Cluster.LEADER).propose("on leader", timeout);
-      CompletableFuture<String> onFollower = cluster.seat(3).propose("on follower", timeout);
+          cluster.testMember(Cluster.LEADER).propose("on leader", timeout);
+      CompletableFuture<String> onFollower = cluster.testMember(3).propose("on follower", timeout);
 
       for (CompletableFuture<String> each : List.of(onLeader, onFollower)) {
         Answer answer = Answer.of(each);
         assertThat(answer.isDone()).isEqualTo(!isTooMany);
         assertThat(answer.equals(Answer.UNKNOWN_AT_DEADLINE)).isEqualTo(isTooMany);
       }
-      cluster.seats().forEach(seat -> seat.disk().resumeSyncs());
+      cluster.testMembers().forEach(testMember -> testMember.disk().resumeSyncs());
       assertThat(Journals.settle(cluster)).contains("on leader", "on follower");
     }
   }
@@ -130,23 +132,23 @@ class NoQuorumTest {
     Gate gate = new Gate();
     try (Cluster<Journal> cluster = Cluster.quick(1)) {
       SpyLog[] log = new SpyLog[1];
-      cluster.seat(1).log(plain -> log[0] = new SpyLog(plain));
+      cluster.testMember(1).log(plain -> log[0] = new SpyLog(plain));
       cluster.start();
-      cluster.seat(1).write();
+      cluster.testMember(1).write();
       log[0].beforeAppends(gate::pass);
 
-      CompletableFuture<String> stuck = cluster.seat(1).propose("stuck", SHORT);
+      CompletableFuture<String> stuck = cluster.testMember(1).propose("stuck", SHORT);
       gate.awaitSomebody();
       CompletableFuture<Integer> read =
-          cluster.seat(1).node().read(Consistency.LINEARIZABLE, at -> 1, SHORT);
+          cluster.testMember(1).node().read(Consistency.LINEARIZABLE, at -> 1, SHORT);
       Answer proposed = Answer.of(stuck);
       Answer asked = Answer.of(read);
       gate.open();
 
       assertThat(proposed).isEqualTo(Answer.UNKNOWN_AT_DEADLINE);
       assertThat(asked).isEqualTo(Answer.NOBODY_LED);
-      assertThat(Answer.of(cluster.seat(1).propose("later")).isDone()).isTrue();
-      assertThat(cluster.seat(1).node().status().pendingOperations()).isZero();
+      assertThat(Answer.of(cluster.testMember(1).propose("later")).isDone()).isTrue();
+      assertThat(cluster.testMember(1).node().status().pendingOperations()).isZero();
     }
   }
 
@@ -154,20 +156,20 @@ class NoQuorumTest {
   void answersByTheDeadlineEvenWhenTheStateMachineIsHeldUp() {
     Gate gate = new Gate();
     try (Cluster<Journal> cluster = Cluster.quick(1).start()) {
-      Seat<Journal> seat = cluster.seat(1);
-      seat.machine().holdUp("held", gate);
+      TestMember<Journal> testMember = cluster.testMember(1);
+      testMember.machine().holdUp("held", gate);
 
-      CompletableFuture<String> held = seat.propose("held", SHORT);
+      CompletableFuture<String> held = testMember.propose("held", SHORT);
       gate.awaitSomebody();
-      CompletableFuture<Integer> read = seat.node().read(Consistency.LOCAL, at -> 1, SHORT);
+      CompletableFuture<Integer> read = testMember.node().read(Consistency.LOCAL, at -> 1, SHORT);
       Answer proposed = Answer.of(held);
       Answer asked = Answer.of(read);
       gate.open();
 
       assertThat(proposed).isEqualTo(Answer.UNKNOWN_AT_DEADLINE);
       assertThat(asked).isEqualTo(Answer.NOBODY_LED);
-      assertThat(Answer.of(seat.propose("later")).isDone()).isTrue();
-      assertThat(seat.machine().commands()).startsWith("held");
+      assertThat(Answer.of(testMember.propose("later")).isDone()).isTrue();
+      assertThat(testMember.machine().commands()).startsWith("held");
     }
   }
 }

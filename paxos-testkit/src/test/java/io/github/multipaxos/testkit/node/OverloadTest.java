@@ -19,16 +19,16 @@ class OverloadTest {
   @Test
   void refusesACommandThatIsTooLargeAndTakesOneThatIsNot() {
     try (Cluster<Journal> cluster = Cluster.quick(1)) {
-      cluster.seat(1).config(it -> it.maxCommandBytes(100));
+      cluster.testMember(1).config(it -> it.maxCommandBytes(100));
       cluster.start();
 
-      CompletableFuture<String> tooLarge = cluster.seat(1).propose("x".repeat(101));
-      CompletableFuture<String> fits = cluster.seat(1).propose("x".repeat(100));
+      CompletableFuture<String> tooLarge = cluster.testMember(1).propose("x".repeat(101));
+      CompletableFuture<String> fits = cluster.testMember(1).propose("x".repeat(100));
 
       assertThat(tooLarge).isDone();
       assertThat(Answer.of(tooLarge)).isEqualTo(Answer.TOO_LARGE);
       assertThat(Answer.of(fits).isDone()).isTrue();
-      assertThat(cluster.seat(1).machine().commands()).containsExactly("x".repeat(100));
+      assertThat(cluster.testMember(1).machine().commands()).containsExactly("x".repeat(100));
     }
   }
 
@@ -36,31 +36,35 @@ class OverloadTest {
   void refusesMoreOperationsThanItMayHaveUnderWay() {
     Gate gate = new Gate();
     try (Cluster<Journal> cluster = Cluster.quick(1)) {
-      Seat<Journal> seat = cluster.seat(1).config(it -> it.maxPendingOperations(10));
+      TestMember<Journal> testMember =
+          cluster.testMember(1).config(it -> it.maxPendingOperations(10));
       cluster.start();
-      seat.machine().holdUp("admitted-0", gate);
+      testMember.machine().holdUp("admitted-0", gate);
 
       List<CompletableFuture<?>> admitted = new ArrayList<>();
-      admitted.add(seat.propose("admitted-0"));
+      admitted.add(testMember.propose("admitted-0"));
       gate.awaitSomebody();
       for (int i = 1; i < 8; i++) {
-        admitted.add(seat.propose("admitted-" + i));
+        admitted.add(testMember.propose("admitted-" + i));
       }
-      admitted.add(seat.read(Journal::size));
-      admitted.add(seat.readLocally(Journal::size));
+      admitted.add(testMember.read(Journal::size));
+      admitted.add(testMember.readLocally(Journal::size));
       List<CompletableFuture<?>> refused =
-          List.of(seat.propose("no"), seat.read(Journal::size), seat.readLocally(Journal::size));
+          List.of(
+              testMember.propose("no"),
+              testMember.read(Journal::size),
+              testMember.readLocally(Journal::size));
       boolean isAtOnce = refused.stream().allMatch(CompletableFuture::isDone);
-      int pending = seat.node().status().pendingOperations();
+      int pending = testMember.node().status().pendingOperations();
       gate.open();
 
       assertThat(isAtOnce).isTrue();
       assertThat(pending).isEqualTo(10);
       assertThat(refused).allMatch(it -> Answer.of(it).equals(Answer.OVERLOADED));
       assertThat(admitted).allMatch(it -> Answer.of(it).isDone());
-      assertThat(Answer.of(seat.propose("yes")).isDone()).isTrue();
-      assertThat(seat.machine().commands()).hasSize(9).doesNotContain("no");
-      assertThat(seat.node().status().pendingOperations()).isZero();
+      assertThat(Answer.of(testMember.propose("yes")).isDone()).isTrue();
+      assertThat(testMember.machine().commands()).hasSize(9).doesNotContain("no");
+      assertThat(testMember.node().status().pendingOperations()).isZero();
     }
   }
 
@@ -68,17 +72,17 @@ class OverloadTest {
   void refusesMoreBytesThanItMayHaveUnderWay() {
     Gate gate = new Gate();
     try (Cluster<Journal> cluster = Cluster.quick(1)) {
-      Seat<Journal> seat =
-          cluster.seat(1).config(it -> it.maxCommandBytes(1000).maxPendingBytes(1000));
+      TestMember<Journal> testMember =
+          cluster.testMember(1).config(it -> it.maxCommandBytes(1000).maxPendingBytes(1000));
       cluster.start();
-      seat.machine().holdUp("a".repeat(600), gate);
+      testMember.machine().holdUp("a".repeat(600), gate);
 
-      CompletableFuture<String> first = seat.propose("a".repeat(600));
+      CompletableFuture<String> first = testMember.propose("a".repeat(600));
       gate.awaitSomebody();
-      CompletableFuture<String> tooMuch = seat.propose("b".repeat(401));
-      CompletableFuture<String> fits = seat.propose("c".repeat(400));
+      CompletableFuture<String> tooMuch = testMember.propose("b".repeat(401));
+      CompletableFuture<String> fits = testMember.propose("c".repeat(400));
       boolean isAtOnce = tooMuch.isDone();
-      long pendingBytes = seat.node().status().pendingBytes();
+      long pendingBytes = testMember.node().status().pendingBytes();
       gate.open();
 
       assertThat(isAtOnce).isTrue();
@@ -86,8 +90,8 @@ class OverloadTest {
       assertThat(Answer.of(tooMuch)).isEqualTo(Answer.OVERLOADED);
       assertThat(Answer.of(first).isDone()).isTrue();
       assertThat(Answer.of(fits).isDone()).isTrue();
-      assertThat(Answer.of(seat.propose("d".repeat(1000))).isDone()).isTrue();
-      assertThat(seat.node().status().pendingBytes()).isZero();
+      assertThat(Answer.of(testMember.propose("d".repeat(1000))).isDone()).isTrue();
+      assertThat(testMember.node().status().pendingBytes()).isZero();
     }
   }
 
@@ -95,17 +99,17 @@ class OverloadTest {
   void refusesWhatOthersForwardToALeaderThatCannotTakeMore() {
     try (Cluster<Journal> cluster = Cluster.steady(3)) {
       cluster
-          .seat(Cluster.LEADER)
+          .testMember(Cluster.LEADER)
           .config(
               it -> it.windowSlots(1).batchBytes(100).maxCommandBytes(1000).maxPendingBytes(2000));
       cluster.startLed();
-      String before = cluster.seat(3).write();
-      cluster.seats().forEach(seat -> seat.disk().stallSyncs());
-      Sightings<Answer> early = new Sightings<>();
+      String before = cluster.testMember(3).write();
+      cluster.testMembers().forEach(testMember -> testMember.disk().stallSyncs());
+      Observations<Answer> early = new Observations<>();
 
       List<CompletableFuture<String>> forwarded = new ArrayList<>();
       for (int i = 0; i < 80; i++) {
-        CompletableFuture<String> one = cluster.seat(3).propose("forwarded-" + i);
+        CompletableFuture<String> one = cluster.testMember(3).propose("forwarded-" + i);
         one.whenComplete(
             (done, failure) ->
                 early.add(failure == null ? new Answer.Done(done) : Answer.ofFailure(failure)));
@@ -113,7 +117,7 @@ class OverloadTest {
       }
       early.await("many of them to be refused", all -> all.size() >= 20);
       List<Answer> refusals = early.all();
-      cluster.seats().forEach(seat -> seat.disk().resumeSyncs());
+      cluster.testMembers().forEach(testMember -> testMember.disk().resumeSyncs());
 
       assertThat(refusals).containsOnly(Answer.OVERLOADED);
       List<Answer> answers = forwarded.stream().map(Answer::of).toList();
@@ -130,12 +134,12 @@ class OverloadTest {
   @Test
   void takesInEverythingThoughItsInboxHoldsLessThanOneMessage() {
     try (Cluster<Journal> cluster = Cluster.steady(3)) {
-      cluster.seats().forEach(seat -> seat.config(it -> it.inboxBytes(1 << 16)));
+      cluster.testMembers().forEach(testMember -> testMember.config(it -> it.inboxBytes(1 << 16)));
       cluster.startLed();
 
       List<CompletableFuture<String>> large = new ArrayList<>();
       for (int i = 0; i < 500; i++) {
-        large.add(cluster.seat(3).propose(i + "-".repeat(2000)));
+        large.add(cluster.testMember(3).propose(i + "-".repeat(2000)));
       }
 
       assertThat(large).allMatch(it -> Answer.of(it).isDone());
@@ -148,12 +152,12 @@ class OverloadTest {
     AtomicInteger resumes = new AtomicInteger();
     try (Cluster<Journal> cluster = Cluster.steady(3)) {
       cluster
-          .seat(Cluster.LEADER)
+          .testMember(Cluster.LEADER)
           .config(it -> it.inboxBytes(1 << 16))
           .transport(it -> new CountedResumes(it, resumes));
       cluster.startLed();
 
-      Answer answer = Answer.of(cluster.seat(3).propose("-".repeat(1 << 16)));
+      Answer answer = Answer.of(cluster.testMember(3).propose("-".repeat(1 << 16)));
 
       assertThat(answer.isDone()).isTrue();
       assertThat(resumes).hasPositiveValue();
@@ -167,36 +171,37 @@ class OverloadTest {
   @Test
   void remembersNoOperationThatIsOver() {
     try (Cluster<Journal> cluster = Cluster.quick(2)) {
-      Seat<Journal> seat = cluster.seat(1).config(it -> it.maxCommandBytes(100));
-      seat.start();
+      TestMember<Journal> testMember = cluster.testMember(1).config(it -> it.maxCommandBytes(100));
+      testMember.start();
 
       List<CompletableFuture<?>> operations = new ArrayList<>();
-      operations.add(seat.propose("nobody leads", Duration.ofMillis(50)));
-      operations.add(seat.propose("nor for so short a time", Duration.ofMillis(-1)));
-      operations.add(seat.propose("x".repeat(101)));
-      operations.add(seat.node().read(Consistency.LINEARIZABLE, at -> at, Duration.ofMillis(50)));
-      operations.add(seat.readLocally(it -> it.commands().get(17)));
-      operations.add(seat.readLocally(Journal::size));
+      operations.add(testMember.propose("nobody leads", Duration.ofMillis(50)));
+      operations.add(testMember.propose("nor for so short a time", Duration.ofMillis(-1)));
+      operations.add(testMember.propose("x".repeat(101)));
+      operations.add(
+          testMember.node().read(Consistency.LINEARIZABLE, at -> at, Duration.ofMillis(50)));
+      operations.add(testMember.readLocally(it -> it.commands().get(17)));
+      operations.add(testMember.readLocally(Journal::size));
       operations.forEach(Answer::of);
 
-      assertThat(seat.node().status().pendingOperations()).isZero();
-      assertThat(seat.node().status().pendingBytes()).isZero();
+      assertThat(testMember.node().status().pendingOperations()).isZero();
+      assertThat(testMember.node().status().pendingBytes()).isZero();
     }
   }
 
   @Test
   void waitsForEverIfToldToAndRemembersNothingOfAProposalItCouldNotUnderstand() {
     try (Cluster<Journal> cluster = Cluster.quick(1).start()) {
-      Seat<Journal> seat = cluster.seat(1);
+      TestMember<Journal> testMember = cluster.testMember(1);
 
-      Answer answer = Answer.of(seat.propose("patient", ChronoUnit.FOREVER.getDuration()));
+      Answer answer = Answer.of(testMember.propose("patient", ChronoUnit.FOREVER.getDuration()));
 
       assertThat(answer.isDone()).isTrue();
-      assertThatThrownBy(() -> seat.propose(nullOf(String.class)))
+      assertThatThrownBy(() -> testMember.propose(nullOf(String.class)))
           .isInstanceOf(NullPointerException.class);
-      assertThatThrownBy(() -> seat.propose("when?", nullOf(Duration.class)))
+      assertThatThrownBy(() -> testMember.propose("when?", nullOf(Duration.class)))
           .isInstanceOf(NullPointerException.class);
-      assertThat(seat.node().status().pendingOperations()).isZero();
+      assertThat(testMember.node().status().pendingOperations()).isZero();
     }
   }
 

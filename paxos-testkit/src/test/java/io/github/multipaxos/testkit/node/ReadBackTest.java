@@ -19,12 +19,12 @@ class ReadBackTest {
 
   private final Gate gate = new Gate();
   private final SpyLog[] log = new SpyLog[1];
-  private final Sightings<SentMessage> sentMessages = new Sightings<>();
+  private final Observations<SentMessage> sentMessages = new Observations<>();
 
   @Test
   void appliesNoOldVoteInPlaceOfADecreeThatIsChosenAndNotDurableYet() {
     try (Cluster<Journal> cluster = Cluster.steady(3)) {
-      Seat<Journal> slow = cluster.seat(3);
+      TestMember<Journal> slow = cluster.testMember(3);
       slow.config(it -> it.applyQueueBytes(1)).log(plain -> log[0] = new SpyLog(plain));
       cluster.startLed();
       cluster.network().loseIf(this::look);
@@ -50,16 +50,16 @@ class ReadBackTest {
     return false;
   }
 
-  private void fillTheQueueOf(Seat<Journal> slow, Cluster<Journal> cluster) {
+  private void fillTheQueueOf(TestMember<Journal> slow, Cluster<Journal> cluster) {
     slow.machine().holdUp("held", gate);
-    Answer.of(cluster.seat(1).propose("held"));
+    Answer.of(cluster.testMember(1).propose("held"));
     gate.awaitSomebody();
-    cluster.seat(1).write();
+    cluster.testMember(1).write();
   }
 
   /** Has node 3 alone vote for the command, durably. Returns the slot. */
-  private long voteInVainFor(String command, Seat<Journal> voter, Cluster<Journal> cluster) {
-    Seat<Journal> leader = cluster.seat(Cluster.LEADER);
+  private long voteInVainFor(String command, TestMember<Journal> voter, Cluster<Journal> cluster) {
+    TestMember<Journal> leader = cluster.testMember(Cluster.LEADER);
     cluster.network().cutBoth(leader.id(), NodeId.of(1));
     leader.disk().stallSyncs();
     int before = sentMessages.size();
@@ -80,10 +80,11 @@ class ReadBackTest {
     return sent.from().equals(voter) && sent.message() instanceof Message.Accepted;
   }
 
-  private static void chooseAnotherDecreeWithout(Seat<Journal> seat, Cluster<Journal> cluster) {
+  private static void chooseAnotherDecreeWithout(
+      TestMember<Journal> testMember, Cluster<Journal> cluster) {
     cluster.network().healAll();
-    cluster.isolate(seat.id());
-    cluster.seat(Cluster.LEADER).start();
+    cluster.isolate(testMember.id());
+    cluster.testMember(Cluster.LEADER).start();
     cluster.awaitLeader(1).write();
   }
 

@@ -19,9 +19,9 @@ class ReadTest {
   void seesOnEveryNodeWhatWasAcknowledgedOnAnother() {
     try (Cluster<Journal> cluster = Cluster.steady(3).startLed()) {
       for (int i = 0; i < 30; i++) {
-        String written = cluster.seat(1 + i % 3).write();
+        String written = cluster.testMember(1 + i % 3).write();
 
-        for (Seat<Journal> reader : cluster.seats()) {
+        for (TestMember<Journal> reader : cluster.testMembers()) {
           boolean seen = (boolean) result(reader.read(it -> it.commands().contains(written)));
           assertThat(seen).as("node %s sees %s", reader.id(), written).isTrue();
         }
@@ -33,32 +33,32 @@ class ReadTest {
   void waitsOnASlowNodeUntilEverythingAcknowledgedElsewhereIsApplied() {
     Gate gate = new Gate();
     try (Cluster<Journal> cluster = Cluster.steady(3)) {
-      cluster.seat(3).config(it -> it.applyQueueBytes(1));
+      cluster.testMember(3).config(it -> it.applyQueueBytes(1));
       cluster.startLed();
-      cluster.seat(3).machine().holdUp("held", gate);
-      Answer.of(cluster.seat(1).propose("held"));
+      cluster.testMember(3).machine().holdUp("held", gate);
+      Answer.of(cluster.testMember(1).propose("held"));
       for (int i = 0; i < 50; i++) {
-        cluster.seat(1).write();
+        cluster.testMember(1).write();
       }
 
-      CompletableFuture<List<String>> read = cluster.seat(3).read(Journal::commands);
+      CompletableFuture<List<String>> read = cluster.testMember(3).read(Journal::commands);
       gate.awaitSomebody();
       boolean tooEarly = read.isDone();
       gate.open();
 
       assertThat(tooEarly).isFalse();
-      assertThat(result(read)).isEqualTo(cluster.seat(1).machine().commands());
+      assertThat(result(read)).isEqualTo(cluster.testMember(1).machine().commands());
     }
   }
 
   @Test
   void tellsTheQueryHowFarItsNodeHasApplied() {
     try (Cluster<Journal> cluster = Cluster.steady(3).startLed()) {
-      cluster.seat(1).write();
-      Journal.Entry last = cluster.seat(1).machine().entries().get(0);
+      cluster.testMember(1).write();
+      Journal.Entry last = cluster.testMember(1).machine().entries().get(0);
 
       Moment moment =
-          (Moment) result(cluster.seat(3).node().read(Consistency.LINEARIZABLE, at -> at));
+          (Moment) result(cluster.testMember(3).node().read(Consistency.LINEARIZABLE, at -> at));
 
       assertThat(moment.slot()).isGreaterThanOrEqualTo(last.at().slot());
       assertThat(moment.timeMillis()).isEqualTo(last.at().timeMillis());
@@ -68,11 +68,11 @@ class ReadTest {
   @Test
   void readsLocallyWithoutAQuorumAndRejectsALinearizableReadThatNobodyConfirms() {
     try (Cluster<Journal> cluster = Cluster.quick(3)) {
-      cluster.seat(1).start();
+      cluster.testMember(1).start();
 
-      Answer local = Answer.of(cluster.seat(1).readLocally(Journal::size));
+      Answer local = Answer.of(cluster.testMember(1).readLocally(Journal::size));
       Answer linearizable =
-          Answer.of(cluster.seat(1).node().read(Consistency.LINEARIZABLE, at -> at, SHORT));
+          Answer.of(cluster.testMember(1).node().read(Consistency.LINEARIZABLE, at -> at, SHORT));
 
       assertThat(local).isEqualTo(new Answer.Done(0));
       assertThat(linearizable).isEqualTo(Answer.NOBODY_LED);
@@ -82,11 +82,11 @@ class ReadTest {
   @Test
   void readsLocallyWhatWasAppliedOnANodeThatIsCutOff() {
     try (Cluster<Journal> cluster = Cluster.steady(3).startLed()) {
-      String written = cluster.seat(3).write();
-      cluster.isolate(cluster.seat(3).id());
-      cluster.seat(1).write();
+      String written = cluster.testMember(3).write();
+      cluster.isolate(cluster.testMember(3).id());
+      cluster.testMember(1).write();
 
-      Answer local = Answer.of(cluster.seat(3).readLocally(Journal::commands));
+      Answer local = Answer.of(cluster.testMember(3).readLocally(Journal::commands));
 
       assertThat(local).isEqualTo(new Answer.Done(List.of(written)));
     }
@@ -95,14 +95,14 @@ class ReadTest {
   @Test
   void isNotAnsweredByAFormerLeaderThatHasNotHeardOfItsSuccessor() {
     try (Cluster<Journal> cluster = Cluster.stubborn(3).startLed()) {
-      Seat<Journal> former = cluster.seat(Cluster.LEADER);
+      TestMember<Journal> former = cluster.testMember(Cluster.LEADER);
       cluster.isolate(former.id());
       cluster.awaitLeader(1, 3).write();
 
       Answer stale = Answer.of(former.node().read(Consistency.LINEARIZABLE, at -> at, SHORT));
       boolean stillBelieves = former.leads();
       cluster.network().healAll();
-      String written = cluster.seat(1).write();
+      String written = cluster.testMember(1).write();
       Answer current = Answer.of(former.read(it -> it.commands().contains(written)));
 
       assertThat(stillBelieves).isTrue();
@@ -117,15 +117,16 @@ class ReadTest {
       RuntimeException exception = new IllegalStateException("no such question");
       Error error = new AssertionError("not even an exception");
 
-      for (Seat<Journal> seat : cluster.seats()) {
-        assertThat(Answer.of(seat.read(it -> fail(exception))))
+      for (TestMember<Journal> testMember : cluster.testMembers()) {
+        assertThat(Answer.of(testMember.read(it -> fail(exception))))
             .isEqualTo(new Answer.Thrown(exception));
-        assertThat(Answer.of(seat.readLocally(it -> fail(exception))))
+        assertThat(Answer.of(testMember.readLocally(it -> fail(exception))))
             .isEqualTo(new Answer.Thrown(exception));
-        assertThat(Answer.of(seat.read(it -> fail(error)))).isEqualTo(new Answer.Thrown(error));
-        assertThat(Answer.of(seat.propose("on " + seat.id())).isDone()).isTrue();
-        assertThat(seat.node().status().failure()).isEmpty();
-        assertThat(seat.node().status().pendingOperations()).isZero();
+        assertThat(Answer.of(testMember.read(it -> fail(error))))
+            .isEqualTo(new Answer.Thrown(error));
+        assertThat(Answer.of(testMember.propose("on " + testMember.id())).isDone()).isTrue();
+        assertThat(testMember.node().status().failure()).isEmpty();
+        assertThat(testMember.node().status().pendingOperations()).isZero();
       }
     }
   }

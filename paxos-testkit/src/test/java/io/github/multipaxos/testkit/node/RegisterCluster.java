@@ -17,9 +17,9 @@ final class RegisterCluster implements AutoCloseable {
 
   private final String name = "register" + NAMES.incrementAndGet();
   private final MemoryNetwork network = MemoryNetwork.threaded();
-  private final Sightings<NodeEvent> events = new Sightings<>();
+  private final Observations<NodeEvent> events = new Observations<>();
   private final Members members;
-  private final List<RegisterSeat> seats = new ArrayList<>();
+  private final List<RegisterSeat> testMembers = new ArrayList<>();
 
   /** Starts that many nodes, in which a silent leader is soon replaced. */
   RegisterCluster(int size) {
@@ -28,7 +28,7 @@ final class RegisterCluster implements AutoCloseable {
             IntStream.rangeClosed(1, size)
                 .mapToObj(id -> new Member(NodeId.of(id), "memory", id))
                 .toList());
-    members.ids().forEach(id -> seats.add(new RegisterSeat(id, this)));
+    members.ids().forEach(id -> testMembers.add(new RegisterSeat(id, this)));
   }
 
   String name() {
@@ -43,20 +43,20 @@ final class RegisterCluster implements AutoCloseable {
     return network;
   }
 
-  Sightings<NodeEvent> events() {
+  Observations<NodeEvent> events() {
     return events;
   }
 
-  List<RegisterSeat> seats() {
-    return seats;
+  List<RegisterSeat> testMembers() {
+    return testMembers;
   }
 
-  RegisterSeat seat(NodeId id) {
-    return seats.get(id.value() - 1);
+  RegisterSeat testMember(NodeId id) {
+    return testMembers.get(id.value() - 1);
   }
 
   List<RegisterSeat> others(RegisterSeat one) {
-    return seats.stream().filter(seat -> seat != one).toList();
+    return testMembers.stream().filter(testMember -> testMember != one).toList();
   }
 
   /** Waits until one of these leads, and returns it. */
@@ -76,6 +76,6 @@ final class RegisterCluster implements AutoCloseable {
   @Override
   public void close() {
     network.healAll();
-    seats.forEach(RegisterSeat::close);
+    testMembers.forEach(RegisterSeat::close);
   }
 }

@@ -83,7 +83,7 @@ class ReplicatedTimeTest {
                   event -> {},
                   this),
               Runnable::run,
-              (replica, inputs, effects) -> notices.addAll(effects.notices()),
+              (core, inputs, effects) -> notices.addAll(effects.notices()),
               () -> false);
     }
 
@@ -116,7 +116,7 @@ class ReplicatedTimeTest {
         Packet packet = arrived.remove();
         receiver.receive(packet.from, packet.message);
       }
-      node.turn();
+      node.runOnce();
       log.sync();
       while (node.apply()) {
         log.sync();

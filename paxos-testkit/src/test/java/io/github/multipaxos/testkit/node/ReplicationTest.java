@@ -23,9 +23,9 @@ class ReplicationTest {
       Map<String, CompletableFuture<String>> asked = new TreeMap<>();
 
       for (int i = 0; i < 20; i++) {
-        for (Seat<Journal> seat : cluster.seats()) {
-          String command = seat.id() + "-" + i;
-          asked.put(command, seat.propose(command));
+        for (TestMember<Journal> testMember : cluster.testMembers()) {
+          String command = testMember.id() + "-" + i;
+          asked.put(command, testMember.propose(command));
         }
       }
 
@@ -46,9 +46,9 @@ class ReplicationTest {
     try (Cluster<Journal> cluster = Cluster.steady(size).startLed()) {
       List<String> written = new ArrayList<>();
 
-      for (Seat<Journal> seat : cluster.seats()) {
-        written.add(seat.write());
-        for (Seat<Journal> reader : cluster.seats()) {
+      for (TestMember<Journal> testMember : cluster.testMembers()) {
+        written.add(testMember.write());
+        for (TestMember<Journal> reader : cluster.testMembers()) {
           assertThat(Answer.of(reader.read(Journal::commands)))
               .isEqualTo(new Answer.Done(List.copyOf(written)));
         }
@@ -64,14 +64,14 @@ class ReplicationTest {
       List<CompletableFuture<String>> asked = new ArrayList<>();
 
       for (int i = 0; i < 1000; i++) {
-        for (Seat<Journal> seat : cluster.seats()) {
-          asked.add(seat.propose(seat.id() + "-" + i));
+        for (TestMember<Journal> testMember : cluster.testMembers()) {
+          asked.add(testMember.propose(testMember.id() + "-" + i));
         }
       }
 
       assertThat(asked).allSatisfy(future -> assertThat(Answer.of(future).isDone()).isTrue());
       assertThat(Journals.settle(cluster)).hasSizeGreaterThanOrEqualTo(3000);
-      assertThat(cluster.seat(1).machine().entries())
+      assertThat(cluster.testMember(1).machine().entries())
           .isSortedAccordingTo(
               (one, next) ->
                   one.at().slot() <= next.at().slot()
@@ -84,14 +84,17 @@ class ReplicationTest {
   @Test
   void goesOnInAClusterOfFourThatHasLostOneButNotInOneThatHasLostTwo() {
     try (Cluster<Journal> cluster = Cluster.steady(4).startLed()) {
-      cluster.seat(4).close();
+      cluster.testMember(4).close();
 
-      String written = cluster.seat(3).write();
-      cluster.isolate(cluster.seat(3).id());
-      CompletableFuture<String> tooFew = cluster.seat(Cluster.LEADER).propose("too few", HALF);
+      String written = cluster.testMember(3).write();
+      cluster.isolate(cluster.testMember(3).id());
+      CompletableFuture<String> tooFew =
+          cluster.testMember(Cluster.LEADER).propose("too few", HALF);
 
       assertThat(Answer.of(tooFew)).isEqualTo(Answer.UNKNOWN_AT_DEADLINE);
-      assertThat(cluster.seat(1).machine().commands()).contains(written).doesNotContain("too few");
+      assertThat(cluster.testMember(1).machine().commands())
+          .contains(written)
+          .doesNotContain("too few");
     }
   }
 }

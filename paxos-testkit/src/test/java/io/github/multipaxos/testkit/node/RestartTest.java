@@ -20,14 +20,14 @@ class RestartTest {
     try (Cluster<Journal> cluster = Cluster.steady(3).startLed()) {
       List<String> before = new ArrayList<>();
       for (int i = 0; i < 100; i++) {
-        before.add(cluster.seat(3).write());
+        before.add(cluster.testMember(3).write());
       }
 
-      cluster.seat(3).close();
-      cluster.seat(3).restart();
+      cluster.testMember(3).close();
+      cluster.testMember(3).restart();
 
       assertThat(Journals.settle(cluster)).startsWith(before.toArray(String[]::new));
-      assertThat(cluster.seat(3).node().status().identity().boot()).isEqualTo(2);
+      assertThat(cluster.testMember(3).node().status().identity().boot()).isEqualTo(2);
     }
   }
 
@@ -36,14 +36,14 @@ class RestartTest {
     try (Cluster<Journal> cluster = Cluster.quick(1).start()) {
       List<String> before = new ArrayList<>();
       for (int i = 0; i < 100; i++) {
-        before.add(cluster.seat(1).write());
+        before.add(cluster.testMember(1).write());
       }
 
-      cluster.seat(1).losePower();
-      cluster.seat(1).restart();
+      cluster.testMember(1).losePower();
+      cluster.testMember(1).restart();
       cluster.awaitLeader();
 
-      Answer answer = Answer.of(cluster.seat(1).read(Journal::commands));
+      Answer answer = Answer.of(cluster.testMember(1).read(Journal::commands));
       assertThat(answer).isEqualTo(new Answer.Done(before));
     }
   }
@@ -54,15 +54,15 @@ class RestartTest {
       List<String> acknowledged = new ArrayList<>();
       for (int round = 0; round < 3; round++) {
         List<Load> loads =
-            cluster.seats().stream()
+            cluster.testMembers().stream()
                 .map(it -> Load.on(it, name(it), Duration.ofSeconds(2)))
                 .toList();
         loads.forEach(load -> load.awaitSuccesses(100));
 
-        cluster.seats().forEach(seat -> seat.disk().stallSyncs());
-        cluster.seats().forEach(seat -> seat.disk().cutPower());
-        cluster.seats().forEach(Seat::close);
-        cluster.seats().forEach(seat -> seat.disk().resumeSyncs());
+        cluster.testMembers().forEach(testMember -> testMember.disk().stallSyncs());
+        cluster.testMembers().forEach(testMember -> testMember.disk().cutPower());
+        cluster.testMembers().forEach(TestMember::close);
+        cluster.testMembers().forEach(testMember -> testMember.disk().resumeSyncs());
         loads.forEach(Load::close);
         loads.forEach(load -> acknowledged.addAll(load.commands(Answer::isDone)));
         cluster.start();
@@ -72,8 +72,8 @@ class RestartTest {
     }
   }
 
-  private static String name(Seat<Journal> seat) {
-    return "boot" + seat.disk().boot() + "-load" + seat.id();
+  private static String name(TestMember<Journal> testMember) {
+    return "boot" + testMember.disk().boot() + "-load" + testMember.id();
   }
 
   @Test
@@ -81,8 +81,8 @@ class RestartTest {
     try (Cluster<Journal> cluster = Cluster.steady(3).startLed()) {
       NodeId away = NodeId.of(3);
       cluster.isolate(away);
-      proposeMany(cluster.seat(1));
-      Sightings<NodeId> givers = new Sightings<>();
+      proposeMany(cluster.testMember(1));
+      Observations<NodeId> givers = new Observations<>();
       cluster
           .network()
           .loseIf(
@@ -105,11 +105,11 @@ class RestartTest {
   void catchesUpWithManySlotsWhileOthersGoOnWriting() {
     try (Cluster<Journal> cluster = Cluster.steady(3).startLed()) {
       cluster.isolate(NodeId.of(3));
-      proposeMany(cluster.seat(1));
-      Load load = Load.on(cluster.seat(1), "meanwhile", Duration.ofSeconds(50));
+      proposeMany(cluster.testMember(1));
+      Load load = Load.on(cluster.testMember(1), "meanwhile", Duration.ofSeconds(50));
 
       cluster.network().healAll();
-      cluster.seat(3).machine().awaitSize(MANY);
+      cluster.testMember(3).machine().awaitSize(MANY);
       load.awaitSuccesses(100);
       load.close();
 
@@ -118,10 +118,10 @@ class RestartTest {
     }
   }
 
-  private static void proposeMany(Seat<Journal> seat) {
+  private static void proposeMany(TestMember<Journal> testMember) {
     List<CompletableFuture<String>> proposals = new ArrayList<>();
     for (int i = 0; i < MANY; i++) {
-      proposals.add(seat.propose("many-" + i));
+      proposals.add(testMember.propose("many-" + i));
       if (i % 10 == 0) { // so that there are many slots
         Answer.of(proposals.get(i));
       }

@@ -14,14 +14,14 @@ class ShortageTest {
   @Test
   void refusesCommandsAndHandsOverOnlyWhileTheShortageLasts() {
     try (Cluster<Journal> cluster = Cluster.quick(3).start()) {
-      Seat<Journal> leader = cluster.awaitLeader();
+      TestMember<Journal> leader = cluster.awaitLeader();
       leader.write();
 
       leader.disk().beginShortage(REASON);
 
       assertThat(Answer.of(leader.propose("refused"))).isEqualTo(STORAGE);
       assertThat(leader.propose("refused"))
-          .failsWithin(Sightings.PATIENCE)
+          .failsWithin(Observations.MAX_WAIT)
           .withThrowableThat()
           .withMessageContaining(REASON);
       cluster.awaitLeaderAmong(cluster.others(leader)).write();
@@ -37,14 +37,16 @@ class ShortageTest {
   @Test
   void allNodesShortAtOnceResumeByThemselves() {
     try (Cluster<Journal> cluster = Cluster.quick(3).start()) {
-      cluster.seats().forEach(seat -> seat.disk().beginShortage(REASON));
+      cluster.testMembers().forEach(testMember -> testMember.disk().beginShortage(REASON));
       cluster
-          .seats()
-          .forEach(seat -> assertThat(Answer.of(seat.propose("refused"))).isEqualTo(STORAGE));
+          .testMembers()
+          .forEach(
+              testMember ->
+                  assertThat(Answer.of(testMember.propose("refused"))).isEqualTo(STORAGE));
 
-      cluster.seats().forEach(seat -> seat.disk().endShortage());
+      cluster.testMembers().forEach(testMember -> testMember.disk().endShortage());
 
-      cluster.seats().forEach(Seat::write);
+      cluster.testMembers().forEach(TestMember::write);
       assertThat(Journals.settle(cluster)).doesNotContain("refused");
     }
   }

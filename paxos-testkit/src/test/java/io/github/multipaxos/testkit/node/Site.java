@@ -41,7 +41,7 @@ final class Site implements AutoCloseable {
   private final Members members;
   private final NodeId id;
   private final Path directory;
-  private final Sightings<NodeEvent> events = new Sightings<>();
+  private final Observations<NodeEvent> events = new Observations<>();
   private @Nullable Journal journal;
   private @Nullable PaxosNode<String, String> node;
 

@@ -18,17 +18,17 @@ class SlowMachineTest {
     Gate gate = new Gate();
     SpyLog[] log = new SpyLog[1];
     try (Cluster<Journal> cluster = Cluster.steady(3)) {
-      Seat<Journal> slow = cluster.seat(3);
+      TestMember<Journal> slow = cluster.testMember(3);
       slow.config(it -> it.applyQueueBytes(QUEUE_BYTES)).log(it -> log[0] = new SpyLog(it));
-      cluster.seat(Cluster.LEADER).config(it -> it.batchBytes(1000));
+      cluster.testMember(Cluster.LEADER).config(it -> it.batchBytes(1000));
       cluster.startLed();
       slow.machine().holdUp("held", gate);
 
-      Answer.of(cluster.seat(1).propose("held"));
+      Answer.of(cluster.testMember(1).propose("held"));
       gate.awaitSomebody();
       int atTheGate = slow.machine().size();
-      proposeMany(cluster.seat(1));
-      int appliedElsewhere = cluster.seat(1).machine().size();
+      proposeMany(cluster.testMember(1));
+      int appliedElsewhere = cluster.testMember(1).machine().size();
       int appliedHere = slow.machine().size();
       boolean isStillUp = slow.node().status().failure().isEmpty();
       gate.open();
@@ -50,10 +50,10 @@ class SlowMachineTest {
   }
 
   /** All at once, which makes batches, and waits for all of them. */
-  private static void proposeMany(Seat<Journal> seat) {
+  private static void proposeMany(TestMember<Journal> testMember) {
     List<CompletableFuture<String>> proposals = new ArrayList<>();
     for (int i = 0; i < COMMANDS; i++) {
-      proposals.add(seat.propose(String.format("%0100d", i)));
+      proposals.add(testMember.propose(String.format("%0100d", i)));
     }
     assertThat(proposals).allMatch(it -> Answer.of(it).isDone());
   }
@@ -62,15 +62,15 @@ class SlowMachineTest {
   void goesOnLeadingWhileItsOwnStateMachineIsHeldUp() {
     Gate gate = new Gate();
     try (Cluster<Journal> cluster = Cluster.steady(3).startLed()) {
-      Seat<Journal> leader = cluster.seat(Cluster.LEADER);
+      TestMember<Journal> leader = cluster.testMember(Cluster.LEADER);
       leader.machine().holdUp("held", gate);
 
       CompletableFuture<String> held = leader.propose("held");
       gate.awaitSomebody();
-      cluster.seat(3).machine().await("held");
+      cluster.testMember(3).machine().await("held");
       List<String> written = new ArrayList<>();
       for (int i = 0; i < 20; i++) {
-        written.add(cluster.seat(3).write());
+        written.add(cluster.testMember(3).write());
       }
       boolean isHeld = !held.isDone();
       gate.open();

@@ -37,17 +37,18 @@ class SnapshotFailureTest {
   @MethodSource("failures")
   void goesOnWhenTheStateMachineCannotBeCaptured(Runnable failure) {
     try (Cluster<Journal> cluster = Cluster.quick(1).start()) {
-      Seat<Journal> seat = cluster.seat(1);
-      seat.write();
-      seat.machine().beforeCapture(failure);
+      TestMember<Journal> testMember = cluster.testMember(1);
+      testMember.write();
+      testMember.machine().beforeCapture(failure);
 
-      Answer answer = Answer.of(seat.node().snapshot());
-      seat.write();
-      seat.machine().beforeCapture(() -> {});
+      Answer answer = Answer.of(testMember.node().snapshot());
+      testMember.write();
+      testMember.machine().beforeCapture(() -> {});
 
       assertThat(answer).isEqualTo(STORAGE);
-      assertThat(Logs.snapshots(seat)).isEmpty();
-      assertThat(Logs.snapshot(seat)).isGreaterThanOrEqualTo(seat.node().status().appliedSlot());
+      assertThat(Logs.snapshots(testMember)).isEmpty();
+      assertThat(Logs.snapshot(testMember))
+          .isGreaterThanOrEqualTo(testMember.node().status().appliedSlot());
     }
   }
 
@@ -55,17 +56,18 @@ class SnapshotFailureTest {
   @MethodSource("failures")
   void goesOnWhenTheStateMachineCannotBeWritten(Runnable failure) {
     try (Cluster<Journal> cluster = Cluster.quick(1).start()) {
-      Seat<Journal> seat = cluster.seat(1);
-      seat.write();
-      seat.machine().beforeWriting(failure);
+      TestMember<Journal> testMember = cluster.testMember(1);
+      testMember.write();
+      testMember.machine().beforeWriting(failure);
 
-      Answer answer = Answer.of(seat.node().snapshot());
-      seat.write();
-      seat.machine().beforeWriting(() -> {});
+      Answer answer = Answer.of(testMember.node().snapshot());
+      testMember.write();
+      testMember.machine().beforeWriting(() -> {});
 
       assertThat(answer).isEqualTo(STORAGE);
-      assertThat(Logs.snapshots(seat)).isEmpty();
-      assertThat(Logs.snapshot(seat)).isGreaterThanOrEqualTo(seat.node().status().appliedSlot());
+      assertThat(Logs.snapshots(testMember)).isEmpty();
+      assertThat(Logs.snapshot(testMember))
+          .isGreaterThanOrEqualTo(testMember.node().status().appliedSlot());
     }
   }
 
@@ -73,23 +75,23 @@ class SnapshotFailureTest {
   void goesOnWithoutSnapshotsAndWithItsWholeLogWhileTheDiskIsFull() {
     try (Cluster<Journal> cluster = Cluster.quick(1)) {
       Logs logs = new Logs(cluster);
-      cluster.seat(1).config(it -> it.snapshotBytes(500));
-      Seat<Journal> seat = cluster.start().seat(1);
-      logs.of(seat).snapshots().fill(true);
+      cluster.testMember(1).config(it -> it.snapshotBytes(500));
+      TestMember<Journal> testMember = cluster.start().testMember(1);
+      logs.of(testMember).snapshots().fill(true);
 
-      while (logs.of(seat).snapshots().failures().size() < 3) {
-        seat.write();
+      while (logs.of(testMember).snapshots().failures().size() < 3) {
+        testMember.write();
       }
-      Answer answer = Answer.of(seat.node().snapshot());
+      Answer answer = Answer.of(testMember.node().snapshot());
       assertThat(answer).isEqualTo(STORAGE);
-      assertThat(seat.node().status().snapshotSlot()).isZero();
-      assertThat(logs.of(seat).compactions().all()).isEmpty();
-      logs.of(seat).snapshots().fill(false);
-      while (logs.of(seat).compactions().size() == 0) {
-        seat.write();
+      assertThat(testMember.node().status().snapshotSlot()).isZero();
+      assertThat(logs.of(testMember).compactions().all()).isEmpty();
+      logs.of(testMember).snapshots().fill(false);
+      while (logs.of(testMember).compactions().size() == 0) {
+        testMember.write();
       }
 
-      assertThat(seat.node().status().failure()).isEmpty();
+      assertThat(testMember.node().status().failure()).isEmpty();
     }
   }
 
@@ -98,10 +100,10 @@ class SnapshotFailureTest {
     try (Cluster<Journal> cluster = Cluster.steady(3)) {
       Logs logs = new Logs(cluster);
       cluster.startLed();
-      Seat<Journal> away = cluster.seat(3);
+      TestMember<Journal> away = cluster.testMember(3);
       cluster.isolate(away.id());
-      cluster.seat(1).write();
-      logs.compact(List.of(cluster.seat(1), cluster.seat(2)));
+      cluster.testMember(1).write();
+      logs.compact(List.of(cluster.testMember(1), cluster.testMember(2)));
       FailingSnapshots disk = logs.of(away).snapshots();
 
       disk.fill(true);
@@ -120,10 +122,10 @@ class SnapshotFailureTest {
     try (Cluster<Journal> cluster = Cluster.steady(3)) {
       Logs logs = new Logs(cluster);
       cluster.startLed();
-      Seat<Journal> away = cluster.seat(3);
+      TestMember<Journal> away = cluster.testMember(3);
       cluster.isolate(away.id());
-      cluster.seat(1).write();
-      logs.compact(List.of(cluster.seat(1), cluster.seat(2)));
+      cluster.testMember(1).write();
+      logs.compact(List.of(cluster.testMember(1), cluster.testMember(2)));
       away.machine().beforeRestore(SnapshotFailureTest::throwException);
 
       cluster.network().healAll();
@@ -142,22 +144,22 @@ class SnapshotFailureTest {
   void doesNotStartFromASnapshotThatCannotBeRestored() {
     AtomicBoolean isBroken = new AtomicBoolean();
     try (Cluster<Journal> cluster = new Cluster<>(1, id -> journal(id, isBroken.get()))) {
-      Seat<Journal> seat = cluster.start().seat(1);
-      String before = seat.write();
-      Logs.snapshot(seat);
-      seat.close();
+      TestMember<Journal> testMember = cluster.start().testMember(1);
+      String before = testMember.write();
+      Logs.snapshot(testMember);
+      testMember.close();
 
       isBroken.set(true);
-      assertThatThrownBy(seat::start)
+      assertThatThrownBy(testMember::start)
           .isInstanceOf(UncheckedIOException.class)
           .cause()
           .hasMessageContaining("a snapshot could not be restored")
           .hasMessageContaining("fix the cause, then restart the node");
       Threads.awaitEnd("paxos-" + cluster.name());
       isBroken.set(false);
-      seat.start();
+      testMember.start();
 
-      assertThat(seat.machine().commands()).containsExactly(before);
+      assertThat(testMember.machine().commands()).containsExactly(before);
     }
   }
 

@@ -13,10 +13,10 @@ import org.junit.jupiter.api.Test;
 /** Nodes that take snapshots, compact their logs, and start from both. */
 class SnapshotTest {
 
-  private static List<String> write(Seat<Journal> seat, int count) {
+  private static List<String> write(TestMember<Journal> testMember, int count) {
     List<String> written = new ArrayList<>();
     for (int i = 0; i < count; i++) {
-      written.add(seat.write());
+      written.add(testMember.write());
     }
     return written;
   }
@@ -29,19 +29,19 @@ class SnapshotTest {
   void letsTheLogGoBelowTheOlderOfTwoSnapshots() {
     try (Cluster<Journal> cluster = Cluster.quick(1)) {
       Logs logs = new Logs(cluster);
-      Seat<Journal> seat = cluster.start().seat(1);
-      write(seat, 20);
+      TestMember<Journal> testMember = cluster.start().testMember(1);
+      write(testMember, 20);
 
-      long first = Logs.snapshot(seat);
-      assertThat(seat.node().status().snapshotSlot()).isEqualTo(first);
-      write(seat, 20);
-      long second = Logs.snapshot(seat);
-      logs.awaitCompaction(seat, first);
+      long first = Logs.snapshot(testMember);
+      assertThat(testMember.node().status().snapshotSlot()).isEqualTo(first);
+      write(testMember, 20);
+      long second = Logs.snapshot(testMember);
+      logs.awaitCompaction(testMember, first);
 
-      assertThat(logs.of(seat).compactions().all()).containsExactly(first);
-      assertThat(Logs.snapshots(seat)).containsExactly(second, first);
-      assertThat(seat.node().status().snapshotSlot()).isEqualTo(second);
-      assertThat(seat.disk().durableRecords())
+      assertThat(logs.of(testMember).compactions().all()).containsExactly(first);
+      assertThat(Logs.snapshots(testMember)).containsExactly(second, first);
+      assertThat(testMember.node().status().snapshotSlot()).isEqualTo(second);
+      assertThat(testMember.disk().durableRecords())
           .noneMatch(record -> isVoteThrough(first, record))
           .anyMatch(record -> isVoteThrough(second, record));
     }
@@ -50,19 +50,19 @@ class SnapshotTest {
   @Test
   void takesSnapshotsByItselfAndKeepsTwo() {
     try (Cluster<Journal> cluster = Cluster.quick(1)) {
-      cluster.seat(1).config(it -> it.snapshotBytes(1000));
+      cluster.testMember(1).config(it -> it.snapshotBytes(1000));
       Logs logs = new Logs(cluster);
-      Seat<Journal> seat = cluster.start().seat(1);
+      TestMember<Journal> testMember = cluster.start().testMember(1);
 
       int compactions = 0;
       for (int i = 0; i < 2000 && compactions < 5; i++) {
-        seat.write();
-        compactions = logs.of(seat).compactions().size();
+        testMember.write();
+        compactions = logs.of(testMember).compactions().size();
       }
 
       assertThat(compactions).isGreaterThanOrEqualTo(5);
-      Logs.snapshot(seat); // none of its own is being written any more
-      assertThat(Logs.snapshots(seat)).hasSize(2);
+      Logs.snapshot(testMember); // none of its own is being written any more
+      assertThat(Logs.snapshots(testMember)).hasSize(2);
     }
   }
 
@@ -70,18 +70,18 @@ class SnapshotTest {
   void startsFromItsSnapshotAndAppliesTheRestFromItsLog() {
     try (Cluster<Journal> cluster = Cluster.quick(1)) {
       Logs logs = new Logs(cluster);
-      Seat<Journal> seat = cluster.start().seat(1);
-      List<String> all = write(seat, 30);
-      long slot = Logs.snapshot(seat);
-      all.addAll(write(seat, 30));
+      TestMember<Journal> testMember = cluster.start().testMember(1);
+      List<String> all = write(testMember, 30);
+      long slot = Logs.snapshot(testMember);
+      all.addAll(write(testMember, 30));
 
-      seat.losePower();
-      seat.restart();
+      testMember.losePower();
+      testMember.restart();
       cluster.awaitLeader();
 
-      assertThat(Answer.of(seat.read(Journal::commands))).isEqualTo(new Answer.Done(all));
-      assertThat(seat.node().status().snapshotSlot()).isEqualTo(slot);
-      assertThat(logs.of(seat).readBacks().all())
+      assertThat(Answer.of(testMember.read(Journal::commands))).isEqualTo(new Answer.Done(all));
+      assertThat(testMember.node().status().snapshotSlot()).isEqualTo(slot);
+      assertThat(logs.of(testMember).readBacks().all())
           .isNotEmpty()
           .allMatch(read -> read.firstSlot() > slot);
     }
@@ -91,22 +91,22 @@ class SnapshotTest {
   void startsFromTheSnapshotBeforeWhenTheNewestIsDamaged() {
     try (Cluster<Journal> cluster = Cluster.quick(1)) {
       Logs logs = new Logs(cluster);
-      Seat<Journal> seat = cluster.start().seat(1);
-      List<String> all = write(seat, 30);
-      long first = Logs.snapshot(seat);
-      all.addAll(write(seat, 30));
-      Logs.snapshot(seat);
-      logs.awaitCompaction(seat, first);
-      all.addAll(write(seat, 30));
+      TestMember<Journal> testMember = cluster.start().testMember(1);
+      List<String> all = write(testMember, 30);
+      long first = Logs.snapshot(testMember);
+      all.addAll(write(testMember, 30));
+      Logs.snapshot(testMember);
+      logs.awaitCompaction(testMember, first);
+      all.addAll(write(testMember, 30));
 
-      seat.losePower();
-      assertThat(seat.disk().snapshots().corrupt(100)).isTrue();
-      seat.restart();
+      testMember.losePower();
+      assertThat(testMember.disk().snapshots().corrupt(100)).isTrue();
+      testMember.restart();
       cluster.awaitLeader();
 
-      assertThat(Answer.of(seat.read(Journal::commands))).isEqualTo(new Answer.Done(all));
-      assertThat(seat.node().status().snapshotSlot()).isEqualTo(first);
-      assertThat(Logs.snapshots(seat)).containsExactly(first);
+      assertThat(Answer.of(testMember.read(Journal::commands))).isEqualTo(new Answer.Done(all));
+      assertThat(testMember.node().status().snapshotSlot()).isEqualTo(first);
+      assertThat(Logs.snapshots(testMember)).containsExactly(first);
     }
   }
 
@@ -115,10 +115,10 @@ class SnapshotTest {
     try (Cluster<Journal> cluster = Cluster.steady(3)) {
       Logs logs = new Logs(cluster);
       cluster.startLed();
-      List<String> all = write(cluster.seat(1), 30);
-      logs.compact(List.copyOf(cluster.seats()));
+      List<String> all = write(cluster.testMember(1), 30);
+      logs.compact(List.copyOf(cluster.testMembers()));
 
-      Seat<Journal> failing = cluster.seat(3);
+      TestMember<Journal> failing = cluster.testMember(3);
       failing.losePower();
       damageAll(failing);
       failing.restart();
@@ -126,13 +126,15 @@ class SnapshotTest {
       assertThat(Journals.settle(cluster)).startsWith(all.toArray(String[]::new));
       NodeStatus status = failing.node().status();
       assertThat(status.snapshotSlot())
-          .isIn(Logs.snapshots(cluster.seat(1)).get(0), Logs.snapshots(cluster.seat(2)).get(0));
+          .isIn(
+              Logs.snapshots(cluster.testMember(1)).get(0),
+              Logs.snapshots(cluster.testMember(2)).get(0));
       assertThat(status.transfer()).isEmpty();
     }
   }
 
-  private static void damageAll(Seat<Journal> seat) {
-    MemorySnapshots snapshots = seat.disk().snapshots();
+  private static void damageAll(TestMember<Journal> testMember) {
+    MemorySnapshots snapshots = testMember.disk().snapshots();
     List<SnapshotId> all = snapshots.list();
     assertThat(all).hasSize(2);
     snapshots.corrupt(0);
@@ -149,10 +151,10 @@ class SnapshotTest {
     try (Cluster<Journal> cluster = Cluster.steady(3)) {
       Logs logs = new Logs(cluster);
       cluster.startLed();
-      Seat<Journal> failing = cluster.seat(3);
-      failing.machine().await(cluster.seat(1).write());
+      TestMember<Journal> failing = cluster.testMember(3);
+      failing.machine().await(cluster.testMember(1).write());
       failing.disk().stallSyncs();
-      List<String> unsynced = write(cluster.seat(1), 20);
+      List<String> unsynced = write(cluster.testMember(1), 20);
       failing.machine().await(unsynced.get(19));
       long ahead = Logs.snapshot(failing);
       failing.losePower();
@@ -160,7 +162,7 @@ class SnapshotTest {
 
       failing.restart();
       assertThat(failing.node().status().snapshotSlot()).isEqualTo(ahead);
-      write(cluster.seat(1), 5); // so that it has written down that more is chosen
+      write(cluster.testMember(1), 5); // so that it has written down that more is chosen
       Journals.settle(cluster);
       failing.close();
       failing.disk().snapshots().corrupt(0);

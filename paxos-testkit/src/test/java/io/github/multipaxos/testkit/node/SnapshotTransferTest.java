@@ -21,32 +21,34 @@ class SnapshotTransferTest {
   private static final Answer RESULT_LOST =
       new Answer.Unknown(OutcomeUnknownException.Reason.RESULT_LOST);
 
-  private static void write(Seat<Journal> seat, int count) {
+  private static void write(TestMember<Journal> testMember, int count) {
     for (int i = 0; i < count; i++) {
-      seat.write();
+      testMember.write();
     }
   }
 
   @Test
   void catchesUpUnderLoadAfterTenTimesWhatTheLogsRetain() {
     try (Cluster<Journal> cluster = Cluster.steady(3)) {
-      cluster.seats().forEach(seat -> seat.config(it -> it.snapshotBytes(4000).batchBytes(4096)));
+      cluster
+          .testMembers()
+          .forEach(testMember -> testMember.config(it -> it.snapshotBytes(4000).batchBytes(4096)));
       Logs logs = new Logs(cluster);
       cluster.startLed();
-      Load load = Load.on(cluster.seat(1), "load", Duration.ofSeconds(50));
+      Load load = Load.on(cluster.testMember(1), "load", Duration.ofSeconds(50));
       load.awaitSuccesses(20);
 
       cluster.isolate(AWAY);
-      for (Seat<Journal> seat : List.of(cluster.seat(1), cluster.seat(2))) {
-        int before = logs.of(seat).compactions().size();
-        logs.of(seat)
+      for (TestMember<Journal> testMember : List.of(cluster.testMember(1), cluster.testMember(2))) {
+        int before = logs.of(testMember).compactions().size();
+        logs.of(testMember)
             .compactions()
             .await("ten times the log to be let go of", all -> all.size() >= before + 10);
       }
-      int applied = cluster.seat(3).machine().size();
-      Sightings<Message> parts = watch(cluster, SnapshotPart.class);
+      int applied = cluster.testMember(3).machine().size();
+      Observations<Message> parts = watch(cluster, SnapshotPart.class);
       cluster.network().healAll();
-      cluster.seat(3).machine().awaitSize(applied + 200);
+      cluster.testMember(3).machine().awaitSize(applied + 200);
       load.awaitSuccesses(50);
       load.close();
 
@@ -56,8 +58,8 @@ class SnapshotTransferTest {
     }
   }
 
-  private static Sightings<Message> watch(Cluster<?> cluster, Class<? extends Message> kind) {
-    Sightings<Message> seen = new Sightings<>();
+  private static Observations<Message> watch(Cluster<?> cluster, Class<? extends Message> kind) {
+    Observations<Message> seen = new Observations<>();
     cluster
         .network()
         .loseIf(
@@ -73,20 +75,22 @@ class SnapshotTransferTest {
   @Test
   void tellsHowFarATransferHasComeAndKeepsToItsRate() {
     try (Cluster<Journal> cluster = Cluster.steady(3)) {
-      cluster.seat(3).config(it -> it.transferBytesPerSecond(20_000)); // a hundred bytes in a tick
-      cluster.seats().forEach(seat -> seat.config(it -> it.batchBytes(200)));
+      cluster
+          .testMember(3)
+          .config(it -> it.transferBytesPerSecond(20_000)); // a hundred bytes in a tick
+      cluster.testMembers().forEach(testMember -> testMember.config(it -> it.batchBytes(200)));
       Logs logs = new Logs(cluster);
       cluster.startLed();
       cluster.isolate(AWAY);
-      write(cluster.seat(1), 100);
-      logs.compact(List.of(cluster.seat(1), cluster.seat(2)));
-      Sightings<SnapshotTransfer> transfers = new Sightings<>();
+      write(cluster.testMember(1), 100);
+      logs.compact(List.of(cluster.testMember(1), cluster.testMember(2)));
+      Observations<SnapshotTransfer> transfers = new Observations<>();
       cluster
           .network()
           .loseIf(
               sent -> {
                 if (sent.message() instanceof SnapshotRequest) {
-                  cluster.seat(3).node().status().transfer().ifPresent(transfers::add);
+                  cluster.testMember(3).node().status().transfer().ifPresent(transfers::add);
                 }
                 return false;
               });
@@ -102,8 +106,10 @@ class SnapshotTransferTest {
       assertThat(seen).allMatch(it -> it.bytes() < it.totalBytes() && it.totalBytes() == total);
       assertThat(seen).extracting(SnapshotTransfer::bytes).isSorted();
       assertThat(nanos).isGreaterThan((total - 400) * 1_000_000_000L / 20_000);
-      cluster.seat(3).write(); // its status is told in turn, so the transfer's end is told by now
-      NodeStatus status = cluster.seat(3).node().status();
+      cluster
+          .testMember(3)
+          .write(); // its status is told in turn, so the transfer's end is told by now
+      NodeStatus status = cluster.testMember(3).node().status();
       assertThat(status.transfer()).isEmpty();
       assertThat(status.snapshotSlot()).isEqualTo(seen.get(0).slot());
     }
@@ -112,29 +118,29 @@ class SnapshotTransferTest {
   @Test
   void goesOnWithATransferWhereItWasWhenItsPowerWent() {
     try (Cluster<Journal> cluster = Cluster.steady(3)) {
-      cluster.seats().forEach(seat -> seat.config(it -> it.batchBytes(200)));
+      cluster.testMembers().forEach(testMember -> testMember.config(it -> it.batchBytes(200)));
       Logs logs = new Logs(cluster);
       cluster.startLed();
       cluster.isolate(AWAY);
-      write(cluster.seat(1), 100);
-      logs.compact(List.of(cluster.seat(1), cluster.seat(2)));
-      Sightings<SnapshotPart> parts = new Sightings<>();
+      write(cluster.testMember(1), 100);
+      logs.compact(List.of(cluster.testMember(1), cluster.testMember(2)));
+      Observations<SnapshotPart> parts = new Observations<>();
       cluster
           .network()
           .loseIf(
               sent -> {
                 if (sent.message() instanceof SnapshotPart part) {
                   parts.add(part);
-                  return parts.size() > 5 && cluster.seat(3).disk().boot() == 1;
+                  return parts.size() > 5 && cluster.testMember(3).disk().boot() == 1;
                 }
                 return false;
               });
       cluster.network().healAll();
       parts.await("half a transfer", all -> all.size() > 5);
 
-      cluster.seat(3).losePower();
+      cluster.testMember(3).losePower();
       int before = parts.size();
-      cluster.seat(3).restart();
+      cluster.testMember(3).restart();
       Journals.settle(cluster);
 
       List<SnapshotPart> after = parts.all().subList(before, parts.size());
@@ -151,13 +157,13 @@ class SnapshotTransferTest {
       Cluster<Journal> cluster, String command, Duration timeout) {
     Logs logs = new Logs(cluster);
     cluster.startLed();
-    cluster.seat(3).machine().await(cluster.seat(1).write());
+    cluster.testMember(3).machine().await(cluster.testMember(1).write());
     cluster.network().cut(NodeId.of(1), AWAY);
     cluster.network().cut(NodeId.of(2), AWAY);
-    CompletableFuture<String> mine = cluster.seat(3).propose(command, timeout);
-    cluster.seat(1).machine().await(command);
-    cluster.seat(2).machine().await(command);
-    logs.compact(List.of(cluster.seat(1), cluster.seat(2)));
+    CompletableFuture<String> mine = cluster.testMember(3).propose(command, timeout);
+    cluster.testMember(1).machine().await(command);
+    cluster.testMember(2).machine().await(command);
+    logs.compact(List.of(cluster.testMember(1), cluster.testMember(2)));
     assertThat(mine).isNotDone();
     cluster.network().healAll();
     return mine;
@@ -170,7 +176,7 @@ class SnapshotTransferTest {
 
       assertThat(Answer.of(mine)).isEqualTo(RESULT_LOST);
       assertThat(Journals.settle(cluster)).containsOnlyOnce("mine");
-      assertThat(cluster.seat(3).node().status().pendingOperations()).isZero();
+      assertThat(cluster.testMember(3).node().status().pendingOperations()).isZero();
     }
   }
 
@@ -178,13 +184,15 @@ class SnapshotTransferTest {
   @Test
   void forwardsNewCommandsAfterASnapshotThatContainsTheEarlierOnes() {
     try (Cluster<Journal> cluster = Cluster.steady(3)) {
-      cluster.seat(3).config(it -> it.maxCommandBytes(1000).batchBytes(1000).windowBytes(1000));
+      cluster
+          .testMember(3)
+          .config(it -> it.maxCommandBytes(1000).batchBytes(1000).windowBytes(1000));
 
       CompletableFuture<String> large =
           proposeUnseen(cluster, "x".repeat(1000), Duration.ofHours(1));
       assertThat(Answer.of(large)).isEqualTo(RESULT_LOST);
 
-      assertThat(cluster.seat(3).write()).isNotEmpty();
+      assertThat(cluster.testMember(3).write()).isNotEmpty();
     }
   }
 }

@@ -22,9 +22,9 @@ final class SpyLog extends ForwardingLog {
     }
   }
 
-  private final Sightings<ReadBack> readBacks = new Sightings<>();
-  private final Sightings<String> failures = new Sightings<>();
-  private final Sightings<Long> compactions = new Sightings<>();
+  private final Observations<ReadBack> readBacks = new Observations<>();
+  private final Observations<String> failures = new Observations<>();
+  private final Observations<Long> compactions = new Observations<>();
   private volatile Runnable beforeAppends = () -> {};
   private volatile Runnable beforeClose = () -> {};
   private final FailingSnapshots snapshots;
@@ -53,17 +53,17 @@ final class SpyLog extends ForwardingLog {
     failsReads = fails;
   }
 
-  Sightings<ReadBack> readBacks() {
+  Observations<ReadBack> readBacks() {
     return readBacks;
   }
 
   /** The failures that were reported to the node. */
-  Sightings<String> failures() {
+  Observations<String> failures() {
     return failures;
   }
 
   /** The slots through which compaction was requested. */
-  Sightings<Long> compactions() {
+  Observations<Long> compactions() {
     return compactions;
   }
 

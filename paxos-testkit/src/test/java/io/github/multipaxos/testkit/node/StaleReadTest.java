@@ -17,17 +17,17 @@ class StaleReadTest {
 
   private final Gate first = new Gate();
   private final Gate second = new Gate();
-  private final Sightings<SentMessage> sentMessages = new Sightings<>();
+  private final Observations<SentMessage> sentMessages = new Observations<>();
   private final SpyLog[] log = new SpyLog[1];
 
   @Test
   void rejectsAReadWhoseIndexWasNotReachedWhenTheNodeFails() {
     try (Cluster<Journal> cluster = clusterWithASlowNode()) {
-      Seat<Journal> slow = cluster.seat(3);
+      TestMember<Journal> slow = cluster.testMember(3);
       CompletableFuture<Boolean> read = readWhatIsNotAppliedYet(cluster);
 
       slow.disk().failNextSync("bad sector 17");
-      cluster.seat(1).write();
+      cluster.testMember(1).write();
       log[0].failures().awaitOne("the log to fail", reason -> true);
       second.open();
 
@@ -38,7 +38,7 @@ class StaleReadTest {
   @Test
   void rejectsAReadWhoseIndexWasNotReachedWhenTheNodeIsClosed() throws InterruptedException {
     try (Cluster<Journal> cluster = clusterWithASlowNode()) {
-      Seat<Journal> slow = cluster.seat(3);
+      TestMember<Journal> slow = cluster.testMember(3);
       CompletableFuture<Boolean> read = readWhatIsNotAppliedYet(cluster);
 
       Thread closer = new Thread(slow::close, "closer");
@@ -55,7 +55,7 @@ class StaleReadTest {
   private Cluster<Journal> clusterWithASlowNode() {
     Cluster<Journal> cluster = Cluster.steady(3);
     cluster
-        .seat(3)
+        .testMember(3)
         .config(it -> it.applyQueueBytes(1))
         .log(
             plain -> {
@@ -68,16 +68,16 @@ class StaleReadTest {
 
   /** Returns a read that the apply thread is at, while it catches up and stands at a gate. */
   private CompletableFuture<Boolean> readWhatIsNotAppliedYet(Cluster<Journal> cluster) {
-    cluster.seat(3).machine().beforeEach(this::standAtGate);
-    Answer.of(cluster.seat(1).propose("first"));
+    cluster.testMember(3).machine().beforeEach(this::standAtGate);
+    Answer.of(cluster.testMember(1).propose("first"));
     first.awaitSomebody();
-    cluster.seat(1).write(); // all that the queue has room for
-    Answer.of(cluster.seat(1).propose("second"));
-    String last = cluster.seat(1).write();
+    cluster.testMember(1).write(); // all that the queue has room for
+    Answer.of(cluster.testMember(1).propose("second"));
+    String last = cluster.testMember(1).write();
     cluster.network().loseIf(this::isLost);
 
     CompletableFuture<Boolean> read =
-        cluster.seat(3).read(journal -> journal.commands().contains(last));
+        cluster.testMember(3).read(journal -> journal.commands().contains(last));
     sentMessages.await("node 3 to have taken the read's index", StaleReadTest::isIndexTaken);
     cluster.network().loseIf(sent -> false);
     first.open();

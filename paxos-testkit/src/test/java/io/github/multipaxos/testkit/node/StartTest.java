@@ -245,33 +245,33 @@ class StartTest {
   void tellsItsStatus() {
     try (Cluster<Journal> cluster = Cluster.steady(3).startLed()) {
       Journals.settle(cluster);
-      long slot = cluster.seat(1).machine().entries().get(0).at().slot();
+      long slot = cluster.testMember(1).machine().entries().get(0).at().slot();
 
-      for (Seat<Journal> seat : List.of(cluster.seat(2), cluster.seat(3))) {
-        Answer.of(seat.read(it -> it));
-        NodeStatus status = seat.node().status();
-        assertThat(status.identity().node()).isEqualTo(seat.id());
+      for (TestMember<Journal> testMember : List.of(cluster.testMember(2), cluster.testMember(3))) {
+        Answer.of(testMember.read(it -> it));
+        NodeStatus status = testMember.node().status();
+        assertThat(status.identity().node()).isEqualTo(testMember.id());
         assertThat(status.identity().cluster()).isEqualTo(new ClusterId(cluster.name()));
         assertThat(status.identity().boot()).isEqualTo(1);
-        assertThat(status.role()).isEqualTo(seat.leads() ? Role.LEADER : Role.FOLLOWER);
+        assertThat(status.role()).isEqualTo(testMember.leads() ? Role.LEADER : Role.FOLLOWER);
         assertThat(status.leader()).contains(NodeId.of(Cluster.LEADER));
-        assertThat(status.ballot()).isEqualTo(cluster.seat(2).node().status().ballot());
+        assertThat(status.ballot()).isEqualTo(cluster.testMember(2).node().status().ballot());
         assertThat(status.chosenSlot()).isEqualTo(slot);
         assertThat(status.appliedSlot()).isEqualTo(slot);
         assertThat(status.pendingOperations()).isZero();
         assertThat(status.pendingBytes()).isZero();
-        assertThat(status.connected()).isEqualTo(connectedToAllBut(seat));
+        assertThat(status.connected()).isEqualTo(connectedToAllBut(testMember));
         assertThat(status.failure()).isEmpty();
       }
     }
   }
 
-  private static Map<NodeId, Boolean> connectedToAllBut(Seat<Journal> seat) {
+  private static Map<NodeId, Boolean> connectedToAllBut(TestMember<Journal> testMember) {
     Map<NodeId, Boolean> connected = new HashMap<>();
     for (int id = 1; id <= 3; id++) {
       connected.put(NodeId.of(id), true);
     }
-    connected.remove(seat.id());
+    connected.remove(testMember.id());
     return connected;
   }
 }

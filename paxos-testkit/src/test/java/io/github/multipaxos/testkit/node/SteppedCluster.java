@@ -113,7 +113,7 @@ final class SteppedCluster {
                 event -> {},
                 time),
             Runnable::run,
-            (replica, inputs, effects) -> {},
+            (core, inputs, effects) -> {},
             () -> true);
     running.add(new Running(NodeId.of(id), log, transport, node));
     log.sync();
@@ -123,7 +123,7 @@ final class SteppedCluster {
   void kill(int id) {
     Running killed = find(id);
     running.remove(killed);
-    killed.node.die("killed");
+    killed.node.crash("killed");
     killed.transport.close();
     disks.get(id - 1).kill();
   }
@@ -170,7 +170,7 @@ final class SteppedCluster {
     long end = time.millis + duration.toMillis();
     while (time.millis < end) {
       time.millis += config.tick().toMillis();
-      running.forEach(it -> it.node.turn());
+      running.forEach(it -> it.node.runOnce());
       work();
     }
   }
@@ -182,7 +182,7 @@ final class SteppedCluster {
       isBusy = network.deliverAll() > 0;
       for (Running one : running) {
         if (one.node.hasEvents()) {
-          one.node.turn();
+          one.node.runOnce();
           isBusy = true;
         }
         while (one.node.apply()) {

@@ -17,7 +17,7 @@ final class Threads {
 
   static void awaitEnd(String name) {
     for (Thread thread : named(name)) {
-      join(thread, Sightings.PATIENCE.toMillis());
+      join(thread, Observations.MAX_WAIT.toMillis());
       if (thread.isAlive()) {
         throw new AssertionError("in vain waited for thread " + name + " to end");
       }

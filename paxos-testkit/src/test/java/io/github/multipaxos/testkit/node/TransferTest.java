@@ -16,7 +16,7 @@ class TransferTest {
   @Test
   void makesTheTargetLead() {
     try (Cluster<Journal> cluster = Cluster.steady(3).startLed()) {
-      Seat<Journal> leader = cluster.seat(Cluster.LEADER);
+      TestMember<Journal> leader = cluster.testMember(Cluster.LEADER);
 
       Answer answer = Answer.of(leader.node().transferLeadership(NodeId.of(3)));
 
@@ -30,7 +30,7 @@ class TransferTest {
   @Test
   void isDoneAtOnceIfTheTargetLeadsAlready() {
     try (Cluster<Journal> cluster = Cluster.steady(3).startLed()) {
-      Seat<Journal> leader = cluster.seat(Cluster.LEADER);
+      TestMember<Journal> leader = cluster.testMember(Cluster.LEADER);
 
       CompletableFuture<Void> done = leader.node().transferLeadership(leader.id());
 
@@ -42,18 +42,19 @@ class TransferTest {
   @Test
   void isRefusedByANodeThatDoesNotLead() {
     try (Cluster<Journal> cluster = Cluster.steady(3).startLed()) {
-      CompletableFuture<Void> refused = cluster.seat(3).node().transferLeadership(NodeId.of(3));
+      CompletableFuture<Void> refused =
+          cluster.testMember(3).node().transferLeadership(NodeId.of(3));
 
       assertThat(refused).isDone();
       assertThat(Answer.of(refused)).isEqualTo(Answer.NOT_LEADING);
-      assertThat(cluster.seat(Cluster.LEADER).leads()).isTrue();
+      assertThat(cluster.testMember(Cluster.LEADER).leads()).isTrue();
     }
   }
 
   @Test
   void isRefusedForANodeThatIsNoMember() {
     try (Cluster<Journal> cluster = Cluster.steady(3).startLed()) {
-      Seat<Journal> leader = cluster.seat(Cluster.LEADER);
+      TestMember<Journal> leader = cluster.testMember(Cluster.LEADER);
 
       Answer answer = Answer.of(leader.node().transferLeadership(NodeId.of(9)));
 
@@ -69,10 +70,12 @@ class TransferTest {
   @Test
   void failsInTimeForATargetThatIsDownAndTheLeaderGoesOn() {
     try (Cluster<Journal> cluster = Cluster.quick(3)) {
-      cluster.seats().forEach(it -> it.config(c -> c.operationTimeout(Duration.ofSeconds(1))));
+      cluster
+          .testMembers()
+          .forEach(it -> it.config(c -> c.operationTimeout(Duration.ofSeconds(1))));
       cluster.start();
-      Seat<Journal> leader = cluster.awaitLeader();
-      Seat<Journal> down = cluster.others(leader).get(0);
+      TestMember<Journal> leader = cluster.awaitLeader();
+      TestMember<Journal> down = cluster.others(leader).get(0);
       down.close();
 
       CompletableFuture<Void> inVain = leader.node().transferLeadership(down.id());
@@ -87,7 +90,7 @@ class TransferTest {
   @Test
   void givesUpTheFirstRequestForASecond() {
     try (Cluster<Journal> cluster = Cluster.steady(3).startLed()) {
-      Seat<Journal> leader = cluster.seat(Cluster.LEADER);
+      TestMember<Journal> leader = cluster.testMember(Cluster.LEADER);
       cluster.isolate(NodeId.of(3));
 
       CompletableFuture<Void> first = leader.node().transferLeadership(NodeId.of(3));
@@ -101,7 +104,7 @@ class TransferTest {
   @Test
   void isRefusedOnceTheNodeIsClosed() {
     try (Cluster<Journal> cluster = Cluster.steady(3).startLed()) {
-      Seat<Journal> leader = cluster.seat(Cluster.LEADER);
+      TestMember<Journal> leader = cluster.testMember(Cluster.LEADER);
       cluster.isolate(leader.id()); // so that it cannot transfer leadership
       leader.node().close();
 
@@ -115,12 +118,12 @@ class TransferTest {
   @Test
   void failsWhenTheNodeFailsMeanwhile() {
     try (Cluster<Journal> cluster = Cluster.steady(3).startLed()) {
-      Seat<Journal> leader = cluster.seat(Cluster.LEADER);
+      TestMember<Journal> leader = cluster.testMember(Cluster.LEADER);
       cluster.isolate(NodeId.of(3));
 
       CompletableFuture<Void> asked = leader.node().transferLeadership(NodeId.of(3));
       leader.disk().failNextSync("bad sector 17");
-      cluster.seat(1).propose("the straw");
+      cluster.testMember(1).propose("the straw");
 
       leader.awaitFailure();
       assertThat(Answer.of(asked)).isEqualTo(Answer.STOPPED);

@@ -37,7 +37,7 @@ class UserCodeTest {
 
   private static Cluster<Calling> cluster(boolean isApart) {
     Cluster<Calling> cluster = new Cluster<>(1, node -> new Calling());
-    cluster.seat(1).config(it -> it.applyApart(isApart));
+    cluster.testMember(1).config(it -> it.applyApart(isApart));
     return cluster.start();
   }
 
@@ -45,16 +45,16 @@ class UserCodeTest {
   @ValueSource(booleans = {true, false})
   void rejectsProposalsAndReadsFromInsideTheStateMachine(boolean isApart) {
     try (Cluster<Calling> cluster = cluster(isApart)) {
-      Seat<Calling> seat = cluster.seat(1);
-      Sightings<CompletableFuture<?>> asked = new Sightings<>();
-      seat.machine().action =
+      TestMember<Calling> testMember = cluster.testMember(1);
+      Observations<CompletableFuture<?>> asked = new Observations<>();
+      testMember.machine().action =
           command -> {
-            asked.add(seat.propose("inner"));
-            asked.add(seat.read(it -> it));
+            asked.add(testMember.propose("inner"));
+            asked.add(testMember.read(it -> it));
             return command;
           };
 
-      assertThat(Answer.of(seat.propose("outer"))).isEqualTo(new Answer.Done("outer"));
+      assertThat(Answer.of(testMember.propose("outer"))).isEqualTo(new Answer.Done("outer"));
 
       assertThat(asked.all()).hasSize(2).allMatch(it -> Answer.of(it).equals(INSIDE));
     }
@@ -63,10 +63,12 @@ class UserCodeTest {
   @Test
   void rejectsProposalsAndReadsFromInsideAQuery() {
     try (Cluster<Calling> cluster = cluster(false)) {
-      Seat<Calling> seat = cluster.seat(1);
+      TestMember<Calling> testMember = cluster.testMember(1);
 
       Answer answer =
-          Answer.of(seat.read(it -> List.of(seat.propose("inner"), seat.readLocally(its -> its))));
+          Answer.of(
+              testMember.read(
+                  it -> List.of(testMember.propose("inner"), testMember.readLocally(its -> its))));
 
       assertThat(((List<?>) ((Answer.Done) answer).result()))
           .allMatch(it -> Answer.of((CompletableFuture<?>) it).equals(INSIDE));
@@ -77,10 +79,10 @@ class UserCodeTest {
   @ValueSource(booleans = {true, false})
   void refusesToWaitInACallbackAndLetsItChain(boolean isApart) {
     try (Cluster<Calling> cluster = cluster(isApart)) {
-      Seat<Calling> seat = cluster.seat(1);
-      PaxosNode<String, String> node = seat.node();
+      TestMember<Calling> testMember = cluster.testMember(1);
+      PaxosNode<String, String> node = testMember.node();
       Gate chained = new Gate();
-      seat.machine().action =
+      testMember.machine().action =
           command -> {
             if (command.equals("first")) {
               chained.pass(); // so that the callbacks run where the future is completed
@@ -117,20 +119,20 @@ class UserCodeTest {
   @ValueSource(booleans = {true, false})
   void undoesWhatIsLeftBehindOnItsThreads(boolean isApart) {
     try (Cluster<Calling> cluster = cluster(isApart)) {
-      Seat<Calling> seat = cluster.seat(1);
-      seat.machine().action = command -> leaveBehind() + command;
+      TestMember<Calling> testMember = cluster.testMember(1);
+      testMember.machine().action = command -> leaveBehind() + command;
 
       Thread test = Thread.currentThread(); // runs the callback itself if it comes too late
       for (int i = 0; i < 20; i++) {
-        CompletableFuture<String> proposed = seat.propose("x");
+        CompletableFuture<String> proposed = testMember.propose("x");
         proposed.thenRun(() -> leaveBehindUnlessOn(test));
         Answer applied = Answer.of(proposed);
-        Answer read = Answer.of(seat.read(it -> leaveBehind()));
+        Answer read = Answer.of(testMember.read(it -> leaveBehind()));
 
         assertThat(applied).isEqualTo(new Answer.Done("clean x"));
         assertThat(read).isEqualTo(new Answer.Done("clean "));
       }
-      assertThat(seat.node().status().failure()).isEmpty();
+      assertThat(testMember.node().status().failure()).isEmpty();
     }
   }
 
@@ -153,12 +155,12 @@ class UserCodeTest {
   @Test
   void goesOnTellingAListenerThatInterruptsItsThread() {
     try (Cluster<Journal> cluster = Cluster.quick(1)) {
-      cluster.seat(1).listener(event -> Thread.currentThread().interrupt());
+      cluster.testMember(1).listener(event -> Thread.currentThread().interrupt());
       cluster.start();
 
-      cluster.seat(1).close();
+      cluster.testMember(1).close();
 
-      assertThat(cluster.seat(1).events().all()).last().isInstanceOf(NodeEvent.Stopped.class);
+      assertThat(cluster.testMember(1).events().all()).last().isInstanceOf(NodeEvent.Stopped.class);
     }
   }
 }

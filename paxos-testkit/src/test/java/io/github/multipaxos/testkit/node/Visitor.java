@@ -28,7 +28,8 @@ final class Visitor {
 
   /** Goes only when it has been met: each side notes the other durably first. */
   void comeAndGo() {
-    Deaf receiver = new Deaf(new CountDownLatch(1), new TreeSet<>(cluster.members().ids()));
+    ConnectionLatch receiver =
+        new ConnectionLatch(new CountDownLatch(1), new TreeSet<>(cluster.members().ids()));
     Transport transport = cluster.network().newTransport();
     try {
       boots = boots.opened(boots.boot());
@@ -42,13 +43,13 @@ final class Visitor {
     }
   }
 
-  /** Hears nothing but that it met somebody. */
-  private record Deaf(CountDownLatch met, SortedSet<NodeId> firstMembers)
+  /** Ignores messages, and counts down the latch when a peer connects. */
+  private record ConnectionLatch(CountDownLatch connected, SortedSet<NodeId> firstMembers)
       implements Transport.Receiver {
 
     void awaitMeeting() {
       try {
-        if (!met.await(Sightings.PATIENCE.toMillis(), TimeUnit.MILLISECONDS)) {
+        if (!connected.await(Observations.MAX_WAIT.toMillis(), TimeUnit.MILLISECONDS)) {
           throw new AssertionError("in vain waited for the visitor to meet somebody");
         }
       } catch (InterruptedException e) {
@@ -63,7 +64,7 @@ final class Visitor {
 
     @Override
     public void connected(NodeId peer) {
-      met.countDown();
+      connected.countDown();
     }
 
     @Override

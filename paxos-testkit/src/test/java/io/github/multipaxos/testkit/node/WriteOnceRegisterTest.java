@@ -40,7 +40,7 @@ class WriteOnceRegisterTest {
   void decidersOnAllNodesAgreeWhileLeadersAreLost() {
     try (RegisterCluster cluster = new RegisterCluster(3)) {
       for (int i = 0; i < DECIDERS; i++) {
-        deciders.add(Decider.on(cluster.seats(), i % 3, "decider-" + i));
+        deciders.add(Decider.on(cluster.testMembers(), i % 3, "decider-" + i));
       }
 
       for (int round = 0; round < 2; round++) {
@@ -56,7 +56,7 @@ class WriteOnceRegisterTest {
   }
 
   private static void cutTheLeaderOff(RegisterCluster cluster, String key) {
-    RegisterSeat leader = cluster.awaitLeaderAmong(cluster.seats());
+    RegisterSeat leader = cluster.awaitLeaderAmong(cluster.testMembers());
     cluster.isolate(leader.id());
     RegisterSeat next = cluster.awaitLeaderAmong(cluster.others(leader));
     assertThat(next.decide(key, "decided")).isEqualTo(new Answer.Done("decided"));
@@ -64,7 +64,7 @@ class WriteOnceRegisterTest {
   }
 
   private static void cutTheLeadersPower(RegisterCluster cluster) {
-    RegisterSeat leader = cluster.awaitLeaderAmong(cluster.seats());
+    RegisterSeat leader = cluster.awaitLeaderAmong(cluster.testMembers());
     leader.losePower();
     cluster.awaitLeaderAmong(cluster.others(leader));
     leader.restart();
@@ -79,10 +79,10 @@ class WriteOnceRegisterTest {
         .allSatisfy(
             one -> one.forEach((key, value) -> assertThat(values).containsEntry(key, value)));
     values.forEach((key, value) -> assertThat(value).matches("decider-\\d " + key));
-    for (RegisterSeat seat : cluster.seats()) {
+    for (RegisterSeat testMember : cluster.testMembers()) {
       values.forEach(
           (key, value) ->
-              assertThat(seat.read(key)).isEqualTo(new Answer.Done(Optional.of(value))));
+              assertThat(testMember.read(key)).isEqualTo(new Answer.Done(Optional.of(value))));
     }
     assertThat(values.values().stream().map(it -> it.substring(0, 9)).distinct().count())
         .as("how many deciders had their way")
@@ -92,13 +92,14 @@ class WriteOnceRegisterTest {
   @Test
   void asksAgainWhenTheLeaderThatHadTheClaimIsReplaced() {
     try (RegisterCluster cluster = new RegisterCluster(3)) {
-      RegisterSeat follower = cluster.others(cluster.awaitLeaderAmong(cluster.seats())).get(0);
-      Sightings<NodeId> proposers = new Sightings<>();
+      RegisterSeat follower =
+          cluster.others(cluster.awaitLeaderAmong(cluster.testMembers())).get(0);
+      Observations<NodeId> proposers = new Observations<>();
       cluster.network().loseIf(sent -> losesClaims(sent, proposers));
 
       CompletableFuture<String> asked = follower.register().decide("colour", "red");
       proposers.await("somebody to propose", all -> !all.isEmpty());
-      RegisterSeat proposer = cluster.seat(proposers.all().get(0));
+      RegisterSeat proposer = cluster.testMember(proposers.all().get(0));
       cluster.isolate(proposer.id());
       cluster.awaitLeaderAmong(cluster.others(proposer));
       cluster.network().loseIf(sent -> false);
@@ -108,7 +109,8 @@ class WriteOnceRegisterTest {
     }
   }
 
-  private static boolean losesClaims(MemoryNetwork.SentMessage sent, Sightings<NodeId> proposers) {
+  private static boolean losesClaims(
+      MemoryNetwork.SentMessage sent, Observations<NodeId> proposers) {
     boolean isClaim =
         sent.message() instanceof Message.Accept accept
             && accept.decree() instanceof Decree.CommandBatch;
@@ -121,16 +123,16 @@ class WriteOnceRegisterTest {
   @Test
   void tellsAnybodyWhatIsDecidedAndNobodyWhatIsNot() {
     try (RegisterCluster cluster = new RegisterCluster(3)) {
-      assertThat(cluster.seats().get(0).read("colour"))
+      assertThat(cluster.testMembers().get(0).read("colour"))
           .isEqualTo(new Answer.Done(Optional.empty()));
 
-      Answer first = cluster.seats().get(1).decide("colour", "red");
+      Answer first = cluster.testMembers().get(1).decide("colour", "red");
 
       assertThat(first).isEqualTo(new Answer.Done("red"));
-      for (RegisterSeat seat : cluster.seats()) {
-        assertThat(seat.read("colour")).isEqualTo(new Answer.Done(Optional.of("red")));
-        assertThat(seat.decide("colour", "blue")).isEqualTo(new Answer.Done("red"));
-        assertThat(seat.read("shape")).isEqualTo(new Answer.Done(Optional.empty()));
+      for (RegisterSeat testMember : cluster.testMembers()) {
+        assertThat(testMember.read("colour")).isEqualTo(new Answer.Done(Optional.of("red")));
+        assertThat(testMember.decide("colour", "blue")).isEqualTo(new Answer.Done("red"));
+        assertThat(testMember.read("shape")).isEqualTo(new Answer.Done(Optional.empty()));
       }
     }
   }
@@ -138,7 +140,7 @@ class WriteOnceRegisterTest {
   @Test
   void answersWithoutTheOthersWhatItKnowsAndNothingElse() {
     try (RegisterCluster cluster = new RegisterCluster(3)) {
-      RegisterSeat leader = cluster.awaitLeaderAmong(cluster.seats());
+      RegisterSeat leader = cluster.awaitLeaderAmong(cluster.testMembers());
       RegisterSeat alone = cluster.others(leader).get(0);
       assertThat(alone.decide("colour", "red").isDone()).isTrue();
 
@@ -154,15 +156,15 @@ class WriteOnceRegisterTest {
   @Test
   void makesNoClaimToWhatItKnowsToBeDecided() {
     try (RegisterCluster cluster = new RegisterCluster(1)) {
-      RegisterSeat seat = cluster.seats().get(0);
+      RegisterSeat testMember = cluster.testMembers().get(0);
 
-      seat.decide("colour", "red");
-      seat.decide("colour", "blue");
-      seat.decide("shape", "round");
+      testMember.decide("colour", "red");
+      testMember.decide("colour", "blue");
+      testMember.decide("shape", "round");
 
-      assertThat(seat.durableClaims()).hasSize(2);
-      assertThat(seat.durableClaims().get(0)).endsWith("colourred");
-      assertThat(seat.durableClaims().get(1)).endsWith("shaperound");
+      assertThat(testMember.durableClaims()).hasSize(2);
+      assertThat(testMember.durableClaims().get(0)).endsWith("colourred");
+      assertThat(testMember.durableClaims().get(1)).endsWith("shaperound");
     }
   }
 
@@ -170,14 +172,14 @@ class WriteOnceRegisterTest {
   void keepsWhatIsDecidedWhenEveryNodeLosesPower() {
     try (RegisterCluster cluster = new RegisterCluster(3)) {
       for (int i = 0; i < 20; i++) {
-        assertThat(cluster.seats().get(i % 3).decide("key-" + i, "first").isDone()).isTrue();
+        assertThat(cluster.testMembers().get(i % 3).decide("key-" + i, "first").isDone()).isTrue();
       }
 
-      cluster.seats().forEach(RegisterSeat::losePower);
-      cluster.seats().forEach(RegisterSeat::restart);
+      cluster.testMembers().forEach(RegisterSeat::losePower);
+      cluster.testMembers().forEach(RegisterSeat::restart);
 
       for (int i = 0; i < 20; i++) {
-        Answer answer = cluster.seats().get(i % 2).decide("key-" + i, "second");
+        Answer answer = cluster.testMembers().get(i % 2).decide("key-" + i, "second");
         assertThat(answer).isEqualTo(new Answer.Done("first"));
       }
     }
@@ -186,7 +188,7 @@ class WriteOnceRegisterTest {
   @Test
   void refusesWhatIsTooLarge() {
     try (RegisterCluster cluster = new RegisterCluster(1)) {
-      WriteOnceRegister<String> register = cluster.seats().get(0).register();
+      WriteOnceRegister<String> register = cluster.testMembers().get(0).register();
       String most = "v".repeat(WriteOnceRegister.VALUE_BYTES_LIMIT);
 
       assertThat(Answer.of(register.decide("colour", most + "v"))).isEqualTo(Answer.TOO_LARGE);
@@ -205,14 +207,14 @@ class WriteOnceRegisterTest {
   @Test
   void answersNothingOnceItIsClosed() {
     try (RegisterCluster cluster = new RegisterCluster(1)) {
-      RegisterSeat seat = cluster.seats().get(0);
-      seat.decide("colour", "red");
+      RegisterSeat testMember = cluster.testMembers().get(0);
+      testMember.decide("colour", "red");
 
-      seat.close();
+      testMember.close();
 
-      assertThat(seat.decide("colour", "red")).isEqualTo(Answer.STOPPED);
-      assertThat(seat.decide("shape", "round")).isEqualTo(Answer.STOPPED);
-      assertThat(seat.read("colour")).isEqualTo(Answer.STOPPED);
+      assertThat(testMember.decide("colour", "red")).isEqualTo(Answer.STOPPED);
+      assertThat(testMember.decide("shape", "round")).isEqualTo(Answer.STOPPED);
+      assertThat(testMember.read("colour")).isEqualTo(Answer.STOPPED);
     }
   }
 

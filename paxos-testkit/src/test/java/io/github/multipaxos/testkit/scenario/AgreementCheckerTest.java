@@ -112,7 +112,7 @@ class AgreementCheckerTest {
     Campaign.elect(cluster, node);
     cluster.check();
 
-    new EffectDispatcher(node.id(), node.replica(), new RecoveredState(), node)
+    new EffectDispatcher(node.id(), node.core(), new RecoveredState(), node)
         .dispatch(recording(voted("9.3", 1, BLUE)), 0);
 
     assertThatThrownBy(cluster::check)

@@ -9,11 +9,11 @@ import io.github.multipaxos.protocol.Effects;
 import io.github.multipaxos.protocol.Event;
 import io.github.multipaxos.protocol.LeaseTerms;
 import io.github.multipaxos.protocol.LogWrite;
+import io.github.multipaxos.protocol.ProtocolConfig;
+import io.github.multipaxos.protocol.ProtocolCore;
+import io.github.multipaxos.protocol.ProtocolLimits;
+import io.github.multipaxos.protocol.ProtocolTiming;
 import io.github.multipaxos.protocol.RecoveredState;
-import io.github.multipaxos.protocol.Replica;
-import io.github.multipaxos.protocol.ReplicaConfig;
-import io.github.multipaxos.protocol.ReplicaLimits;
-import io.github.multipaxos.protocol.ReplicaTiming;
 import io.github.multipaxos.protocol.StorageTask;
 import io.github.multipaxos.record.LogRecord;
 import io.github.multipaxos.testkit.scenario.ReplicaDisk;
@@ -26,8 +26,8 @@ import java.util.Random;
 final class TracedReplica implements EffectHandler {
 
   private static final int MAX_LOST_RECORDS = 4;
-  private static final ReplicaTiming TIMING = new ReplicaTiming(2, 10, 4, LeaseTerms.OFF);
-  private static final ReplicaLimits LIMITS = new ReplicaLimits(6, 1 << 16, 200, 2000, 1 << 20);
+  private static final ProtocolTiming TIMING = new ProtocolTiming(2, 10, 4, LeaseTerms.OFF);
+  private static final ProtocolLimits LIMITS = new ProtocolLimits(6, 1 << 16, 200, 2000, 1 << 20);
 
   private final NodeId id;
   private final Membership membership;
@@ -35,7 +35,7 @@ final class TracedReplica implements EffectHandler {
   private final TracedCluster.Sink network;
   private final ReplicaDisk disk = new ReplicaDisk();
   private final Deque<Event> inbox = new ArrayDeque<>();
-  private Replica replica;
+  private ProtocolCore core;
   private EffectDispatcher dispatcher;
   private long boot;
   private long tick;
@@ -53,8 +53,9 @@ final class TracedReplica implements EffectHandler {
     tick = 0;
     RecoveredState recovered = disk.recover();
     long seed = id.value() * 31L + boot;
-    replica = new Replica(new ReplicaConfig(id, boot, membership, TIMING, LIMITS, seed), recovered);
-    dispatcher = new EffectDispatcher(id, replica, recovered, this);
+    core =
+        new ProtocolCore(new ProtocolConfig(id, boot, membership, TIMING, LIMITS, seed), recovered);
+    dispatcher = new EffectDispatcher(id, core, recovered, this);
   }
 
   NodeId id() {
@@ -81,7 +82,7 @@ final class TracedReplica implements EffectHandler {
 
   private void takeInbox() {
     while (!inbox.isEmpty()) {
-      Effects effects = replica.step(List.of(inbox.remove()));
+      Effects effects = core.step(List.of(inbox.remove()));
       trace.stepped(id, effects);
       dispatcher.dispatch(effects, tick);
     }
@@ -153,5 +154,5 @@ final class TracedReplica implements EffectHandler {
   public void apply(Effects effects) {} // the trace contains the chosen decrees
 
   @Override
-  public void settle(Effects effects) {} // no client waits for an outcome
+  public void reportFailures(Effects effects) {} // no client waits for an outcome
 }

@@ -6,9 +6,9 @@ import io.github.multipaxos.transport.netty.wire.Refusal;
  * The reason why a connection was closed.
  *
  * @param kind the kind of reason
- * @param sentence the reason as text for operators, with details
+ * @param detail the reason as text for operators, with details
  */
-record CloseReason(Kind kind, String sentence) {
+record CloseReason(Kind kind, String detail) {
 
   /** The kinds of reasons. */
   enum Kind {

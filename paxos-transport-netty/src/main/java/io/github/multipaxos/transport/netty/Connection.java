@@ -173,7 +173,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
       if (peer == null && isRecording) {
         receiveWhileRecording(frame);
       } else if (peer == null) {
-        shakeHands(frame);
+        onHandshakeFrame(frame);
       } else if (frame instanceof Frame.Alive alive) {
         handshake.receiveAlive(peer, alive);
       } else {
@@ -208,7 +208,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
   }
 
   private void refuse(Refusal refusal) {
-    closeReason = new CloseReason(CloseReason.Kind.REFUSED, refusal.sentence());
+    closeReason = new CloseReason(CloseReason.Kind.REFUSED, refusal.detail());
     write(refusal).addListener(ChannelFutureListener.CLOSE);
   }
 
@@ -223,7 +223,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
   public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
     Optional<CloseReason> failure = TlsFailure.explain(cause);
     if (failure.isPresent()) {
-      close(failure.get().kind(), failure.get().sentence());
+      close(failure.get().kind(), failure.get().detail());
     } else if (cause instanceof IOException) {
       close(CloseReason.Kind.LOST, "the connection failed: " + cause);
     } else {
@@ -252,12 +252,12 @@ final class Connection extends ChannelInboundHandlerAdapter {
 
   // ---- the handshake
 
-  private void shakeHands(Frame first) throws MalformedFrameException {
+  private void onHandshakeFrame(Frame first) throws MalformedFrameException {
     HandshakeResult outcome = handshake.receive(first);
-    if (outcome instanceof HandshakeResult.Admitted admitted) {
+    if (outcome instanceof HandshakeResult.Established admitted) {
       isRecording = true;
-      handshake.remember(admitted.peer(), () -> admit(admitted));
-    } else if (outcome instanceof HandshakeResult.Refused refused) {
+      handshake.persistIdentity(admitted.peer(), () -> admit(admitted));
+    } else if (outcome instanceof HandshakeResult.RefusedLocally refused) {
       refuse(refused.refusal());
     } else if (outcome instanceof HandshakeResult.RefusedByPeer refused) {
       closeRefused(refused.refusal());
@@ -266,7 +266,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
 
   private void closeRefused(Refusal refusal) {
     handshake.refusedByPeer(refusal);
-    close(CloseReason.Kind.of(refusal.reason()), refusal.sentence());
+    close(CloseReason.Kind.of(refusal.reason()), refusal.detail());
   }
 
   /**
@@ -282,7 +282,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
     }
   }
 
-  private void admit(HandshakeResult.Admitted admitted) {
+  private void admit(HandshakeResult.Established admitted) {
     if (closeReason != null) {
       return; // closed during the write to disk
     }
@@ -307,7 +307,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
   }
 
   /** Sets the counter for the bytes that are sent and received from now on. */
-  void countIn(TrafficCounter counter) {
+  void setTrafficCounter(TrafficCounter counter) {
     traffic = counter;
   }
 
@@ -325,7 +325,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
   }
 
   /** Stops or resumes reading from the socket. */
-  void reading(boolean on) {
+  void setAutoRead(boolean on) {
     idleSinceNanos = frameNanos = nanos.getAsLong(); // a pause is not the peer's silence
     require(channel).config().setAutoRead(on);
   }
@@ -344,9 +344,9 @@ final class Connection extends ChannelInboundHandlerAdapter {
   }
 
   /** Closes the connection. If it is closed already, keeps the first reason. */
-  void close(CloseReason.Kind kind, String sentence) {
+  void close(CloseReason.Kind kind, String detail) {
     if (closeReason == null) {
-      closeReason = new CloseReason(kind, sentence);
+      closeReason = new CloseReason(kind, detail);
       if (channel != null) {
         channel.close();
       }

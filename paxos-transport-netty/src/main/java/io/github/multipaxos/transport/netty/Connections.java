@@ -54,8 +54,8 @@ final class Connections {
   }
 
   /** Returns a connection for a socket that this node accepts. */
-  Connection answering(Connection.Handler handler) {
-    return connection(Handshake.answering(local, known), handler);
+  Connection inbound(Connection.Handler handler) {
+    return connection(Handshake.inbound(local, known), handler);
   }
 
   private Connection connection(Handshake handshake, Connection.Handler handler) {
@@ -96,7 +96,7 @@ final class Connections {
 
   private ChannelFuture connect(
       InetSocketAddress address, NodeId target, Connection.Handler handler) {
-    Connection connection = connection(Handshake.dialling(local, known, target), handler);
+    Connection connection = connection(Handshake.outbound(local, known, target), handler);
     return new Bootstrap()
         .group(loops.loop())
         .channel(loops.client())

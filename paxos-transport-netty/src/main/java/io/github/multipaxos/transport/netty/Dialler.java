@@ -41,7 +41,7 @@ final class Dialler implements Connection.Handler {
   private final String unreachable; // rate-limiting key for "cannot reach" log lines
 
   private Member member;
-  private @Nullable Member told; // the peer's advertised address, if not the configured one
+  private @Nullable Member advertised; // the peer's advertised address, if not the configured one
   private @Nullable Connection connection;
   private @Nullable Connection successor; // replaces the current connection once that has closed
   private boolean renewing;
@@ -91,8 +91,8 @@ final class Dialler implements Connection.Handler {
    * configured address may be outdated. The handshake verifies the identity of the node that
    * answers.
    */
-  void setToldAddress(Member address) {
-    told = address.equals(member) ? null : address;
+  void setAdvertisedAddress(Member address) {
+    advertised = address.equals(member) ? null : address;
   }
 
   /** Starts a connection attempt, unless there is a connection. */
@@ -105,7 +105,7 @@ final class Dialler implements Connection.Handler {
 
   private void connect() {
     attempts++;
-    Member elsewhere = told;
+    Member elsewhere = advertised;
     if (elsewhere == null) {
       connections.connect(member, attempts, this, this::failed);
     } else {
@@ -284,7 +284,7 @@ final class Dialler implements Connection.Handler {
     switch (reason.kind()) {
       case REFUSED, REFUSED_BY_PEER -> refused(reason);
       case STRANGER -> {
-        link.setProblem(new ConnectionProblem(Kind.REFUSED_BY_PEER, reason.sentence()));
+        link.setProblem(new ConnectionProblem(Kind.REFUSED_BY_PEER, reason.detail()));
         log.error(
             "stranger " + member.id(),
             "the data directory of a peer is not the one that this node knows peer="
@@ -292,17 +292,17 @@ final class Dialler implements Connection.Handler {
                 + " address="
                 + address()
                 + " reason=\""
-                + reason.sentence()
+                + reason.detail()
                 + "\"");
       }
       case DIRECTORY_REJECTED -> {
         refused(reason);
-        link.rejected(reason.sentence());
+        link.rejected(reason.detail());
       }
-      case MALFORMED -> unreachable(reason.sentence());
+      case MALFORMED -> unreachable(reason.detail());
       case LOST, HANDSHAKE_TIMEOUT, TIMED_OUT, FAILED -> {
         if (ended.peer() == null) {
-          unreachable(reason.sentence());
+          unreachable(reason.detail());
         }
       }
       case REPLACED, EVICTED, CLOSED -> {}
@@ -313,7 +313,7 @@ final class Dialler implements Connection.Handler {
   private void refused(CloseReason reason) {
     boolean isOwn = reason.kind() == CloseReason.Kind.REFUSED;
     link.setProblem(
-        new ConnectionProblem(isOwn ? Kind.REFUSED : Kind.REFUSED_BY_PEER, reason.sentence()));
+        new ConnectionProblem(isOwn ? Kind.REFUSED : Kind.REFUSED_BY_PEER, reason.detail()));
     log.warn(
         reason.kind() + " " + member.id(),
         (isOwn ? "refuses" : "is refused by")
@@ -322,7 +322,7 @@ final class Dialler implements Connection.Handler {
             + " address="
             + address()
             + " reason=\""
-            + reason.sentence()
+            + reason.detail()
             + "\"");
   }
 

@@ -72,7 +72,7 @@ final class Listener implements Connection.Handler {
       connection.close(CloseReason.Kind.CLOSED, "this node closes");
       return;
     }
-    Optional<PeerState> known = peers.welcome(peer);
+    Optional<PeerState> known = peers.getOrAddGuest(peer);
     if (known.isEmpty()) {
       connection.close(
           CloseReason.Kind.REFUSED,
@@ -105,7 +105,7 @@ final class Listener implements Connection.Handler {
         gate.pause(mark);
       }
     } else if (frame instanceof Refusal refusal) {
-      connection.close(CloseReason.Kind.REFUSED_BY_PEER, refusal.sentence());
+      connection.close(CloseReason.Kind.REFUSED_BY_PEER, refusal.detail());
     } else if (!(frame instanceof Frame.Alive)) {
       throw new MalformedFrameException("a second hello");
     }
@@ -137,7 +137,7 @@ final class Listener implements Connection.Handler {
     PeerState state = peer == null ? null : peers.get(peer.node());
     if (state != null) {
       state.link().closed(connection, reason);
-      peers.onGone(peer.node());
+      peers.onInboundClosed(peer.node());
     }
     report(connection, peer, reason);
   }
@@ -170,7 +170,7 @@ final class Listener implements Connection.Handler {
               + " remote="
               + connection.remote()
               + " reason=\""
-              + reason.sentence()
+              + reason.detail()
               + "\""
               + nextStep(reason.kind()));
     }

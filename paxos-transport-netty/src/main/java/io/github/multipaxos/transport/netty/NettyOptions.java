@@ -35,7 +35,7 @@ public record NettyOptions(
     Optional<Tls> tls,
     boolean trustedNetwork) {
 
-  private static final Duration LONGEST_SPIN = Duration.ofMillis(100);
+  private static final Duration MAX_SPIN = Duration.ofMillis(100);
 
   /** Checks each value, and that the values are consistent. */
   public NettyOptions {
@@ -59,7 +59,7 @@ public record NettyOptions(
             + ", was "
             + silenceTimeout);
     require(
-        !spin.isNegative() && spin.compareTo(LONGEST_SPIN) <= 0,
+        !spin.isNegative() && spin.compareTo(MAX_SPIN) <= 0,
         "spin must be 0 to 100 ms, was " + spin);
   }
 

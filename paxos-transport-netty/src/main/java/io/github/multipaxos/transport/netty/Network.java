@@ -138,7 +138,7 @@ final class Network {
     }
     encrypt(address);
     ChannelFuture bound =
-        connections.listen(address, () -> listener.register(connections.answering(listener)));
+        connections.listen(address, () -> listener.register(connections.inbound(listener)));
     bound.awaitUninterruptibly();
     if (!bound.isSuccess()) {
       throw new IOException(

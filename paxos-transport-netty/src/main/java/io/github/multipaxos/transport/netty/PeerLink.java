@@ -52,7 +52,7 @@ final class PeerLink {
    */
   void dialled(Connection connection, Peer peer) {
     receiver.confirmed(node);
-    connection.countIn(traffic);
+    connection.setTrafficCounter(traffic);
     replace(dialled, "replaced by a newer connection");
     dialled = connection;
     if (isOther(accepted, peer)) {
@@ -75,7 +75,7 @@ final class PeerLink {
    * @return the earlier connection if it stays open, or null
    */
   @Nullable Connection accepted(Connection connection, Peer peer) {
-    connection.countIn(traffic);
+    connection.setTrafficCounter(traffic);
     Connection earlier = accepted;
     boolean isRenewed = earlier != null && earlier.tls() != null && !isOther(earlier, peer);
     if (!isRenewed) {
@@ -90,9 +90,9 @@ final class PeerLink {
     return isRenewed ? earlier : null;
   }
 
-  private static void replace(@Nullable Connection old, String sentence) {
+  private static void replace(@Nullable Connection old, String detail) {
     if (old != null) {
-      old.close(CloseReason.Kind.REPLACED, sentence);
+      old.close(CloseReason.Kind.REPLACED, detail);
     }
   }
 
@@ -106,8 +106,8 @@ final class PeerLink {
    * only for a connection that this node opened, because its address comes from the operator. On an
    * accepted connection, the sender could be any program.
    */
-  void rejected(String sentence) {
-    receiver.rejected(node, sentence);
+  void rejected(String detail) {
+    receiver.rejected(node, detail);
   }
 
   /** Removes a closed connection, if it is one of the two. */
@@ -117,7 +117,7 @@ final class PeerLink {
     } else if (connection == accepted) {
       accepted = null;
     }
-    update(connection, reason.sentence());
+    update(connection, reason.detail());
   }
 
   /**
@@ -173,7 +173,7 @@ final class PeerLink {
       if (peer != null) {
         peer.supported()
             .whyTooOld(node, used)
-            .ifPresent(sentence -> connection.close(CloseReason.Kind.REFUSED, sentence));
+            .ifPresent(detail -> connection.close(CloseReason.Kind.REFUSED, detail));
       }
     }
   }

@@ -79,7 +79,7 @@ final class PeerTable {
         add(member);
       }
     }
-    states.values().forEach(this::forgetGoneGuest);
+    states.values().forEach(this::removeDisconnectedGuest);
   }
 
   private PeerState add(Member member) {
@@ -94,15 +94,15 @@ final class PeerTable {
    * guest. The result is empty if the peer is not a member and cannot be a guest, because it has
    * not sent its address or there are too many guests.
    */
-  Optional<PeerState> welcome(Peer peer) {
-    Optional<Member> told = addressOf(peer);
+  Optional<PeerState> getOrAddGuest(Peer peer) {
+    Optional<Member> reported = addressOf(peer);
     PeerState known = states.get(peer.node());
     if (known != null) {
-      told.ifPresent(known.dialler()::setToldAddress);
+      reported.ifPresent(known.dialler()::setAdvertisedAddress);
       return Optional.of(known);
     }
     long guests = states.keySet().stream().filter(it -> !members.contains(it)).count();
-    return guests < MAX_GUESTS ? told.map(this::add) : Optional.empty();
+    return guests < MAX_GUESTS ? reported.map(this::add) : Optional.empty();
   }
 
   private static Optional<Member> addressOf(Peer peer) {
@@ -117,14 +117,14 @@ final class PeerTable {
    * Handles the close of an inbound connection: removes the peer if it is a guest and has no other
    * inbound connection.
    */
-  void onGone(NodeId node) {
+  void onInboundClosed(NodeId node) {
     PeerState state = states.get(node);
     if (state != null) {
-      forgetGoneGuest(state);
+      removeDisconnectedGuest(state);
     }
   }
 
-  private void forgetGoneGuest(PeerState state) {
+  private void removeDisconnectedGuest(PeerState state) {
     NodeId node = state.member().id();
     if (!members.contains(node) && !state.link().hasAccepted()) {
       states.remove(node);

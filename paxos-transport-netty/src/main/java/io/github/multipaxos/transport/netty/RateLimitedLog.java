@@ -18,9 +18,9 @@ final class RateLimitedLog {
   private final Logger log;
   private final long intervalNanos;
   private final LongSupplier nanos;
-  private final Map<String, Kind> kinds = new HashMap<>();
+  private final Map<String, Throttle> kinds = new HashMap<>();
 
-  private static final class Kind {
+  private static final class Throttle {
     private long lastNanos;
     private long suppressed;
   }
@@ -59,9 +59,9 @@ final class RateLimitedLog {
 
   private void write(Level level, String kind, String line) {
     long now = nanos.getAsLong();
-    Kind known = kinds.get(kind);
+    Throttle known = kinds.get(kind);
     if (known == null) {
-      known = new Kind();
+      known = new Throttle();
       kinds.put(kind, known);
     } else if (now - known.lastNanos < intervalNanos) {
       known.suppressed++;

@@ -29,7 +29,7 @@ final class ReadGate {
   void add(Connection reader) {
     readers.add(reader);
     if (paused) {
-      reader.reading(false);
+      reader.setAutoRead(false);
     }
   }
 
@@ -50,7 +50,7 @@ final class ReadGate {
   void pause(long mark) {
     if (!paused) {
       paused = true;
-      readers.forEach(reader -> reader.reading(false));
+      readers.forEach(reader -> reader.setAutoRead(false));
     }
     if (resumes.get() != mark) {
       open();
@@ -69,7 +69,7 @@ final class ReadGate {
     opening.set(false);
     if (paused) {
       paused = false;
-      readers.forEach(reader -> reader.reading(true));
+      readers.forEach(reader -> reader.setAutoRead(true));
     }
   }
 }

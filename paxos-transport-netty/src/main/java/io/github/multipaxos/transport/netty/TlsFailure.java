@@ -28,7 +28,7 @@ final class TlsFailure {
         alert >= 0
             ? new CloseReason(
                 CloseReason.Kind.REFUSED_BY_PEER, alert(message.substring(alert + ALERT.length())))
-            : new CloseReason(CloseReason.Kind.REFUSED, sentence(cause, message)));
+            : new CloseReason(CloseReason.Kind.REFUSED, detail(cause, message)));
   }
 
   private static String alert(String alert) {
@@ -38,7 +38,7 @@ final class TlsFailure {
         + " peer";
   }
 
-  private static String sentence(Throwable failure, String message) {
+  private static String detail(Throwable failure, String message) {
     if (failure instanceof NotSslRecordException) {
       return "this node uses TLS and the peer does not; start all members with TLS, or none";
     }

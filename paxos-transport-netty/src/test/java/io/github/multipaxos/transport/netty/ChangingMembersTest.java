@@ -23,7 +23,7 @@ class ChangingMembersTest {
           .minReconnect(Duration.ofMillis(10))
           .maxReconnect(Duration.ofMillis(100))
           .build();
-  private static final Duration PATIENCE = Duration.ofSeconds(60);
+  private static final Duration MAX_WAIT = Duration.ofSeconds(60);
 
   private final List<TestNode> nodes = new ArrayList<>();
 
@@ -42,16 +42,16 @@ class ChangingMembersTest {
   }
 
   private static void awaitConnected(TestNode one, int other) {
-    await().atMost(PATIENCE).until(() -> one.isConnected(other));
+    await().atMost(MAX_WAIT).until(() -> one.isConnected(other));
   }
 
   private static void requireBothWays(TestNode one, TestNode three) {
     awaitConnected(one, 3);
     awaitConnected(three, 1);
     three.sendNow(1, new Fetch(1, 1));
-    await().atMost(PATIENCE).until(() -> !one.receivedFrom(3).isEmpty());
+    await().atMost(MAX_WAIT).until(() -> !one.receivedFrom(3).isEmpty());
     one.sendNow(3, new Fetch(2, 2));
-    await().atMost(PATIENCE).until(() -> !three.receivedFrom(1).isEmpty());
+    await().atMost(MAX_WAIT).until(() -> !three.receivedFrom(1).isEmpty());
   }
 
   @Test
@@ -63,7 +63,7 @@ class ChangingMembersTest {
     requireBothWays(one, joining);
 
     joining.close();
-    await().atMost(PATIENCE).until(() -> !one.isConnected(3));
+    await().atMost(MAX_WAIT).until(() -> !one.isConnected(3));
   }
 
   @Test
@@ -77,7 +77,7 @@ class ChangingMembersTest {
 
     one.transport().setMembers(without(all, 3));
     one.sendNow(3, new Fetch(3, 3));
-    await().atMost(PATIENCE).until(() -> three.receivedFrom(1).size() == 2);
+    await().atMost(MAX_WAIT).until(() -> three.receivedFrom(1).size() == 2);
     assertThat(one.isConnected(3)).isTrue();
   }
 
@@ -107,7 +107,7 @@ class ChangingMembersTest {
     one.use(upgraded);
     one.transport().setMembers(all);
 
-    await().atMost(PATIENCE).until(() -> !old.rejecters().isEmpty());
+    await().atMost(MAX_WAIT).until(() -> !old.rejecters().isEmpty());
     assertThat(old.rejecters().get(0)).startsWith("1: the release of node 3 supports level 1");
     assertThat(one.isConnected(3)).isFalse();
     assertThat(one.isConnected(2) && two.isConnected(1)).isTrue();

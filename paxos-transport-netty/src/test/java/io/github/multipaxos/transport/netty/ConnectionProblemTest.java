@@ -25,7 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** A transport knows why it has no connection with a peer. */
 class ConnectionProblemTest {
 
-  private static final Duration PATIENCE = Duration.ofSeconds(60);
+  private static final Duration MAX_WAIT = Duration.ofSeconds(60);
   private static final NodeId TWO = NodeId.of(2);
   private static final NettyOptions OPTIONS =
       NettyOptions.builder()
@@ -54,7 +54,7 @@ class ConnectionProblemTest {
 
   private static void awaitProblem(TestNode node, Kind kind, String reason) {
     await()
-        .atMost(PATIENCE)
+        .atMost(MAX_WAIT)
         .untilAsserted(
             () ->
                 assertThat(node.transport().problem(TWO))
@@ -71,7 +71,7 @@ class ConnectionProblemTest {
     awaitProblem(one, Kind.UNREACHABLE, "Connection refused");
 
     TestNode two = start(members, OPTIONS, 2);
-    await().atMost(PATIENCE).until(() -> one.isConnected(2));
+    await().atMost(MAX_WAIT).until(() -> one.isConnected(2));
     assertThat(one.transport().problem(TWO)).isEmpty();
 
     two.close();
@@ -84,7 +84,7 @@ class ConnectionProblemTest {
     start(Members.parse(members + ",3=127.0.0.1:1"), OPTIONS, 2);
 
     await()
-        .atMost(PATIENCE)
+        .atMost(MAX_WAIT)
         .until(() -> one.transport().problem(TWO).filter(ConnectionProblem::isRefusal).isPresent());
     assertThat(one.transport().problem(TWO).orElseThrow().describe("node 2"))
         .contains("refuses", "members [1, 2, 3]");

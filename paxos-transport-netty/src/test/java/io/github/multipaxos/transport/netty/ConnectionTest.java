@@ -87,7 +87,7 @@ class ConnectionTest {
             "",
             OPTIONS.maxFrameBytes(),
             Optional.empty());
-    Handshake handshake = Handshake.answering(local, known(memory));
+    Handshake handshake = Handshake.inbound(local, known(memory));
     return new Connection(handshake, recorder, options, decoder, nanos::get);
   }
 
@@ -288,10 +288,7 @@ class ConnectionTest {
     }
 
     assertThat(channel.isOpen()).isFalse();
-    assertThat(recorder.closeReasons)
-        .extracting(CloseReason::sentence)
-        .asString()
-        .contains("finish");
+    assertThat(recorder.closeReasons).extracting(CloseReason::detail).asString().contains("finish");
     channel.finishAndReleaseAll();
   }
 
@@ -301,16 +298,16 @@ class ConnectionTest {
     Connection connection = answering(recorder);
     EmbeddedChannel channel = new EmbeddedChannel(connection);
     feed(channel, hello(), new SplittableRandom(1));
-    long patience = OPTIONS.silenceTimeout().toNanos();
+    long maxWait = OPTIONS.silenceTimeout().toNanos();
 
-    connection.reading(false);
-    nanos.addAndGet(5 * patience);
+    connection.setAutoRead(false);
+    nanos.addAndGet(5 * maxWait);
     connection.check();
-    boolean isLively = connection.hasReceivedWithin(patience);
-    connection.reading(true);
+    boolean isLively = connection.hasReceivedWithin(maxWait);
+    connection.setAutoRead(true);
     connection.check();
     boolean isOpenAfterPause = channel.isOpen();
-    nanos.addAndGet(patience + 1);
+    nanos.addAndGet(maxWait + 1);
     connection.check();
 
     assertThat(isLively).isFalse();

@@ -52,7 +52,7 @@ class HostilePeersTest {
   private long asked;
 
   @BeforeAll
-  static void patience() {
+  static void maxWait() {
     Awaitility.setDefaultTimeout(Duration.ofSeconds(60));
     Awaitility.setDefaultPollInterval(Duration.ofMillis(10));
   }
@@ -227,7 +227,7 @@ class HostilePeersTest {
 
       assertThat(refusal.reason()).isEqualTo(reason);
       assertThat(peer.isClosedByOther()).isTrue();
-      await().until(() -> !log.lines(refusal.sentence()).isEmpty());
+      await().until(() -> !log.lines(refusal.detail()).isEmpty());
     }
     othersAreServed();
   }

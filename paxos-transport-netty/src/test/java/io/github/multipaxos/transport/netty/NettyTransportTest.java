@@ -43,7 +43,7 @@ class NettyTransportTest {
   private final List<TestNode> nodes = new ArrayList<>();
 
   @BeforeAll
-  static void patience() {
+  static void maxWait() {
     Awaitility.setDefaultTimeout(Duration.ofSeconds(60));
     Awaitility.setDefaultPollInterval(Duration.ofMillis(10));
   }

@@ -33,7 +33,7 @@ class RejectedNodeTest {
   private Members members;
 
   @BeforeAll
-  static void patience() {
+  static void maxWait() {
     Awaitility.setDefaultTimeout(Duration.ofSeconds(60));
     Awaitility.setDefaultPollInterval(Duration.ofMillis(10));
   }

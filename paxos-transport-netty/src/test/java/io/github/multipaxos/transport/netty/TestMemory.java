@@ -46,7 +46,7 @@ public final class TestMemory implements PeerMemory {
   }
 
   @Override
-  public void note(KnownPeer peer, Runnable whenDurable) {
+  public void put(KnownPeer peer, Runnable whenDurable) {
     synchronized (this) {
       met.put(peer.node(), peer);
     }

@@ -17,6 +17,6 @@ class TlsFailureTest {
             .orElseThrow();
 
     assertThat(reason.kind()).isEqualTo(CloseReason.Kind.REFUSED_BY_PEER);
-    assertThat(reason.sentence()).contains("with the alert bad_certificate;");
+    assertThat(reason.detail()).contains("with the alert bad_certificate;");
   }
 }

@@ -46,7 +46,7 @@ class TlsTransportTest {
   private Members members;
 
   @BeforeAll
-  static void patience() {
+  static void maxWait() {
     Awaitility.setDefaultTimeout(Duration.ofSeconds(60));
     Awaitility.setDefaultPollInterval(Duration.ofMillis(10));
   }
@@ -154,7 +154,7 @@ class TlsTransportTest {
               Refusal.class,
               refusal -> {
                 assertThat(refusal.reason()).isEqualTo(Reason.ENCRYPTION_DIFFERS);
-                assertThat(refusal.sentence()).contains("node 1 uses TLS");
+                assertThat(refusal.detail()).contains("node 1 uses TLS");
               });
     }
   }

@@ -40,10 +40,10 @@ final class CommandTable {
       return new RequestAction.ReplyAndClose(new Reply.Error("ERR " + malformed.text()));
     }
     try {
-      if (request instanceof Request.Rejected refused) {
+      if (request instanceof Request.Invalid refused) {
         throw new BadRequestException("ERR " + refused.text());
       }
-      return parse(new Arguments(((Request.Call) request).words()), client);
+      return parse(new Arguments(((Request.CommandCall) request).words()), client);
     } catch (BadRequestException e) {
       client.transaction().fail();
       return new ReplyNow(new Reply.Error(e.getMessage()));

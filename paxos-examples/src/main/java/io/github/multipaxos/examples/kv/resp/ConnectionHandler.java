@@ -84,7 +84,7 @@ final class ConnectionHandler extends SimpleChannelInboundHandler<Request> {
     }
     long queuedBytes = client.transaction().bytes();
     RequestAction action = service.commands().parse(request, client);
-    int bytes = request instanceof Request.Call call ? call.bytes() : 0;
+    int bytes = request instanceof Request.CommandCall call ? call.bytes() : 0;
     if (action instanceof RequestAction.ExecuteTransaction
         || action instanceof RequestAction.UseSession) {
       bytes +=

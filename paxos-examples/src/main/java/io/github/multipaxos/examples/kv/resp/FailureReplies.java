@@ -60,7 +60,7 @@ final class FailureReplies {
     return action instanceof RequestAction.DescribeServer
         || action instanceof RequestAction.DescribeMembers
         || action instanceof RequestAction.PreviewMembers
-        || action instanceof RequestAction.Watch
+        || action instanceof RequestAction.StartWatch
         || action instanceof RequestAction.UseStore operate && operate.command() instanceof Query;
   }
 

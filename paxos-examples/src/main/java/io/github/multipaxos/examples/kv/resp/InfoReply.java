@@ -23,7 +23,7 @@ record InfoReply(int port, long startNanos) {
   private static final long SECOND_NANOS = 1_000_000_000;
 
   /** Returns the requested sections, or all sections if {@code wanted} is empty. */
-  String text(Set<String> wanted, KvStore.Report report, Map<String, Object> clients) {
+  String text(Set<String> wanted, KvStore.ReplicaReport report, Map<String, Object> clients) {
     Map<String, Map<String, Object>> sections = new LinkedHashMap<>();
     sections.put("Server", server());
     sections.put("Clients", clients);
@@ -54,7 +54,7 @@ record InfoReply(int port, long startNanos) {
     return lines;
   }
 
-  private static Map<String, Object> replication(KvStore.Report report) {
+  private static Map<String, Object> replication(KvStore.ReplicaReport report) {
     NodeStatus status = report.status();
     Map<String, Object> lines = new LinkedHashMap<>();
     lines.put("cluster", status.identity().cluster());
@@ -91,7 +91,7 @@ record InfoReply(int port, long startNanos) {
     return self == null ? "none" : self.kind().name().toLowerCase(Locale.ROOT);
   }
 
-  private static String members(KvStore.Report report) {
+  private static String members(KvStore.ReplicaReport report) {
     List<String> members = new ArrayList<>();
     report
         .status()

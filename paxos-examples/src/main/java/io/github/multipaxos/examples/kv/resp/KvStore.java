@@ -46,7 +46,7 @@ public interface KvStore {
   CompletableFuture<Reply> changeMembers(Consumer<MembershipEdit> change, Duration timeout);
 
   /** Describes this replica. Works without a leader. */
-  CompletableFuture<Report> report();
+  CompletableFuture<ReplicaReport> report();
 
   /**
    * A description of this replica.
@@ -55,5 +55,5 @@ public interface KvStore {
    * @param members the members and their addresses
    * @param summary a summary of the applied state
    */
-  record Report(NodeStatus status, Members members, StateSummary summary) {}
+  record ReplicaReport(NodeStatus status, Members members, StateSummary summary) {}
 }

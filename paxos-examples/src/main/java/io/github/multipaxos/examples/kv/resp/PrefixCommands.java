@@ -30,13 +30,13 @@ final class PrefixCommands {
   private static final long TTL_MILLIS = 600 * SECOND_MILLIS;
 
   /** The consistency levels by name. */
-  private static final SortedMap<String, Level> LEVELS =
+  private static final SortedMap<String, LevelSyntax> LEVELS =
       new TreeMap<>(
           Map.of(
-              "LINEARIZABLE", new Level(1, words -> Consistency.LINEARIZABLE),
-              "LEASE", new Level(1, words -> Consistency.LEASE),
-              "STALE", new Level(2, words -> Consistency.atMostStale(age(words))),
-              "LOCAL", new Level(1, words -> Consistency.LOCAL)));
+              "LINEARIZABLE", new LevelSyntax(1, words -> Consistency.LINEARIZABLE),
+              "LEASE", new LevelSyntax(1, words -> Consistency.LEASE),
+              "STALE", new LevelSyntax(2, words -> Consistency.atMostStale(age(words))),
+              "LOCAL", new LevelSyntax(1, words -> Consistency.LOCAL)));
 
   /** The commands that may follow a prefix. They include no prefix command, so nothing nests. */
   private final SortedMap<String, RedisCommand> data = new TreeMap<>();
@@ -47,10 +47,10 @@ final class PrefixCommands {
    * @param size the number of words of the level
    * @param parse parses the level, whose name is word 1
    */
-  private record Level(int size, Parse parse) {}
+  private record LevelSyntax(int size, LevelParser parse) {}
 
   @FunctionalInterface
-  private interface Parse {
+  private interface LevelParser {
     Consistency from(Arguments words) throws BadRequestException;
   }
 
@@ -65,7 +65,7 @@ final class PrefixCommands {
   }
 
   private RequestAction read(Arguments words, ClientState client) throws BadRequestException {
-    Level level = LEVELS.get(words.keyword(1));
+    LevelSyntax level = LEVELS.get(words.keyword(1));
     if (level == null) {
       throw new BadRequestException(
           "ERR unknown consistency level; READ supports " + String.join(", ", LEVELS.keySet()));
@@ -127,7 +127,7 @@ final class PrefixCommands {
     if (hasAck && words.size() < 7) {
       throw RedisCommand.wrongNumber("session exec");
     }
-    // Without ACK a client can retry the last commands of the window and keep as many in flight.
+    // Without ACK a client can retry as many of its latest commands as the in-flight limit allows.
     long acknowledged =
         hasAck ? words.number(5) : Math.max(0, sequence - KvSessions.LIMITS.maxInFlightCommands());
     if (acknowledged < 0 || sequence <= acknowledged) {

@@ -12,14 +12,14 @@ sealed interface Request {
    * @param words the name of the command and its arguments; at least one word
    * @param bytes the accounted size of the request in bytes
    */
-  record Call(List<Blob> words, int bytes) implements Request {}
+  record CommandCall(List<Blob> words, int bytes) implements Request {}
 
   /**
    * A request that is too large or has invalid quotes. The following requests can be parsed.
    *
    * @param text the error message
    */
-  record Rejected(String text) implements Request {}
+  record Invalid(String text) implements Request {}
 
   /**
    * Input that violates the protocol. Later input of the connection cannot be parsed.

@@ -43,7 +43,7 @@ sealed interface RequestAction {
    *
    * @param keys the keys
    */
-  record Watch(WatchedKeys keys) implements RequestAction {}
+  record StartWatch(WatchedKeys keys) implements RequestAction {}
 
   /**
    * Executes a transaction.

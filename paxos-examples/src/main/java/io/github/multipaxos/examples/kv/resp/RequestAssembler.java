@@ -163,8 +163,8 @@ final class RequestAssembler extends SimpleChannelInboundHandler<RedisMessage> {
   private void endRequest(ChannelHandlerContext ctx) {
     Request request =
         refusal == null
-            ? new Request.Call(List.copyOf(words), (int) bytes)
-            : new Request.Rejected(refusal);
+            ? new Request.CommandCall(List.copyOf(words), (int) bytes)
+            : new Request.Invalid(refusal);
     words.clear();
     bytes = 0;
     refusal = null;

@@ -89,7 +89,7 @@ record RequestBatch(List<PendingRequest> requests) {
           .report()
           .thenApply(it -> new Reply.Text(MemberCommands.describe(it.status(), it.members())));
     }
-    WatchedKeys keys = ((RequestAction.Watch) action).keys();
+    WatchedKeys keys = ((RequestAction.StartWatch) action).keys();
     return store
         .read(List.of(new Query.Version()), timeout)
         .thenApply(

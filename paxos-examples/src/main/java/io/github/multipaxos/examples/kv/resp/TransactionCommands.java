@@ -42,7 +42,7 @@ final class TransactionCommands {
 
   private static RequestAction watch(Arguments words, ClientState client)
       throws BadRequestException {
-    return new RequestAction.Watch(client.transaction().watch(words.from(1), words.bytes()));
+    return new RequestAction.StartWatch(client.transaction().watch(words.from(1), words.bytes()));
   }
 
   private static RequestAction unwatch(Arguments words, ClientState client)

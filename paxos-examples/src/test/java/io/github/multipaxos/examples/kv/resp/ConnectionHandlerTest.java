@@ -279,7 +279,7 @@ class ConnectionHandlerTest {
     Object[] calls = new Object[requests.length];
     for (int i = 0; i < requests.length; i++) {
       List<Blob> words = List.of(requests[i].split(" ")).stream().map(Blob::utf8).toList();
-      calls[i] = new Request.Call(words, words.stream().mapToInt(Blob::size).sum());
+      calls[i] = new Request.CommandCall(words, words.stream().mapToInt(Blob::size).sum());
     }
     channel.writeInbound(calls);
   }

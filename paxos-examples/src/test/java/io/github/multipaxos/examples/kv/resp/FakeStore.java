@@ -125,7 +125,7 @@ final class FakeStore implements KvStore {
   }
 
   @Override
-  public synchronized CompletableFuture<Report> report() {
+  public synchronized CompletableFuture<ReplicaReport> report() {
     NodeStatus status =
         new NodeStatus(
             new Identity(new ClusterId("test"), SELF, 11, Boots.latest(1, 7)),
@@ -153,7 +153,7 @@ final class FakeStore implements KvStore {
             Optional.of(Duration.ofDays(29)),
             Optional.empty());
     return CompletableFuture.completedFuture(
-        new Report(status, MEMBERS, machine.summary(moment(slot))));
+        new ReplicaReport(status, MEMBERS, machine.summary(moment(slot))));
   }
 
   private <T> CompletableFuture<T> execute(boolean hold, Supplier<T> work) {

@@ -17,7 +17,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Tests the commands {@code SESSION} and {@code READ}. */
 class PrefixCommandsTest {
 
-  private static final int WINDOW = KvSessions.LIMITS.maxInFlightCommands();
+  private static final int MAX_IN_FLIGHT = KvSessions.LIMITS.maxInFlightCommands();
 
   @RegisterExtension private final StoreServer server = new StoreServer();
   private final FakeStore store = server.store;
@@ -48,13 +48,13 @@ class PrefixCommandsTest {
   @Test
   void acceptsRetriesWithinTheWindowWithoutAcknowledgements() throws IOException {
     ask("SESSION OPEN");
-    for (int i = 1; i <= WINDOW + 1; i++) {
+    for (int i = 1; i <= MAX_IN_FLIGHT + 1; i++) {
       assertThat(ask("SESSION EXEC 1-0 " + i + " INCR n")).isEqualTo(":" + i);
     }
 
     assertThat(ask("SESSION EXEC 1-0 2 INCR n")).isEqualTo(":2");
     assertThat(ask("SESSION EXEC 1-0 1 INCR n")).startsWith("-ALREADY_ACKNOWLEDGED ");
-    assertThat(ask("GET n")).isEqualTo(Integer.toString(WINDOW + 1));
+    assertThat(ask("GET n")).isEqualTo(Integer.toString(MAX_IN_FLIGHT + 1));
   }
 
   @Test
@@ -65,7 +65,7 @@ class PrefixCommandsTest {
     assertThat(ask("SESSION EXEC 1-0 2 ACK 1 INCR n")).isEqualTo(":2");
 
     assertThat(ask("SESSION EXEC 1-0 1 INCR n")).startsWith("-ALREADY_ACKNOWLEDGED ");
-    assertThat(ask("SESSION EXEC 1-0 " + (WINDOW + 2) + " ACK 1 INCR n"))
+    assertThat(ask("SESSION EXEC 1-0 " + (MAX_IN_FLIGHT + 2) + " ACK 1 INCR n"))
         .startsWith("-TOO_MANY_IN_FLIGHT ");
     assertThat(ask("GET n")).isEqualTo("2");
   }

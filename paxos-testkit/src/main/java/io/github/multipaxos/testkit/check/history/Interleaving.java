@@ -17,14 +17,15 @@ import java.util.TreeSet;
 final class Interleaving {
 
   /** An event before its process is assigned. At equal times, returns come before invocations. */
-  private record Moment(
+  private record UnassignedEvent(
       long nanos,
       boolean isInvocation,
       boolean isFailed,
       Operation<Call, Answer> operation,
       int id) {
-    private static final Comparator<Moment> IN_ORDER =
-        Comparator.comparingLong(Moment::nanos).thenComparing(Moment::isInvocation);
+    private static final Comparator<UnassignedEvent> IN_ORDER =
+        Comparator.comparingLong(UnassignedEvent::nanos)
+            .thenComparing(UnassignedEvent::isInvocation);
   }
 
   private final List<HistoryEvent> events = new ArrayList<>();
@@ -39,26 +40,26 @@ final class Interleaving {
 
   /** Returns the events of a history. */
   static List<HistoryEvent> of(RecordedHistory history) {
-    List<Moment> moments = new ArrayList<>();
+    List<UnassignedEvent> moments = new ArrayList<>();
     for (Operation<Call, Answer> each : history.operations()) {
       int id = moments.size();
-      moments.add(new Moment(each.invokedNanos(), true, false, each, id));
+      moments.add(new UnassignedEvent(each.invokedNanos(), true, false, each, id));
       if (each.isKnown() && each.returnedNanos() > each.invokedNanos()) {
-        moments.add(new Moment(each.returnedNanos(), false, false, each, id));
+        moments.add(new UnassignedEvent(each.returnedNanos(), false, false, each, id));
       }
     }
     for (Operation<Call, Answer> each : history.failed()) {
-      moments.add(new Moment(each.invokedNanos(), true, true, each, moments.size()));
+      moments.add(new UnassignedEvent(each.invokedNanos(), true, true, each, moments.size()));
     }
     Interleaving interleaving = new Interleaving(moments.size());
     moments.forEach(
         it -> interleaving.highest = Math.max(interleaving.highest, it.operation.process()));
-    moments.sort(Moment.IN_ORDER);
+    moments.sort(UnassignedEvent.IN_ORDER);
     moments.forEach(interleaving::take);
     return interleaving.events;
   }
 
-  private void take(Moment moment) {
+  private void take(UnassignedEvent moment) {
     Operation<Call, Answer> operation = moment.operation;
     if (!moment.isInvocation) {
       add(moment, Type.OK);
@@ -95,7 +96,7 @@ final class Interleaving {
     }
   }
 
-  private void add(Moment moment, Type type) {
+  private void add(UnassignedEvent moment, Type type) {
     Call call = moment.operation.input();
     Answer answer = moment.operation.output();
     Object answered = answer == null || type != Type.OK ? null : answer.value();

@@ -13,19 +13,19 @@ import org.jspecify.annotations.Nullable;
 /** Records the history of all operations, for a checker that knows nothing else. */
 final class HistoryRecorder implements RunObserver<Input, Output> {
 
-  private final SortedMap<Long, Asked> inFlight = new TreeMap<>();
+  private final SortedMap<Long, OpenCall> inFlight = new TreeMap<>();
   private final List<Operation<Input, Output>> completed = new ArrayList<>();
 
-  private record Asked(int client, Input input, long nanos) {}
+  private record OpenCall(int client, Input input, long nanos) {}
 
   @Override
   public void onRequest(long operation, int client, @Nullable Input command, long nanos) {
-    inFlight.put(operation, new Asked(client, command, nanos));
+    inFlight.put(operation, new OpenCall(client, command, nanos));
   }
 
   @Override
   public void onAnswer(long operation, @Nullable Output result, long nanos) {
-    Asked asked = inFlight.remove(operation);
+    OpenCall asked = inFlight.remove(operation);
     completed.add(new Operation<>(asked.client, asked.input, result, asked.nanos, nanos));
   }
 
@@ -37,7 +37,7 @@ final class HistoryRecorder implements RunObserver<Input, Output> {
   /** Returns the history. Operations without an answer may have been applied. */
   List<Operation<Input, Output>> history() {
     List<Operation<Input, Output>> history = new ArrayList<>(completed);
-    for (Asked asked : inFlight.values()) {
+    for (OpenCall asked : inFlight.values()) {
       history.add(Operation.unknown(asked.client, asked.input, asked.nanos));
     }
     return history;

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class SessionClient {
 
-  private static final int WINDOW = SessionTrial.LIMITS.maxInFlightCommands();
+  private static final int MAX_IN_FLIGHT = SessionTrial.LIMITS.maxInFlightCommands();
 
   private final long ttlMillis;
   private final TreeSet<Long> answered = new TreeSet<>();
@@ -58,10 +58,10 @@ final class SessionClient {
   private long sequence(RandomSource random) {
     if (random.chance(0.05)) {
       // any sequence, even one that is rejected
-      return random.between(1, lastSequence + 1 + 2L * WINDOW);
+      return random.between(1, lastSequence + 1 + 2L * MAX_IN_FLIGHT);
     }
     boolean hasOpen = lastSequence > acknowledged;
-    boolean mayGoOn = lastSequence - acknowledged < WINDOW;
+    boolean mayGoOn = lastSequence - acknowledged < MAX_IN_FLIGHT;
     if (hasOpen && (!mayGoOn || random.chance(0.5))) {
       return random.between(acknowledged + 1, lastSequence);
     }
@@ -69,7 +69,7 @@ final class SessionClient {
   }
 
   private SessionCommand<String> exec(SessionId held, long sequence) {
-    lastSequence = Math.max(lastSequence, Math.min(sequence, acknowledged + WINDOW));
+    lastSequence = Math.max(lastSequence, Math.min(sequence, acknowledged + MAX_IN_FLIGHT));
     long told = Math.min(acknowledged, sequence - 1);
     return new SessionCommand.Exec<>(held, sequence, told, effect(held, sequence));
   }

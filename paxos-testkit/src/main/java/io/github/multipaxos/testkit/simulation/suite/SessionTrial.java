@@ -44,7 +44,7 @@ final class SessionTrial
           .mapToObj(i -> new SessionClient(TTL_MILLIS + i))
           .toArray(SessionClient[]::new);
 
-  private final Map<Long, Asked> operations = new HashMap<>();
+  private final Map<Long, SentCommand> operations = new HashMap<>();
   private final Map<String, String> originals = new HashMap<>();
   private final Map<SessionId, Long> highestAcknowledged = new HashMap<>();
   private final Set<SessionId> opened = new HashSet<>();
@@ -53,7 +53,7 @@ final class SessionTrial
   private final SeedLine line;
   private @Nullable String violation;
 
-  private record Asked(SessionCommand<String> command, boolean isOfEndedSession) {}
+  private record SentCommand(SessionCommand<String> command, boolean isOfEndedSession) {}
 
   SessionTrial(SeedLine line) {
     this.line = line;
@@ -86,16 +86,16 @@ final class SessionTrial
   public void onRequest(
       long operation, int client, @Nullable SessionCommand<String> command, long nanos) {
     if (command instanceof Exec<String> exec) {
-      operations.put(operation, new Asked(command, ended.contains(exec.session())));
+      operations.put(operation, new SentCommand(command, ended.contains(exec.session())));
       highestAcknowledged.merge(exec.session(), exec.acknowledgedThrough(), Math::max);
     } else if (command != null) {
-      operations.put(operation, new Asked(command, false));
+      operations.put(operation, new SentCommand(command, false));
     }
   }
 
   @Override
   public void onAnswer(long operation, @Nullable SessionReply<String> reply, long nanos) {
-    Asked asked = operations.get(operation);
+    SentCommand asked = operations.get(operation);
     if (asked == null || reply == null) {
       return; // a read
     }
@@ -116,7 +116,7 @@ final class SessionTrial
     }
   }
 
-  private void check(Exec<String> exec, Asked asked, SessionReply<String> reply) {
+  private void check(Exec<String> exec, SentCommand asked, SessionReply<String> reply) {
     boolean isExpired = reply.equals(new SessionReply.Rejected<>(RejectionCause.EXPIRED));
     require(
         isExpired || !asked.isOfEndedSession(),

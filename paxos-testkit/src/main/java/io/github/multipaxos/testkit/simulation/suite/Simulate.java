@@ -106,7 +106,7 @@ public final class Simulate {
     while (System.nanoTime() < endNanos && totals.findings() < MOST_FINDINGS) {
       long seed = nextSeed.getAndIncrement();
       Trial trial = profile.apply(seed);
-      Simulation.Outcome outcome = trial.simulation().attempt();
+      Simulation.RunResult outcome = trial.simulation().attempt();
       boolean isGood = outcome.finding().isEmpty() && trial.violation().isEmpty();
       totals.add(outcome.report(), trial.counts(), isGood);
       trial.violation().ifPresent(what -> report(seed, what));

@@ -133,10 +133,10 @@ final class StreamEnd {
 
   private void shakeHands(Frame first) throws MalformedFrameException {
     HandshakeResult outcome = handshake.receive(first);
-    if (outcome instanceof HandshakeResult.Admitted admitted) {
+    if (outcome instanceof HandshakeResult.Established admitted) {
       isNoting = true;
-      handshake.remember(admitted.peer(), () -> admit(admitted));
-    } else if (outcome instanceof HandshakeResult.Refused refused) {
+      handshake.persistIdentity(admitted.peer(), () -> admit(admitted));
+    } else if (outcome instanceof HandshakeResult.RefusedLocally refused) {
       send(refused.refusal());
       owner.onRefused(refused.refusal());
       network.timeline().after(HANDSHAKE_NANOS, this::close); // after the peer has read the refusal
@@ -156,7 +156,7 @@ final class StreamEnd {
   /**
    * Completes the handshake when the peer is durably noted, unless the stream has ended meanwhile.
    */
-  private void admit(HandshakeResult.Admitted admitted) {
+  private void admit(HandshakeResult.Established admitted) {
     if (!isClosed) {
       admitted.reply().ifPresent(this::send);
       peer = admitted.peer();

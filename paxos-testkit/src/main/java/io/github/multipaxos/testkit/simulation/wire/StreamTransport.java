@@ -35,7 +35,7 @@ final class StreamTransport implements Transport {
 
   private final StreamNetwork network;
   private final NodeId node;
-  private final SortedMap<NodeId, Link> links = new TreeMap<>();
+  private final SortedMap<NodeId, StreamPair> links = new TreeMap<>();
   private @Nullable Local local;
   private @Nullable KnownPeers known;
   private @Nullable Receiver receiver;
@@ -44,7 +44,7 @@ final class StreamTransport implements Transport {
   private long resumes;
 
   /** The two streams with one peer. */
-  private static final class Link {
+  private static final class StreamPair {
     private final List<StreamEnd> begun = new ArrayList<>();
     private @Nullable StreamEnd dialled;
     private @Nullable StreamEnd accepted;
@@ -85,7 +85,7 @@ final class StreamTransport implements Transport {
     network.listen(node, this);
     for (NodeId member : members.ids()) {
       if (!member.equals(node)) {
-        links.put(member, new Link());
+        links.put(member, new StreamPair());
         dialAfter(0, member);
       }
     }
@@ -102,10 +102,10 @@ final class StreamTransport implements Transport {
   }
 
   /** Returns the link with a peer. One that is new has connected first, and is called back. */
-  private Link linkWith(NodeId peer) {
-    Link link = links.get(peer);
+  private StreamPair linkWith(NodeId peer) {
+    StreamPair link = links.get(peer);
     if (link == null) {
-      link = new Link();
+      link = new StreamPair();
       links.put(peer, link);
       dialAfter(0, peer);
     }
@@ -119,7 +119,7 @@ final class StreamTransport implements Transport {
   }
 
   private boolean isAlive(NodeId peer) {
-    Link link = links.get(peer);
+    StreamPair link = links.get(peer);
     return link != null
         && ((link.dialled != null && link.dialled.hasReceivedWithin(ALIVE_NANOS))
             || (link.accepted != null && link.accepted.hasReceivedWithin(ALIVE_NANOS)));
@@ -162,9 +162,9 @@ final class StreamTransport implements Transport {
   }
 
   private void connect(NodeId peer, StreamTransport listener) {
-    StreamEnd mine = new StreamEnd(this, true, Handshake.dialling(local, known, peer));
+    StreamEnd mine = new StreamEnd(this, true, Handshake.outbound(local, known, peer));
     StreamEnd theirs =
-        new StreamEnd(listener, false, Handshake.answering(listener.local, listener.known));
+        new StreamEnd(listener, false, Handshake.inbound(listener.local, listener.known));
     links.get(peer).begun.add(mine);
     listener.linkWith(node).begun.add(theirs);
     StreamEnd.join(mine, theirs, node, peer);
@@ -183,7 +183,7 @@ final class StreamTransport implements Transport {
 
   void onAdmitted(StreamEnd end) {
     Peer peer = end.peer();
-    Link link = links.get(peer.node());
+    StreamPair link = links.get(peer.node());
     StreamEnd old = end.isDialler() ? link.dialled : link.accepted;
     StreamEnd pair = end.isDialler() ? link.accepted : link.dialled;
     if (end.isDialler()) {
@@ -208,7 +208,7 @@ final class StreamTransport implements Transport {
     }
   }
 
-  private SortedMap<NodeId, Link> copyOfLinks() {
+  private SortedMap<NodeId, StreamPair> copyOfLinks() {
     return new TreeMap<>(links);
   }
 
@@ -218,7 +218,7 @@ final class StreamTransport implements Transport {
         .forEach(
             (peer, link) -> {
               if (link.begun.contains(end) && refusal.reason().isPermanent() && receiver != null) {
-                receiver.rejected(peer, refusal.sentence());
+                receiver.rejected(peer, refusal.detail());
               }
             });
   }
@@ -238,7 +238,7 @@ final class StreamTransport implements Transport {
             });
   }
 
-  private void update(NodeId peer, Link link, String reason) {
+  private void update(NodeId peer, StreamPair link, String reason) {
     boolean isBoth = link.dialled != null && link.accepted != null;
     if (isOver || receiver == null || isBoth == link.isConnected) {
       return;
@@ -278,7 +278,7 @@ final class StreamTransport implements Transport {
 
   @Override
   public void send(NodeId to, Message message) {
-    Link link = links.get(to);
+    StreamPair link = links.get(to);
     StreamEnd dialled = link == null ? null : link.dialled;
     boolean isOpen = !isOver && dialled != null && dialled.isOpen();
     if (isOpen && ProtocolVersion.of(message) <= dialled.peer().version()) {

@@ -54,7 +54,7 @@ class SampledSeedsTest {
               .withClients(2, Duration.ofMillis(300));
       HistoryRecorder recorder = new HistoryRecorder();
 
-      Simulation.Outcome outcome = Suite.of(line).observer(recorder).attempt();
+      Simulation.RunResult outcome = Suite.of(line).observer(recorder).attempt();
 
       assertThat(outcome.finding()).as(line.toString()).isEmpty();
       assertThat(
@@ -81,7 +81,7 @@ class SampledSeedsTest {
     RunTotals totals = new RunTotals();
     for (long seed = FIRST; seed < FIRST + seeds; seed++) {
       Simulation<?, ?, ?> simulation = Suite.of(profile.apply(seed));
-      Simulation.Outcome outcome = simulation.attempt();
+      Simulation.RunResult outcome = simulation.attempt();
       totals.add(outcome.report(), Map.of(), outcome.finding().isEmpty());
       assertThat(outcome.finding())
           .as(() -> outcome.finding().map(it -> shrunk(simulation, it)).orElse(""))

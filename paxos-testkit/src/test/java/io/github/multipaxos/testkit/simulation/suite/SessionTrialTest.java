@@ -24,7 +24,7 @@ class SessionTrialTest {
     for (long seed = FIRST; seed < FIRST + SEEDS; seed++) {
       SeedLine line = Suite.sessions(seed);
       SessionTrial clients = new SessionTrial(line);
-      Simulation.Outcome outcome = attempt(clients, line);
+      Simulation.RunResult outcome = attempt(clients, line);
       String run = "the run " + line;
       assertThat(outcome.finding().map(it -> it.describe("    ", ""))).as(run).isEmpty();
       assertThat(clients.violation()).as(run).isEmpty();
@@ -56,7 +56,7 @@ class SessionTrialTest {
   }
 
   /** What a state machine throws is not always a finding of the simulation's own. */
-  private static Simulation.Outcome attempt(SessionTrial clients, SeedLine line) {
+  private static Simulation.RunResult attempt(SessionTrial clients, SeedLine line) {
     Simulation<?, SessionCommand<String>, SessionReply<String>> simulation = clients.simulation();
     try {
       return simulation.attempt();
@@ -67,8 +67,8 @@ class SessionTrialTest {
 
   @Test
   void doTheSameForTheSameSeed() {
-    Simulation.Outcome first = attempt(new SessionTrial(Suite.sessions(7)), Suite.sessions(7));
-    Simulation.Outcome second = attempt(new SessionTrial(Suite.sessions(7)), Suite.sessions(7));
+    Simulation.RunResult first = attempt(new SessionTrial(Suite.sessions(7)), Suite.sessions(7));
+    Simulation.RunResult second = attempt(new SessionTrial(Suite.sessions(7)), Suite.sessions(7));
 
     assertThat(second.report().traceHash()).isEqualTo(first.report().traceHash());
   }

@@ -73,14 +73,14 @@ public final class CountedRun implements LongUnaryOperator, RunObserver<Input, O
   }
 
   @Override
-  public void onChosen(NodeId node, Effects.Chosen chosen) {
+  public void onChosen(NodeId node, Effects.ChosenDecree chosen) {
     chosenThrough.put(node, chosen.slot());
   }
 
   private static long elementsIn(Effects effects) {
     long elements =
         1L + effects.messages().size() + effects.records().size() + effects.vows().size();
-    for (Effects.Chosen chosen : effects.chosen()) {
+    for (Effects.ChosenDecree chosen : effects.chosen()) {
       elements += elementsIn(chosen.decree());
     }
     return elements + effects.outcomes().size() + effects.reads().size();

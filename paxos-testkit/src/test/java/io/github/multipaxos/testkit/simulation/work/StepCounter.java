@@ -24,7 +24,7 @@ public final class StepCounter extends ClassLoader {
 
   private static final String ROOT = "io.github.multipaxos.";
   private static final String COUNTED = ROOT + "protocol.";
-  private static final String REPLICA = COUNTED + "Replica";
+  private static final String CORE = COUNTED + "ProtocolCore";
   private static final String SELF = StepCounter.class.getName();
 
   private static List<?> events = List.of();
@@ -87,7 +87,7 @@ public final class StepCounter extends ClassLoader {
   private static byte[] counting(String name, InputStream in) throws IOException {
     ClassReader reader = new ClassReader(in);
     ClassWriter writer = new ClassWriter(reader, ClassWriter.COMPUTE_MAXS);
-    reader.accept(new CountingVisitor(writer, name.equals(REPLICA)), 0);
+    reader.accept(new CountingVisitor(writer, name.equals(CORE)), 0);
     return writer.toByteArray();
   }
 

@@ -39,12 +39,12 @@ public final class Handshake {
   }
 
   /** Returns the handshake of a connection that this node opens to {@code target}. */
-  public static Handshake dialling(Local local, KnownPeers known, NodeId target) {
+  public static Handshake outbound(Local local, KnownPeers known, NodeId target) {
     return new Handshake(local, known, target);
   }
 
   /** Returns the handshake of a connection that this node accepted from an unknown node. */
-  public static Handshake answering(Local local, KnownPeers known) {
+  public static Handshake inbound(Local local, KnownPeers known) {
     return new Handshake(local, known, null);
   }
 
@@ -54,9 +54,9 @@ public final class Handshake {
    * was dialled, or if it has expired: TLS does not check expiry when a peer resumes an earlier
    * session.
    */
-  public Optional<Refusal> authenticate(X509Certificate shown) {
-    certificate = shown;
-    if (shown.getNotAfter().toInstant().isBefore(Instant.now())) {
+  public Optional<Refusal> authenticate(X509Certificate presented) {
+    certificate = presented;
+    if (presented.getNotAfter().toInstant().isBefore(Instant.now())) {
       return refuse(
           Reason.WRONG_CERTIFICATE,
           "the certificate of the other side has expired; replace it, or check the clocks");
@@ -122,21 +122,21 @@ public final class Handshake {
     if (amnesia.isPresent()) {
       return refused(hello, amnesia.get());
     }
-    return new HandshakeResult.Admitted(
+    return new HandshakeResult.Established(
         peer, target == null ? Optional.of(hello(peer.node())) : Optional.empty());
   }
 
   private static HandshakeResult refused(Hello hello, Refusal refusal) {
     String claimed = "node " + Integer.toUnsignedString(hello.from()) + " of " + hello.cluster();
-    return new HandshakeResult.Refused(claimed, refusal);
+    return new HandshakeResult.RefusedLocally(claimed, refusal);
   }
 
   /**
    * Records the identity of {@code peer}, and runs {@code then} when the record is durable (rule
    * N2). Nothing may be sent to the peer before that.
    */
-  public void remember(Peer peer, Runnable then) {
-    known.note(peer, then);
+  public void persistIdentity(Peer peer, Runnable then) {
+    known.persist(peer, then);
   }
 
   /**
@@ -158,7 +158,7 @@ public final class Handshake {
 
   /** Handles a keep-alive frame of {@code peer}, which contains the position of its log. */
   public void receiveAlive(Peer peer, Frame.Alive alive) {
-    known.notePosition(peer, alive.reached());
+    known.recordPosition(peer, alive.reached());
   }
 
   /**
@@ -182,8 +182,9 @@ public final class Handshake {
     if (hello.to() != local.node().value() || isNotTarget(hello)) {
       return refuse(Reason.WRONG_TARGET, wrongTarget(hello));
     }
-    if (hello.met() != 0 && hello.met() != local.identity().incarnation()) {
-      return refuse(Reason.STRANGER, stranger(hello));
+    if (hello.knownIncarnation() != 0
+        && hello.knownIncarnation() != local.identity().incarnation()) {
+      return refuse(Reason.STRANGER, otherDirectory(hello));
     }
     return new ClusterCheck(local, known).check(hello).or(() -> checkVersions(hello));
   }
@@ -192,7 +193,7 @@ public final class Handshake {
     return hello
         .supported()
         .whyTooOld(NodeId.of(hello.from()), local.used().get())
-        .map(sentence -> new Refusal(Reason.TOO_OLD, sentence));
+        .map(detail -> new Refusal(Reason.TOO_OLD, detail));
   }
 
   /** Returns a refusal if this node uses TLS and the peer's certificate does not name the node. */
@@ -256,11 +257,12 @@ public final class Handshake {
     if (processes.size() > hello.boot()) {
       throw new MalformedFrameException("a hello with more processes than boots");
     }
-    return new Boots(hello.boot(), processes.subList(0, Math.min(processes.size(), Boots.MOST)));
+    return new Boots(
+        hello.boot(), processes.subList(0, Math.min(processes.size(), Boots.MAX_PROCESSES)));
   }
 
-  private static Optional<Refusal> refuse(Reason reason, String sentence) {
-    return Optional.of(new Refusal(reason, sentence));
+  private static Optional<Refusal> refuse(Reason reason, String detail) {
+    return Optional.of(new Refusal(reason, detail));
   }
 
   private String versions(Hello hello) {
@@ -315,11 +317,11 @@ public final class Handshake {
    * Returns the message for a peer that has recorded a different data directory under this node's
    * id (rule N7).
    */
-  private String stranger(Hello hello) {
+  private String otherDirectory(Hello hello) {
     String caller = "node " + Integer.toUnsignedString(hello.from());
     return caller
         + " knows another data directory (incarnation "
-        + Long.toHexString(hello.met())
+        + Long.toHexString(hello.knownIncarnation())
         + ") of node "
         + local.node()
         + " than the one at this address (incarnation "

@@ -8,13 +8,13 @@ import java.util.Optional;
 public sealed interface HandshakeResult {
 
   /**
-   * The two nodes may exchange messages, once this node has {@linkplain Handshake#remember
+   * The two nodes may exchange messages, once this node has {@linkplain Handshake#persistIdentity
    * recorded} the identity of the peer.
    *
    * @param peer the peer
    * @param reply the frame to send first, if any
    */
-  record Admitted(Peer peer, Optional<Frame> reply) implements HandshakeResult {}
+  record Established(Peer peer, Optional<Frame> reply) implements HandshakeResult {}
 
   /**
    * This node refuses the peer.
@@ -22,7 +22,7 @@ public sealed interface HandshakeResult {
    * @param peer the node that the peer claims to be, for the log
    * @param refusal the refusal to send before the connection is closed
    */
-  record Refused(String peer, Refusal refusal) implements HandshakeResult {}
+  record RefusedLocally(String peer, Refusal refusal) implements HandshakeResult {}
 
   /**
    * The peer refuses this node.

@@ -27,7 +27,7 @@ public final class KnownPeers {
   private final NodeId self;
   private final PeerMemory memory;
   private final Predicate<NodeId> isActive;
-  private final Executor own;
+  private final Executor callbackExecutor;
   private final Supplier<LogPosition> position;
 
   /**
@@ -37,19 +37,20 @@ public final class KnownPeers {
    * @param memory the durable entries about peers
    * @param isActive returns whether a connection with that node exists and has received something
    *     recently
-   * @param own runs the completion callbacks of disk writes on the thread that uses this object
+   * @param callbackExecutor runs the completion callbacks of disk writes on the thread that uses
+   *     this object
    * @param position returns the position up to which this node's log is durable
    */
   public KnownPeers(
       NodeId self,
       PeerMemory memory,
       Predicate<NodeId> isActive,
-      Executor own,
+      Executor callbackExecutor,
       Supplier<LogPosition> position) {
     this.self = self;
     this.memory = memory;
     this.isActive = isActive;
-    this.own = own;
+    this.callbackExecutor = callbackExecutor;
     this.position = position;
   }
 
@@ -65,17 +66,17 @@ public final class KnownPeers {
 
   /** Returns a refusal if this node must not exchange messages with {@code peer}. */
   Optional<Refusal> check(Peer peer) {
-    return memory.of(peer.node()).flatMap(met -> compare(met, peer.identity()));
+    return memory.of(peer.node()).flatMap(recorded -> compare(recorded, peer.identity()));
   }
 
-  private Optional<Refusal> compare(KnownPeer met, Identity shown) {
-    Optional<Amnesia> amnesia = met.amnesiaOf(shown);
+  private Optional<Refusal> compare(KnownPeer recorded, Identity presented) {
+    Optional<Amnesia> amnesia = recorded.amnesiaOf(presented);
     if (amnesia.isPresent()) {
-      String sentence = amnesia.get().explain(self, met, shown);
-      return Optional.of(new Refusal(reasonOf(amnesia.get()), sentence));
+      String detail = amnesia.get().explain(self, recorded, presented);
+      return Optional.of(new Refusal(reasonOf(amnesia.get()), detail));
     }
-    return !KnownPeer.of(shown).isSameProcess(met) && isActive.test(shown.node())
-        ? Optional.of(duplicate(shown.node()))
+    return !KnownPeer.of(presented).isSameProcess(recorded) && isActive.test(presented.node())
+        ? Optional.of(duplicate(presented.node()))
         : Optional.empty();
   }
 
@@ -103,10 +104,10 @@ public final class KnownPeers {
   }
 
   /** Records the identity of {@code peer}, and runs {@code then} when the record is durable. */
-  void note(Peer peer, Runnable then) {
-    KnownPeer shown = KnownPeer.of(peer.identity());
-    KnownPeer met = memory.of(peer.node()).filter(shown::isSameProcess).orElse(shown);
-    memory.note(met, () -> own.execute(then));
+  void persist(Peer peer, Runnable then) {
+    KnownPeer presented = KnownPeer.of(peer.identity());
+    KnownPeer recorded = memory.of(peer.node()).filter(presented::isSameProcess).orElse(presented);
+    memory.put(recorded, () -> callbackExecutor.execute(then));
   }
 
   /** Returns the position up to which this node's log is durable. */
@@ -115,11 +116,13 @@ public final class KnownPeers {
   }
 
   /** Records the log position of {@code peer} if it is higher than the recorded one (rule N8). */
-  void notePosition(Peer peer, LogPosition reached) {
+  void recordPosition(Peer peer, LogPosition reached) {
     memory
         .of(peer.node())
-        .filter(met -> met.isSameProcess(KnownPeer.of(peer.identity())))
-        .filter(met -> met.reached().isBehind(reached) && !reached.isBehind(met.reached()))
-        .ifPresent(met -> memory.note(met.reaching(reached), () -> {}));
+        .filter(recorded -> recorded.isSameProcess(KnownPeer.of(peer.identity())))
+        .filter(
+            recorded ->
+                recorded.reached().isBehind(reached) && !reached.isBehind(recorded.reached()))
+        .ifPresent(recorded -> memory.put(recorded.withPosition(reached), () -> {}));
   }
 }

@@ -10,7 +10,7 @@ import java.util.zip.CRC32C;
  */
 public final class EncodedFrame {
 
-  private static final int FEW_SUBMESSAGES = 8;
+  private static final int INITIAL_SUBMESSAGES = 8;
 
   private final Content content;
   private final int[] lengths;
@@ -33,7 +33,7 @@ public final class EncodedFrame {
   public static EncodedFrame of(Frame frame) {
     return frame instanceof Frame.MessageFrame carrier
         ? of(carrier.message())
-        : new EncodedFrame(out -> FrameEncoder.encode(out, frame), FEW_SUBMESSAGES);
+        : new EncodedFrame(out -> FrameEncoder.encode(out, frame), INITIAL_SUBMESSAGES);
   }
 
   /** Returns the encoded form of a frame that contains {@code message}. */

@@ -233,7 +233,7 @@ class FieldReader {
 
   private long littleEndian(int size) throws MalformedFrameException {
     if (limit - at < size) {
-      throw cut();
+      throw truncated();
     }
     long value = 0;
     for (int i = 0; i < size; i++) {
@@ -251,10 +251,10 @@ class FieldReader {
         return value;
       }
     }
-    throw cut();
+    throw truncated();
   }
 
-  private static MalformedFrameException cut() {
+  private static MalformedFrameException truncated() {
     return new MalformedFrameException("a number that is cut off or too long");
   }
 }

@@ -17,7 +17,7 @@ import java.util.TreeMap;
  */
 public final class FrameDecoder {
 
-  private static final int MAX_SENTENCE_CHARS = 1024;
+  private static final int MAX_DETAIL_CHARS = 1024;
   private static final int MAX_CLUSTER_CHARS = 64;
 
   private final int maxSubmessages;
@@ -96,7 +96,7 @@ public final class FrameDecoder {
         (int) in.number(Wire.Hello.MAX_FRAME_BYTES_FIELD_NUMBER),
         ints(in.numbers(Wire.Hello.MEMBERS_FIELD_NUMBER)),
         Arrays.stream(in.fixed64s(Wire.Hello.EARLIER_PROCESSES_FIELD_NUMBER)).boxed().toList(),
-        in.fixed64(Wire.Hello.MET_FIELD_NUMBER),
+        in.fixed64(Wire.Hello.KNOWN_INCARNATION_FIELD_NUMBER),
         in.position(Wire.Hello.OPENED_FIELD_NUMBER),
         text(in, Wire.Hello.ADDRESS_FIELD_NUMBER, ConfiguredMember.MAX_ADDRESS),
         in.versions(Wire.Hello.LEVEL_FIELD_NUMBER, Wire.Hello.COMMAND_VERSION_FIELD_NUMBER),
@@ -124,8 +124,7 @@ public final class FrameDecoder {
   private static Refusal refusal(ValueReader in) throws MalformedFrameException {
     long number = in.number(Wire.Refusal.REASON_FIELD_NUMBER);
     return new Refusal(
-        Refusal.Reason.of(number),
-        text(in, Wire.Refusal.SENTENCE_FIELD_NUMBER, MAX_SENTENCE_CHARS));
+        Refusal.Reason.of(number), text(in, Wire.Refusal.DETAIL_FIELD_NUMBER, MAX_DETAIL_CHARS));
   }
 
   /**

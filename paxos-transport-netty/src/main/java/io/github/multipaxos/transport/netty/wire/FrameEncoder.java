@@ -25,7 +25,7 @@ final class FrameEncoder {
     } else if (frame instanceof Refusal refusal) {
       int part = out.begin(Wire.Frame.REFUSAL_FIELD_NUMBER);
       out.number(Wire.Refusal.REASON_FIELD_NUMBER, refusal.reason().number());
-      out.bytes(Wire.Refusal.SENTENCE_FIELD_NUMBER, Bytes.utf8(refusal.sentence()));
+      out.bytes(Wire.Refusal.DETAIL_FIELD_NUMBER, Bytes.utf8(refusal.detail()));
       out.end(part);
     } else {
       MessageEncoder.encode(out, ((Frame.MessageFrame) frame).message());
@@ -46,7 +46,7 @@ final class FrameEncoder {
     uint32(out, Wire.Hello.MAX_FRAME_BYTES_FIELD_NUMBER, hello.maxFrameBytes());
     out.bytes(Wire.Hello.MEMBERS_FIELD_NUMBER, uint32s(hello.members()));
     out.bytes(Wire.Hello.EARLIER_PROCESSES_FIELD_NUMBER, fixed64s(hello.earlierProcesses()));
-    out.fixed64(Wire.Hello.MET_FIELD_NUMBER, hello.met());
+    out.fixed64(Wire.Hello.KNOWN_INCARNATION_FIELD_NUMBER, hello.knownIncarnation());
     ValueEncoder.position(out, Wire.Hello.OPENED_FIELD_NUMBER, hello.opened());
     out.bytes(Wire.Hello.ADDRESS_FIELD_NUMBER, Bytes.utf8(hello.address()));
     uint32(out, Wire.Hello.LEVEL_FIELD_NUMBER, hello.supported().level());

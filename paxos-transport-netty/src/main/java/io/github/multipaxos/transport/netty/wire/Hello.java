@@ -21,8 +21,8 @@ import java.util.List;
  * @param members the ids of the first members of the cluster; empty if the sender joined later
  * @param earlierProcesses the process numbers of the earlier boots, the latest first, as many as
  *     the sender has stored
- * @param met the incarnation of the data directory that the sender knows under the id {@code to}; 0
- *     if it knows none
+ * @param knownIncarnation the incarnation of the data directory that the sender knows under the id
+ *     {@code to}; 0 if it knows none
  * @param opened the last position of the sender's log when it was opened
  * @param address {@code host:port}, the address on which the sender listens; empty if it is not
  *     known
@@ -41,7 +41,7 @@ public record Hello(
     int maxFrameBytes,
     List<Integer> members,
     List<Long> earlierProcesses,
-    long met,
+    long knownIncarnation,
     LogPosition opened,
     String address,
     Versions supported,

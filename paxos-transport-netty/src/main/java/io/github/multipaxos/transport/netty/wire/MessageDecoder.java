@@ -128,7 +128,7 @@ final class MessageDecoder {
 
   private static Message nack(ValueReader in) throws MalformedFrameException {
     return new Message.Nack(
-        in.ballot(Wire.Nack.ASKED_FIELD_NUMBER), in.ballot(Wire.Nack.PROMISED_FIELD_NUMBER));
+        in.ballot(Wire.Nack.REJECTED_FIELD_NUMBER), in.ballot(Wire.Nack.PROMISED_FIELD_NUMBER));
   }
 
   private static Message chosen(ValueReader in) throws MalformedFrameException {
@@ -189,14 +189,14 @@ final class MessageDecoder {
   private static Message readIndexRequest(ValueReader in) throws MalformedFrameException {
     return new ReadIndexRequest(
         in.number(Wire.ReadIndexRequest.BOOT_FIELD_NUMBER),
-        in.number(Wire.ReadIndexRequest.ASK_FIELD_NUMBER),
+        in.number(Wire.ReadIndexRequest.REQUEST_ID_FIELD_NUMBER),
         in.flag(Wire.ReadIndexRequest.MAY_LEASE_FIELD_NUMBER));
   }
 
   private static Message readIndexResponse(ValueReader in) throws MalformedFrameException {
     return new ReadIndexResponse(
         in.number(Wire.ReadIndexResponse.BOOT_FIELD_NUMBER),
-        in.number(Wire.ReadIndexResponse.ASK_FIELD_NUMBER),
+        in.number(Wire.ReadIndexResponse.REQUEST_ID_FIELD_NUMBER),
         in.slot(Wire.ReadIndexResponse.SLOT_FIELD_NUMBER),
         in.flag(Wire.ReadIndexResponse.MAY_LEASE_FIELD_NUMBER));
   }

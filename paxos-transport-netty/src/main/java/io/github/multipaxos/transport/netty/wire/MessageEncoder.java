@@ -29,7 +29,7 @@ import io.github.multipaxos.transport.netty.proto.Wire;
  */
 final class MessageEncoder {
 
-  private static final int FEW_SUBMESSAGES = 8;
+  private static final int INITIAL_SUBMESSAGES = 8;
 
   private MessageEncoder() {}
 
@@ -37,14 +37,14 @@ final class MessageEncoder {
   static int expectedSubmessages(Message message) {
     if (message instanceof Message.Accept accept
         && accept.decree() instanceof Decree.CommandBatch batch) {
-      return FEW_SUBMESSAGES + batch.commands().size();
+      return INITIAL_SUBMESSAGES + batch.commands().size();
     }
     if (message instanceof Forward forward) {
-      return FEW_SUBMESSAGES + forward.commands().size();
+      return INITIAL_SUBMESSAGES + forward.commands().size();
     }
     return message instanceof Relayed relayed
-        ? FEW_SUBMESSAGES + expectedSubmessages(relayed.message())
-        : FEW_SUBMESSAGES;
+        ? INITIAL_SUBMESSAGES + expectedSubmessages(relayed.message())
+        : INITIAL_SUBMESSAGES;
   }
 
   static void encode(FieldSink out, Message message) {
@@ -178,7 +178,7 @@ final class MessageEncoder {
 
   private static void nack(FieldSink out, Message.Nack m) {
     int part = out.begin(Wire.Frame.NACK_FIELD_NUMBER);
-    ballot(out, Wire.Nack.ASKED_FIELD_NUMBER, m.asked());
+    ballot(out, Wire.Nack.REJECTED_FIELD_NUMBER, m.rejected());
     ballot(out, Wire.Nack.PROMISED_FIELD_NUMBER, m.promised());
     out.end(part);
   }
@@ -249,7 +249,7 @@ final class MessageEncoder {
   private static void readIndexRequest(FieldSink out, ReadIndexRequest m) {
     int part = out.begin(Wire.Frame.READ_INDEX_REQUEST_FIELD_NUMBER);
     out.number(Wire.ReadIndexRequest.BOOT_FIELD_NUMBER, m.boot());
-    out.number(Wire.ReadIndexRequest.ASK_FIELD_NUMBER, m.ask());
+    out.number(Wire.ReadIndexRequest.REQUEST_ID_FIELD_NUMBER, m.requestId());
     out.number(Wire.ReadIndexRequest.MAY_LEASE_FIELD_NUMBER, m.mayLease() ? 1 : 0);
     out.end(part);
   }
@@ -257,7 +257,7 @@ final class MessageEncoder {
   private static void readIndexResponse(FieldSink out, ReadIndexResponse m) {
     int part = out.begin(Wire.Frame.READ_INDEX_RESPONSE_FIELD_NUMBER);
     out.number(Wire.ReadIndexResponse.BOOT_FIELD_NUMBER, m.boot());
-    out.number(Wire.ReadIndexResponse.ASK_FIELD_NUMBER, m.ask());
+    out.number(Wire.ReadIndexResponse.REQUEST_ID_FIELD_NUMBER, m.requestId());
     out.number(Wire.ReadIndexResponse.SLOT_FIELD_NUMBER, m.slot());
     out.number(Wire.ReadIndexResponse.MAY_LEASE_FIELD_NUMBER, m.mayLease() ? 1 : 0);
     out.end(part);

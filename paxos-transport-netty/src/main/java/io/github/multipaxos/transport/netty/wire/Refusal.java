@@ -6,9 +6,9 @@ import io.github.multipaxos.transport.netty.proto.Wire;
  * A frame that refuses a connection. The sender closes the connection afterwards.
  *
  * @param reason the machine-readable reason
- * @param sentence the reason for an operator: what is wrong, and what to check
+ * @param detail the reason for an operator: what is wrong, and what to check
  */
-public record Refusal(Reason reason, String sentence) implements Frame {
+public record Refusal(Reason reason, String detail) implements Frame {
 
   /** The reasons to refuse a connection. */
   public enum Reason {

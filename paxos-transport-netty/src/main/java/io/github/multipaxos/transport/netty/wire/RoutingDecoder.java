@@ -45,13 +45,13 @@ final class RoutingDecoder {
   }
 
   private static Message reachability(ValueReader in) throws MalformedFrameException {
-    SortedSet<NodeId> heard = new TreeSet<>();
+    SortedSet<NodeId> receivesFrom = new TreeSet<>();
     SortedMap<NodeId, Integer> hops = new TreeMap<>();
     while (in.isSubmessageNext(Wire.Reachability.MEMBERS_FIELD_NUMBER)) {
       int outer = in.enter(Wire.Reachability.MEMBERS_FIELD_NUMBER, "member");
       NodeId member = in.node(Wire.Reach.NODE_FIELD_NUMBER);
-      if (in.flag(Wire.Reach.HEARD_FIELD_NUMBER)) {
-        heard.add(member);
+      if (in.flag(Wire.Reach.RECEIVES_FROM_FIELD_NUMBER)) {
+        receivesFrom.add(member);
       }
       int distance = in.uint31(Wire.Reach.HOPS_FIELD_NUMBER, "number of hops");
       if (distance > 0) {
@@ -59,7 +59,7 @@ final class RoutingDecoder {
       }
       in.leave(outer);
     }
-    return new Reachability(heard, hops);
+    return new Reachability(receivesFrom, hops);
   }
 
   /**

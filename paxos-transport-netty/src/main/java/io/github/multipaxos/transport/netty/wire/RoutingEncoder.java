@@ -40,12 +40,12 @@ final class RoutingEncoder {
 
   private static void reachability(FieldSink out, Reachability m) {
     int part = out.begin(Wire.Frame.REACHABILITY_FIELD_NUMBER);
-    SortedSet<NodeId> members = new TreeSet<>(m.heard());
+    SortedSet<NodeId> members = new TreeSet<>(m.receivesFrom());
     members.addAll(m.hops().keySet());
     for (NodeId member : members) {
       int reach = out.begin(Wire.Reachability.MEMBERS_FIELD_NUMBER);
       out.number(Wire.Reach.NODE_FIELD_NUMBER, member.value());
-      out.number(Wire.Reach.HEARD_FIELD_NUMBER, m.heard().contains(member) ? 1 : 0);
+      out.number(Wire.Reach.RECEIVES_FROM_FIELD_NUMBER, m.receivesFrom().contains(member) ? 1 : 0);
       out.number(Wire.Reach.HOPS_FIELD_NUMBER, m.hops().getOrDefault(member, 0));
       out.end(reach);
     }

@@ -16,14 +16,14 @@ final class ValueEncoder {
 
   static void ballot(FieldSink out, int field, Ballot ballot) {
     int part = out.begin(field);
-    out.number(Wire.Ballot.ROUND_FIELD_NUMBER, ballot.round());
+    out.number(Wire.Ballot.COUNTER_FIELD_NUMBER, ballot.counter());
     out.number(Wire.Ballot.NODE_FIELD_NUMBER, ballot.node().value());
     out.end(part);
   }
 
   static void position(FieldSink out, int field, LogPosition position) {
     int part = out.begin(field);
-    out.number(Wire.LogPosition.ROUND_FIELD_NUMBER, position.ballot().round());
+    out.number(Wire.LogPosition.COUNTER_FIELD_NUMBER, position.ballot().counter());
     out.number(Wire.LogPosition.NODE_FIELD_NUMBER, position.ballot().node().value());
     out.number(Wire.LogPosition.SLOT_FIELD_NUMBER, position.slot());
     out.end(part);

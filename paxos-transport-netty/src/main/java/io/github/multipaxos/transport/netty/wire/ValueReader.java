@@ -28,7 +28,7 @@ final class ValueReader extends FieldReader {
     super(bytes, maxSubmessages);
   }
 
-  /** Reads a slot, a round or a size, which must not be negative. */
+  /** Reads a slot, a counter or a size, which must not be negative. */
   long count(int field, String name) throws MalformedFrameException {
     long value = number(field);
     if (value < 0) {
@@ -76,8 +76,8 @@ final class ValueReader extends FieldReader {
 
   Ballot ballot(int field) throws MalformedFrameException {
     int outer = enter(field, "ballot");
-    long round = count(Wire.Ballot.ROUND_FIELD_NUMBER, "round");
-    Ballot ballot = new Ballot(round, node(Wire.Ballot.NODE_FIELD_NUMBER));
+    long counter = count(Wire.Ballot.COUNTER_FIELD_NUMBER, "counter");
+    Ballot ballot = new Ballot(counter, node(Wire.Ballot.NODE_FIELD_NUMBER));
     leave(outer);
     return ballot;
   }
@@ -92,8 +92,8 @@ final class ValueReader extends FieldReader {
       return LogPosition.NONE;
     }
     int outer = enter(field, "log position");
-    long round = count(Wire.LogPosition.ROUND_FIELD_NUMBER, "round");
-    Ballot ballot = new Ballot(round, node(Wire.LogPosition.NODE_FIELD_NUMBER));
+    long counter = count(Wire.LogPosition.COUNTER_FIELD_NUMBER, "counter");
+    Ballot ballot = new Ballot(counter, node(Wire.LogPosition.NODE_FIELD_NUMBER));
     LogPosition position = new LogPosition(ballot, slot(Wire.LogPosition.SLOT_FIELD_NUMBER));
     leave(outer);
     return position;

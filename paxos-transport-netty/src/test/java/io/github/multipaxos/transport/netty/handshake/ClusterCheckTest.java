@@ -49,7 +49,7 @@ class ClusterCheckTest {
   }
 
   private void meet(int node, long incarnation) {
-    memory.note(new KnownPeer(NodeId.of(node), incarnation, 1, 1, LogPosition.NONE), () -> {});
+    memory.put(new KnownPeer(NodeId.of(node), incarnation, 1, 1, LogPosition.NONE), () -> {});
   }
 
   @Test

@@ -71,15 +71,15 @@ class HandshakeTest {
   }
 
   private HandshakeResult answer(Hello hello) throws MalformedFrameException {
-    return outcome(Handshake.answering(local, known), hello);
+    return outcome(Handshake.inbound(local, known), hello);
   }
 
   /** As a connection does: an admitted peer is recorded before anything else. */
   private static HandshakeResult outcome(Handshake handshake, Hello hello)
       throws MalformedFrameException {
     HandshakeResult outcome = handshake.receive(hello);
-    if (outcome instanceof HandshakeResult.Admitted admitted) {
-      handshake.remember(admitted.peer(), () -> {});
+    if (outcome instanceof HandshakeResult.Established admitted) {
+      handshake.persistIdentity(admitted.peer(), () -> {});
     }
     return outcome;
   }
@@ -87,31 +87,31 @@ class HandshakeTest {
   private void refuses(Hello hello, Reason reason, String... words) throws Exception {
     HandshakeResult outcome = answer(hello);
 
-    assertThat(outcome).isInstanceOf(HandshakeResult.Refused.class);
-    Refusal refusal = ((HandshakeResult.Refused) outcome).refusal();
+    assertThat(outcome).isInstanceOf(HandshakeResult.RefusedLocally.class);
+    Refusal refusal = ((HandshakeResult.RefusedLocally) outcome).refusal();
     assertThat(refusal.reason()).isEqualTo(reason);
-    assertThat(refusal.sentence()).containsIgnoringCase("check");
+    assertThat(refusal.detail()).containsIgnoringCase("check");
     for (String word : words) {
-      assertThat(refusal.sentence()).contains(word);
+      assertThat(refusal.detail()).contains(word);
     }
   }
 
   @Test
   void letsTwoNodesMeet() throws Exception {
     Local other = local("orders", 2, 22, 5, 222);
-    Handshake dialling = Handshake.dialling(other, known(new TestMemory()), ONE);
-    Handshake answering = Handshake.answering(local, known);
+    Handshake dialling = Handshake.outbound(other, known(new TestMemory()), ONE);
+    Handshake answering = Handshake.inbound(local, known);
 
     HandshakeResult first = answering.receive(dialling.opening().orElseThrow());
-    Frame reply = ((HandshakeResult.Admitted) first).reply().orElseThrow();
+    Frame reply = ((HandshakeResult.Established) first).reply().orElseThrow();
     HandshakeResult second = dialling.receive(reply);
 
     assertThat(answering.opening()).isEmpty();
-    assertThat(((HandshakeResult.Admitted) first).peer())
+    assertThat(((HandshakeResult.Established) first).peer())
         .isEqualTo(new Peer(other.identity(), 2, MAX, "", other.supported()));
     assertThat(second)
         .isEqualTo(
-            new HandshakeResult.Admitted(
+            new HandshakeResult.Established(
                 new Peer(local.identity(), 2, MAX, "", local.supported()), Optional.empty()));
   }
 
@@ -120,8 +120,8 @@ class HandshakeTest {
     HandshakeResult small = answer(new TestHello().maxFrameBytes(1000).build());
     HandshakeResult unlimited = answer(new TestHello().maxFrameBytes(-1).build());
 
-    assertThat(((HandshakeResult.Admitted) small).peer().maxFrameBytes()).isEqualTo(1000);
-    assertThat(((HandshakeResult.Admitted) unlimited).peer().maxFrameBytes()).isEqualTo(MAX);
+    assertThat(((HandshakeResult.Established) small).peer().maxFrameBytes()).isEqualTo(1000);
+    assertThat(((HandshakeResult.Established) unlimited).peer().maxFrameBytes()).isEqualTo(MAX);
   }
 
   @Test
@@ -134,7 +134,7 @@ class HandshakeTest {
   void usesTheVersionOfAnOlderNode() throws Exception {
     HandshakeResult outcome = answer(new TestHello().versions(1, 1).build());
 
-    assertThat(((HandshakeResult.Admitted) outcome).peer().version()).isEqualTo(1);
+    assertThat(((HandshakeResult.Established) outcome).peer().version()).isEqualTo(1);
   }
 
   @Test
@@ -153,24 +153,23 @@ class HandshakeTest {
     Versions[] tooOld = {Versions.FIRST, new Versions(2, 2)};
     for (Versions supported : tooOld) {
       HandshakeResult outcome =
-          outcome(
-              Handshake.answering(upgraded, known), new TestHello().supported(supported).build());
+          outcome(Handshake.inbound(upgraded, known), new TestHello().supported(supported).build());
 
-      Refusal refusal = ((HandshakeResult.Refused) outcome).refusal();
+      Refusal refusal = ((HandshakeResult.RefusedLocally) outcome).refusal();
       assertThat(refusal.reason()).isEqualTo(Reason.TOO_OLD);
-      assertThat(refusal.sentence()).contains("node 2", "start the node with the release");
+      assertThat(refusal.detail()).contains("node 2", "start the node with the release");
       assertThat(refusal.reason().isCopy()).isFalse();
     }
     Hello newer = new TestHello().supported(new Versions(3, 4)).build();
-    assertThat(outcome(Handshake.answering(upgraded, known), newer))
-        .isInstanceOf(HandshakeResult.Admitted.class);
+    assertThat(outcome(Handshake.inbound(upgraded, known), newer))
+        .isInstanceOf(HandshakeResult.Established.class);
   }
 
   @Test
   void takesANewerNodeThatStillSpeaksItsVersion() throws Exception {
     HandshakeResult outcome = answer(new TestHello().versions(1, 9).build());
 
-    assertThat(((HandshakeResult.Admitted) outcome).peer().version()).isEqualTo(2);
+    assertThat(((HandshakeResult.Established) outcome).peer().version()).isEqualTo(2);
   }
 
   @Test
@@ -193,7 +192,7 @@ class HandshakeTest {
   @Test
   void admitsAnUnknownNodeThatStatesNoMembers() throws Exception {
     assertThat(answer(new TestHello().nodes(4, 1).build()))
-        .isInstanceOf(HandshakeResult.Admitted.class);
+        .isInstanceOf(HandshakeResult.Established.class);
   }
 
   @Test
@@ -206,13 +205,13 @@ class HandshakeTest {
 
   @Test
   void refusesAnAnswerFromAnother() throws Exception {
-    Handshake dialling = Handshake.dialling(local, known, NodeId.of(3));
+    Handshake dialling = Handshake.outbound(local, known, NodeId.of(3));
 
     HandshakeResult outcome = dialling.receive(fromTwo(22, 1, 222));
 
-    Refusal refusal = ((HandshakeResult.Refused) outcome).refusal();
+    Refusal refusal = ((HandshakeResult.RefusedLocally) outcome).refusal();
     assertThat(refusal.reason()).isEqualTo(Reason.WRONG_TARGET);
-    assertThat(refusal.sentence()).contains("meant for node 3, but node 2 answered");
+    assertThat(refusal.detail()).contains("meant for node 3, but node 2 answered");
   }
 
   @Test
@@ -242,7 +241,7 @@ class HandshakeTest {
   void takesARestartedNode() throws Exception {
     answer(fromTwo(22, 5, 222));
 
-    assertThat(answer(fromTwo(22, 6, 333))).isInstanceOf(HandshakeResult.Admitted.class);
+    assertThat(answer(fromTwo(22, 6, 333))).isInstanceOf(HandshakeResult.Established.class);
     refuses(fromTwo(22, 5, 222), Reason.LOWER_BOOT);
   }
 
@@ -253,7 +252,7 @@ class HandshakeTest {
 
     refuses(fromTwo(22, 6, 333), Reason.DUPLICATE_ID, "node 2", "copied");
     lively.clear();
-    assertThat(answer(fromTwo(22, 6, 333))).isInstanceOf(HandshakeResult.Admitted.class);
+    assertThat(answer(fromTwo(22, 6, 333))).isInstanceOf(HandshakeResult.Established.class);
   }
 
   @Test
@@ -292,7 +291,7 @@ class HandshakeTest {
         "node 2 knows another data directory (incarnation c) of node 1",
         "(incarnation b)");
     assertThat(memory.of(TWO)).isEmpty();
-    assertThat(answer(havingMet(11))).isInstanceOf(HandshakeResult.Admitted.class);
+    assertThat(answer(havingMet(11))).isInstanceOf(HandshakeResult.Established.class);
   }
 
   private static LogPosition at(long round, long slot) {
@@ -308,9 +307,9 @@ class HandshakeTest {
   }
 
   private void meetTwoAt(LogPosition... positions) throws Exception {
-    Handshake handshake = Handshake.answering(local, known);
-    HandshakeResult.Admitted met =
-        (HandshakeResult.Admitted) outcome(handshake, fromTwo(22, 5, 555));
+    Handshake handshake = Handshake.inbound(local, known);
+    HandshakeResult.Established met =
+        (HandshakeResult.Established) outcome(handshake, fromTwo(22, 5, 555));
     for (LogPosition position : positions) {
       handshake.receiveAlive(met.peer(), new Frame.Alive(position));
     }
@@ -328,7 +327,7 @@ class HandshakeTest {
         "slot 42",
         "while the node was running");
     refuses(restartedAt(at(6, 50)), Reason.SHORTER_LOG, "ballot 6.2", "ballot 7.2");
-    assertThat(answer(restartedAt(at(7, 42)))).isInstanceOf(HandshakeResult.Admitted.class);
+    assertThat(answer(restartedAt(at(7, 42)))).isInstanceOf(HandshakeResult.Established.class);
   }
 
   @Test
@@ -341,23 +340,25 @@ class HandshakeTest {
 
   @Test
   void saysWhomItHasMetUnderTheIdThatItCalls() throws Exception {
-    assertThat(((Hello) Handshake.dialling(local, known, TWO).opening().get()).met()).isZero();
+    assertThat(((Hello) Handshake.outbound(local, known, TWO).opening().get()).knownIncarnation())
+        .isZero();
 
     answer(fromTwo(22, 5, 555));
 
-    assertThat(((Hello) Handshake.dialling(local, known, TWO).opening().get()).met()).isEqualTo(22);
+    assertThat(((Hello) Handshake.outbound(local, known, TWO).opening().get()).knownIncarnation())
+        .isEqualTo(22);
   }
 
   @Test
   void notesForGoodOnlyThatItIsACopyAndOnlyOnTheWordOfWhomItDialled() {
     Refusal ofACopy = new Refusal(Reason.LOWER_BOOT, "older");
-    Handshake.answering(local, known).refusedByPeer(ofACopy);
-    Handshake.dialling(local, known, TWO)
+    Handshake.inbound(local, known).refusedByPeer(ofACopy);
+    Handshake.outbound(local, known, TWO)
         .refusedByPeer(new Refusal(Reason.OTHER_INCARNATION, "new"));
-    Handshake.dialling(local, known, TWO).refusedByPeer(new Refusal(Reason.STRANGER, "who"));
+    Handshake.outbound(local, known, TWO).refusedByPeer(new Refusal(Reason.STRANGER, "who"));
     assertThat(memory.isRejected()).isFalse();
 
-    Handshake.dialling(local, known, TWO).refusedByPeer(ofACopy);
+    Handshake.outbound(local, known, TWO).refusedByPeer(ofACopy);
 
     assertThat(memory.isRejected()).isTrue();
   }
@@ -373,7 +374,7 @@ class HandshakeTest {
         "its boot 5 belongs to another process than the one known to node 1",
         "leave it stopped");
     assertThat(answer(havingBeen(8, 888L, 777L, 666L, 555L, 444L, 333L)))
-        .isInstanceOf(HandshakeResult.Admitted.class);
+        .isInstanceOf(HandshakeResult.Established.class);
   }
 
   @Test
@@ -381,7 +382,7 @@ class HandshakeTest {
     answer(fromTwo(22, 5, 555));
 
     assertThat(answer(havingBeen(8, 888L, 777L, 666L)))
-        .isInstanceOf(HandshakeResult.Admitted.class);
+        .isInstanceOf(HandshakeResult.Established.class);
   }
 
   @Test
@@ -396,7 +397,7 @@ class HandshakeTest {
     }
     Identity self = identity("c".repeat(64), 1, -1, boots);
     Handshake dialling =
-        Handshake.dialling(
+        Handshake.outbound(
             new Local(
                 self,
                 () -> members,
@@ -427,8 +428,8 @@ class HandshakeTest {
                 .earlierProcesses(Collections.nCopies(400, 7L))
                 .build());
 
-    Boots boots = ((HandshakeResult.Admitted) outcome).peer().identity().boots();
-    assertThat(boots.processes()).hasSize(Boots.MOST).startsWith(1L, 7L);
+    Boots boots = ((HandshakeResult.Established) outcome).peer().identity().boots();
+    assertThat(boots.processes()).hasSize(Boots.MAX_PROCESSES).startsWith(1L, 7L);
   }
 
   @Test
@@ -461,20 +462,20 @@ class HandshakeTest {
     KnownPeers afterRestart = known(memory);
 
     for (Hello hello : List.of(fromTwo(33, 1, 333), fromTwo(22, 4, 333), fromTwo(22, 5, 333))) {
-      assertThat(Handshake.answering(local, afterRestart).receive(hello))
-          .isInstanceOf(HandshakeResult.Refused.class);
+      assertThat(Handshake.inbound(local, afterRestart).receive(hello))
+          .isInstanceOf(HandshakeResult.RefusedLocally.class);
     }
   }
 
   @Test
   void callsBackOnlyWhenTheDiskHasNotedWhoWasMet() throws Exception {
-    Handshake answering = Handshake.answering(local, known);
+    Handshake answering = Handshake.inbound(local, known);
     memory.holdUp(true);
     List<String> told = new ArrayList<>();
 
-    HandshakeResult.Admitted admitted =
-        (HandshakeResult.Admitted) answering.receive(fromTwo(22, 5, 222));
-    answering.remember(admitted.peer(), () -> told.add("noted"));
+    HandshakeResult.Established admitted =
+        (HandshakeResult.Established) answering.receive(fromTwo(22, 5, 222));
+    answering.persistIdentity(admitted.peer(), () -> told.add("noted"));
 
     assertThat(told).isEmpty();
     refuses(fromTwo(33, 1, 333), Reason.OTHER_INCARNATION);
@@ -495,12 +496,12 @@ class HandshakeTest {
         "which has [1, 2, 3]",
         "the other side has [1, 2, 4]");
     assertThat(answer(new TestHello().members(List.of(3, 2, 1)).build()))
-        .isInstanceOf(HandshakeResult.Admitted.class);
+        .isInstanceOf(HandshakeResult.Established.class);
   }
 
   @Test
   void saysWhoItsMembersAre() {
-    Frame opening = Handshake.dialling(local, known, TWO).opening().orElseThrow();
+    Frame opening = Handshake.outbound(local, known, TWO).opening().orElseThrow();
 
     assertThat(((Hello) opening).members()).containsExactly(1, 2, 3);
   }
@@ -510,19 +511,19 @@ class HandshakeTest {
     answer(fromTwo(22, 5, 222));
     lively.add(TWO);
 
-    assertThat(answer(fromTwo(22, 5, 222))).isInstanceOf(HandshakeResult.Admitted.class);
+    assertThat(answer(fromTwo(22, 5, 222))).isInstanceOf(HandshakeResult.Established.class);
   }
 
   @Test
   void remembersNothingOfWhomItRefuses() throws Exception {
     answer(new TestHello().cluster("billing").directory(99, 9, 999).build());
 
-    assertThat(answer(fromTwo(22, 5, 222))).isInstanceOf(HandshakeResult.Admitted.class);
+    assertThat(answer(fromTwo(22, 5, 222))).isInstanceOf(HandshakeResult.Established.class);
   }
 
   @Test
   void remembersWhoAnswersAsItRemembersWhoCalls() throws Exception {
-    outcome(Handshake.dialling(local, known, TWO), fromTwo(22, 5, 222));
+    outcome(Handshake.outbound(local, known, TWO), fromTwo(22, 5, 222));
 
     refuses(fromTwo(33, 5, 333), Reason.OTHER_INCARNATION);
   }
@@ -531,13 +532,13 @@ class HandshakeTest {
   void passesOnWhyItWasRefused() throws Exception {
     Refusal refusal = new Refusal(Reason.OWN_ID, "check");
 
-    assertThat(Handshake.dialling(local, known, TWO).receive(refusal))
+    assertThat(Handshake.outbound(local, known, TWO).receive(refusal))
         .isEqualTo(new HandshakeResult.RefusedByPeer(refusal));
   }
 
   @Test
   void takesNothingElseForAHandshake() {
-    assertThatThrownBy(() -> Handshake.answering(local, known).receive(Frame.Alive.INSTANCE))
+    assertThatThrownBy(() -> Handshake.inbound(local, known).receive(Frame.Alive.INSTANCE))
         .isInstanceOf(MalformedFrameException.class);
   }
 }

@@ -20,7 +20,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 class FrameDecoderTest {
 
-  private static final Wire.Ballot BALLOT = Wire.Ballot.newBuilder().setRound(1).setNode(1).build();
+  private static final Wire.Ballot BALLOT =
+      Wire.Ballot.newBuilder().setCounter(1).setNode(1).build();
   private static final Wire.Decree NOOP =
       Wire.Decree.newBuilder().setNoop(Wire.Noop.getDefaultInstance()).build();
 
@@ -139,9 +140,9 @@ class FrameDecoderTest {
         new Object[] {
           frame()
               .setTimeoutNow(
-                  Wire.TimeoutNow.newBuilder().setBallot(Wire.Ballot.newBuilder().setRound(-1)))
+                  Wire.TimeoutNow.newBuilder().setBallot(Wire.Ballot.newBuilder().setCounter(-1)))
               .build(),
-          "round 18446744073709551615 is out of range"
+          "counter 18446744073709551615 is out of range"
         },
         new Object[] {
           frame()

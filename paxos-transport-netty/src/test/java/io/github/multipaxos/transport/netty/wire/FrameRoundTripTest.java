@@ -177,6 +177,6 @@ class FrameRoundTripTest {
   void makesRefusalsFitForALog() throws Exception {
     Refusal refusal = (Refusal) roundTrip(new Refusal(Refusal.Reason.OWN_ID, "a\nb".repeat(900)));
 
-    assertThat(refusal.sentence()).doesNotContain("\n").hasSizeLessThanOrEqualTo(1025);
+    assertThat(refusal.detail()).doesNotContain("\n").hasSizeLessThanOrEqualTo(1025);
   }
 }

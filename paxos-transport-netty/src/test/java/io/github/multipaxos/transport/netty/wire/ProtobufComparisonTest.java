@@ -68,7 +68,7 @@ class ProtobufComparisonTest {
     }
     assertThat(compared)
         .hasSizeGreaterThan(50)
-        .contains("Accept.ballot.round", "Promise.firstRetained", "ReadIndexResponse.ask");
+        .contains("Accept.ballot.counter", "Promise.firstRetained", "ReadIndexResponse.requestId");
   }
 
   private static void compare(

@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param <M> the state machine
  */
-final class Seat<M extends StateMachine<String, String>> {
+final class TestMember<M extends StateMachine<String, String>> {
 
   private static final AtomicLong WRITES = new AtomicLong();
 
@@ -39,7 +39,7 @@ final class Seat<M extends StateMachine<String, String>> {
   private final Cluster<M> cluster;
   private final Function<NodeId, M> machines;
   private final MemoryDisk disk = new MemoryDisk();
-  private final Sightings<NodeEvent> events = new Sightings<>();
+  private final Observations<NodeEvent> events = new Observations<>();
   private final PaxosConfig.Builder config;
   private UnaryOperator<DurableLog> log = plain -> plain;
   private UnaryOperator<Transport> transport = plain -> plain;
@@ -48,7 +48,8 @@ final class Seat<M extends StateMachine<String, String>> {
   private volatile @Nullable M machine;
   private volatile @Nullable PaxosNode<String, String> node;
 
-  Seat(NodeId id, Cluster<M> cluster, Function<NodeId, M> machines, PaxosConfig.Builder config) {
+  TestMember(
+      NodeId id, Cluster<M> cluster, Function<NodeId, M> machines, PaxosConfig.Builder config) {
     this.id = id;
     this.cluster = cluster;
     this.machines = machines;
@@ -57,28 +58,28 @@ final class Seat<M extends StateMachine<String, String>> {
 
   // Before the start
 
-  Seat<M> config(Consumer<PaxosConfig.Builder> change) {
+  TestMember<M> config(Consumer<PaxosConfig.Builder> change) {
     change.accept(config);
     return this;
   }
 
-  Seat<M> log(UnaryOperator<DurableLog> around) {
+  TestMember<M> log(UnaryOperator<DurableLog> around) {
     log = around;
     return this;
   }
 
-  Seat<M> transport(UnaryOperator<Transport> around) {
+  TestMember<M> transport(UnaryOperator<Transport> around) {
     transport = around;
     return this;
   }
 
-  Seat<M> codec(Codec<String> codec) {
+  TestMember<M> codec(Codec<String> codec) {
     this.codec = codec;
     return this;
   }
 
   /** Calls this too, after the event was written down. */
-  Seat<M> listener(NodeListener listener) {
+  TestMember<M> listener(NodeListener listener) {
     this.listener = listener;
     return this;
   }
@@ -107,7 +108,7 @@ final class Seat<M extends StateMachine<String, String>> {
   private void happened(NodeEvent event) {
     events.add(event);
     cluster.happened(event);
-    listener.happened(event);
+    listener.onEvent(event);
   }
 
   /** The process and the machine it runs on are gone: nothing more is said, nothing more kept. */
@@ -151,7 +152,7 @@ final class Seat<M extends StateMachine<String, String>> {
     return disk;
   }
 
-  Sightings<NodeEvent> events() {
+  Observations<NodeEvent> events() {
     return events;
   }
 
@@ -196,7 +197,7 @@ final class Seat<M extends StateMachine<String, String>> {
       if (answer.isDone()) {
         return command;
       }
-    } while (System.nanoTime() - start < Sightings.PATIENCE.toNanos());
+    } while (System.nanoTime() - start < Observations.MAX_WAIT.toNanos());
     throw new AssertionError("node " + id + " takes no command, the last answer was " + answer);
   }
 }

@@ -28,7 +28,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * answer counts only in the node's current ballot and for its current request. Rules P2, P7, P10,
  * E1 and C2.
  */
-class ReplicaAnswerGridTest {
+class ProtocolAnswerGridTest {
 
   private static final Ballot MINE = Situation.MINE;
 
@@ -50,9 +50,9 @@ class ReplicaAnswerGridTest {
   }
 
   private static void isAsBefore(Solo node, Situation situation) {
-    assertThat(node.replica.role()).isEqualTo(situation.role());
-    assertThat(node.replica.leader()).isEqualTo(situation.leader());
-    assertThat(node.replica.promised()).isEqualTo(situation.promised());
+    assertThat(node.core.role()).isEqualTo(situation.role());
+    assertThat(node.core.leader()).isEqualTo(situation.leader());
+    assertThat(node.core.promised()).isEqualTo(situation.promised());
   }
 
   @ParameterizedTest
@@ -63,8 +63,8 @@ class ReplicaAnswerGridTest {
     Effects effects = node.receive(3, Solo.promise(ballot, 0, new TreeMap<>()));
 
     if (situation == Situation.PREPARING && ballot.equals(MINE)) {
-      assertThat(node.replica.role()).isEqualTo(Role.LEADER);
-      assertThat(node.replica.leader()).isEqualTo(MINE);
+      assertThat(node.core.role()).isEqualTo(Role.LEADER);
+      assertThat(node.core.leader()).isEqualTo(MINE);
       assertThat(node.said(Accept.class)).allMatch(it -> it.ballot().equals(MINE)).isNotEmpty();
     } else {
       owesNothing(effects);
@@ -81,7 +81,7 @@ class ReplicaAnswerGridTest {
 
     boolean counts = situation == Situation.LEADING && ballot.equals(MINE);
     assertThat(node.chosen).hasSize(counts ? 1 : 0); // its own vote is on disk already
-    assertThat(node.replica.chosenThrough()).isEqualTo(counts ? 1 : 0);
+    assertThat(node.core.chosenThrough()).isEqualTo(counts ? 1 : 0);
     isAsBefore(node, situation);
   }
 
@@ -95,11 +95,11 @@ class ReplicaAnswerGridTest {
       Effects effects = node.receive(3, new Nack(ballot, promised));
 
       owesNothing(effects);
-      assertThat(node.replica.promised()).isEqualTo(situation.promised());
+      assertThat(node.core.promised()).isEqualTo(situation.promised());
       boolean isDeposed = hasBallot && ballot.equals(MINE) && promised.compareTo(MINE) > 0;
       if (isDeposed) {
-        assertThat(node.replica.role()).isEqualTo(Role.FOLLOWER);
-        assertThat(node.replica.leader()).isEqualTo(Ballot.NONE);
+        assertThat(node.core.role()).isEqualTo(Role.FOLLOWER);
+        assertThat(node.core.leader()).isEqualTo(Ballot.NONE);
         assertThat(node.noticed(Notice.StepsDown.class)).hasSize(1);
       } else {
         isAsBefore(node, situation);
@@ -117,8 +117,8 @@ class ReplicaAnswerGridTest {
       node.sync();
 
       if (situation == Situation.PRE_VOTE && ballot.equals(MINE) && attempt == 1) {
-        assertThat(node.replica.role()).isEqualTo(Role.CANDIDATE);
-        assertThat(node.replica.promised()).isEqualTo(MINE);
+        assertThat(node.core.role()).isEqualTo(Role.CANDIDATE);
+        assertThat(node.core.promised()).isEqualTo(MINE);
         assertThat(node.vowedTo(3, Prepare.class)).containsExactly(new Prepare(MINE, 1));
       } else {
         assertThat(node.vowed).isEmpty();
@@ -157,6 +157,6 @@ class ReplicaAnswerGridTest {
     }
 
     boolean isHeard = situation == Situation.LEADING && ballot.equals(MINE);
-    assertThat(node.replica.role() == Role.LEADER).isEqualTo(isHeard);
+    assertThat(node.core.role() == Role.LEADER).isEqualTo(isHeard);
   }
 }

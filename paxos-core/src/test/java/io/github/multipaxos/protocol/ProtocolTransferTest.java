@@ -30,7 +30,7 @@ import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 
 /** Rule E5. */
-class ReplicaTransferTest {
+class ProtocolTransferTest {
 
   private static void transferLeadership(Solo node, NodeId target) {
     node.step(new Event.TransferLeadership(target, NOBODY_ABSENT));
@@ -47,8 +47,8 @@ class ReplicaTransferTest {
     cluster.settle();
 
     assertThat(cluster.leaders()).containsExactly(3);
-    assertThat(cluster.node(1).replica.leader()).isEqualTo(cluster.node(3).replica.leader());
-    assertThat(cluster.node(2).replica.leader()).isEqualTo(cluster.node(3).replica.leader());
+    assertThat(cluster.node(1).core.leader()).isEqualTo(cluster.node(3).core.leader());
+    assertThat(cluster.node(2).core.leader()).isEqualTo(cluster.node(3).core.leader());
     assertThat(cluster.count(PreVoteRequest.class)).isEqualTo(preVotes);
   }
 
@@ -164,7 +164,7 @@ class ReplicaTransferTest {
     leader.ticks(2L * RETRANSMIT_TICKS);
 
     assertThat(leader.saidTo(2, TimeoutNow.class)).hasSize(2).containsOnly(new TimeoutNow(ballot));
-    assertThat(leader.replica.role()).isEqualTo(Role.FOLLOWER);
+    assertThat(leader.core.role()).isEqualTo(Role.FOLLOWER);
   }
 
   @Test
@@ -240,10 +240,10 @@ class ReplicaTransferTest {
     cluster.settle();
 
     assertThat(cluster.leaders()).containsExactly(1);
-    assertThat(cluster.node(1).replica.chosenThrough()).isEqualTo(2);
+    assertThat(cluster.node(1).core.chosenThrough()).isEqualTo(2);
   }
 
-  private static ReplicaConfig configWithWitness(int self) {
+  private static ProtocolConfig configWithWitness(int self) {
     return Samples.config(
         self,
         new Membership(

@@ -20,7 +20,7 @@ import io.github.multipaxos.model.Role;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-class ReplicaReadTest {
+class ProtocolReadTest {
 
   private static final Ballot LEADER = ballot(3, 2);
 
@@ -122,7 +122,7 @@ class ReplicaReadTest {
     node.receive(3, new HeartbeatAck(ballot, lastRound(), 1));
 
     assertThat(node.reads).isEmpty();
-    assertThat(node.replica.role()).isEqualTo(Role.FOLLOWER);
+    assertThat(node.core.role()).isEqualTo(Role.FOLLOWER);
   }
 
   /** Rule R3. */
@@ -191,7 +191,7 @@ class ReplicaReadTest {
     node.propose(command(1, 1));
     node.sync();
     node.receive(2, new Accepted(ballot, 2));
-    assertThat(node.replica.chosenThrough()).isEqualTo(2);
+    assertThat(node.core.chosenThrough()).isEqualTo(2);
 
     node.receive(2, new HeartbeatAck(ballot, round, 1));
 
@@ -238,7 +238,7 @@ class ReplicaReadTest {
   @Test
   void failsReadsAtTheirDeadline() {
     follow(LEADER);
-    node.step(new Event.ReadAsked(1, 3));
+    node.step(new Event.ReadRequested(1, 3));
 
     node.ticks(3);
     node.receive(2, new ReadIndexResponse(BOOT, 1, 0));
@@ -283,9 +283,9 @@ class ReplicaReadTest {
     cluster.ticks(5L * ELECTION_TICKS);
     cluster.node(3).propose(command(3, 1));
     cluster.settle();
-    assertThat(cluster.node(3).replica.chosenThrough())
-        .isGreaterThan(cluster.node(1).replica.chosenThrough());
-    assertThat(cluster.node(1).replica.role()).isEqualTo(Role.LEADER);
+    assertThat(cluster.node(3).core.chosenThrough())
+        .isGreaterThan(cluster.node(1).core.chosenThrough());
+    assertThat(cluster.node(1).core.role()).isEqualTo(Role.LEADER);
 
     cluster.node(1).read(1);
     cluster.settle();
@@ -294,7 +294,7 @@ class ReplicaReadTest {
     cluster.ticks(2L * ELECTION_TICKS);
 
     assertThat(cluster.node(1).reads).containsExactly(1L);
-    assertThat(cluster.node(1).replica.chosenThrough())
-        .isEqualTo(cluster.node(3).replica.chosenThrough());
+    assertThat(cluster.node(1).core.chosenThrough())
+        .isEqualTo(cluster.node(3).core.chosenThrough());
   }
 }

@@ -11,7 +11,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests clusters of every size, including one, two and four nodes. */
-class ReplicaClusterSizeTest {
+class ProtocolClusterSizeTest {
 
   private static void agree(QuietCluster cluster, int size, int commands) {
     for (int i = 1; i <= size; i++) {
@@ -56,7 +56,7 @@ class ReplicaClusterSizeTest {
     }
     cluster.node(1).propose(command(1, 1));
     cluster.ticks(2L * ELECTION_TICKS);
-    long chosen = cluster.node(1).replica.chosenThrough();
+    long chosen = cluster.node(1).core.chosenThrough();
     assertThat(chosen).isEqualTo(2);
     if (size == 1) {
       return;
@@ -66,7 +66,7 @@ class ReplicaClusterSizeTest {
     cluster.node(1).propose(command(1, 2));
     cluster.ticks(3L * ELECTION_TICKS);
 
-    assertThat(cluster.node(1).replica.chosenThrough()).isEqualTo(chosen);
+    assertThat(cluster.node(1).core.chosenThrough()).isEqualTo(chosen);
     assertThat(cluster.leaders()).isEmpty();
   }
 
@@ -74,15 +74,15 @@ class ReplicaClusterSizeTest {
   void needsOnlyItsDiskInAClusterOfOne() {
     Solo alone = new Solo(1, 1);
     alone.ticks(1);
-    assertThat(alone.replica.role()).isEqualTo(Role.CANDIDATE);
+    assertThat(alone.core.role()).isEqualTo(Role.CANDIDATE);
     assertThat(alone.unsynced).hasSize(1);
     alone.sync();
-    assertThat(alone.replica.role()).isEqualTo(Role.LEADER);
+    assertThat(alone.core.role()).isEqualTo(Role.LEADER);
 
     alone.propose(command(1, 1));
     alone.sync();
 
-    assertThat(alone.replica.chosenThrough()).isEqualTo(2);
+    assertThat(alone.core.chosenThrough()).isEqualTo(2);
     assertThat(alone.sent).isEmpty();
     assertThat(alone.vowed).isEmpty();
   }
@@ -99,7 +99,7 @@ class ReplicaClusterSizeTest {
     alone.ticks(1);
     alone.sync();
 
-    assertThat(alone.replica.chosenThrough()).isEqualTo(3);
+    assertThat(alone.core.chosenThrough()).isEqualTo(3);
     assertThat(alone.onDisk(2)).isEqualTo(Samples.batchAt(0, command(1, 1)));
   }
 
@@ -109,17 +109,17 @@ class ReplicaClusterSizeTest {
     cluster.elect(2);
     cluster.node(2).propose(command(2, 1));
     cluster.settle();
-    assertThat(cluster.node(1).replica.chosenThrough()).isEqualTo(2);
+    assertThat(cluster.node(1).core.chosenThrough()).isEqualTo(2);
 
     cluster.isolate(1);
     cluster.node(2).propose(command(2, 2));
     cluster.settle();
-    assertThat(cluster.node(2).replica.chosenThrough()).isEqualTo(2);
+    assertThat(cluster.node(2).core.chosenThrough()).isEqualTo(2);
     cluster.heal();
     cluster.ticks(4L * ELECTION_TICKS);
 
     assertThat(cluster.leaders()).hasSize(1);
-    assertThat(cluster.node(1).replica.chosenThrough()).isGreaterThanOrEqualTo(3);
+    assertThat(cluster.node(1).core.chosenThrough()).isGreaterThanOrEqualTo(3);
   }
 
   /** Two of four nodes are not a quorum, so two halves cannot choose different decrees. */
@@ -127,7 +127,7 @@ class ReplicaClusterSizeTest {
   void choosesInNeitherHalfOfFour() {
     QuietCluster cluster = new QuietCluster(4);
     cluster.elect(1);
-    long before = cluster.node(1).replica.chosenThrough();
+    long before = cluster.node(1).core.chosenThrough();
     for (int near : new int[] {1, 2}) {
       for (int far : new int[] {3, 4}) {
         cluster.cut(near, far);
@@ -140,7 +140,7 @@ class ReplicaClusterSizeTest {
     cluster.ticks(10L * ELECTION_TICKS);
 
     for (int i = 1; i <= 4; i++) {
-      assertThat(cluster.node(i).replica.chosenThrough()).isEqualTo(before);
+      assertThat(cluster.node(i).core.chosenThrough()).isEqualTo(before);
     }
     assertThat(cluster.leaders()).isEmpty();
     cluster.heal();

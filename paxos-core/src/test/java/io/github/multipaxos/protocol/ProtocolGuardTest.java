@@ -1,7 +1,7 @@
 package io.github.multipaxos.protocol;
 
-import static io.github.multipaxos.protocol.ReplicaLeaseTest.TERMS;
-import static io.github.multipaxos.protocol.ReplicaLeaseTest.config;
+import static io.github.multipaxos.protocol.ProtocolLeaseTest.TERMS;
+import static io.github.multipaxos.protocol.ProtocolLeaseTest.config;
 import static io.github.multipaxos.protocol.Samples.ELECTION_TICKS;
 import static io.github.multipaxos.protocol.Samples.ballot;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -20,7 +20,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** Tests a node that guards a leader against all others (rules R5 and R7). */
-class ReplicaGuardTest {
+class ProtocolGuardTest {
 
   private static final Ballot LEADER = ballot(3, 2);
 

@@ -11,10 +11,10 @@ import java.util.function.Predicate;
  *
  * @param <T> what is seen
  */
-final class Sightings<T> {
+final class Observations<T> {
 
   /** How long to wait for what must happen: long enough for the slowest machine. */
-  static final Duration PATIENCE = Duration.ofSeconds(60);
+  static final Duration MAX_WAIT = Duration.ofSeconds(60);
 
   private final List<T> seen = new ArrayList<>();
 
@@ -33,7 +33,7 @@ final class Sightings<T> {
 
   /** Waits until what was seen satisfies {@code until}, which is asked again at each sighting. */
   void await(String what, Predicate<List<T>> until) {
-    if (!hasWithin(PATIENCE, until)) {
+    if (!hasWithin(MAX_WAIT, until)) {
       throw new AssertionError("in vain waited for " + what + "; seen so far: " + tail());
     }
   }

@@ -29,7 +29,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-class ReplicaElectionTest {
+class ProtocolElectionTest {
 
   private static final Ballot LEADER = ballot(3, 2);
 
@@ -71,7 +71,7 @@ class ReplicaElectionTest {
     assertThat(node.said(PreVoteRequest.class)).isNotEmpty();
     assertThat(node.vowed).isEmpty();
     assertThat(node.durable).isEmpty();
-    assertThat(node.replica.promised()).isEqualTo(Ballot.NONE);
+    assertThat(node.core.promised()).isEqualTo(Ballot.NONE);
     assertThat(node.said(PreVoteRequest.class)).allMatch(it -> it.ballot().equals(ballot(1, 1)));
   }
 
@@ -97,11 +97,11 @@ class ReplicaElectionTest {
     node.leadThroughBarrier(2);
 
     node.ticks(ELECTION_TICKS - 1);
-    assertThat(node.replica.role()).isEqualTo(Role.LEADER);
+    assertThat(node.core.role()).isEqualTo(Role.LEADER);
     node.ticks(1);
 
-    assertThat(node.replica.role()).isEqualTo(Role.FOLLOWER);
-    assertThat(node.replica.leader()).isEqualTo(Ballot.NONE);
+    assertThat(node.core.role()).isEqualTo(Role.FOLLOWER);
+    assertThat(node.core.leader()).isEqualTo(Ballot.NONE);
     assertThat(node.noticed(Notice.StepsDown.class)).hasSize(1);
   }
 
@@ -114,7 +114,7 @@ class ReplicaElectionTest {
       node.receive(3, new HeartbeatAck(ballot, 1, 1));
     }
 
-    assertThat(node.replica.role()).isEqualTo(Role.LEADER);
+    assertThat(node.core.role()).isEqualTo(Role.LEADER);
     assertThat(node.saidTo(3, Heartbeat.class))
         .hasSize(10 * (ELECTION_TICKS - 1) / HEARTBEAT_TICKS);
   }
@@ -136,7 +136,7 @@ class ReplicaElectionTest {
             new Event.Received(NODE_2, new HeartbeatAck(ballot, 2, 1)));
 
     assertThat(effects.messages()).isEmpty();
-    assertThat(node.replica.role()).isEqualTo(Role.FOLLOWER);
+    assertThat(node.core.role()).isEqualTo(Role.FOLLOWER);
     assertThat(node.noticed(MachineNotice.Paused.class))
         .containsExactly(new MachineNotice.Paused(ELECTION_TICKS));
   }
@@ -148,7 +148,7 @@ class ReplicaElectionTest {
     node.jump(100L * ELECTION_TICKS);
 
     assertThat(node.said(PreVoteRequest.class)).isEmpty();
-    assertThat(node.replica.leader()).isEqualTo(Ballot.NONE);
+    assertThat(node.core.leader()).isEqualTo(Ballot.NONE);
     node.ticks(2L * ELECTION_TICKS);
     assertThat(node.said(PreVoteRequest.class)).isNotEmpty();
   }
@@ -184,7 +184,7 @@ class ReplicaElectionTest {
   void givesUpAnUnansweredPrepareAndTriesAgainLater() {
     Ballot first = node.campaign(2);
     node.ticks(2L * ELECTION_TICKS);
-    assertThat(node.replica.role()).isEqualTo(Role.FOLLOWER);
+    assertThat(node.core.role()).isEqualTo(Role.FOLLOWER);
     node.forget();
 
     Ballot second = node.campaign(2);
@@ -203,7 +203,7 @@ class ReplicaElectionTest {
             new Event.Proposed(command(1, 1), 1000));
 
     assertThat(effects.messages()).noneMatch(it -> it.message() instanceof Accept);
-    assertThat(node.replica.role()).isEqualTo(Role.FOLLOWER);
+    assertThat(node.core.role()).isEqualTo(Role.FOLLOWER);
   }
 
   @ParameterizedTest
@@ -215,10 +215,10 @@ class ReplicaElectionTest {
 
     List<Integer> leaders = cluster.leaders();
     assertThat(leaders).hasSize(1);
-    Ballot ballot = cluster.node(leaders.get(0)).replica.leader();
+    Ballot ballot = cluster.node(leaders.get(0)).core.leader();
     cluster.ticks(20L * ELECTION_TICKS);
     for (int i = 1; i <= size; i++) {
-      assertThat(cluster.node(i).replica.leader()).isEqualTo(ballot);
+      assertThat(cluster.node(i).core.leader()).isEqualTo(ballot);
     }
   }
 
@@ -226,18 +226,18 @@ class ReplicaElectionTest {
   void isNotDisturbedByANodeThatReturns() {
     QuietCluster cluster = new QuietCluster(3);
     cluster.elect(1);
-    Ballot ballot = cluster.node(1).replica.leader();
+    Ballot ballot = cluster.node(1).core.leader();
     cluster.isolate(3);
     cluster.ticks(10L * ELECTION_TICKS);
-    assertThat(cluster.node(3).replica.role()).isNotEqualTo(Role.LEADER);
+    assertThat(cluster.node(3).core.role()).isNotEqualTo(Role.LEADER);
 
     cluster.heal();
     cluster.ticks(5L * ELECTION_TICKS);
 
     assertThat(cluster.leaders()).containsExactly(1);
-    assertThat(cluster.node(1).replica.leader()).isEqualTo(ballot);
-    assertThat(cluster.node(3).replica.leader()).isEqualTo(ballot);
-    assertThat(cluster.node(3).replica.promised()).isEqualTo(ballot);
+    assertThat(cluster.node(1).core.leader()).isEqualTo(ballot);
+    assertThat(cluster.node(3).core.leader()).isEqualTo(ballot);
+    assertThat(cluster.node(3).core.promised()).isEqualTo(ballot);
   }
 
   /**
@@ -247,14 +247,14 @@ class ReplicaElectionTest {
   void isNotDisturbedByANodeThatReceivesNothing() {
     QuietCluster cluster = new QuietCluster(3);
     cluster.elect(1);
-    Ballot ballot = cluster.node(1).replica.leader();
+    Ballot ballot = cluster.node(1).core.leader();
     cluster.cut(1, 3);
     cluster.cut(2, 3);
 
     cluster.ticks(30L * ELECTION_TICKS);
 
     assertThat(cluster.leaders()).containsExactly(1);
-    assertThat(cluster.node(2).replica.promised()).isEqualTo(ballot);
+    assertThat(cluster.node(2).core.promised()).isEqualTo(ballot);
     assertThat(cluster.count(PreVoteRequest.class)).isPositive();
   }
 
@@ -262,14 +262,14 @@ class ReplicaElectionTest {
   void replacesALeaderThatIsGone() {
     QuietCluster cluster = new QuietCluster(3);
     cluster.elect(1);
-    Ballot ballot = cluster.node(1).replica.leader();
+    Ballot ballot = cluster.node(1).core.leader();
 
     cluster.stop(1);
     cluster.ticks(10L * ELECTION_TICKS);
 
     assertThat(cluster.leaders()).hasSize(1);
-    assertThat(cluster.node(2).replica.leader()).isGreaterThan(ballot);
-    assertThat(cluster.node(3).replica.leader()).isEqualTo(cluster.node(2).replica.leader());
+    assertThat(cluster.node(2).core.leader()).isGreaterThan(ballot);
+    assertThat(cluster.node(3).core.leader()).isEqualTo(cluster.node(2).core.leader());
   }
 
   /** Rule E2: a candidate that was just promised a ballot gets time to lead. */
@@ -325,7 +325,7 @@ class ReplicaElectionTest {
     node.receive(2, new Heartbeat(LEADER, 7, 0, 0));
     node.receive(2, new Chosen(LEADER, 0));
 
-    assertThat(node.replica.leader()).isEqualTo(ballot(5, 3));
+    assertThat(node.core.leader()).isEqualTo(ballot(5, 3));
     assertThat(node.saidTo(2, HeartbeatAck.class)).containsExactly(new HeartbeatAck(LEADER, 7, 0));
   }
 

@@ -23,9 +23,9 @@ import java.util.Optional;
  * not know each other; this class passes data between them. Not thread-safe. After an exception the
  * state is undefined, and the replica must not be used again.
  */
-public final class Replica {
+public final class ProtocolCore {
 
-  private final ReplicaConfig config;
+  private final ProtocolConfig config;
   private final Clock clock = new Clock();
   private final Outbox outbox;
   private final CurrentEpoch epoch;
@@ -38,7 +38,7 @@ public final class Replica {
   private EpochRoles roles;
 
   /** Creates a replica with the state that was recovered from its node's log. */
-  public Replica(ReplicaConfig config, RecoveredState recovered) {
+  public ProtocolCore(ProtocolConfig config, RecoveredState recovered) {
     this.config = config;
     this.outbox = new Outbox(config.self());
     this.epoch = new CurrentEpoch(config, recovered.configuration());
@@ -61,29 +61,29 @@ public final class Replica {
   }
 
   private EpochRoles beginEpoch() {
-    ReplicaConfig now = config.withMembership(epoch.membership());
+    ProtocolConfig now = config.withMembership(epoch.membership());
     return EpochRoles.begin(now, outbox, clock, epoch, votingRight, clients.forwardedCommands());
   }
 
   /** Handles the events in order, and returns the effects of all of them together. */
   public Effects step(List<Event> events) {
     for (Event event : events) {
-      take(event);
+      handle(event);
       deliverLocal();
     }
-    settle();
+    finishStep();
     Effects effects = outbox.drain();
     invariants.check(this, effects);
     return effects;
   }
 
-  private void take(Event event) {
+  private void handle(Event event) {
     if (event instanceof Event.Received received) {
       receive(received.from(), received.message());
     } else if (event instanceof Event.Proposed proposed) {
       clients.onProposed(proposed);
-    } else if (event instanceof Event.Read asked) {
-      clients.onRead(asked, clock.tick());
+    } else if (event instanceof Event.ClientRead request) {
+      clients.onRead(request, clock.tick());
     } else if (event instanceof Event.Tick tick) {
       onTick(tick);
     } else if (event instanceof Event.TransferLeadership transferLeadership) {
@@ -92,23 +92,23 @@ public final class Replica {
       roles.elections().onLinksChanged(links);
     } else if (event instanceof Event.Admitted) {
       votingRight.grant();
-      succeed();
+      campaignIfSuccessor();
     } else if (event instanceof Event.StateHashed hashed) {
       roles.states().onHashed(hashed.state());
     } else if (event instanceof Event.SnapshotTaken taken) {
       retainedLog.onSnapshotTaken(taken);
     } else if (event instanceof Event.SnapshotDue due) {
       retainedLog.onSnapshotDue(due.newestSlot());
-    } else if (event instanceof Event.PartStored kept) {
-      retainedLog.onPartStored(kept);
+    } else if (event instanceof Event.PartStored stored) {
+      retainedLog.onPartStored(stored);
     } else if (event instanceof Event.VotesRead read) {
       acceptor.onVotesRead(read, learner.chosenThrough(), retainedLog.firstRetained());
-    } else if (event instanceof Event.AppliedUnseen applied) {
+    } else if (event instanceof Event.AppliedFromStorage applied) {
       clients.onApplied(applied.sequences());
     } else if (event instanceof Event.PeerIdentified peer) {
       epoch.onIdentified(peer.peer(), peer.incarnation());
-    } else if (event instanceof Event.MembershipRequested asked) {
-      requestMembers(asked.request());
+    } else if (event instanceof Event.MembershipRequested request) {
+      requestMembers(request.request());
     } else if (event instanceof Event.Closing) {
       clients.close();
     }
@@ -138,20 +138,20 @@ public final class Replica {
     leadership().ifPresent(it -> it.end(end.slot(), clock.tick()));
     roles.elections().stepDown("epoch ended");
     epoch.enter(end.sign(), end.slot() + 1);
-    learner.markAgain(); // before the promise: only the first record may survive a crash
+    learner.persistPrefix(); // before the promise: only the first record may survive a crash
     acceptor.enter(epoch.configuration().epoch());
     roles = beginEpoch();
     retainedLog.begin(epoch.membership(), roles.elections());
     outbox.notice(new Notice.EntersEpoch(epoch.configuration(), end.slot() + 1));
     epoch
         .takeEarly() // another node is already campaigning
-        .ifPresentOrElse(early -> receive(early.ballot().node(), early), this::succeed);
+        .ifPresentOrElse(early -> receive(early.ballot().node(), early), this::campaignIfSuccessor);
     return true;
   }
 
-  private void succeed() {
+  private void campaignIfSuccessor() {
     if (epoch.isSuccessor() && votingRight.mayCampaign(acceptor.promised())) {
-      roles.elections().succeed(acceptor.promised(), learner.chosenThrough());
+      roles.elections().campaignAsSuccessor(acceptor.promised(), learner.chosenThrough());
     }
   }
 
@@ -166,7 +166,7 @@ public final class Replica {
       epoch.onEarly(message, promised);
       retainedLog.onLaterEpoch(from);
     } else {
-      votingRight.heard(message).ifPresent(heard -> route(from, heard));
+      votingRight.filter(message).ifPresent(allowed -> route(from, allowed));
     }
   }
 
@@ -185,14 +185,14 @@ public final class Replica {
     } else if (message instanceof Refused refused) {
       clients.onRefused(refused);
       roles.elections().onRefused(refused);
-    } else if (message instanceof ReadIndexRequest ask) {
-      roles.proposer().onReadIndexRequest(from, ask, learner.chosenThrough(), clock.tick());
+    } else if (message instanceof ReadIndexRequest request) {
+      roles.proposer().onReadIndexRequest(from, request, learner.chosenThrough(), clock.tick());
     } else if (message instanceof Message.Client client) {
       clients.receive(from, client);
-    } else if (message instanceof MembershipRequest ask) {
-      roles.proposer().onMembershipRequest(from, ask, clock.tick());
+    } else if (message instanceof MembershipRequest request) {
+      roles.proposer().onMembershipRequest(from, request, clock.tick());
     } else if (message instanceof MembershipRefused refused) {
-      outbox.notice(new Notice.MembershipRefused(refused.request(), refused.reason()));
+      outbox.notice(new Notice.ChangeRefused(refused.request(), refused.reason()));
     } else if (!retainedLog.receive(from, message)) {
       roles.receive(from, message, acceptor, retainedLog);
     }
@@ -217,7 +217,7 @@ public final class Replica {
 
   private void onWatermark(NodeId from, Ballot ballot, long through) {
     learner.onWatermark(ballot, through, acceptor.votes());
-    acceptor.forgetThrough(learner.chosenThrough()); // a step's votes may exceed the budget
+    acceptor.removeThrough(learner.chosenThrough()); // a step's votes may exceed the budget
     roles.elections().chosenBarrier(ballot, through).ifPresent(it -> learner.onBarrier(ballot, it));
     retainedLog.onPrefix(from, through); // no effect if the leader is this node
   }
@@ -247,7 +247,7 @@ public final class Replica {
 
   // The end of a step
 
-  private void settle() {
+  private void finishStep() {
     roles.elections().campaignIfSupported(acceptor.promised(), learner.chosenThrough());
     deliverLocal();
     roles
@@ -260,17 +260,18 @@ public final class Replica {
       learner.ahead().forEach(roles.elections()::onChosenElsewhere); // P12: known before it led
     }
     clients.onChosen(learner.takeChosen());
-    acceptor.forgetThrough(learner.chosenThrough());
+    acceptor.removeThrough(learner.chosenThrough());
     serveClients();
-    retainedLog.pursue(!leader().equals(Ballot.NONE) || epoch.isLeft(learner.chosenThrough()));
+    retainedLog.requestMissing(
+        !leader().equals(Ballot.NONE) || epoch.isOutsideCluster(learner.chosenThrough()));
     leadership().ifPresent(it -> it.announce(learner.chosenThrough(), clock.tick()));
-    learner.mark(clock.tick());
+    learner.persistPrefixIfDue(clock.tick());
   }
 
   private void serveClients() {
     Ballot leader = leader();
     roles.proposer().lease(learner.chosenThrough(), clock.tick()).ifPresent(clients::release);
-    clients.askIndex(leader, clock.tick());
+    clients.requestReadIndex(leader, clock.tick());
     deliverLocal();
     Optional<Leadership> leadership = leadership();
     if (leadership.isPresent()) {

@@ -32,7 +32,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests rules L6 to L9 through the interface of the replica. */
-class ReplicaSnapshotTest {
+class ProtocolSnapshotTest {
 
   private static final Ballot LEADER = ballot(3, 2);
   private static final Bytes PART = Bytes.wrap(new byte[10]);
@@ -122,7 +122,7 @@ class ReplicaSnapshotTest {
     assertThat(node.readBacks)
         .containsExactly(
             new Effects.ReadBack(NODE_2, 3, 2, 5, 4), new Effects.ReadBack(NODE_2, 4, 5, 5, 4));
-    assertThat(node.replica.promised()).isEqualTo(LEADER);
+    assertThat(node.core.promised()).isEqualTo(LEADER);
   }
 
   // Rules L6 and L9: sending decrees and snapshots
@@ -174,13 +174,13 @@ class ReplicaSnapshotTest {
     node.receive(3, new Decrees(3, List.of(RED, RED, RED, RED, RED, RED, RED), 9));
 
     assertThat(node.said(SnapshotRequest.class)).isEmpty();
-    assertThat(node.replica.chosenThrough()).isEqualTo(9);
+    assertThat(node.core.chosenThrough()).isEqualTo(9);
   }
 
   @Test
   void reportsTheProgressOfATransfer() {
     Solo node = behind();
-    assertThat(node.replica.fetching()).isEqualTo(SnapshotId.NONE);
+    assertThat(node.core.fetching()).isEqualTo(SnapshotId.NONE);
     SnapshotId long7 = new SnapshotId(7, 30, 77);
 
     node.receive(2, lacking(1));
@@ -188,8 +188,8 @@ class ReplicaSnapshotTest {
     node.receive(2, new SnapshotPart(long7, 0, PART));
     node.step(new Event.PartStored(long7, 10, false));
 
-    assertThat(node.replica.fetching()).isEqualTo(long7);
-    assertThat(node.replica.fetchedBytes()).isEqualTo(10);
+    assertThat(node.core.fetching()).isEqualTo(long7);
+    assertThat(node.core.fetchedBytes()).isEqualTo(10);
     assertThat(node.saidTo(2, SnapshotRequest.class))
         .containsExactly(new SnapshotRequest(0, 0), new SnapshotRequest(7, 10));
   }
@@ -201,7 +201,7 @@ class ReplicaSnapshotTest {
     Solo node = behind();
     giveSeven(node);
     assertThat(node.tasks).containsExactly(new StorageTask.StorePart(SEVEN, 0, PART));
-    assertThat(node.replica.chosenThrough()).isZero();
+    assertThat(node.core.chosenThrough()).isZero();
 
     Effects effects = node.step(new Event.PartStored(SEVEN, 10, false));
 
@@ -209,14 +209,14 @@ class ReplicaSnapshotTest {
         .containsExactly(
             new Installed(7),
             new Compacted(7),
-            new Promised(node.replica.promised()),
+            new Promised(node.core.promised()),
             new ChosenThrough(7));
     assertThat(effects.storageTasks())
         .containsExactly(new StorageTask.Install(SEVEN), new StorageTask.Compact(7));
     assertThat(effects.chosen()).isEmpty();
     assertThat(effects.notices())
         .containsExactly(new Notice.Installs(SEVEN, 0), new Notice.Compacts(7));
-    assertThat(node.replica.chosenThrough()).isEqualTo(7);
+    assertThat(node.core.chosenThrough()).isEqualTo(7);
   }
 
   @Test
@@ -231,7 +231,7 @@ class ReplicaSnapshotTest {
     node.receive(2, new Decrees(8, List.of(RED, BLUE), 9));
 
     assertThat(node.chosen)
-        .containsExactly(new Effects.Chosen(8, RED), new Effects.Chosen(9, BLUE));
+        .containsExactly(new Effects.ChosenDecree(8, RED), new Effects.ChosenDecree(9, BLUE));
   }
 
   @Test
@@ -244,11 +244,11 @@ class ReplicaSnapshotTest {
 
     node.step(new Event.PartStored(SEVEN, 10, false));
 
-    assertThat(node.replica.votes().held())
+    assertThat(node.core.votes().inMemory())
         .containsExactly(Map.entry(11L, vote(LEADER, RED))); // slot 8 has joined the prefix
     node.sync();
     node.restart(7);
-    assertThat(node.replica.votes().held()).containsKey(11L).doesNotContainKeys(6L, 7L);
+    assertThat(node.core.votes().inMemory()).containsKey(11L).doesNotContainKeys(6L, 7L);
   }
 
   /** The node has voted in slot 8, in the ballot of the leader that announces it as chosen. */
@@ -261,8 +261,8 @@ class ReplicaSnapshotTest {
 
     Effects effects = node.step(new Event.PartStored(SEVEN, 10, false));
 
-    assertThat(effects.chosen()).containsExactly(new Effects.Chosen(8, BLUE));
-    assertThat(node.replica.chosenThrough()).isEqualTo(8);
+    assertThat(effects.chosen()).containsExactly(new Effects.ChosenDecree(8, BLUE));
+    assertThat(node.core.chosenThrough()).isEqualTo(8);
   }
 
   @Test
@@ -276,7 +276,7 @@ class ReplicaSnapshotTest {
             new Event.PartStored(SEVEN, 10, false));
 
     assertThat(effects.chosen()).isEmpty();
-    assertThat(node.replica.chosenThrough()).isEqualTo(7);
+    assertThat(node.core.chosenThrough()).isEqualTo(7);
   }
 
   @Test
@@ -289,7 +289,7 @@ class ReplicaSnapshotTest {
 
     assertThat(effects.records()).isEmpty();
     assertThat(effects.storageTasks()).isEmpty();
-    assertThat(node.replica.chosenThrough()).isEqualTo(7);
+    assertThat(node.core.chosenThrough()).isEqualTo(7);
     assertThat(node.noticed(Notice.Installs.class)).isEmpty();
   }
 
@@ -306,11 +306,11 @@ class ReplicaSnapshotTest {
     node.receive(3, lacking(2));
     node.receive(2, lacking(2));
     node.receive(3, new SnapshotPart(SEVEN, 0, PART));
-    assertThat(node.replica.role()).isEqualTo(Role.LEADER);
+    assertThat(node.core.role()).isEqualTo(Role.LEADER);
 
     node.step(new Event.PartStored(SEVEN, 10, false));
 
-    assertThat(node.replica.role()).isEqualTo(Role.FOLLOWER);
+    assertThat(node.core.role()).isEqualTo(Role.FOLLOWER);
     assertThat(node.noticed(Notice.StepsDown.class)).hasSize(1);
   }
 
@@ -324,7 +324,7 @@ class ReplicaSnapshotTest {
   @Test
   void ignoresItsLogInSlotsThatOnlyItsSnapshotKnowsToBeChosen() {
     Solo node = Solo.restored(1, 5, voted(3, ballot(1, 3), BLUE), new ChosenThrough(2));
-    assertThat(node.replica.chosenThrough()).isEqualTo(5);
+    assertThat(node.core.chosenThrough()).isEqualTo(5);
 
     node.receive(3, new Fetch(3, 5));
 
@@ -342,7 +342,7 @@ class ReplicaSnapshotTest {
 
     node.restart(0); // its snapshot is damaged now
 
-    assertThat(node.replica.chosenThrough()).isEqualTo(2);
+    assertThat(node.core.chosenThrough()).isEqualTo(2);
   }
 
   @Test

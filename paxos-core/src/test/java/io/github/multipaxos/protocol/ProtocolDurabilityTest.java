@@ -25,7 +25,7 @@ import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
 /** Tests rules D1 and P1: a node confirms only records that are durable. */
-class ReplicaDurabilityTest {
+class ProtocolDurabilityTest {
 
   private final Solo node = new Solo(1, 3);
 
@@ -58,10 +58,10 @@ class ReplicaDurabilityTest {
     node.receive(2, new PreVoteResponse(preVote.ballot(), preVote.attempt(), true, Ballot.NONE));
 
     node.receive(2, Solo.promise(preVote.ballot(), 0, new TreeMap<>()));
-    assertThat(node.replica.role()).isEqualTo(Role.CANDIDATE);
+    assertThat(node.core.role()).isEqualTo(Role.CANDIDATE);
     node.sync();
 
-    assertThat(node.replica.role()).isEqualTo(Role.LEADER);
+    assertThat(node.core.role()).isEqualTo(Role.LEADER);
   }
 
   @Test
@@ -73,10 +73,10 @@ class ReplicaDurabilityTest {
 
     node.receive(2, new Accepted(ballot, 1));
     node.receive(2, new Accepted(ballot, 2));
-    assertThat(node.chosen).extracting(Effects.Chosen::slot).containsExactly(1L);
+    assertThat(node.chosen).extracting(Effects.ChosenDecree::slot).containsExactly(1L);
     node.sync();
 
-    assertThat(node.chosen).extracting(Effects.Chosen::slot).containsExactly(1L, 2L);
+    assertThat(node.chosen).extracting(Effects.ChosenDecree::slot).containsExactly(1L, 2L);
   }
 
   @Test
@@ -125,7 +125,7 @@ class ReplicaDurabilityTest {
 
     node.crash();
 
-    assertThat(node.replica.promised()).isEqualTo(Ballot.NONE);
+    assertThat(node.core.promised()).isEqualTo(Ballot.NONE);
   }
 
   @Test

@@ -11,7 +11,7 @@ package io.github.multipaxos.protocol;
  * @param backlogBytes how many bytes of forwarded commands may wait for a slot at the leader
  * @param transferBytesPerTick about how many bytes of snapshots are fetched per tick
  */
-public record ReplicaLimits(
+public record ProtocolLimits(
     int windowSlots,
     long windowBytes,
     int batchBytes,
@@ -22,15 +22,15 @@ public record ReplicaLimits(
    * The cap on a promise page: the size of the largest command that any configuration allows, in
    * bytes.
    */
-  private static final long MOST_PAGE_BYTES = 8L << 20;
+  private static final long MAX_PAGE_BYTES = 8L << 20;
 
   /** Checks that all values are valid. */
-  public ReplicaLimits {
-    ReplicaConfig.require(windowSlots >= 1, "windowSlots must be at least 1, was " + windowSlots);
-    ReplicaConfig.require(windowBytes >= 1, "windowBytes must be positive, was " + windowBytes);
-    ReplicaConfig.require(batchBytes >= 1, "batchBytes must be positive, was " + batchBytes);
-    ReplicaConfig.require(backlogBytes >= 1, "backlogBytes must be positive, was " + backlogBytes);
-    ReplicaConfig.require(
+  public ProtocolLimits {
+    ProtocolConfig.require(windowSlots >= 1, "windowSlots must be at least 1, was " + windowSlots);
+    ProtocolConfig.require(windowBytes >= 1, "windowBytes must be positive, was " + windowBytes);
+    ProtocolConfig.require(batchBytes >= 1, "batchBytes must be positive, was " + batchBytes);
+    ProtocolConfig.require(backlogBytes >= 1, "backlogBytes must be positive, was " + backlogBytes);
+    ProtocolConfig.require(
         transferBytesPerTick >= 1,
         "transferBytesPerTick must be positive, was " + transferBytesPerTick);
   }
@@ -41,14 +41,14 @@ public record ReplicaLimits(
    * transport.
    */
   long pageBytes() {
-    return Math.min(4L * batchBytes, MOST_PAGE_BYTES);
+    return Math.min(4L * batchBytes, MAX_PAGE_BYTES);
   }
 
   /**
    * Returns how many slots a member may lag and still count as up to date: four windows. Under full
    * load, a healthy follower's answer to a heartbeat lags the leader by a few windows.
    */
-  long mostSlotsBehind() {
+  long maxSlotsBehind() {
     return 4L * windowSlots;
   }
 }

@@ -16,29 +16,29 @@ import io.github.multipaxos.model.NodeId;
  * @param seed the seed for random election timeouts; differs between nodes
  * @param upgrades the versions that the node supports, and when it upgrades the cluster
  */
-public record ReplicaConfig(
+public record ProtocolConfig(
     NodeId self,
     long boot,
     Membership membership,
-    ReplicaTiming timing,
-    ReplicaLimits limits,
+    ProtocolTiming timing,
+    ProtocolLimits limits,
     long seed,
     UpgradeTerms upgrades) {
 
   /** Creates the configuration of a node that supports only the first versions. */
-  public ReplicaConfig(
+  public ProtocolConfig(
       NodeId self,
       long boot,
       Membership membership,
-      ReplicaTiming timing,
-      ReplicaLimits limits,
+      ProtocolTiming timing,
+      ProtocolLimits limits,
       long seed) {
     this(self, boot, membership, timing, limits, seed, UpgradeTerms.NONE);
   }
 
   /** Returns a copy with the given members. */
-  ReplicaConfig withMembership(Membership members) {
-    return new ReplicaConfig(self, boot, members, timing, limits, seed, upgrades);
+  ProtocolConfig withMembership(Membership members) {
+    return new ProtocolConfig(self, boot, members, timing, limits, seed, upgrades);
   }
 
   static void require(boolean holds, String message) {

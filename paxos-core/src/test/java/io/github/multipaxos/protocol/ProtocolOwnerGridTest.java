@@ -35,7 +35,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Tests every message from the owner of a lower, the same or a higher ballot in every situation of
  * a node. Rules A1, A2, A5, E1, E2, E5 and P10 determine its answer and whether it continues.
  */
-class ReplicaOwnerGridTest {
+class ProtocolOwnerGridTest {
 
   static Stream<Arguments> grid() {
     List<Arguments> grid = new ArrayList<>();
@@ -73,14 +73,14 @@ class ReplicaOwnerGridTest {
   }
 
   private static void isAsBefore(Solo node, Situation situation) {
-    assertThat(node.replica.role()).isEqualTo(situation.role());
-    assertThat(node.replica.leader()).isEqualTo(situation.leader());
-    assertThat(node.replica.promised()).isEqualTo(situation.promised());
+    assertThat(node.core.role()).isEqualTo(situation.role());
+    assertThat(node.core.leader()).isEqualTo(situation.leader());
+    assertThat(node.core.promised()).isEqualTo(situation.promised());
   }
 
   private static void follows(Solo node, Ballot ballot) {
-    assertThat(node.replica.role()).isEqualTo(Role.FOLLOWER);
-    assertThat(node.replica.leader()).isEqualTo(ballot);
+    assertThat(node.core.role()).isEqualTo(Role.FOLLOWER);
+    assertThat(node.core.leader()).isEqualTo(ballot);
   }
 
   @ParameterizedTest
@@ -100,15 +100,15 @@ class ReplicaOwnerGridTest {
     }
     vowsToOwner(node, ballot, new Promise(ballot, 9, Long.MAX_VALUE, 0, 1, new TreeMap<>()));
     assertThat(node.sent).isEmpty();
-    assertThat(node.replica.promised()).isEqualTo(ballot);
+    assertThat(node.core.promised()).isEqualTo(ballot);
     boolean isHigher = isHigher(situation, ballot);
     assertThat(records)
         .isEqualTo(isHigher ? List.of(new LogRecord.Promised(ballot)) : List.<LogRecord>of());
     if (situation == Situation.PREPARING || situation == Situation.LEADING) {
-      assertThat(node.replica.role()).isEqualTo(Role.FOLLOWER);
+      assertThat(node.core.role()).isEqualTo(Role.FOLLOWER);
       assertThat(node.noticed(Notice.StepsDown.class)).hasSize(1);
     }
-    assertThat(node.replica.leader())
+    assertThat(node.core.leader())
         .isEqualTo(
             isHigher
                 ? Ballot.NONE
@@ -132,7 +132,7 @@ class ReplicaOwnerGridTest {
     }
     vowsToOwner(node, ballot, new Accepted(ballot, 9));
     assertThat(effects.records()).containsExactly(new LogRecord.Voted(9, vote(ballot, RED)));
-    assertThat(node.replica.promised()).isEqualTo(ballot);
+    assertThat(node.core.promised()).isEqualTo(ballot);
     follows(node, ballot);
   }
 
@@ -151,7 +151,7 @@ class ReplicaOwnerGridTest {
       return;
     }
     saysToOwner(node, ballot, new HeartbeatAck(ballot, 3, 0));
-    assertThat(node.replica.promised()).isEqualTo(situation.promised()); // not requested
+    assertThat(node.core.promised()).isEqualTo(situation.promised()); // not requested
     follows(node, ballot);
   }
 
@@ -169,7 +169,7 @@ class ReplicaOwnerGridTest {
       isAsBefore(node, situation);
       return;
     }
-    assertThat(node.replica.promised()).isEqualTo(situation.promised());
+    assertThat(node.core.promised()).isEqualTo(situation.promised());
     follows(node, ballot);
   }
 
@@ -200,8 +200,8 @@ class ReplicaOwnerGridTest {
     node.sync();
 
     if (situation == Situation.FOLLOWING && ballot.equals(Situation.BEFORE)) {
-      assertThat(node.replica.role()).isEqualTo(Role.CANDIDATE);
-      assertThat(node.replica.promised()).isEqualTo(Situation.MINE);
+      assertThat(node.core.role()).isEqualTo(Role.CANDIDATE);
+      assertThat(node.core.promised()).isEqualTo(Situation.MINE);
       assertThat(node.vowedTo(3, Prepare.class))
           .containsExactly(new Prepare(Situation.MINE, 1, ballot));
     } else {

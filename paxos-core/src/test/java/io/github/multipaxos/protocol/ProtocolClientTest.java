@@ -31,7 +31,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-class ReplicaClientTest {
+class ProtocolClientTest {
 
   private static final Ballot LEADER = ballot(3, 2);
 
@@ -322,7 +322,7 @@ class ReplicaClientTest {
     node.receive(2, new Refused(LEADER, List.of(command(1, 1).id()), Refused.Cause.NOT_LEADING));
     follow(LEADER, 2, 0); // a heartbeat that was sent earlier
 
-    assertThat(node.replica.leader()).isEqualTo(Ballot.NONE);
+    assertThat(node.core.leader()).isEqualTo(Ballot.NONE);
     assertThat(node.noticed(Notice.LosesLeader.class))
         .containsExactly(new Notice.LosesLeader(LEADER));
     assertThat(node.saidTo(2, Forward.class)).hasSize(1);
@@ -338,7 +338,7 @@ class ReplicaClientTest {
 
     node.receive(2, new Refused(LEADER, List.of(command(1, 1).id()), Refused.Cause.OVERLOADED));
 
-    assertThat(node.replica.leader()).isEqualTo(LEADER);
+    assertThat(node.core.leader()).isEqualTo(LEADER);
   }
 
   @Test
@@ -349,7 +349,7 @@ class ReplicaClientTest {
 
     node.receive(2, new Refused(LEADER, List.of(command(1, 1).id()), Refused.Cause.NOT_LEADING));
 
-    assertThat(node.replica.leader()).isEqualTo(ballot(4, 3));
+    assertThat(node.core.leader()).isEqualTo(ballot(4, 3));
   }
 
   /** Rule C4: the barrier of the previous leader is not that of the current one. */

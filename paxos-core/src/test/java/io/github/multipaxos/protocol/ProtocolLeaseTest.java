@@ -24,7 +24,7 @@ import io.github.multipaxos.model.StateHash;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-class ReplicaLeaseTest {
+class ProtocolLeaseTest {
 
   /** Held for 8 ticks, guarded for 11. */
   static final LeaseTerms TERMS = LeaseTerms.of(200, 0.1, 20_000_000);
@@ -34,14 +34,14 @@ class ReplicaLeaseTest {
 
   private final Solo node = new Solo(config(1, 3, 1), List.of());
 
-  static ReplicaConfig config(int self, int size, long boot) {
+  static ProtocolConfig config(int self, int size, long boot) {
     return config(self, size, boot, self);
   }
 
-  static ReplicaConfig config(int self, int size, long boot, long seed) {
-    ReplicaTiming timing =
-        new ReplicaTiming(HEARTBEAT_TICKS, ELECTION_TICKS, RETRANSMIT_TICKS, TERMS);
-    return new ReplicaConfig(NodeId.of(self), boot, members(size), timing, LIMITS, seed);
+  static ProtocolConfig config(int self, int size, long boot, long seed) {
+    ProtocolTiming timing =
+        new ProtocolTiming(HEARTBEAT_TICKS, ELECTION_TICKS, RETRANSMIT_TICKS, TERMS);
+    return new ProtocolConfig(NodeId.of(self), boot, members(size), timing, LIMITS, seed);
   }
 
   private long lastRound() {
@@ -54,7 +54,7 @@ class ReplicaLeaseTest {
   }
 
   private void readLeased(long read) {
-    node.step(new Event.LeasedReadAsked(read, Long.MAX_VALUE));
+    node.step(new Event.LeasedReadRequested(read, Long.MAX_VALUE));
   }
 
   private List<Long> leasedReads(Effects effects) {
@@ -76,7 +76,7 @@ class ReplicaLeaseTest {
     node.receive(2, ack(ballot, lastRound()));
     node.forget();
 
-    Effects effects = node.step(new Event.LeasedReadAsked(1, Long.MAX_VALUE));
+    Effects effects = node.step(new Event.LeasedReadRequested(1, Long.MAX_VALUE));
 
     assertThat(effects.messages()).isEmpty();
     assertThat(effects.leasedReads()).containsExactly(new Effects.LeasedRead(1, sent + HOLD));
@@ -94,13 +94,13 @@ class ReplicaLeaseTest {
     long round = lastRound();
     node.ticks(HOLD - 1);
     node.receive(2, ack(ballot, round));
-    assertThat(node.replica.leaseEndTick()).isEqualTo(sent + HOLD);
+    assertThat(node.core.leaseEndTick()).isEqualTo(sent + HOLD);
 
-    Effects last = node.step(new Event.LeasedReadAsked(1, Long.MAX_VALUE));
+    Effects last = node.step(new Event.LeasedReadRequested(1, Long.MAX_VALUE));
     Effects over =
         node.step(
             new Event.Tick(sent + HOLD, sent + HOLD, 0),
-            new Event.LeasedReadAsked(2, Long.MAX_VALUE));
+            new Event.LeasedReadRequested(2, Long.MAX_VALUE));
 
     assertThat(leasedReads(last)).containsExactly(1L);
     assertThat(leasedReads(over)).isEmpty();
@@ -114,15 +114,15 @@ class ReplicaLeaseTest {
         2, new HeartbeatAck(ballot, lastRound(), 1, TERMS.millis() - 1, StateHash.NONE, 0));
     node.receive(3, new HeartbeatAck(ballot, lastRound(), 1));
 
-    assertThat(node.replica.leaseEndTick()).isZero();
+    assertThat(node.core.leaseEndTick()).isZero();
   }
 
   @Test
   void ignoresAnswersFromAnotherBallot() {
     Ballot ballot = leadAndSendARound();
-    node.receive(2, ack(ballot(ballot.round() - 1, 1), lastRound()));
+    node.receive(2, ack(ballot(ballot.counter() - 1, 1), lastRound()));
 
-    assertThat(node.replica.leaseEndTick()).isZero();
+    assertThat(node.core.leaseEndTick()).isZero();
   }
 
   @Test
@@ -133,10 +133,10 @@ class ReplicaLeaseTest {
     long round = five.saidTo(2, Heartbeat.class).get(0).round();
 
     five.receive(2, ack(ballot, round));
-    assertThat(five.replica.leaseEndTick()).isZero();
+    assertThat(five.core.leaseEndTick()).isZero();
     five.receive(3, ack(ballot, round));
 
-    assertThat(five.replica.leaseEndTick()).isEqualTo(five.tick + HOLD);
+    assertThat(five.core.leaseEndTick()).isEqualTo(five.tick + HOLD);
   }
 
   /** Rule R1. Its prefix may lack decrees that clients of an earlier leader have seen. */
@@ -144,9 +144,9 @@ class ReplicaLeaseTest {
   void readsNothingUnderALeaseBeforeItsBarrierIsChosen() {
     Ballot ballot = node.lead(2);
     node.receive(2, ack(ballot, lastRound()));
-    assertThat(node.replica.leaseEndTick()).isPositive();
+    assertThat(node.core.leaseEndTick()).isPositive();
 
-    Effects early = node.step(new Event.LeasedReadAsked(1, Long.MAX_VALUE));
+    Effects early = node.step(new Event.LeasedReadRequested(1, Long.MAX_VALUE));
     assertThat(leasedReads(early)).isEmpty();
     node.receive(2, new Accepted(ballot, 1));
     node.receive(2, ack(ballot, lastRound()));
@@ -189,7 +189,8 @@ class ReplicaLeaseTest {
     node.receive(2, new Heartbeat(LEADER, 1, 0, 0));
 
     node.step(
-        new Event.LeasedReadAsked(1, Long.MAX_VALUE), new Event.LeasedReadAsked(2, Long.MAX_VALUE));
+        new Event.LeasedReadRequested(1, Long.MAX_VALUE),
+        new Event.LeasedReadRequested(2, Long.MAX_VALUE));
     node.receive(2, new ReadIndexResponse(1, 1, 0, true));
 
     assertThat(node.saidTo(2, ReadIndexRequest.class)).hasSize(1);
@@ -204,7 +205,7 @@ class ReplicaLeaseTest {
     off.receive(2, ack(ballot, off.saidTo(2, Heartbeat.class).get(0).round()));
     off.forget();
 
-    Effects effects = off.step(new Event.LeasedReadAsked(1, Long.MAX_VALUE));
+    Effects effects = off.step(new Event.LeasedReadRequested(1, Long.MAX_VALUE));
 
     assertThat(effects.leasedReads()).isEmpty();
     assertThat(off.saidTo(2, Heartbeat.class)).hasSize(1);
@@ -218,15 +219,15 @@ class ReplicaLeaseTest {
     Ballot ballot = leadAndSendARound();
     long before = lastRound();
     node.receive(2, ack(ballot, before));
-    assertThat(node.replica.leaseEndTick()).isPositive();
+    assertThat(node.core.leaseEndTick()).isPositive();
 
     node.jump(4);
-    assertThat(node.replica.leaseEndTick()).isZero();
+    assertThat(node.core.leaseEndTick()).isZero();
     node.receive(3, ack(ballot, before));
-    assertThat(node.replica.leaseEndTick()).isZero();
+    assertThat(node.core.leaseEndTick()).isZero();
     node.receive(3, ack(ballot, lastRound()));
 
-    assertThat(node.replica.leaseEndTick()).isEqualTo(node.tick + HOLD);
+    assertThat(node.core.leaseEndTick()).isEqualTo(node.tick + HOLD);
   }
 
   @Test
@@ -236,7 +237,7 @@ class ReplicaLeaseTest {
 
     node.receive(3, new Nack(ballot, ballot(9, 3)));
 
-    assertThat(node.replica.leaseEndTick()).isZero();
+    assertThat(node.core.leaseEndTick()).isZero();
   }
 
   /** Rule R7. */
@@ -244,18 +245,18 @@ class ReplicaLeaseTest {
   void givesUpItsLeasePermanentlyBeforeALeadershipTransfer() {
     Ballot ballot = leadAndSendARound();
     node.receive(2, ack(ballot, lastRound()));
-    assertThat(node.replica.leaseEndTick()).isPositive();
+    assertThat(node.core.leaseEndTick()).isPositive();
 
     node.step(new Event.TransferLeadership(NODE_2, NOBODY_ABSENT));
     assertThat(node.saidTo(2, TimeoutNow.class)).containsExactly(new TimeoutNow(ballot));
-    assertThat(node.replica.leaseEndTick()).isZero();
+    assertThat(node.core.leaseEndTick()).isZero();
     for (int i = 0; i < 3 * ELECTION_TICKS; i++) {
       node.ticks(1);
       node.receive(3, ack(ballot, lastRound()));
     }
 
     assertThat(node.noticed(Notice.KeepsLeading.class)).hasSize(1);
-    assertThat(node.replica.leaseEndTick()).isZero();
+    assertThat(node.core.leaseEndTick()).isZero();
   }
 
   // Stale reads
@@ -269,10 +270,10 @@ class ReplicaLeaseTest {
     node.receive(2, new ReadIndexResponse(1, 1, 0));
     node.forget();
 
-    node.step(new Event.StaleReadAsked(2, Long.MAX_VALUE, 3));
+    node.step(new Event.StaleReadRequested(2, Long.MAX_VALUE, 3));
     assertThat(node.reads).containsExactly(2L);
     assertThat(node.said(ReadIndexRequest.class)).isEmpty();
-    node.step(new Event.StaleReadAsked(3, Long.MAX_VALUE, 2));
+    node.step(new Event.StaleReadRequested(3, Long.MAX_VALUE, 2));
 
     assertThat(node.reads).containsExactly(2L);
     assertThat(node.said(ReadIndexRequest.class)).containsExactly(new ReadIndexRequest(1, 2));
@@ -285,7 +286,7 @@ class ReplicaLeaseTest {
     node.read(1);
     node.receive(2, new ReadIndexResponse(1, 1, 4));
 
-    node.step(new Event.StaleReadAsked(2, Long.MAX_VALUE, 100));
+    node.step(new Event.StaleReadRequested(2, Long.MAX_VALUE, 100));
 
     assertThat(node.reads).isEmpty();
   }
@@ -300,7 +301,7 @@ class ReplicaLeaseTest {
     readLeased(1);
     node.receive(2, new ReadIndexResponse(1, 1, 0, true));
 
-    node.step(new Event.StaleReadAsked(2, Long.MAX_VALUE, 100));
+    node.step(new Event.StaleReadRequested(2, Long.MAX_VALUE, 100));
 
     assertThat(node.reads).containsExactly(1L);
   }

@@ -36,7 +36,7 @@ import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
 /** Tests rule L11: a node that has lost records continues to serve while it learns them again. */
-class ReplicaHealingTest {
+class ProtocolHealingTest {
 
   private static final Ballot LEADER = ballot(3, 2);
   private static final LogRecord LOST = new Lost("segment at offset 512");
@@ -60,7 +60,7 @@ class ReplicaHealingTest {
 
   @Test
   void fetchesTheGapsAndTakesTheRestFromItsLog() {
-    assertThat(node.replica.chosenThrough()).isEqualTo(1);
+    assertThat(node.core.chosenThrough()).isEqualTo(1);
     node.receive(2, new Heartbeat(LEADER, 1, 1, 6));
     node.ticks(2);
     assertThat(node.saidTo(2, Fetch.class)).containsExactly(new Fetch(2, 3));
@@ -69,15 +69,15 @@ class ReplicaHealingTest {
     Effects second = node.receive(2, new Decrees(5, List.of(BLUE), 6));
 
     assertThat(first.chosen())
-        .containsExactly(new Effects.Chosen(2, RED), new Effects.Chosen(3, BLUE));
+        .containsExactly(new Effects.ChosenDecree(2, RED), new Effects.ChosenDecree(3, BLUE));
     assertThat(first.storageTasks()).containsExactly(new StorageTask.Resume(4, 4));
     assertThat(first.records()).contains(new Learnt(2, RED), new Learnt(3, BLUE));
     assertThat(node.saidTo(2, Fetch.class)).endsWith(new Fetch(5, 5));
-    assertThat(second.chosen()).containsExactly(new Effects.Chosen(5, BLUE));
+    assertThat(second.chosen()).containsExactly(new Effects.ChosenDecree(5, BLUE));
     assertThat(second.storageTasks()).containsExactly(new StorageTask.Resume(6, 6));
     assertThat(node.noticed(Notice.Resumes.class))
         .containsExactly(new Notice.Resumes(4, 4), new Notice.Resumes(6, 6));
-    assertThat(node.replica.chosenThrough()).isEqualTo(6);
+    assertThat(node.core.chosenThrough()).isEqualTo(6);
   }
 
   @Test
@@ -87,12 +87,12 @@ class ReplicaHealingTest {
     node.sync();
 
     node.crash();
-    assertThat(node.replica.chosenThrough()).isEqualTo(4);
+    assertThat(node.core.chosenThrough()).isEqualTo(4);
     node.receive(2, new Decrees(5, List.of(BLUE), 6));
     node.sync();
     node.crash();
 
-    assertThat(node.replica.chosenThrough()).isEqualTo(6);
+    assertThat(node.core.chosenThrough()).isEqualTo(6);
   }
 
   /** The state machine resumes from the log only when the whole gap is filled. */
@@ -103,7 +103,7 @@ class ReplicaHealingTest {
     Effects effects = node.receive(2, new Decrees(2, List.of(RED), 6));
 
     assertThat(effects.storageTasks()).isEmpty();
-    assertThat(node.replica.chosenThrough()).isEqualTo(2);
+    assertThat(node.core.chosenThrough()).isEqualTo(2);
   }
 
   @Test
@@ -131,7 +131,7 @@ class ReplicaHealingTest {
 
     assertThat(node.vowedTo(2, Accepted.class)).containsExactly(new Accepted(LEADER, 3));
     assertThat(node.durable).isEqualTo(damaged());
-    assertThat(node.replica.chosenThrough()).isEqualTo(1);
+    assertThat(node.core.chosenThrough()).isEqualTo(1);
   }
 
   /**
@@ -149,11 +149,11 @@ class ReplicaHealingTest {
     node.sync();
 
     assertThat(node.vowedTo(2, Accepted.class)).hasSize(2);
-    assertThat(node.replica.chosenThrough()).isEqualTo(2);
+    assertThat(node.core.chosenThrough()).isEqualTo(2);
     node.ticks(ELECTION_TICKS - 1); // and its prefix is recorded
     node.sync();
     node.crash();
-    assertThat(node.replica.chosenThrough()).isEqualTo(2);
+    assertThat(node.core.chosenThrough()).isEqualTo(2);
   }
 
   @Test
@@ -165,7 +165,7 @@ class ReplicaHealingTest {
     node.sync();
 
     assertThat(node.vowed).isEmpty();
-    assertThat(node.replica.promised()).isEqualTo(ballot(9, 3));
+    assertThat(node.core.promised()).isEqualTo(ballot(9, 3));
   }
 
   /**
@@ -178,7 +178,7 @@ class ReplicaHealingTest {
     RecoveredState first = recovered(voted(1, LEADER, RED), new ChosenThrough(1));
     first.restored(5);
     Solo node = new Solo(config(1, 3), List.of(voted(1, LEADER, RED), new ChosenThrough(1)));
-    node.replica = new Replica(node.config, first);
+    node.core = new ProtocolCore(node.config, first);
 
     node.receive(3, new Fetch(2, 3)); // the log may contain only votes there
     node.receive(2, new Accept(LEADER, 6, RED, 0));
@@ -207,7 +207,7 @@ class ReplicaHealingTest {
     candidate.receive(2, Solo.promise(ballot, 1, new TreeMap<>()));
     candidate.receive(3, Solo.promise(ballot, 1, new TreeMap<>()));
 
-    assertThat(candidate.replica.role()).isEqualTo(Role.CANDIDATE);
+    assertThat(candidate.core.role()).isEqualTo(Role.CANDIDATE);
     assertThat(candidate.said(Accept.class)).isEmpty();
   }
 

@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-class ReplicaLimitsTest {
+class ProtocolLimitsTest {
 
   @ParameterizedTest
   @CsvSource({
@@ -25,10 +25,10 @@ class ReplicaLimitsTest {
       long backlogBytes,
       long transferBytes,
       String setting) {
-    assertThat(new ReplicaLimits(1, 1, 1, 1, 1).windowSlots()).isEqualTo(1);
+    assertThat(new ProtocolLimits(1, 1, 1, 1, 1).windowSlots()).isEqualTo(1);
     assertThatThrownBy(
             () ->
-                new ReplicaLimits(
+                new ProtocolLimits(
                     windowSlots, windowBytes, batchBytes, backlogBytes, transferBytes))
         .isInstanceOf(IllegalArgumentException.class)
         .hasMessageContaining(setting);
@@ -39,6 +39,6 @@ class ReplicaLimitsTest {
   void letNoPageOfAPromiseBeLargerThanTheLargestCommand() {
     int most = PaxosConfig.COMMAND_BYTES_LIMIT;
 
-    assertThat(new ReplicaLimits(1, most, most, 1, 1).pageBytes()).isEqualTo(most);
+    assertThat(new ProtocolLimits(1, most, most, 1, 1).pageBytes()).isEqualTo(most);
   }
 }

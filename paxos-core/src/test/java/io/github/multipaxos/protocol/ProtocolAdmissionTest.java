@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Test;
  * Tests rule N4: a replica with a new data directory, before and after its peers have confirmed the
  * directory.
  */
-class ReplicaAdmissionTest {
+class ProtocolAdmissionTest {
 
   private static final Ballot LEADER = new Ballot(1, NodeId.of(2));
 
@@ -36,7 +36,7 @@ class ReplicaAdmissionTest {
   void beginAsNew() {
     RecoveredState nothing = new RecoveredState();
     nothing.awaitAdmission();
-    solo.replica = new Replica(solo.config, nothing);
+    solo.core = new ProtocolCore(solo.config, nothing);
   }
 
   private void askForEveryKindOfWord() {
@@ -67,12 +67,12 @@ class ReplicaAdmissionTest {
   void followsTheLeaderAndLearnsWhatIsChosen() {
     solo.receive(2, new Heartbeat(LEADER, 1, 1, 2));
     solo.ticks(5);
-    assertThat(solo.replica.leader()).isEqualTo(LEADER);
+    assertThat(solo.core.leader()).isEqualTo(LEADER);
     assertThat(solo.said(Fetch.class)).isNotEmpty();
 
     solo.receive(2, new Decrees(1, List.of(Noop.INSTANCE, Noop.INSTANCE), 2));
 
-    assertThat(solo.replica.chosenThrough()).isEqualTo(2);
+    assertThat(solo.core.chosenThrough()).isEqualTo(2);
     assertThat(solo.chosen).hasSize(2);
   }
 
@@ -80,9 +80,9 @@ class ReplicaAdmissionTest {
   void learnsOnlyTheLeaderFromAnAccept() {
     solo.receive(2, new Accept(LEADER, 7, Noop.INSTANCE, 0));
 
-    assertThat(solo.replica.leader()).isEqualTo(LEADER);
-    assertThat(solo.replica.votes().held()).isEmpty();
-    assertThat(solo.replica.promised()).isEqualTo(Ballot.NONE);
+    assertThat(solo.core.leader()).isEqualTo(LEADER);
+    assertThat(solo.core.votes().inMemory()).isEmpty();
+    assertThat(solo.core.promised()).isEqualTo(Ballot.NONE);
   }
 
   @Test

@@ -10,17 +10,17 @@ package io.github.multipaxos.protocol;
  * @param retransmitTicks the timeout after which an unanswered message is retransmitted
  * @param lease the duration of leases, or {@link LeaseTerms#OFF}
  */
-public record ReplicaTiming(
+public record ProtocolTiming(
     int heartbeatTicks, int electionTicks, int retransmitTicks, LeaseTerms lease) {
 
   /** Checks that all values are valid. */
-  public ReplicaTiming {
-    ReplicaConfig.require(
+  public ProtocolTiming {
+    ProtocolConfig.require(
         heartbeatTicks >= 1, "heartbeatTicks must be at least 1, was " + heartbeatTicks);
-    ReplicaConfig.require(
+    ProtocolConfig.require(
         electionTicks > heartbeatTicks,
         "electionTicks must exceed heartbeatTicks, was " + electionTicks);
-    ReplicaConfig.require(
+    ProtocolConfig.require(
         retransmitTicks >= 1, "retransmitTicks must be at least 1, was " + retransmitTicks);
   }
 }

@@ -31,7 +31,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
-class ReplicaCatchUpTest {
+class ProtocolCatchUpTest {
 
   private static final Ballot LEADER = ballot(3, 2);
 
@@ -44,12 +44,13 @@ class ReplicaCatchUpTest {
     node.receive(2, new Accept(LEADER, 2, RED, 0));
 
     node.receive(2, new Chosen(LEADER, 2));
-    assertThat(node.replica.chosenThrough()).isZero();
+    assertThat(node.core.chosenThrough()).isZero();
     node.ticks(2);
     assertThat(node.saidTo(2, Fetch.class)).containsExactly(new Fetch(1, 1));
     node.receive(2, new Decrees(1, List.of(RED), 2));
 
-    assertThat(node.chosen).containsExactly(new Effects.Chosen(1, RED), new Effects.Chosen(2, RED));
+    assertThat(node.chosen)
+        .containsExactly(new Effects.ChosenDecree(1, RED), new Effects.ChosenDecree(2, RED));
     node.sync();
     assertThat(node.onDisk(1)).isEqualTo(RED);
     assertThat(node.durable).contains(new LogRecord.Learnt(1, RED));
@@ -60,12 +61,12 @@ class ReplicaCatchUpTest {
   void appliesAWatermarkToItsOwnVotesInThatBallot() {
     node.receive(2, new Accept(LEADER, 1, RED, 0));
     node.receive(2, new Accept(LEADER, 2, BLUE, 1));
-    assertThat(node.replica.chosenThrough()).isEqualTo(1);
+    assertThat(node.core.chosenThrough()).isEqualTo(1);
 
     node.receive(2, new Heartbeat(LEADER, 1, 1, 2));
 
     assertThat(node.chosen)
-        .containsExactly(new Effects.Chosen(1, RED), new Effects.Chosen(2, BLUE));
+        .containsExactly(new Effects.ChosenDecree(1, RED), new Effects.ChosenDecree(2, BLUE));
     assertThat(node.said(Fetch.class)).isEmpty();
   }
 
@@ -73,11 +74,11 @@ class ReplicaCatchUpTest {
   void keepsInMemoryOnlyVotesAboveItsPrefix() {
     node.receive(2, new Accept(LEADER, 1, RED, 0));
     node.receive(2, new Accept(LEADER, 2, BLUE, 0));
-    assertThat(node.replica.votes().held()).containsOnlyKeys(1L, 2L);
+    assertThat(node.core.votes().inMemory()).containsOnlyKeys(1L, 2L);
 
     node.receive(2, new Chosen(LEADER, 1));
 
-    assertThat(node.replica.votes().held()).containsOnlyKeys(2L);
+    assertThat(node.core.votes().inMemory()).containsOnlyKeys(2L);
   }
 
   /** Rule L5. */
@@ -92,7 +93,7 @@ class ReplicaCatchUpTest {
     assertThat(node.saidTo(2, Fetch.class)).hasSizeBetween(3, 5);
     assertThat(node.saidTo(3, Fetch.class)).hasSizeBetween(3, 5);
     node.receive(3, new Decrees(1, List.of(RED, RED, RED, RED), 4));
-    assertThat(node.replica.chosenThrough()).isEqualTo(4);
+    assertThat(node.core.chosenThrough()).isEqualTo(4);
     node.forget();
     node.ticks(RETRANSMIT_TICKS);
     assertThat(node.said(Fetch.class)).isEmpty();
@@ -161,17 +162,17 @@ class ReplicaCatchUpTest {
   void fetchesDecreesThatAPromiseReportsAsChosenBeforeItLeads() {
     Ballot mine = node.campaign(2);
     node.receive(2, Solo.promise(mine, 3, new TreeMap<>(Map.of(5L, vote(ballot(0, 1), BLUE)))));
-    assertThat(node.replica.role()).isEqualTo(Role.CANDIDATE);
+    assertThat(node.core.role()).isEqualTo(Role.CANDIDATE);
     assertThat(node.said(Accept.class)).isEmpty();
     assertThat(node.saidTo(2, Fetch.class)).containsExactly(new Fetch(1, 3)); // without delay
     assertThat(node.noticed(Notice.AwaitsDecrees.class))
         .containsExactly(new Notice.AwaitsDecrees(mine, 3));
 
     node.receive(2, new Decrees(1, List.of(RED, RED), 3));
-    assertThat(node.replica.role()).isEqualTo(Role.CANDIDATE);
+    assertThat(node.core.role()).isEqualTo(Role.CANDIDATE);
     node.receive(2, new Decrees(3, List.of(RED), 3));
 
-    assertThat(node.replica.role()).isEqualTo(Role.LEADER);
+    assertThat(node.core.role()).isEqualTo(Role.LEADER);
     assertThat(node.saidTo(2, Accept.class))
         .extracting(Accept::slot, Accept::decree)
         .containsExactly(tuple(4L, NOOP), tuple(5L, BLUE), tuple(6L, NOOP));
@@ -186,10 +187,10 @@ class ReplicaCatchUpTest {
 
     node.receive(2, new Promise(mine, 1, 1, 0, 1, first));
     node.receive(3, new Promise(mine, 2, Long.MAX_VALUE, 0, 1, second));
-    assertThat(node.replica.role()).isEqualTo(Role.CANDIDATE);
+    assertThat(node.core.role()).isEqualTo(Role.CANDIDATE);
     node.receive(2, new Promise(mine, 2, Long.MAX_VALUE, 0, 1, second));
 
-    assertThat(node.replica.role()).isEqualTo(Role.LEADER);
+    assertThat(node.core.role()).isEqualTo(Role.LEADER);
     assertThat(node.saidTo(3, Accept.class))
         .extracting(Accept::decree)
         .containsExactly(BLUE, RED, NOOP);
@@ -218,7 +219,7 @@ class ReplicaCatchUpTest {
           .isEqualTo(page < 5);
     }
 
-    assertThat(node.replica.role()).isEqualTo(Role.LEADER);
+    assertThat(node.core.role()).isEqualTo(Role.LEADER);
     for (long slot = 1; slot <= 5; slot++) { // more than a window is sent as slots are chosen
       node.receive(3, new Accepted(higher, slot));
       node.sync();
@@ -235,11 +236,11 @@ class ReplicaCatchUpTest {
         new Solo(
             Samples.config(1, 3),
             List.of(voted(1, LEADER, RED), voted(2, LEADER, BLUE), new LogRecord.ChosenThrough(1)));
-    assertThat(restarted.replica.chosenThrough()).isEqualTo(1);
+    assertThat(restarted.core.chosenThrough()).isEqualTo(1);
 
     restarted.receive(2, new Chosen(LEADER, 2));
 
-    assertThat(restarted.chosen).containsExactly(new Effects.Chosen(2, BLUE));
+    assertThat(restarted.chosen).containsExactly(new Effects.ChosenDecree(2, BLUE));
   }
 
   @Test
@@ -256,6 +257,6 @@ class ReplicaCatchUpTest {
     cluster.ticks(30);
 
     assertThat(cluster.node(3).chosen).isEqualTo(cluster.node(1).chosen);
-    assertThat(cluster.node(3).replica.chosenThrough()).isGreaterThanOrEqualTo(51);
+    assertThat(cluster.node(3).core.chosenThrough()).isGreaterThanOrEqualTo(51);
   }
 }
