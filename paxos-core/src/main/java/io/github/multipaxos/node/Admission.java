@@ -1,7 +1,7 @@
 package io.github.multipaxos.node;
 
 import io.github.multipaxos.RejectedException;
-import io.github.multipaxos.RejectedException.Reason;
+import io.github.multipaxos.RejectionReason;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -39,7 +39,7 @@ final class Admission {
     String lacking = shortage;
     if (lacking != null && operationBytes > 0) {
       return new RejectedException(
-          Reason.STORAGE,
+          RejectionReason.STORAGE,
           lacking + "; the node accepts commands again automatically when that succeeds",
           retryAfter);
     }
@@ -50,7 +50,7 @@ final class Admission {
     }
     release(operationBytes);
     return new RejectedException(
-        Reason.OVERLOADED,
+        RejectionReason.OVERLOADED,
         "the node has "
             + ahead
             + " operations of "
@@ -68,7 +68,7 @@ final class Admission {
    */
   @Nullable RejectedException refusal() {
     String why = closed;
-    return why == null ? null : new RejectedException(Reason.STOPPED, why);
+    return why == null ? null : new RejectedException(RejectionReason.STOPPED, why);
   }
 
   /**

@@ -1,5 +1,7 @@
 package io.github.multipaxos.node;
 
+import io.github.multipaxos.UnknownOutcomeReason;
+import io.github.multipaxos.RejectionReason;
 import io.github.multipaxos.OutcomeUnknownException;
 import io.github.multipaxos.PaxosException;
 import io.github.multipaxos.RejectedException;
@@ -155,7 +157,7 @@ final class Applier<C, R> implements ReplicatedState.Outcomes<R> {
 
   /** Fails pending and future snapshot requests, because the node is closing. */
   void failSnapshot(String why) {
-    schedule.close(new RejectedException(RejectedException.Reason.STOPPED, why));
+    schedule.close(new RejectedException(RejectionReason.STOPPED, why));
   }
 
   /**
@@ -368,7 +370,7 @@ final class Applier<C, R> implements ReplicatedState.Outcomes<R> {
 
   private static PaxosException resultLost() {
     return new OutcomeUnknownException(
-        OutcomeUnknownException.Reason.RESULT_LOST,
+        UnknownOutcomeReason.RESULT_LOST,
         "the command was applied, but this node caught up from a snapshot, which does not contain"
             + " the result");
   }

@@ -2,7 +2,7 @@ package io.github.multipaxos.node;
 
 import io.github.multipaxos.Backup;
 import io.github.multipaxos.RejectedException;
-import io.github.multipaxos.RejectedException.Reason;
+import io.github.multipaxos.RejectionReason;
 import io.github.multipaxos.model.Identity;
 import io.github.multipaxos.model.SnapshotId;
 import io.github.multipaxos.spi.SnapshotStore;
@@ -72,7 +72,7 @@ record BackupTask<T>(
    */
   private RejectedException unavailable() {
     return new RejectedException(
-        Reason.STORAGE,
+        RejectionReason.STORAGE,
         "the snapshot of slot " + slot + " cannot be read any more; take the backup again");
   }
 }

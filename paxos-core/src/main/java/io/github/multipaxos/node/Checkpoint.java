@@ -2,7 +2,6 @@ package io.github.multipaxos.node;
 
 import io.github.multipaxos.Snapshot;
 import io.github.multipaxos.model.ClusterConfiguration;
-import io.github.multipaxos.spi.SnapshotPreamble;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;

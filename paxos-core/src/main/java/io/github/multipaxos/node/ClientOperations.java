@@ -1,5 +1,6 @@
 package io.github.multipaxos.node;
 
+import io.github.multipaxos.UnknownOutcomeReason;
 import io.github.multipaxos.Codec;
 import io.github.multipaxos.Consistency;
 import io.github.multipaxos.Moment;
@@ -7,7 +8,7 @@ import io.github.multipaxos.OutcomeUnknownException;
 import io.github.multipaxos.PaxosConfig;
 import io.github.multipaxos.PaxosException;
 import io.github.multipaxos.RejectedException;
-import io.github.multipaxos.RejectedException.Reason;
+import io.github.multipaxos.RejectionReason;
 import io.github.multipaxos.model.Bytes;
 import io.github.multipaxos.model.ClusterConfiguration;
 import io.github.multipaxos.model.Command;
@@ -152,11 +153,11 @@ final class ClientOperations<C, R> {
   }
 
   private static RejectedException proposedInside() {
-    return new RejectedException(Reason.INSIDE_STATE_MACHINE, PROPOSED_INSIDE);
+    return new RejectedException(RejectionReason.INSIDE_STATE_MACHINE, PROPOSED_INSIDE);
   }
 
   private RejectedException removed() {
-    return new RejectedException(Reason.REMOVED, memberStatus.problem());
+    return new RejectedException(RejectionReason.REMOVED, memberStatus.problem());
   }
 
   /**
@@ -164,7 +165,7 @@ final class ClientOperations<C, R> {
    */
   RejectedException noStateMachine() {
     return new RejectedException(
-        Reason.WITNESS,
+        RejectionReason.WITNESS,
         "node "
             + self.node()
             + " is a witness: it votes, but has no state machine; use another member");
@@ -172,7 +173,7 @@ final class ClientOperations<C, R> {
 
   private RejectedException tooLarge(int bytes) {
     return new RejectedException(
-        Reason.TOO_LARGE,
+        RejectionReason.TOO_LARGE,
         "the command has "
             + bytes
             + " bytes, the limit is "
@@ -264,38 +265,38 @@ final class ClientOperations<C, R> {
       return switch (rejected.reason()) {
         case OVERLOADED ->
             new RejectedException(
-                Reason.OVERLOADED,
+                RejectionReason.OVERLOADED,
                 "the leader has too many commands in flight; retry after a pause",
                 config.retransmit());
         case DEADLINE ->
             new RejectedException(
-                Reason.DEADLINE,
+                RejectionReason.DEADLINE,
                 "the command timed out before a leader took it; " + timeoutAdvice());
         case STOPPED ->
             new RejectedException(
-                Reason.STOPPED, "the node closed before a leader took the command");
+                RejectionReason.STOPPED, "the node closed before a leader took the command");
       };
     }
     return switch (((Outcome.Unknown) outcome).reason()) {
       case DEADLINE ->
           new OutcomeUnknownException(
-              OutcomeUnknownException.Reason.DEADLINE,
+              UnknownOutcomeReason.DEADLINE,
               "the command timed out; it may have been applied, or may still be applied");
       case LEADER_CHANGED ->
           new OutcomeUnknownException(
-              OutcomeUnknownException.Reason.LEADER_CHANGED,
+              UnknownOutcomeReason.LEADER_CHANGED,
               "the leader that had the command was replaced, and the new leader has too many"
                   + " commands in flight");
       case STOPPED ->
           new OutcomeUnknownException(
-              OutcomeUnknownException.Reason.STOPPED,
+              UnknownOutcomeReason.STOPPED,
               "the node closed while the command was in flight");
     };
   }
 
   private PaxosException readFailure() {
     return new RejectedException(
-        Reason.DEADLINE, "the read timed out before a leader confirmed it; " + timeoutAdvice());
+        RejectionReason.DEADLINE, "the read timed out before a leader confirmed it; " + timeoutAdvice());
   }
 
   /**
@@ -327,7 +328,7 @@ final class ClientOperations<C, R> {
     long grace = config.tick().toNanos() * 3 + Duration.ofMillis(100).toNanos();
     long now = ticks.nanos();
     proposals.failOverdue(
-        now, grace, () -> failureOf(new Outcome.Unknown(0, Outcome.Unknown.Reason.DEADLINE)));
+        now, grace, () -> failureOf(new Outcome.Unknown(0, Outcome.UnknownCode.DEADLINE)));
     reads.failOverdue(now, grace, this::readFailure);
   }
 
@@ -335,15 +336,15 @@ final class ClientOperations<C, R> {
   void reject(Event event, String why) {
     if (event instanceof Event.Proposed proposed) {
       proposals.fail(
-          proposed.command().id().sequence(), () -> new RejectedException(Reason.STOPPED, why));
+          proposed.command().id().sequence(), () -> new RejectedException(RejectionReason.STOPPED, why));
     }
   }
 
   /** Fails all operations in flight, and rejects all later ones. */
   void failAll(String why) {
     proposals.failAll(
-        () -> new OutcomeUnknownException(OutcomeUnknownException.Reason.STOPPED, why));
-    reads.failAll(() -> new RejectedException(Reason.STOPPED, why));
+        () -> new OutcomeUnknownException(UnknownOutcomeReason.STOPPED, why));
+    reads.failAll(() -> new RejectedException(RejectionReason.STOPPED, why));
   }
 
   boolean isIdle() {

@@ -1,7 +1,7 @@
 package io.github.multipaxos.node;
 
 import io.github.multipaxos.RejectedException;
-import io.github.multipaxos.RejectedException.Reason;
+import io.github.multipaxos.RejectionReason;
 import io.github.multipaxos.logging.AsyncLogger;
 import io.github.multipaxos.message.MembershipRequest;
 import io.github.multipaxos.model.ClusterConfiguration;
@@ -293,7 +293,7 @@ final class EpochTracker {
     if (!now.members().containsKey(self.node())) { // its member list may be out of date
       return CompletableFuture.failedFuture(
           new RejectedException(
-              Reason.MEMBERS_UNCHANGED,
+              RejectionReason.MEMBERS_UNCHANGED,
               "node " + self.node() + " is not a member; request the change on a member"));
     }
     CommandId id = new CommandId(self.node(), self.boot(), requests.incrementAndGet());

@@ -1,7 +1,7 @@
 package io.github.multipaxos.node;
 
 import io.github.multipaxos.NodeEvent;
-import io.github.multipaxos.RejectedException.Reason;
+import io.github.multipaxos.RejectionReason;
 import io.github.multipaxos.logging.AsyncLogger;
 import io.github.multipaxos.protocol.Event;
 import java.io.IOException;
@@ -206,7 +206,7 @@ final class NodeThreads {
     parts.node().clientOperations().failAll(why);
     parts.node().epochs().close(why);
     parts.node().applier().failSnapshot(why);
-    parts.transfer().fail(Reason.STOPPED, why);
+    parts.transfer().fail(RejectionReason.STOPPED, why);
     NodeEvent.Stopped last = new NodeEvent.Stopped(parts.failStop().reason());
     NodeLog.write(last);
     AsyncLogger.flush(LOG_FLUSH_TIMEOUT); // first, because a listener may end the process

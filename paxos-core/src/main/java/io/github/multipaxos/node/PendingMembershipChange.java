@@ -1,5 +1,7 @@
 package io.github.multipaxos.node;
 
+import io.github.multipaxos.UnknownOutcomeReason;
+import io.github.multipaxos.RejectionReason;
 import io.github.multipaxos.OutcomeUnknownException;
 import io.github.multipaxos.PaxosException;
 import io.github.multipaxos.RejectedException;
@@ -57,7 +59,7 @@ final class PendingMembershipChange {
   synchronized CompletableFuture<ClusterConfiguration> begin(MembershipRequest wanted) {
     if (request != null && request.next().epoch() >= wanted.next().epoch()) {
       return CompletableFuture.failedFuture(
-          new RejectedException(RejectedException.Reason.MEMBERS_UNCHANGED, CONFLICT));
+          new RejectedException(RejectionReason.MEMBERS_UNCHANGED, CONFLICT));
     }
     failAsUnknown("another membership change was requested on this node");
     request = wanted;
@@ -132,13 +134,13 @@ final class PendingMembershipChange {
   }
 
   private void reject(String why) {
-    fail(new RejectedException(RejectedException.Reason.MEMBERS_UNCHANGED, why));
+    fail(new RejectedException(RejectionReason.MEMBERS_UNCHANGED, why));
   }
 
   private void failAsUnknown(String why) {
     fail(
         new OutcomeUnknownException(
-            OutcomeUnknownException.Reason.MEMBERS_CHANGED,
+            UnknownOutcomeReason.MEMBERS_CHANGED,
             "the members may have changed as requested; look at them before you repeat the"
                 + " request: "
                 + why));
@@ -146,7 +148,7 @@ final class PendingMembershipChange {
 
   /** Fails the pending membership change, if any, because the node is closing. */
   synchronized void close(String why) {
-    fail(new OutcomeUnknownException(OutcomeUnknownException.Reason.STOPPED, why));
+    fail(new OutcomeUnknownException(UnknownOutcomeReason.STOPPED, why));
   }
 
   private void fail(PaxosException why) {

@@ -2,7 +2,7 @@ package io.github.multipaxos.node;
 
 import io.github.multipaxos.NodeEvent;
 import io.github.multipaxos.RejectedException;
-import io.github.multipaxos.RejectedException.Reason;
+import io.github.multipaxos.RejectionReason;
 import io.github.multipaxos.model.Ballot;
 import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.protocol.Notice;
@@ -21,7 +21,7 @@ final class PendingTransfer {
    * Supersedes any pending transfer, whose future fails.
    */
   synchronized CompletableFuture<Void> await(NodeId target, Ballot since) {
-    fail(Reason.OVERLOADED, "another leadership transfer was requested");
+    fail(RejectionReason.OVERLOADED, "another leadership transfer was requested");
     this.target = target;
     this.since = since;
     future = new CompletableFuture<>();
@@ -41,7 +41,7 @@ final class PendingTransfer {
       if (leader.equals(target)) {
         future.complete(null);
       } else {
-        fail(Reason.NOT_LEADING, "node " + leader + " became leader instead of node " + target);
+        fail(RejectionReason.NOT_LEADING, "node " + leader + " became leader instead of node " + target);
       }
       target = null;
     }
@@ -51,7 +51,7 @@ final class PendingTransfer {
   synchronized void observe(Notice notice) {
     if (notice instanceof Notice.RefusesTransfer refused && refused.target().equals(target)) {
       fail(
-          Reason.TARGET_BEHIND,
+          RejectionReason.TARGET_BEHIND,
           "node "
               + refused.target()
               + " is "
@@ -59,13 +59,13 @@ final class PendingTransfer {
               + " slots behind and cannot lead until it has caught up; try again then");
     } else if (notice instanceof Notice.CannotBeReplaced kept && kept.target().equals(target)) {
       fail(
-          Reason.NO_QUORUM,
+          RejectionReason.NO_QUORUM,
           "too few voters answer to elect node "
               + kept.target()
               + "; start the missing members, then try again");
     } else if (notice instanceof Notice.KeepsLeading kept && kept.target().equals(target)) {
       fail(
-          Reason.DEADLINE,
+          RejectionReason.DEADLINE,
           "node "
               + kept.target()
               + " does not answer, or did not become leader in time; check that it is running");
@@ -73,7 +73,7 @@ final class PendingTransfer {
   }
 
   /** Fails the future, if a transfer is pending. */
-  synchronized void fail(Reason reason, String why) {
+  synchronized void fail(RejectionReason reason, String why) {
     future.completeExceptionally(new RejectedException(reason, why));
     target = null;
   }

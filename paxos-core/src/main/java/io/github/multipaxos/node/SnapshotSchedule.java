@@ -1,5 +1,6 @@
 package io.github.multipaxos.node;
 
+import io.github.multipaxos.RejectionReason;
 import io.github.multipaxos.RejectedException;
 import io.github.multipaxos.logging.AsyncLogger;
 import java.util.concurrent.CompletableFuture;
@@ -137,7 +138,7 @@ final class SnapshotSchedule {
       LOG.warn("cannot capture the state machine, the node continues slot={}", state.slot(), e);
       written.completeExceptionally(
           new RejectedException(
-              RejectedException.Reason.STORAGE, "the state machine cannot be captured: " + e));
+              RejectionReason.STORAGE, "the state machine cannot be captured: " + e));
       if (FailStop.isFatal(e)) {
         throw e;
       }

@@ -1,5 +1,6 @@
 package io.github.multipaxos.node;
 
+import io.github.multipaxos.RejectionReason;
 import static java.util.stream.Collectors.toSet;
 
 import io.github.multipaxos.RejectedException;
@@ -13,7 +14,6 @@ import io.github.multipaxos.model.SnapshotId;
 import io.github.multipaxos.protocol.Event;
 import io.github.multipaxos.protocol.StorageTask;
 import io.github.multipaxos.spi.ShortageException;
-import io.github.multipaxos.spi.SnapshotPreamble;
 import io.github.multipaxos.spi.SnapshotStore;
 import io.github.multipaxos.spi.Transport;
 import java.io.BufferedOutputStream;
@@ -191,7 +191,7 @@ final class Snapshots {
           e);
       written.completeExceptionally(
           new RejectedException(
-              RejectedException.Reason.STORAGE,
+              RejectionReason.STORAGE,
               "the snapshot of slot "
                   + checkpoint.slot()
                   + " could not be written: "
@@ -289,7 +289,7 @@ final class Snapshots {
       executor.execute(task);
     } catch (RejectedExecutionException e) {
       if (future != null) {
-        future.completeExceptionally(new RejectedException(RejectedException.Reason.STOPPED, why));
+        future.completeExceptionally(new RejectedException(RejectionReason.STOPPED, why));
       }
     }
   }

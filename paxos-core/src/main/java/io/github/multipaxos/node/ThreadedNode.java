@@ -7,7 +7,7 @@ import io.github.multipaxos.NodeListener;
 import io.github.multipaxos.NodeStatus;
 import io.github.multipaxos.NodeTimings;
 import io.github.multipaxos.RejectedException;
-import io.github.multipaxos.RejectedException.Reason;
+import io.github.multipaxos.RejectionReason;
 import io.github.multipaxos.logging.AsyncLogger;
 import io.github.multipaxos.model.ClusterConfiguration;
 import io.github.multipaxos.model.NodeId;
@@ -143,7 +143,7 @@ public final class ThreadedNode<C, R> implements AutoCloseable {
       String leader = view.leaderNode().map(it -> "node " + it).orElse("no node");
       return CompletableFuture.failedFuture(
           new RejectedException(
-              Reason.NOT_LEADING,
+              RejectionReason.NOT_LEADING,
               "node " + parts.identity().node() + " does not lead; " + leader + " does"));
     }
     ClusterConfiguration members = parts.epochs().configuration();
@@ -168,7 +168,7 @@ public final class ThreadedNode<C, R> implements AutoCloseable {
   private static Throwable transferFailure(NodeId target, Throwable cause) {
     return cause instanceof TimeoutException
         ? new RejectedException(
-            Reason.DEADLINE,
+            RejectionReason.DEADLINE,
             "node " + target + " did not become leader in time; check that it is running")
         : cause;
   }

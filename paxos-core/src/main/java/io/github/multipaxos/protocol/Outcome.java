@@ -12,9 +12,10 @@ public sealed interface Outcome {
    * @param sequence the sequence of the proposal
    * @param reason why it was rejected
    */
-  record Rejected(long sequence, Reason reason) implements Outcome {
+  record Rejected(long sequence, RejectedCode reason) implements Outcome {}
+
     /** Why a command was not proposed. */
-    public enum Reason {
+    public enum RejectedCode {
       /** The leader's queue is full. */
       OVERLOADED,
       /** The deadline passed while the command waited for a leader or for a slot. */
@@ -22,7 +23,6 @@ public sealed interface Outcome {
       /** The node is shutting down. */
       STOPPED
     }
-  }
 
   /**
    * The command may have been chosen, or may still be.
@@ -30,9 +30,10 @@ public sealed interface Outcome {
    * @param sequence the sequence of the proposal
    * @param reason why the outcome is not known
    */
-  record Unknown(long sequence, Reason reason) implements Outcome {
+  record Unknown(long sequence, UnknownCode reason) implements Outcome {}
+
     /** Why an outcome is not known. */
-    public enum Reason {
+    public enum UnknownCode {
       /** The deadline passed after the command was proposed or forwarded. */
       DEADLINE,
       /**
@@ -43,5 +44,4 @@ public sealed interface Outcome {
       /** The node is shutting down. */
       STOPPED
     }
-  }
 }

@@ -1,5 +1,7 @@
 package io.github.multipaxos.protocol;
 
+import io.github.multipaxos.protocol.Outcome.UnknownCode;
+import io.github.multipaxos.protocol.Outcome.RejectedCode;
 import io.github.multipaxos.message.Refused;
 import io.github.multipaxos.model.Ballot;
 import io.github.multipaxos.model.Command;
@@ -175,7 +177,7 @@ final class Proposals {
       if (pending != null && pending.submittedIn.equals(refused.ballot())) {
         switch (refused.reason()) {
           case OVERLOADED ->
-              fail(pending, Rejected.Reason.OVERLOADED, Unknown.Reason.LEADER_CHANGED);
+              fail(pending, RejectedCode.OVERLOADED, UnknownCode.LEADER_CHANGED);
           case NOT_LEADING -> requeue(pending);
           case UNKNOWN_BALLOT -> {
             pending.mayBeProposed = true;
@@ -196,8 +198,8 @@ final class Proposals {
    * Reports the failure of a command that is not known to be chosen. The command is rejected only
    * if no leader can have proposed it; otherwise its outcome is unknown (rules C1 and C3).
    */
-  private void fail(Pending pending, Rejected.Reason ifCertain, Unknown.Reason otherwise) {
-    boolean isOverloaded = ifCertain == Rejected.Reason.OVERLOADED;
+  private void fail(Pending pending, RejectedCode ifCertain, UnknownCode otherwise) {
+    boolean isOverloaded = ifCertain == RejectedCode.OVERLOADED;
     boolean isCertain = (pending.isWaiting() || isOverloaded) && !pending.mayBeProposed;
     fail(
         pending,
@@ -235,7 +237,7 @@ final class Proposals {
       return;
     }
     failAll(
-        pending -> pending.deadlineTick <= tick, Rejected.Reason.DEADLINE, Unknown.Reason.DEADLINE);
+        pending -> pending.deadlineTick <= tick, RejectedCode.DEADLINE, UnknownCode.DEADLINE);
     waiting.removeIf(pending -> pending.isDone); // only drained while there is a leader
     earliestDeadline = Long.MAX_VALUE;
     for (Pending pending : bySequence.values()) {
@@ -245,12 +247,12 @@ final class Proposals {
 
   /** Fails all commands, because the node is closing. */
   void close() {
-    failAll(pending -> true, Rejected.Reason.STOPPED, Unknown.Reason.STOPPED);
+    failAll(pending -> true, RejectedCode.STOPPED, UnknownCode.STOPPED);
     waiting.clear();
   }
 
   private void failAll(
-      Predicate<Pending> which, Rejected.Reason ifCertain, Unknown.Reason otherwise) {
+      Predicate<Pending> which, RejectedCode ifCertain, UnknownCode otherwise) {
     for (Pending pending : bySequence.values()) {
       if (which.test(pending)) {
         fail(pending, ifCertain, otherwise);

@@ -1,5 +1,7 @@
 package io.github.multipaxos.register;
 
+import io.github.multipaxos.UnknownOutcomeReason;
+import io.github.multipaxos.RejectionReason;
 import io.github.multipaxos.OutcomeUnknownException;
 import io.github.multipaxos.PaxosConfig;
 import io.github.multipaxos.PaxosException;
@@ -109,7 +111,7 @@ final class ClaimRetry<A, V> {
       };
     }
     return failure instanceof RejectedException rejected
-        && rejected.reason() == RejectedException.Reason.OVERLOADED;
+        && rejected.reason() == RejectionReason.OVERLOADED;
   }
 
   private void attemptAgain(PaxosException failure) {
@@ -130,9 +132,9 @@ final class ClaimRetry<A, V> {
 
   private static OutcomeUnknownException unknown(RejectedException last) {
     return new OutcomeUnknownException(
-        last.reason() == RejectedException.Reason.STOPPED
-            ? OutcomeUnknownException.Reason.STOPPED
-            : OutcomeUnknownException.Reason.DEADLINE,
+        last.reason() == RejectionReason.STOPPED
+            ? UnknownOutcomeReason.STOPPED
+            : UnknownOutcomeReason.DEADLINE,
         "an earlier attempt may have been applied; the last attempt was rejected: "
             + last.getMessage());
   }

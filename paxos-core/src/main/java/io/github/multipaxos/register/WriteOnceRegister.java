@@ -1,5 +1,6 @@
 package io.github.multipaxos.register;
 
+import io.github.multipaxos.RejectionReason;
 import io.github.multipaxos.Codec;
 import io.github.multipaxos.Consistency;
 import io.github.multipaxos.NodeListener;
@@ -124,7 +125,7 @@ public final class WriteOnceRegister<V> implements AutoCloseable {
 
   private static RejectedException tooLarge(Claim claim) {
     return new RejectedException(
-        RejectedException.Reason.TOO_LARGE,
+        RejectionReason.TOO_LARGE,
         "value for key "
             + claim.key()
             + " has "

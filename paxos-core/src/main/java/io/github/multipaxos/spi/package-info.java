@@ -4,9 +4,6 @@
  *
  * <p>Each interface documents its guarantees, the threads that call it, and what the node does when
  * it fails. The test kit has a conformance suite for each.
- *
- * <p>To change only part of an implementation, extend the forwarding class of its interface, for
- * example {@link io.github.multipaxos.spi.ForwardingTransport}.
  */
 @NullMarked
 package io.github.multipaxos.spi;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.multipaxos.PaxosException;
 import io.github.multipaxos.RejectedException;
-import io.github.multipaxos.RejectedException.Reason;
+import io.github.multipaxos.RejectionReason;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -30,7 +30,7 @@ class PendingOperationsTest {
   }
 
   private static PaxosException stopped() {
-    return new RejectedException(Reason.STOPPED, "the test is over");
+    return new RejectedException(RejectionReason.STOPPED, "the test is over");
   }
 
   @Test

@@ -3,7 +3,7 @@ package io.github.multipaxos.node;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.multipaxos.RejectedException;
-import io.github.multipaxos.RejectedException.Reason;
+import io.github.multipaxos.RejectionReason;
 import io.github.multipaxos.model.Ballot;
 import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.protocol.Notice;
@@ -27,7 +27,7 @@ class PendingTransferTest {
   void failsAtOnceIfTooFewVotersAnswer() {
     transfer.observe(new Notice.CannotBeReplaced(BALLOT, TARGET));
 
-    assertThat(rejection().reason()).isEqualTo(Reason.NO_QUORUM);
+    assertThat(rejection().reason()).isEqualTo(RejectionReason.NO_QUORUM);
     assertThat(rejection()).hasMessageContaining("too few voters answer to elect node 2");
   }
 
@@ -35,7 +35,7 @@ class PendingTransferTest {
   void failsAtOnceIfTheLeaderGivesUp() {
     transfer.observe(new Notice.KeepsLeading(BALLOT, TARGET));
 
-    assertThat(rejection().reason()).isEqualTo(Reason.DEADLINE);
+    assertThat(rejection().reason()).isEqualTo(RejectionReason.DEADLINE);
     assertThat(rejection()).hasMessageContaining("node 2 does not answer");
   }
 

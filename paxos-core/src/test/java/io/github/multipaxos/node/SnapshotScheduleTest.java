@@ -1,5 +1,6 @@
 package io.github.multipaxos.node;
 
+import io.github.multipaxos.RejectionReason;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.multipaxos.RejectedException;
@@ -35,7 +36,7 @@ class SnapshotScheduleTest {
   @Test
   void rejectsARequestThatArrivesAfterItWasClosed() {
     RejectedException stopped =
-        new RejectedException(RejectedException.Reason.STOPPED, "the node closed");
+        new RejectedException(RejectionReason.STOPPED, "the node closed");
     CompletableFuture<Long> before = schedule.request();
 
     schedule.close(stopped);

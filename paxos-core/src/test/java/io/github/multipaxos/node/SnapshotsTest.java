@@ -1,5 +1,6 @@
 package io.github.multipaxos.node;
 
+import io.github.multipaxos.RejectionReason;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -202,7 +203,7 @@ class SnapshotsTest {
 
     assertThat(second).isCompletedWithValue(3L);
     assertThat(third).isNotDone();
-    schedule.close(new RejectedException(RejectedException.Reason.STOPPED, "closed"));
+    schedule.close(new RejectedException(RejectionReason.STOPPED, "closed"));
     assertThat(third).isCompletedExceptionally();
   }
 

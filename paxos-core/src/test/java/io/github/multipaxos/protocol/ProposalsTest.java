@@ -1,5 +1,7 @@
 package io.github.multipaxos.protocol;
 
+import io.github.multipaxos.protocol.Outcome.UnknownCode;
+import io.github.multipaxos.protocol.Outcome.RejectedCode;
 import static io.github.multipaxos.protocol.Samples.BOOT;
 import static io.github.multipaxos.protocol.Samples.NODE_1;
 import static io.github.multipaxos.protocol.Samples.NOOP;
@@ -140,13 +142,13 @@ class ProposalsTest {
     proposals.onChosen(NOOP);
 
     proposals.expire(10);
-    assertThat(outcomes()).containsExactly(new Unknown(1, Unknown.Reason.DEADLINE));
+    assertThat(outcomes()).containsExactly(new Unknown(1, UnknownCode.DEADLINE));
   }
 
   static Stream<Arguments> refusals() {
     return Stream.of(
         Arguments.of(
-            Refused.Cause.OVERLOADED, List.of(new Rejected(1, Rejected.Reason.OVERLOADED)), false),
+            Refused.Cause.OVERLOADED, List.of(new Rejected(1, RejectedCode.OVERLOADED)), false),
         Arguments.of(Refused.Cause.NOT_LEADING, List.of(), true),
         Arguments.of(Refused.Cause.UNKNOWN_BALLOT, List.of(), true));
   }
@@ -187,7 +189,7 @@ class ProposalsTest {
     proposals.expire(100);
     assertThat(outcomes())
         .containsExactly(
-            new Unknown(1, Unknown.Reason.DEADLINE), new Rejected(2, Rejected.Reason.DEADLINE));
+            new Unknown(1, UnknownCode.DEADLINE), new Rejected(2, RejectedCode.DEADLINE));
   }
 
   /**
@@ -267,10 +269,10 @@ class ProposalsTest {
     proposals.expire(10);
     assertThat(outcomes())
         .containsExactly(
-            new Unknown(1, Unknown.Reason.DEADLINE), new Rejected(2, Rejected.Reason.DEADLINE));
+            new Unknown(1, UnknownCode.DEADLINE), new Rejected(2, RejectedCode.DEADLINE));
     assertThat(proposals.peekWaiting()).isEqualTo(command(1, 3));
     proposals.expire(11);
-    assertThat(outcomes()).containsExactly(new Rejected(3, Rejected.Reason.DEADLINE));
+    assertThat(outcomes()).containsExactly(new Rejected(3, RejectedCode.DEADLINE));
     assertThat(proposals.peekWaiting()).isNull();
   }
 
@@ -283,7 +285,7 @@ class ProposalsTest {
 
     assertThat(outcomes())
         .containsExactly(
-            new Unknown(1, Unknown.Reason.STOPPED), new Rejected(2, Rejected.Reason.STOPPED));
+            new Unknown(1, UnknownCode.STOPPED), new Rejected(2, RejectedCode.STOPPED));
     assertThat(proposals.peekWaiting()).isNull();
   }
 

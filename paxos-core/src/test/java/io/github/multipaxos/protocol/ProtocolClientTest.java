@@ -1,5 +1,7 @@
 package io.github.multipaxos.protocol;
 
+import io.github.multipaxos.protocol.Outcome.UnknownCode;
+import io.github.multipaxos.protocol.Outcome.RejectedCode;
 import static io.github.multipaxos.protocol.Samples.BATCH_BYTES;
 import static io.github.multipaxos.protocol.Samples.ELECTION_TICKS;
 import static io.github.multipaxos.protocol.Samples.RED;
@@ -172,7 +174,7 @@ class ProtocolClientTest {
   static Stream<Arguments> refusals() {
     return Stream.of(
         Arguments.of(
-            Refused.Cause.OVERLOADED, List.of(new Rejected(1, Rejected.Reason.OVERLOADED)), 0),
+            Refused.Cause.OVERLOADED, List.of(new Rejected(1, RejectedCode.OVERLOADED)), 0),
         Arguments.of(Refused.Cause.NOT_LEADING, List.of(), 1),
         Arguments.of(Refused.Cause.UNKNOWN_BALLOT, List.of(), 1));
   }
@@ -203,14 +205,14 @@ class ProtocolClientTest {
     node.ticks(2);
     assertThat(node.outcomes).isEmpty();
     node.ticks(1);
-    assertThat(node.outcomes).containsExactly(new Rejected(1, Rejected.Reason.DEADLINE));
+    assertThat(node.outcomes).containsExactly(new Rejected(1, RejectedCode.DEADLINE));
 
     follow(LEADER, 1, 0);
     node.propose(command(1, 2), 5);
     node.ticks(2);
 
     assertThat(node.outcomes.subList(1, 2))
-        .containsExactly(new Unknown(2, Unknown.Reason.DEADLINE));
+        .containsExactly(new Unknown(2, UnknownCode.DEADLINE));
     assertThat(node.saidTo(2, Forward.class))
         .containsExactly(new Forward(LEADER, List.of(command(1, 2))));
   }
@@ -222,7 +224,7 @@ class ProtocolClientTest {
 
     node.ticks(2);
 
-    assertThat(node.outcomes).containsExactly(new Unknown(1, Unknown.Reason.DEADLINE));
+    assertThat(node.outcomes).containsExactly(new Unknown(1, UnknownCode.DEADLINE));
   }
 
   @Test
@@ -236,7 +238,7 @@ class ProtocolClientTest {
 
     assertThat(node.outcomes)
         .containsExactly(
-            new Unknown(1, Unknown.Reason.STOPPED), new Rejected(2, Rejected.Reason.STOPPED));
+            new Unknown(1, UnknownCode.STOPPED), new Rejected(2, RejectedCode.STOPPED));
   }
 
   /** Rule C4. */

@@ -1,5 +1,7 @@
 package io.github.multipaxos.register;
 
+import io.github.multipaxos.UnknownOutcomeReason;
+import io.github.multipaxos.RejectionReason;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.multipaxos.OutcomeUnknownException;
@@ -40,11 +42,11 @@ class ClaimRetryTest {
     return attempts.get(attempts.size() - 1);
   }
 
-  private void failLatest(OutcomeUnknownException.Reason reason) {
+  private void failLatest(UnknownOutcomeReason reason) {
     latest().completeExceptionally(new OutcomeUnknownException(reason, "it is " + reason));
   }
 
-  private void failLatest(RejectedException.Reason reason) {
+  private void failLatest(RejectionReason reason) {
     latest().completeExceptionally(new RejectedException(reason, "it is " + reason));
   }
 
@@ -54,12 +56,12 @@ class ClaimRetryTest {
     return answer.handle((value, failure) -> failure).join();
   }
 
-  private OutcomeUnknownException.Reason unknown() {
+  private UnknownOutcomeReason unknown() {
     assertThat(failure()).isInstanceOf(OutcomeUnknownException.class);
     return ((OutcomeUnknownException) failure()).reason();
   }
 
-  private RejectedException.Reason rejected() {
+  private RejectionReason rejected() {
     assertThat(failure()).isInstanceOf(RejectedException.class);
     return ((RejectedException) failure()).reason();
   }
@@ -76,7 +78,7 @@ class ClaimRetryTest {
   @Test
   void retriesWithTheRemainingTimeWhenTheLeaderWasReplaced() {
     clock.pass(millis(300));
-    failLatest(OutcomeUnknownException.Reason.LEADER_CHANGED);
+    failLatest(UnknownOutcomeReason.LEADER_CHANGED);
     assertThat(attempts).hasSize(1);
 
     clock.endPause();
@@ -89,7 +91,7 @@ class ClaimRetryTest {
   @Test
   void backsOffWhileTheNodeIsOverloaded() {
     for (int i = 0; i < 4; i++) {
-      failLatest(RejectedException.Reason.OVERLOADED);
+      failLatest(RejectionReason.OVERLOADED);
       clock.endPause();
     }
     latest().complete("7");
@@ -100,10 +102,10 @@ class ClaimRetryTest {
 
   @ParameterizedTest
   @EnumSource(
-      value = RejectedException.Reason.class,
+      value = RejectionReason.class,
       mode = EnumSource.Mode.EXCLUDE,
       names = "OVERLOADED")
-  void doesNotRetryAPermanentRejection(RejectedException.Reason reason) {
+  void doesNotRetryAPermanentRejection(RejectionReason reason) {
     failLatest(reason);
 
     assertThat(rejected()).isEqualTo(reason);
@@ -112,10 +114,10 @@ class ClaimRetryTest {
 
   @ParameterizedTest
   @EnumSource(
-      value = OutcomeUnknownException.Reason.class,
+      value = UnknownOutcomeReason.class,
       mode = EnumSource.Mode.EXCLUDE,
       names = {"LEADER_CHANGED", "RESULT_LOST"})
-  void doesNotRetryWhenTimeIsUpOrTheNodeIsClosed(OutcomeUnknownException.Reason reason) {
+  void doesNotRetryWhenTimeIsUpOrTheNodeIsClosed(UnknownOutcomeReason reason) {
     failLatest(reason);
 
     assertThat(unknown()).isEqualTo(reason);
@@ -124,11 +126,11 @@ class ClaimRetryTest {
 
   @Test
   void reportsUnknownIfAnEarlierAttemptMayHaveBeenApplied() {
-    failLatest(OutcomeUnknownException.Reason.LEADER_CHANGED);
+    failLatest(UnknownOutcomeReason.LEADER_CHANGED);
     clock.endPause();
-    failLatest(RejectedException.Reason.DEADLINE);
+    failLatest(RejectionReason.DEADLINE);
 
-    assertThat(unknown()).isEqualTo(OutcomeUnknownException.Reason.DEADLINE);
+    assertThat(unknown()).isEqualTo(UnknownOutcomeReason.DEADLINE);
     assertThat(failure())
         .hasMessage(
             "an earlier attempt may have been applied; the last attempt was rejected:"
@@ -137,22 +139,22 @@ class ClaimRetryTest {
 
   @Test
   void reportsUnknownIfAnAttemptBeforeClosingMayHaveBeenApplied() {
-    failLatest(OutcomeUnknownException.Reason.LEADER_CHANGED);
+    failLatest(UnknownOutcomeReason.LEADER_CHANGED);
     clock.endPause();
-    failLatest(RejectedException.Reason.OVERLOADED);
+    failLatest(RejectionReason.OVERLOADED);
     clock.endPause();
-    failLatest(RejectedException.Reason.STOPPED);
+    failLatest(RejectionReason.STOPPED);
 
-    assertThat(unknown()).isEqualTo(OutcomeUnknownException.Reason.STOPPED);
+    assertThat(unknown()).isEqualTo(UnknownOutcomeReason.STOPPED);
   }
 
   @Test
   void givesUpWithTheLastFailureWhenTimeIsUp() {
     clock.pass(millis(990));
-    failLatest(RejectedException.Reason.OVERLOADED);
+    failLatest(RejectionReason.OVERLOADED);
     clock.endPause();
 
-    assertThat(rejected()).isEqualTo(RejectedException.Reason.OVERLOADED);
+    assertThat(rejected()).isEqualTo(RejectionReason.OVERLOADED);
     assertThat(attempts).hasSize(1);
     assertThat(clock.timer()).containsExactly(millis(10));
   }
@@ -160,15 +162,15 @@ class ClaimRetryTest {
   @Test
   void givesUpAtOnceWhenTheFailureComesLate() {
     clock.pass(millis(1001));
-    failLatest(OutcomeUnknownException.Reason.LEADER_CHANGED);
+    failLatest(UnknownOutcomeReason.LEADER_CHANGED);
 
-    assertThat(unknown()).isEqualTo(OutcomeUnknownException.Reason.LEADER_CHANGED);
+    assertThat(unknown()).isEqualTo(UnknownOutcomeReason.LEADER_CHANGED);
     assertThat(clock.isPausing()).isFalse();
   }
 
   @Test
   void stopsRetryingWhenTheFutureIsCancelled() {
-    failLatest(RejectedException.Reason.OVERLOADED);
+    failLatest(RejectionReason.OVERLOADED);
     answer.cancel(false);
     clock.endPause();
 

@@ -1,5 +1,6 @@
 package io.github.multipaxos.benchmarks.flood;
 
+import io.github.multipaxos.RejectionReason;
 import io.github.multipaxos.OutcomeUnknownException;
 import io.github.multipaxos.PaxosNode;
 import io.github.multipaxos.RejectedException;
@@ -55,7 +56,7 @@ final class Flood {
       acknowledged.set(number);
     } else if (failure instanceof RejectedException rejection) {
       rejected.set(number);
-      overloaded += rejection.reason() == RejectedException.Reason.OVERLOADED ? 1 : 0;
+      overloaded += rejection.reason() == RejectionReason.OVERLOADED ? 1 : 0;
     } else if (failure instanceof OutcomeUnknownException) {
       unknown++;
     } else {

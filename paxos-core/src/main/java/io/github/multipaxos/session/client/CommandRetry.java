@@ -1,5 +1,7 @@
 package io.github.multipaxos.session.client;
 
+import io.github.multipaxos.UnknownOutcomeReason;
+import io.github.multipaxos.RejectionReason;
 import io.github.multipaxos.OutcomeUnknownException;
 import io.github.multipaxos.PaxosException;
 import io.github.multipaxos.RejectedException;
@@ -111,7 +113,7 @@ final class CommandRetry<C, R> {
       mayBeApplied = true;
       retryOrFail(
           unknown,
-          unknown.reason() == OutcomeUnknownException.Reason.STOPPED && !cluster.hasOtherNodes());
+          unknown.reason() == UnknownOutcomeReason.STOPPED && !cluster.hasOtherNodes());
     } else if (failure instanceof RejectedException rejected) {
       retryOrFail(rejected, isFinal(rejected.reason()));
     } else if (failure != null) {
@@ -119,7 +121,7 @@ final class CommandRetry<C, R> {
     } else if (reply instanceof SessionReply.Rejected<R> refused && isTransient(refused.reason())) {
       retryOrFail(
           new RejectedException(
-              RejectedException.Reason.OVERLOADED,
+              RejectionReason.OVERLOADED,
               refused.reason() == RejectionCause.TOO_MANY_SESSIONS
                   ? "too many sessions: the limit of SessionLimits is reached"
                   : "too many commands of this session are in flight"),
@@ -129,7 +131,7 @@ final class CommandRetry<C, R> {
     }
   }
 
-  private boolean isFinal(RejectedException.Reason reason) {
+  private boolean isFinal(RejectionReason reason) {
     return switch (reason) {
       // A retry runs on the timer's thread, where a call from the state machine is not detected.
       case TOO_LARGE, INSIDE_STATE_MACHINE -> true;
@@ -158,7 +160,7 @@ final class CommandRetry<C, R> {
   private PaxosException overallFailure(PaxosException last) {
     return mayBeApplied && last instanceof RejectedException
         ? new OutcomeUnknownException(
-            OutcomeUnknownException.Reason.DEADLINE,
+            UnknownOutcomeReason.DEADLINE,
             "an earlier attempt may have been applied; the last attempt was rejected: "
                 + last.getMessage())
         : last;

@@ -1,5 +1,7 @@
 package io.github.multipaxos.session.client;
 
+import io.github.multipaxos.UnknownOutcomeReason;
+import io.github.multipaxos.RejectionReason;
 import io.github.multipaxos.OutcomeUnknownException;
 import io.github.multipaxos.PaxosException;
 import io.github.multipaxos.PaxosNode;
@@ -147,17 +149,17 @@ public final class Session<C, R> {
     String which = "sequence " + sequence + " of session " + id;
     if (reply instanceof SessionReply.ResultDropped<R>) {
       throw new OutcomeUnknownException(
-          OutcomeUnknownException.Reason.RESULT_LOST,
+          UnknownOutcomeReason.RESULT_LOST,
           which + " was applied, but its result was too large to store or has been dropped");
     }
     boolean isExpired = ((SessionReply.Rejected<R>) reply).reason() == RejectionCause.EXPIRED;
     if (isExpired && !mayBeApplied) {
       throw new RejectedException(
-          RejectedException.Reason.NO_SESSION,
+          RejectionReason.NO_SESSION,
           which + " was not applied: the session has expired; open a new one");
     }
     throw new OutcomeUnknownException(
-        OutcomeUnknownException.Reason.NO_SESSION,
+        UnknownOutcomeReason.NO_SESSION,
         which
             + (isExpired
                 ? " may have been applied by an earlier attempt; the session has expired since"

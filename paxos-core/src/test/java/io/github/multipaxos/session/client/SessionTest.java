@@ -1,5 +1,7 @@
 package io.github.multipaxos.session.client;
 
+import io.github.multipaxos.UnknownOutcomeReason;
+import io.github.multipaxos.RejectionReason;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.multipaxos.Codec;
@@ -102,11 +104,11 @@ class SessionTest {
     return Session.open(new FakeClient(), timer, TTL, TIMEOUT).join();
   }
 
-  private void fail(boolean isApplied, OutcomeUnknownException.Reason reason) {
+  private void fail(boolean isApplied, UnknownOutcomeReason reason) {
     attempts.add(new Attempt(isApplied, new OutcomeUnknownException(reason, "lost")));
   }
 
-  private void reject(RejectedException.Reason reason) {
+  private void reject(RejectionReason reason) {
     attempts.add(new Attempt(false, new RejectedException(reason, "no")));
   }
 
@@ -134,9 +136,9 @@ class SessionTest {
   @Test
   void returnsTheOriginalAnswerToARetry() {
     Session<String, String> session = open();
-    fail(true, OutcomeUnknownException.Reason.RESULT_LOST);
-    fail(false, OutcomeUnknownException.Reason.LEADER_CHANGED);
-    reject(RejectedException.Reason.OVERLOADED);
+    fail(true, UnknownOutcomeReason.RESULT_LOST);
+    fail(false, UnknownOutcomeReason.LEADER_CHANGED);
+    reject(RejectionReason.OVERLOADED);
 
     CompletableFuture<String> answer = session.exec("a");
     timer.pass(Duration.ofMillis(70));
@@ -149,9 +151,9 @@ class SessionTest {
   @Test
   void reportsUnknownAtTheDeadlineIfAnyAttemptMayHaveBeenApplied() {
     Session<String, String> session = open();
-    fail(false, OutcomeUnknownException.Reason.DEADLINE);
+    fail(false, UnknownOutcomeReason.DEADLINE);
     for (int i = 0; i < 100; i++) {
-      reject(RejectedException.Reason.OVERLOADED);
+      reject(RejectionReason.OVERLOADED);
     }
 
     CompletableFuture<String> answer = session.exec("a");
@@ -166,7 +168,7 @@ class SessionTest {
   void reportsRejectedAtTheDeadlineIfNoAttemptCanHaveBeenApplied() {
     Session<String, String> session = open();
     for (int i = 0; i < 100; i++) {
-      reject(RejectedException.Reason.DEADLINE);
+      reject(RejectionReason.DEADLINE);
     }
 
     CompletableFuture<String> answer = session.exec("a");
@@ -180,11 +182,11 @@ class SessionTest {
   @Test
   void doesNotRetryIfTheNodeHasStoppedOrTheCommandIsTooLarge() {
     Session<String, String> session = open();
-    reject(RejectedException.Reason.STOPPED);
+    reject(RejectionReason.STOPPED);
     assertThat(session.exec("a")).isCompletedExceptionally();
-    reject(RejectedException.Reason.TOO_LARGE);
+    reject(RejectionReason.TOO_LARGE);
     assertThat(session.exec("b")).isCompletedExceptionally();
-    fail(true, OutcomeUnknownException.Reason.STOPPED);
+    fail(true, UnknownOutcomeReason.STOPPED);
     assertThat(session.exec("c")).isCompletedExceptionally();
 
     assertThat(proposed).hasSize(4);
@@ -195,8 +197,8 @@ class SessionTest {
   void retriesOnAnotherNodeIfThereIsOne() {
     hasOtherNodes = true;
     Session<String, String> session = open();
-    reject(RejectedException.Reason.STOPPED);
-    fail(true, OutcomeUnknownException.Reason.STOPPED);
+    reject(RejectionReason.STOPPED);
+    fail(true, UnknownOutcomeReason.STOPPED);
 
     CompletableFuture<String> answer = session.exec("a");
     timer.pass(Duration.ofMillis(50));
@@ -210,7 +212,7 @@ class SessionTest {
   void isResumedThroughAnotherNode() {
     Session<String, String> first = open();
     first.exec("a").join();
-    fail(true, OutcomeUnknownException.Reason.STOPPED);
+    fail(true, UnknownOutcomeReason.STOPPED);
     assertThat(first.exec("b")).isCompletedExceptionally();
 
     Session<String, String> second =
@@ -231,7 +233,7 @@ class SessionTest {
     assertThat(failureOf(answer))
         .isInstanceOfSatisfying(
             RejectedException.class,
-            it -> assertThat(it.reason()).isEqualTo(RejectedException.Reason.NO_SESSION));
+            it -> assertThat(it.reason()).isEqualTo(RejectionReason.NO_SESSION));
     assertThat(tally.applied()).isZero();
   }
 
@@ -239,7 +241,7 @@ class SessionTest {
   void reportsUnknownWhenTheSessionExpiresBetweenAttempts() {
     Session<String, String> session = open();
     timer.pass(TTL.minusMillis(10));
-    fail(false, OutcomeUnknownException.Reason.DEADLINE);
+    fail(false, UnknownOutcomeReason.DEADLINE);
 
     CompletableFuture<String> answer = session.exec("a");
     timer.pass(TIMEOUT);
@@ -247,7 +249,7 @@ class SessionTest {
     assertThat(failureOf(answer))
         .isInstanceOfSatisfying(
             OutcomeUnknownException.class,
-            it -> assertThat(it.reason()).isEqualTo(OutcomeUnknownException.Reason.NO_SESSION));
+            it -> assertThat(it.reason()).isEqualTo(UnknownOutcomeReason.NO_SESSION));
   }
 
   @Test
@@ -264,7 +266,7 @@ class SessionTest {
   @Test
   void reportsALostAnswerIfItIsTooLargeToKeep() {
     Session<String, String> session = open();
-    fail(true, OutcomeUnknownException.Reason.RESULT_LOST);
+    fail(true, UnknownOutcomeReason.RESULT_LOST);
 
     CompletableFuture<String> answer = session.exec("x".repeat(60));
     timer.pass(TIMEOUT);
@@ -272,7 +274,7 @@ class SessionTest {
     assertThat(failureOf(answer))
         .isInstanceOfSatisfying(
             OutcomeUnknownException.class,
-            it -> assertThat(it.reason()).isEqualTo(OutcomeUnknownException.Reason.RESULT_LOST))
+            it -> assertThat(it.reason()).isEqualTo(UnknownOutcomeReason.RESULT_LOST))
         .hasMessageContaining("was applied");
     assertThat(tally.applied()).isEqualTo(1);
   }
@@ -281,7 +283,7 @@ class SessionTest {
   @Test
   void waitsForTheWindow() {
     Session<String, String> session = open();
-    fail(false, OutcomeUnknownException.Reason.LEADER_CHANGED);
+    fail(false, UnknownOutcomeReason.LEADER_CHANGED);
     CompletableFuture<String> first = session.exec("a");
     session.exec("b").join();
     session.exec("c").join();
@@ -329,7 +331,7 @@ class SessionTest {
     Session<String, String> session = open();
 
     for (String reason : List.of("INSIDE_STATE_MACHINE", "REMOVED", "WITNESS")) {
-      reject(RejectedException.Reason.valueOf(reason));
+      reject(RejectionReason.valueOf(reason));
       assertThat(session.exec("a")).as(reason).isCompletedExceptionally();
     }
   }

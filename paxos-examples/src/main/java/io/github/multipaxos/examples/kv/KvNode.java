@@ -1,5 +1,6 @@
 package io.github.multipaxos.examples.kv;
 
+import io.github.multipaxos.RejectionReason;
 import io.github.multipaxos.Consistency;
 import io.github.multipaxos.MembershipEdit;
 import io.github.multipaxos.Moment;
@@ -140,7 +141,7 @@ public final class KvNode implements KvStore, AutoCloseable {
           .thenApply(reply -> reply == WAITING ? waiting(node.status()) : reply);
     } catch (IllegalArgumentException e) {
       return CompletableFuture.failedFuture(
-          new RejectedException(RejectedException.Reason.MEMBERS_UNCHANGED, e.getMessage()));
+          new RejectedException(RejectionReason.MEMBERS_UNCHANGED, e.getMessage()));
     }
   }
 
@@ -171,7 +172,7 @@ public final class KvNode implements KvStore, AutoCloseable {
   private StateSummary noKeys(Throwable failure) {
     boolean isWitness =
         failure instanceof RejectedException rejected
-            && rejected.reason() == RejectedException.Reason.WITNESS;
+            && rejected.reason() == RejectionReason.WITNESS;
     if (!isWitness) {
       throw new CompletionException(failure);
     }

@@ -1,5 +1,7 @@
 package io.github.multipaxos.examples.jobs;
 
+import io.github.multipaxos.UnknownOutcomeReason;
+import io.github.multipaxos.RejectionReason;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.multipaxos.OutcomeUnknownException;
@@ -29,10 +31,10 @@ class EmbeddingPageTest {
 
   @Test
   void explainsEveryReasonOfAnException() throws IOException {
-    for (RejectedException.Reason reason : RejectedException.Reason.values()) {
+    for (RejectionReason reason : RejectionReason.values()) {
       assertThat(reasons("Rejected")).contains("`" + reason + "`");
     }
-    for (OutcomeUnknownException.Reason reason : OutcomeUnknownException.Reason.values()) {
+    for (UnknownOutcomeReason reason : UnknownOutcomeReason.values()) {
       assertThat(reasons("OutcomeUnknown")).contains("`" + reason + "`");
     }
   }

@@ -12,7 +12,7 @@ import io.github.multipaxos.model.ClusterId;
 import io.github.multipaxos.model.Identity;
 import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.record.LogRecord;
-import io.github.multipaxos.spi.ForwardingLog;
+import io.github.multipaxos.forwarding.ForwardingLog;
 import io.github.multipaxos.transport.netty.NettyTransport;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

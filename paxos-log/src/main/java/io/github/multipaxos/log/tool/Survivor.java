@@ -16,7 +16,7 @@ import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.model.VoterDirectories;
 import io.github.multipaxos.protocol.RecoveredState;
 import io.github.multipaxos.record.LogRecord;
-import io.github.multipaxos.spi.SnapshotPreamble;
+import io.github.multipaxos.node.SnapshotPreamble;
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.io.InputStream;

@@ -25,7 +25,7 @@ import io.github.multipaxos.model.VoterSettings;
 import io.github.multipaxos.protocol.RecoveredState;
 import io.github.multipaxos.record.LogRecord;
 import io.github.multipaxos.spi.PeerMemory;
-import io.github.multipaxos.spi.SnapshotPreamble;
+import io.github.multipaxos.node.SnapshotPreamble;
 import io.github.multipaxos.spi.SnapshotStore;
 import java.io.ByteArrayOutputStream;
 import java.io.DataOutputStream;

@@ -6,7 +6,7 @@ import io.github.multipaxos.model.Identity;
 import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.model.Vote;
 import io.github.multipaxos.record.LogRecord;
-import io.github.multipaxos.spi.ForwardingLog;
+import io.github.multipaxos.forwarding.ForwardingLog;
 import io.github.multipaxos.spi.PeerMemory;
 import io.github.multipaxos.spi.ShortageException;
 import io.github.multipaxos.spi.SnapshotStore;

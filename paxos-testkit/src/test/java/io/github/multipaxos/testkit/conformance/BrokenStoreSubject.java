@@ -1,6 +1,6 @@
 package io.github.multipaxos.testkit.conformance;
 
-import io.github.multipaxos.spi.ForwardingLog;
+import io.github.multipaxos.forwarding.ForwardingLog;
 import io.github.multipaxos.spi.SnapshotStore;
 import io.github.multipaxos.testkit.memory.MemoryDisk;
 import java.time.Duration;

@@ -1,5 +1,7 @@
 package io.github.multipaxos.testkit.node;
 
+import io.github.multipaxos.UnknownOutcomeReason;
+import io.github.multipaxos.RejectionReason;
 import io.github.multipaxos.OutcomeUnknownException;
 import io.github.multipaxos.RejectedException;
 import java.util.concurrent.CompletableFuture;
@@ -20,7 +22,7 @@ sealed interface Answer {
   }
 
   /** It certainly did not happen. */
-  record Rejected(RejectedException.Reason reason) implements Answer {
+  record Rejected(RejectionReason reason) implements Answer {
     @Override
     public boolean isDone() {
       return false;
@@ -28,7 +30,7 @@ sealed interface Answer {
   }
 
   /** It may have happened. */
-  record Unknown(OutcomeUnknownException.Reason reason) implements Answer {
+  record Unknown(UnknownOutcomeReason reason) implements Answer {
     @Override
     public boolean isDone() {
       return false;
@@ -43,14 +45,14 @@ sealed interface Answer {
     }
   }
 
-  Answer STOPPED = new Rejected(RejectedException.Reason.STOPPED);
-  Answer OVERLOADED = new Rejected(RejectedException.Reason.OVERLOADED);
-  Answer TOO_LARGE = new Rejected(RejectedException.Reason.TOO_LARGE);
-  Answer NOT_LEADING = new Rejected(RejectedException.Reason.NOT_LEADING);
-  Answer NOBODY_LED = new Rejected(RejectedException.Reason.DEADLINE);
-  Answer UNKNOWN_AT_DEADLINE = new Unknown(OutcomeUnknownException.Reason.DEADLINE);
-  Answer UNKNOWN_AT_STOP = new Unknown(OutcomeUnknownException.Reason.STOPPED);
-  Answer UNKNOWN_LEADER_CHANGED = new Unknown(OutcomeUnknownException.Reason.LEADER_CHANGED);
+  Answer STOPPED = new Rejected(RejectionReason.STOPPED);
+  Answer OVERLOADED = new Rejected(RejectionReason.OVERLOADED);
+  Answer TOO_LARGE = new Rejected(RejectionReason.TOO_LARGE);
+  Answer NOT_LEADING = new Rejected(RejectionReason.NOT_LEADING);
+  Answer NOBODY_LED = new Rejected(RejectionReason.DEADLINE);
+  Answer UNKNOWN_AT_DEADLINE = new Unknown(UnknownOutcomeReason.DEADLINE);
+  Answer UNKNOWN_AT_STOP = new Unknown(UnknownOutcomeReason.STOPPED);
+  Answer UNKNOWN_LEADER_CHANGED = new Unknown(UnknownOutcomeReason.LEADER_CHANGED);
 
   /** Waits for the answer. That there is none, ever, is the one thing that must not happen. */
   static Answer of(CompletableFuture<?> future) {

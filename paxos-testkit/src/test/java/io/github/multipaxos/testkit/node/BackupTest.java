@@ -1,5 +1,6 @@
 package io.github.multipaxos.testkit.node;
 
+import io.github.multipaxos.RejectionReason;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -64,7 +65,7 @@ class BackupTest {
     }
 
     assertThat(Answer.of(node.backup(file())))
-        .isEqualTo(new Answer.Rejected(RejectedException.Reason.STOPPED));
+        .isEqualTo(new Answer.Rejected(RejectionReason.STOPPED));
     assertThat(file()).doesNotExist();
   }
 

@@ -1,6 +1,6 @@
 package io.github.multipaxos.testkit.node;
 
-import io.github.multipaxos.spi.ForwardingTransport;
+import io.github.multipaxos.forwarding.ForwardingTransport;
 import io.github.multipaxos.spi.Transport;
 import java.util.concurrent.atomic.AtomicInteger;
 

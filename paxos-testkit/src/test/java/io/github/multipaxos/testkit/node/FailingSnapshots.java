@@ -2,7 +2,7 @@ package io.github.multipaxos.testkit.node;
 
 import io.github.multipaxos.model.Bytes;
 import io.github.multipaxos.model.SnapshotId;
-import io.github.multipaxos.spi.ForwardingSnapshots;
+import io.github.multipaxos.forwarding.ForwardingSnapshots;
 import io.github.multipaxos.spi.SnapshotStore;
 import java.io.IOException;
 

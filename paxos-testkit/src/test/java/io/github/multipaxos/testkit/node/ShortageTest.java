@@ -1,5 +1,6 @@
 package io.github.multipaxos.testkit.node;
 
+import io.github.multipaxos.RejectionReason;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.multipaxos.RejectedException;
@@ -8,7 +9,7 @@ import org.junit.jupiter.api.Test;
 /** A node accepts commands again as soon as a resource shortage of its log ends. */
 class ShortageTest {
 
-  private static final Answer STORAGE = new Answer.Rejected(RejectedException.Reason.STORAGE);
+  private static final Answer STORAGE = new Answer.Rejected(RejectionReason.STORAGE);
   private static final String REASON = "cannot prepare the next segment: Too many open files";
 
   @Test

@@ -1,5 +1,6 @@
 package io.github.multipaxos.testkit.node;
 
+import io.github.multipaxos.RejectionReason;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -17,7 +18,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** A node continues without a snapshot, but stops if one was only partly restored. */
 class SnapshotFailureTest {
 
-  private static final Answer STORAGE = new Answer.Rejected(RejectedException.Reason.STORAGE);
+  private static final Answer STORAGE = new Answer.Rejected(RejectionReason.STORAGE);
 
   static Stream<Named<Runnable>> failures() {
     return Stream.of(

@@ -1,5 +1,6 @@
 package io.github.multipaxos.testkit.node;
 
+import io.github.multipaxos.UnknownOutcomeReason;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.multipaxos.NodeStatus;
@@ -19,7 +20,7 @@ class SnapshotTransferTest {
 
   private static final NodeId AWAY = NodeId.of(3);
   private static final Answer RESULT_LOST =
-      new Answer.Unknown(OutcomeUnknownException.Reason.RESULT_LOST);
+      new Answer.Unknown(UnknownOutcomeReason.RESULT_LOST);
 
   private static void write(TestMember<Journal> testMember, int count) {
     for (int i = 0; i < count; i++) {

@@ -6,7 +6,7 @@ import io.github.multipaxos.model.Identity;
 import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.record.LogRecord;
 import io.github.multipaxos.spi.DurableLog;
-import io.github.multipaxos.spi.ForwardingLog;
+import io.github.multipaxos.forwarding.ForwardingLog;
 import java.io.IOException;
 import java.util.List;
 import java.util.Set;

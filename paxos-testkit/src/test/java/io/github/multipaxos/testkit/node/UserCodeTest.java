@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.github.multipaxos.Moment;
 import io.github.multipaxos.NodeEvent;
 import io.github.multipaxos.PaxosNode;
-import io.github.multipaxos.RejectedException.Reason;
+import io.github.multipaxos.RejectionReason;
 import io.github.multipaxos.testkit.Stateless;
 import java.net.URL;
 import java.net.URLClassLoader;
@@ -23,7 +23,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** What application code must not do on the threads of a node, and what it cannot harm there. */
 class UserCodeTest {
 
-  private static final Answer INSIDE = new Answer.Rejected(Reason.INSIDE_STATE_MACHINE);
+  private static final Answer INSIDE = new Answer.Rejected(RejectionReason.INSIDE_STATE_MACHINE);
 
   /** Runs an action of the test's for each command. */
   private static final class Calling implements Stateless<String, String> {

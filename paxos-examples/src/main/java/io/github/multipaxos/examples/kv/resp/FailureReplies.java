@@ -1,5 +1,6 @@
 package io.github.multipaxos.examples.kv.resp;
 
+import io.github.multipaxos.RejectionReason;
 import io.github.multipaxos.OutcomeUnknownException;
 import io.github.multipaxos.RejectedException;
 import io.github.multipaxos.examples.kv.store.Query;
@@ -23,7 +24,7 @@ final class FailureReplies {
   static Reply reply(Throwable failure, RequestAction action) {
     Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
     if (cause instanceof RejectedException rejected) {
-      boolean overloaded = rejected.reason() == RejectedException.Reason.OVERLOADED;
+      boolean overloaded = rejected.reason() == RejectionReason.OVERLOADED;
       return error(overloaded ? "OVERLOADED" : "REJECTED", rejected.getMessage());
     }
     if (isQuery(action)) {

@@ -1,5 +1,6 @@
 package io.github.multipaxos.examples.kv.resp;
 
+import io.github.multipaxos.UnknownOutcomeReason;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.multipaxos.Consistency;
@@ -225,7 +226,7 @@ class ConnectionHandlerTest {
 
   @Test
   void rejectsAReadInABatchWithAnUnknownOutcome() {
-    store.failWith(new OutcomeUnknownException(OutcomeUnknownException.Reason.DEADLINE, "late"));
+    store.failWith(new OutcomeUnknownException(UnknownOutcomeReason.DEADLINE, "late"));
 
     send("SET k 1", "GET k", "PING");
 

@@ -1,5 +1,6 @@
 package io.github.multipaxos.examples.kv.resp;
 
+import io.github.multipaxos.RejectionReason;
 import io.github.multipaxos.Consistency;
 import io.github.multipaxos.MembershipEdit;
 import io.github.multipaxos.Moment;
@@ -106,7 +107,7 @@ final class FakeStore implements KvStore {
       wanted = edit.wanted().members();
     } catch (IllegalArgumentException e) {
       return CompletableFuture.failedFuture(
-          new RejectedException(RejectedException.Reason.MEMBERS_UNCHANGED, e.getMessage()));
+          new RejectedException(RejectionReason.MEMBERS_UNCHANGED, e.getMessage()));
     }
     return CompletableFuture.completedFuture(Replies.OK);
   }

@@ -1,5 +1,6 @@
 package io.github.multipaxos.examples.kv.resp;
 
+import io.github.multipaxos.UnknownOutcomeReason;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.multipaxos.Consistency;
@@ -119,7 +120,7 @@ class PrefixCommandsTest {
 
   @Test
   void advisesARetryAfterAnUnknownOutcome() throws IOException {
-    store.failWith(new OutcomeUnknownException(OutcomeUnknownException.Reason.DEADLINE, "late"));
+    store.failWith(new OutcomeUnknownException(UnknownOutcomeReason.DEADLINE, "late"));
 
     assertThat(ask("SESSION EXEC 1-0 1 INCR n"))
         .isEqualTo("-UNKNOWN late; send the same command again, to any node, to get its result");

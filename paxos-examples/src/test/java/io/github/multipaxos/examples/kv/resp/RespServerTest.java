@@ -1,5 +1,7 @@
 package io.github.multipaxos.examples.kv.resp;
 
+import io.github.multipaxos.UnknownOutcomeReason;
+import io.github.multipaxos.RejectionReason;
 import static io.github.multipaxos.examples.kv.resp.RawClient.request;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -301,13 +303,13 @@ class RespServerTest {
 
   @Test
   void reportsWhetherAFailedRequestMayHaveBeenApplied() throws IOException {
-    store.failWith(new RejectedException(RejectedException.Reason.OVERLOADED, "too much\r\nat 1"));
+    store.failWith(new RejectedException(RejectionReason.OVERLOADED, "too much\r\nat 1"));
     assertThat(client.ask("SET", "k", "v")).isEqualTo("-OVERLOADED too much  at 1");
     assertThat(client.ask("GET", "k")).isEqualTo("-OVERLOADED too much  at 1");
-    store.failWith(new RejectedException(RejectedException.Reason.STOPPED, "closed"));
+    store.failWith(new RejectedException(RejectionReason.STOPPED, "closed"));
     assertThat(client.ask("SET", "k", "v")).isEqualTo("-REJECTED closed");
     store.failWith(
-        new OutcomeUnknownException(OutcomeUnknownException.Reason.DEADLINE, "no answer"));
+        new OutcomeUnknownException(UnknownOutcomeReason.DEADLINE, "no answer"));
     assertThat(client.ask("SET", "k", "v")).isEqualTo("-UNKNOWN no answer");
     assertThat(client.ask("GET", "k")).isEqualTo("-REJECTED the read failed: no answer");
     store.failWith(new IllegalStateException("bug"));

@@ -1,5 +1,7 @@
 package io.github.multipaxos.examples.kv.resp;
 
+import io.github.multipaxos.UnknownOutcomeReason;
+import io.github.multipaxos.RejectionReason;
 import static io.github.multipaxos.examples.kv.resp.RawClient.request;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -213,7 +215,7 @@ class TransactionCommandsTest {
   /** Without a reply to {@code WATCH} it is unknown whether the keys have changed. */
   @Test
   void appliesNothingAfterAFailedWatch() throws IOException {
-    store.failWith(new RejectedException(RejectedException.Reason.OVERLOADED, "busy"));
+    store.failWith(new RejectedException(RejectionReason.OVERLOADED, "busy"));
     assertThat(ask("WATCH k")).isEqualTo("-OVERLOADED busy");
     store.failWith(null);
     ask("MULTI");
@@ -226,7 +228,7 @@ class TransactionCommandsTest {
   void reportsAnUnknownOutcomeOfATransaction() throws IOException {
     ask("MULTI");
     ask("SET a 1");
-    store.failWith(new OutcomeUnknownException(OutcomeUnknownException.Reason.DEADLINE, "late"));
+    store.failWith(new OutcomeUnknownException(UnknownOutcomeReason.DEADLINE, "late"));
 
     assertThat(ask("EXEC"))
         .isEqualTo(

@@ -176,11 +176,11 @@ final class MessageDecoder {
   }
 
   private static Refused.Cause reason(long number) throws MalformedFrameException {
-    if (number == Wire.Refused.Reason.OVERLOADED_VALUE) {
+    if (number == Wire.Refused.Code.OVERLOADED_VALUE) {
       return Refused.Cause.OVERLOADED;
-    } else if (number == Wire.Refused.Reason.NOT_LEADING_VALUE) {
+    } else if (number == Wire.Refused.Code.NOT_LEADING_VALUE) {
       return Refused.Cause.NOT_LEADING;
-    } else if (number == Wire.Refused.Reason.UNKNOWN_BALLOT_VALUE) {
+    } else if (number == Wire.Refused.Code.UNKNOWN_BALLOT_VALUE) {
       return Refused.Cause.UNKNOWN_BALLOT;
     }
     throw new MalformedFrameException("a refusal for reason " + number);

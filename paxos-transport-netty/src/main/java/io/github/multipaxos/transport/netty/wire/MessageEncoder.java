@@ -240,9 +240,9 @@ final class MessageEncoder {
 
   private static int reason(Refused.Cause reason) {
     return switch (reason) {
-      case OVERLOADED -> Wire.Refused.Reason.OVERLOADED_VALUE;
-      case NOT_LEADING -> Wire.Refused.Reason.NOT_LEADING_VALUE;
-      case UNKNOWN_BALLOT -> Wire.Refused.Reason.UNKNOWN_BALLOT_VALUE;
+      case OVERLOADED -> Wire.Refused.Code.OVERLOADED_VALUE;
+      case NOT_LEADING -> Wire.Refused.Code.NOT_LEADING_VALUE;
+      case UNKNOWN_BALLOT -> Wire.Refused.Code.UNKNOWN_BALLOT_VALUE;
     };
   }
 

@@ -13,54 +13,54 @@ public record Refusal(Reason reason, String detail) implements Frame {
   /** The reasons to refuse a connection. */
   public enum Reason {
     /** A reason that this version does not know. */
-    UNSPECIFIED(Wire.Refusal.Reason.UNSPECIFIED_VALUE),
+    UNSPECIFIED(Wire.Refusal.Code.UNSPECIFIED_VALUE),
     /** The two nodes have no protocol version in common. */
-    UNSUPPORTED_VERSION(Wire.Refusal.Reason.UNSUPPORTED_VERSION_VALUE),
+    UNSUPPORTED_VERSION(Wire.Refusal.Code.UNSUPPORTED_VERSION_VALUE),
     /** The two nodes belong to different clusters. */
-    WRONG_CLUSTER(Wire.Refusal.Reason.WRONG_CLUSTER_VALUE),
+    WRONG_CLUSTER(Wire.Refusal.Code.WRONG_CLUSTER_VALUE),
     /** The id of the connecting node is not in the member list of the other node. */
-    UNKNOWN_NODE(Wire.Refusal.Reason.UNKNOWN_NODE_VALUE),
+    UNKNOWN_NODE(Wire.Refusal.Code.UNKNOWN_NODE_VALUE),
     /** The connection was meant for another node, or another node answered. */
-    WRONG_TARGET(Wire.Refusal.Reason.WRONG_TARGET_VALUE),
+    WRONG_TARGET(Wire.Refusal.Code.WRONG_TARGET_VALUE),
     /** Both nodes have the same id. */
-    OWN_ID(Wire.Refusal.Reason.OWN_ID_VALUE),
+    OWN_ID(Wire.Refusal.Code.OWN_ID_VALUE),
     /**
      * The node's data directory is not the one that the other node knows: it was lost and created
      * again, or belongs to another node.
      */
-    OTHER_INCARNATION(Wire.Refusal.Reason.OTHER_INCARNATION_VALUE),
+    OTHER_INCARNATION(Wire.Refusal.Code.OTHER_INCARNATION_VALUE),
     /**
      * The node's data directory is older than the state that the other node has recorded: an old
      * copy was restored.
      */
-    LOWER_BOOT(Wire.Refusal.Reason.LOWER_BOOT_VALUE),
+    LOWER_BOOT(Wire.Refusal.Code.LOWER_BOOT_VALUE),
     /** Another process with that id is connected. */
-    DUPLICATE_ID(Wire.Refusal.Reason.DUPLICATE_ID_VALUE),
+    DUPLICATE_ID(Wire.Refusal.Code.DUPLICATE_ID_VALUE),
     /** The two nodes were started with different members. */
-    OTHER_MEMBERS(Wire.Refusal.Reason.OTHER_MEMBERS_VALUE),
+    OTHER_MEMBERS(Wire.Refusal.Code.OTHER_MEMBERS_VALUE),
     /** The node's data directory is a copy of one that another process has opened. */
-    COPIED_DIRECTORY(Wire.Refusal.Reason.COPIED_DIRECTORY_VALUE),
+    COPIED_DIRECTORY(Wire.Refusal.Code.COPIED_DIRECTORY_VALUE),
     /**
      * The node's data directory diverged from the state that the other node has recorded: it is an
      * old copy that was opened again.
      */
-    DIVERGED_DIRECTORY(Wire.Refusal.Reason.DIVERGED_DIRECTORY_VALUE),
+    DIVERGED_DIRECTORY(Wire.Refusal.Code.DIVERGED_DIRECTORY_VALUE),
     /**
      * The connecting node has recorded a different data directory for the node that it reached: the
      * address may lead to another cluster.
      */
-    STRANGER(Wire.Refusal.Reason.STRANGER_VALUE),
+    STRANGER(Wire.Refusal.Code.STRANGER_VALUE),
     /**
      * At startup, the node's log ended before the position that its peer has recorded: the data
      * directory is a copy that was made while the node was running.
      */
-    SHORTER_LOG(Wire.Refusal.Reason.SHORTER_LOG_VALUE),
+    SHORTER_LOG(Wire.Refusal.Code.SHORTER_LOG_VALUE),
     /** The certificate of the node does not name the node that it claims to be. */
-    WRONG_CERTIFICATE(Wire.Refusal.Reason.WRONG_CERTIFICATE_VALUE),
+    WRONG_CERTIFICATE(Wire.Refusal.Code.WRONG_CERTIFICATE_VALUE),
     /** One of the nodes uses TLS, and the other does not. */
-    ENCRYPTION_DIFFERS(Wire.Refusal.Reason.ENCRYPTION_DIFFERS_VALUE),
+    ENCRYPTION_DIFFERS(Wire.Refusal.Code.ENCRYPTION_DIFFERS_VALUE),
     /** The node does not support the versions that the cluster has used since it was upgraded. */
-    TOO_OLD(Wire.Refusal.Reason.TOO_OLD_VALUE);
+    TOO_OLD(Wire.Refusal.Code.TOO_OLD_VALUE);
 
     private final int number;
 

@@ -170,7 +170,7 @@ class FrameRoundTripTest {
     Refusal refusal = new Refusal(reason, "because; check the rest");
 
     assertThat(roundTrip(refusal)).isEqualTo(refusal);
-    assertThat(Wire.Refusal.Reason.forNumber(reason.number())).hasToString(reason.name());
+    assertThat(Wire.Refusal.Code.forNumber(reason.number())).hasToString(reason.name());
   }
 
   @Test

@@ -1,5 +1,6 @@
-package io.github.multipaxos.spi;
+package io.github.multipaxos.forwarding;
 
+import io.github.multipaxos.spi.PeerMemory;
 import io.github.multipaxos.model.KnownPeer;
 import io.github.multipaxos.model.NodeId;
 import java.util.Optional;

@@ -1,5 +1,8 @@
-package io.github.multipaxos.spi;
+package io.github.multipaxos.forwarding;
 
+import io.github.multipaxos.spi.SnapshotStore;
+import io.github.multipaxos.spi.PeerMemory;
+import io.github.multipaxos.spi.DurableLog;
 import io.github.multipaxos.model.ClusterId;
 import io.github.multipaxos.model.Decree;
 import io.github.multipaxos.model.Epoch;
@@ -17,7 +20,7 @@ import java.util.function.Consumer;
  * for example to measure appends, or to fail in a test.
  *
  * <p>Extend this class instead of implementing the interface: it also forwards the methods with a
- * default implementation, and methods that later versions add. A subclass that changes {@link
+ * default implementation. A subclass that changes {@link
  * #append} usually has to change {@link #appendNow} in the same way.
  */
 public abstract class ForwardingLog implements DurableLog {

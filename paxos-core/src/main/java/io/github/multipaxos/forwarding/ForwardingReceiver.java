@@ -1,5 +1,6 @@
-package io.github.multipaxos.spi;
+package io.github.multipaxos.forwarding;
 
+import io.github.multipaxos.spi.Transport;
 import io.github.multipaxos.message.Message;
 import io.github.multipaxos.model.LogPosition;
 import io.github.multipaxos.model.NodeId;

@@ -1,5 +1,9 @@
-package io.github.multipaxos.spi;
+package io.github.multipaxos.forwarding;
 
+import io.github.multipaxos.spi.Transport;
+import io.github.multipaxos.spi.SnapshotStore;
+import io.github.multipaxos.spi.PeerMemory;
+import io.github.multipaxos.spi.DurableLog;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.params.provider.Arguments.arguments;
 

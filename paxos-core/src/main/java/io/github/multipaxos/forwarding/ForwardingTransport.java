@@ -1,5 +1,9 @@
-package io.github.multipaxos.spi;
+package io.github.multipaxos.forwarding;
 
+import io.github.multipaxos.spi.ConnectionProblem;
+import io.github.multipaxos.spi.Traffic;
+import io.github.multipaxos.spi.Transport;
+import io.github.multipaxos.spi.PeerMemory;
 import io.github.multipaxos.message.Message;
 import io.github.multipaxos.model.Identity;
 import io.github.multipaxos.model.Members;
@@ -14,7 +18,7 @@ import java.util.concurrent.ScheduledExecutorService;
  * changes, for example to count messages, or to drop some in a test.
  *
  * <p>Extend this class instead of implementing the interface: it also forwards the methods with a
- * default implementation, and methods that later versions add.
+ * default implementation.
  */
 public abstract class ForwardingTransport implements Transport {
 

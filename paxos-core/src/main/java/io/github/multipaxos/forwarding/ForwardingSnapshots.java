@@ -1,5 +1,6 @@
-package io.github.multipaxos.spi;
+package io.github.multipaxos.forwarding;
 
+import io.github.multipaxos.spi.SnapshotStore;
 import io.github.multipaxos.model.Bytes;
 import io.github.multipaxos.model.PartialSnapshot;
 import io.github.multipaxos.model.SnapshotId;

@@ -1,4 +1,4 @@
-package io.github.multipaxos.spi;
+package io.github.multipaxos.node;
 
 import io.github.multipaxos.model.Bytes;
 import io.github.multipaxos.model.ClusterConfiguration;
