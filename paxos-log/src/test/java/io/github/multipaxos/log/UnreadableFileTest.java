@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.github.multipaxos.log.file.StorageDirectory;
-import io.github.multipaxos.log.fixture.BadSectorDirectory;
 import io.github.multipaxos.log.fixture.CheckedLog;
 import io.github.multipaxos.log.fixture.ManualScheduler;
 import io.github.multipaxos.log.fixture.PowerCutDirectory;
@@ -46,7 +45,7 @@ class UnreadableFileTest {
     node.vote(1, 2);
     node.close();
     String name = "segment-000000000001.log";
-    FileLog log = logIn(new BadSectorDirectory(node.directory().copy(), name, 0));
+    FileLog log = logIn(node.directory().copy().failReads(name, 0));
 
     assertThatThrownBy(() -> open(log))
         .hasMessageContaining(name + " cannot be read at offset 0: Input/output error")
@@ -58,7 +57,7 @@ class UnreadableFileTest {
   void oneReadableCopyOfTheIdentityIsEnough() throws IOException {
     Identity before = node.open();
     node.close();
-    FileLog log = logIn(new BadSectorDirectory(node.directory().copy(), "identity", 0));
+    FileLog log = logIn(node.directory().copy().failReads("identity", 0));
 
     Identity after = open(log);
 

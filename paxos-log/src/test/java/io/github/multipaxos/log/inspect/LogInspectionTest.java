@@ -9,7 +9,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.github.multipaxos.log.FileLog;
 import io.github.multipaxos.log.FileLogOptions;
-import io.github.multipaxos.log.fixture.BadSectorDirectory;
 import io.github.multipaxos.log.fixture.CheckedLog;
 import io.github.multipaxos.log.fixture.ManualScheduler;
 import io.github.multipaxos.log.fixture.PowerCutDirectory;
@@ -300,7 +299,7 @@ class LogInspectionTest {
 
   @Test
   void goesOnBehindASectorThatCannotBeRead() throws IOException {
-    RecordingVisitor seen = RecordingVisitor.in(new BadSectorDirectory(directory, FIRST, 1536));
+    RecordingVisitor seen = RecordingVisitor.in(directory.failReads(FIRST, 1536));
 
     assertThat(seen.records()).isEqualTo(behind(2));
     assertThat(seen.findings()).hasSize(1);
@@ -312,7 +311,7 @@ class LogInspectionTest {
 
   @Test
   void doesNotCallAHeaderDamagedThatCannotBeRead() throws IOException {
-    RecordingVisitor seen = RecordingVisitor.in(new BadSectorDirectory(directory, FIRST, 0));
+    RecordingVisitor seen = RecordingVisitor.in(directory.failReads(FIRST, 0));
 
     assertThat(seen.findings().get(0).problem())
         .startsWith("the segment header cannot be read (Input/output error)");

@@ -7,7 +7,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.multipaxos.log.DamagedLogException;
 import io.github.multipaxos.log.FileLog;
-import io.github.multipaxos.log.fixture.BadSectorDirectory;
 import io.github.multipaxos.log.fixture.CheckedLog;
 import io.github.multipaxos.log.fixture.ManualScheduler;
 import io.github.multipaxos.log.fixture.PowerCutDirectory;
@@ -140,9 +139,8 @@ class MultipleDamageTest {
     List<Place> refused = new ArrayList<>();
 
     for (Place place : places(node)) {
-      BadSectorDirectory disk =
-          new BadSectorDirectory(
-              node.directory().copy(), place.name(), (long) place.sector() * SECTOR);
+      PowerCutDirectory disk =
+          node.directory().copy().failReads(place.name(), (long) place.sector() * SECTOR);
       try {
         List<LogRecord> replayed = recover(disk);
         ReplayCheck.hasLoss(replayed, node.acknowledged());
@@ -156,7 +154,7 @@ class MultipleDamageTest {
     assertThat(refused).hasSize(2).contains(new Place(SECOND, 0));
   }
 
-  private static List<LogRecord> recover(BadSectorDirectory disk) throws IOException {
+  private static List<LogRecord> recover(PowerCutDirectory disk) throws IOException {
     List<LogRecord> replayed = new ArrayList<>();
     FileLog log =
         FileLog.in(disk, CheckedLog.SMALL, new ManualScheduler(), () -> 0x1122334455667788L);

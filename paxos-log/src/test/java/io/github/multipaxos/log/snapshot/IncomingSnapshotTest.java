@@ -8,7 +8,6 @@ import static io.github.multipaxos.log.snapshot.SnapshotSamples.take;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.github.multipaxos.log.fixture.BadSectorDirectory;
 import io.github.multipaxos.log.fixture.CheckedLog;
 import io.github.multipaxos.log.fixture.CrashOutcomes;
 import io.github.multipaxos.log.fixture.PowerCutDirectory;
@@ -254,7 +253,7 @@ class IncomingSnapshotTest {
 
     SnapshotStore store =
         FileSnapshotStore.in(
-            new BadSectorDirectory(directory, PART, 0),
+            directory.failReads(PART, 0),
             SampleRecords.CLUSTER,
             List.of(PART, "identity"));
 

@@ -1,5 +1,6 @@
 package io.github.multipaxos.testkit.memory;
 
+import io.github.multipaxos.testkit.records.DurableRecords;
 import io.github.multipaxos.model.Boots;
 import io.github.multipaxos.model.ClusterId;
 import io.github.multipaxos.model.Decree;
@@ -35,15 +36,14 @@ import org.jspecify.annotations.Nullable;
 public final class MemoryDisk {
 
   private final long incarnation;
-  private final List<LogRecord> written = new ArrayList<>();
-  private final DecreeTable durableDecrees = new DecreeTable();
+  private final DurableRecords durable = new DurableRecords();
+private final List<LogRecord> unsynced = new ArrayList<>();
   private final MemorySnapshots snapshots;
   private final MemoryDiskFaults faults = new MemoryDiskFaults();
   private final AtomicLong
       processes; // shared with all copies, so that each opening gets another number
   private MemoryPeers peers = new MemoryPeers();
-  private int durable;
-  private int droppedRecords;
+  private int durableThrough; // the number of the last durable record
   private Boots boots = Boots.NONE;
   private @Nullable ClusterId cluster;
   private @Nullable NodeId node;
@@ -78,8 +78,9 @@ public final class MemoryDisk {
     copy.epoch = epoch;
     copy.boots = boots;
     copy.peers = peers.copy();
-    copy.written.addAll(written);
-    copy.advanceDurable(durable);
+    durable.list().forEach(copy.durable::add);
+copy.unsynced.addAll(unsynced);
+copy.durableThrough = durableThrough;
     return copy;
   }
 
@@ -113,7 +114,7 @@ public final class MemoryDisk {
           "cannot keep " + keptRecords + " of " + kept + " records that are not durable");
     }
     kill();
-    written.subList(durable + keptRecords, written.size()).clear();
+    unsynced.subList(keptRecords, unsynced.size()).clear();
   }
 
   /** Blocks every sync of the open log, until {@link #resumeSyncs}. */
@@ -162,12 +163,12 @@ public final class MemoryDisk {
 
   /** Returns all durable records, oldest first. */
   public synchronized List<LogRecord> durableRecords() {
-    return List.copyOf(written.subList(0, durable));
+    return durable.list();
   }
 
   /** Returns how many records are written but not durable. */
   public synchronized int unsyncedRecords() {
-    return written.size() - durable;
+    return unsynced.size();
   }
 
   /** Returns the snapshots on this disk. */
@@ -194,7 +195,7 @@ public final class MemoryDisk {
     checkBelongsTo(cluster, node);
     checkVoters(voters);
     faults.throwOnSync();
-    advanceDurable(written.size());
+    advanceDurable(writtenThrough());
     this.cluster = cluster;
     this.node = node;
     epoch = epoch == null ? Epoch.first(voters) : epoch;
@@ -225,7 +226,9 @@ public final class MemoryDisk {
   /** Refuses voters other than the recorded ones, unless the members have changed (rule N6). */
   private void checkVoters(Set<NodeId> voters) throws IOException {
     LogRecord.Reached reached = LogRecord.Reached.NOTHING;
-    for (LogRecord record : written) {
+    List<LogRecord> written = new ArrayList<>(durable.list());
+written.addAll(unsynced);
+for (LogRecord record : written) {
       reached = reached.with(record);
     }
     boolean isFirstEpoch = epoch != null && reached.promised().epoch() == 0;
@@ -246,18 +249,18 @@ public final class MemoryDisk {
     checkOwner(log);
     if (!records.isEmpty()) {
       faults.throwOnWrite();
-      written.addAll(records);
+      unsynced.addAll(records);
     }
-    return droppedRecords + written.size();
+    return durableThrough + unsynced.size();
   }
 
   synchronized boolean isDurable(MemoryLog log, int throughRecord) throws IOException {
     checkOwner(log);
-    return throughRecord <= droppedRecords + durable;
+    return throughRecord <= durableThrough;
   }
 
   synchronized int writtenThrough() {
-    return droppedRecords + written.size();
+    return durableThrough + unsynced.size();
   }
 
   /** Makes all records up to {@code throughRecord} durable. Blocks while syncs are stalled. */
@@ -265,29 +268,25 @@ public final class MemoryDisk {
     checkOwner(log);
     awaitResumedSyncs(log);
     faults.throwOnSync();
-    advanceDurable(Math.max(durable, throughRecord - droppedRecords));
+    advanceDurable(Math.max(durableThrough, throughRecord));
   }
 
   synchronized List<Decree> read(MemoryLog log, long firstSlot, long throughSlot, long maxBytes)
       throws IOException {
     checkOwner(log);
-    return durableDecrees.read(firstSlot, throughSlot, maxBytes);
+    return durable.read(firstSlot, throughSlot, maxBytes);
   }
 
   synchronized List<Vote> readVotes(MemoryLog log, long firstSlot, long throughSlot, long maxBytes)
       throws IOException {
     checkOwner(log);
-    return durableDecrees.readVotes(firstSlot, throughSlot, maxBytes);
+    return durable.readVotes(firstSlot, throughSlot, maxBytes);
   }
 
   /** Deletes the oldest records that concern no slot above {@code throughSlot}. */
   synchronized void compact(MemoryLog log, long throughSlot) throws IOException {
     checkOwner(log);
-    int dropped = CompactablePrefix.count(written.subList(0, durable), throughSlot);
-    written.subList(0, dropped).clear();
-    durable -= dropped;
-    droppedRecords += dropped;
-    durableDecrees.forgetThrough(throughSlot);
+    durable.compact(throughSlot);
   }
 
   private void awaitResumedSyncs(MemoryLog log) throws IOException {
@@ -315,7 +314,9 @@ public final class MemoryDisk {
   }
 
   private void advanceDurable(int throughRecord) {
-    written.subList(durable, throughRecord).forEach(durableDecrees::add);
-    durable = throughRecord;
+    List<LogRecord> synced = unsynced.subList(0, throughRecord - durableThrough);
+synced.forEach(durable::add);
+synced.clear();
+durableThrough = throughRecord;
   }
 }

@@ -1,12 +1,13 @@
 package io.github.multipaxos.testkit.scenario;
 
+import io.github.multipaxos.testkit.records.DurableRecords;
 import io.github.multipaxos.message.Decrees;
 import io.github.multipaxos.model.Decree;
 import io.github.multipaxos.protocol.Effects;
 import io.github.multipaxos.protocol.LogWrite;
 import io.github.multipaxos.protocol.RecoveredState;
 import io.github.multipaxos.record.LogRecord;
-import io.github.multipaxos.testkit.memory.CompactablePrefix;
+import io.github.multipaxos.testkit.records.CompactablePrefix;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -21,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ReplicaDisk {
 
-  private final List<LogRecord> durable = new ArrayList<>();
+  private final DurableRecords durable = new DurableRecords();
   private final Deque<LogWrite> writes = new ArrayDeque<>();
   private final ScriptedSnapshots snapshots = new ScriptedSnapshots();
   private long readableThrough;
@@ -61,18 +62,18 @@ public final class ReplicaDisk {
 
   /** Keeps the records of a write that has become durable. */
   public void onDurable(LogWrite write) {
-    durable.addAll(write.records());
+    write.records().forEach(durable::add);
     readableThrough = write.chosenThrough();
   }
 
   /** Removes the matching durable records, as if they had never been written. */
   void forget(Predicate<LogRecord> isForgotten) {
-    durable.removeIf(isForgotten);
+    durable.forget(isForgotten);
   }
 
   /** Rule L8. */
   void compact(long throughSlot) {
-    durable.subList(0, CompactablePrefix.count(durable, throughSlot)).clear();
+    durable.compact(throughSlot);
   }
 
   /**
@@ -82,38 +83,17 @@ public final class ReplicaDisk {
   public List<LogRecord> crash(long kept) {
     List<LogRecord> unsynced = unsynced();
     int survivors = (int) Math.min(kept, unsynced.size());
-    durable.addAll(unsynced.subList(0, survivors));
+    unsynced.subList(0, survivors).forEach(durable::add);
     writes.clear();
     return unsynced.subList(survivors, unsynced.size());
   }
 
   /**
-   * Damages the matching durable records and returns their number. Replaces each run of them by a
-   * report of the loss and a bound on the lost records, as a real log does (rules D5 and D6).
+   * Damages the matching durable records and returns their number. 
    */
   public int rot(Predicate<LogRecord> isDamaged) {
-    List<LogRecord> left = new ArrayList<>();
-    LogRecord.Reached reached = LogRecord.Reached.NOTHING;
-    boolean isLossOpen = false;
-    int count = 0;
-    for (LogRecord record : durable) {
-      if (isDamaged.test(record)) {
-        count++;
-        isLossOpen = true;
-      } else if (isLossOpen) {
-        left.addAll(List.of(new LogRecord.Lost("a damaged disk"), reached, record));
-        isLossOpen = false;
-      } else {
-        left.add(record);
-      }
-      reached = reached.with(record);
-    }
-    if (isLossOpen) {
-      left.addAll(List.of(new LogRecord.Lost("a damaged disk"), reached));
-    }
-    durable.clear();
-    durable.addAll(left);
-    return count;
+    List<LogRecord> records = durable.list();
+return durable.damage(index -> isDamaged.test(records.get(index)), "a damaged disk");
   }
 
   /** Returns the appended records that are not durable. */
@@ -125,7 +105,7 @@ public final class ReplicaDisk {
 
   /** Returns the durable records. */
   public List<LogRecord> durable() {
-    return List.copyOf(durable);
+    return durable.list();
   }
 
   /** Returns the state that a starting node finds. All of it is durable by then (rule D3). */
@@ -135,19 +115,19 @@ public final class ReplicaDisk {
 
   /** As {@link #recover()}, but the node finds only the matching records: a fault. */
   public RecoveredState recover(Predicate<LogRecord> isFound) {
-    RecoveredState recovered = remember(durable.stream().filter(isFound));
+    RecoveredState recovered = remember(durable.list().stream().filter(isFound));
     readableThrough = recovered.chosenThrough();
     return recovered;
   }
 
   /** Returns the state that a node would find if it restarted now. */
   RecoveredState rememberDurable() {
-    return remember(durable.stream());
+    return remember(durable.list().stream());
   }
 
   /** Returns the state that a node would find if all appended records became durable. */
   RecoveredState rememberAll() {
-    return remember(Stream.concat(durable.stream(), unsynced().stream()));
+    return remember(Stream.concat(durable.list().stream(), unsynced().stream()));
   }
 
   private RecoveredState remember(Stream<LogRecord> records) {
@@ -180,7 +160,7 @@ public final class ReplicaDisk {
 
   /** Returns the decree of the latest durable record of the slot, or null. */
   public @Nullable Decree durableDecree(long slot) {
-    return latest(durable, slot);
+    return latest(durable.list(), slot);
   }
 
   /** Returns the decree of the latest record of the slot, durable or not, or null. */

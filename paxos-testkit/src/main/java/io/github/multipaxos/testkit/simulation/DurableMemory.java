@@ -15,7 +15,7 @@ import io.github.multipaxos.record.LogRecord.Lost;
 import io.github.multipaxos.record.LogRecord.Promised;
 import io.github.multipaxos.record.LogRecord.Reached;
 import io.github.multipaxos.record.LogRecord.Voted;
-import io.github.multipaxos.testkit.memory.CompactablePrefix;
+import io.github.multipaxos.testkit.records.CompactablePrefix;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;

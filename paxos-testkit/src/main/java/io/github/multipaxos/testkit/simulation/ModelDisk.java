@@ -1,5 +1,6 @@
 package io.github.multipaxos.testkit.simulation;
 
+import io.github.multipaxos.testkit.records.DurableRecords;
 import io.github.multipaxos.model.Boots;
 import io.github.multipaxos.model.ClusterId;
 import io.github.multipaxos.model.Decree;
@@ -11,8 +12,7 @@ import io.github.multipaxos.record.LogRecord;
 import io.github.multipaxos.spi.DurableLog;
 import io.github.multipaxos.spi.PeerMemory;
 import io.github.multipaxos.spi.SnapshotStore;
-import io.github.multipaxos.testkit.memory.CompactablePrefix;
-import io.github.multipaxos.testkit.memory.DecreeTable;
+import io.github.multipaxos.testkit.records.CompactablePrefix;
 import io.github.multipaxos.testkit.memory.MemoryPeers;
 import io.github.multipaxos.testkit.memory.MemorySnapshots;
 import java.io.IOException;
@@ -39,8 +39,7 @@ final class ModelDisk implements Storage {
   private final Timeline timeline;
   private final RandomSource random;
   private final long incarnation;
-  private final List<LogRecord> durable = new ArrayList<>();
-  private final DecreeTable decrees = new DecreeTable();
+  private final DurableRecords durable = new DurableRecords();
   private final MemorySnapshots snapshots = new MemorySnapshots();
   private final MemoryPeers peers = new MemoryPeers();
   private long meanSyncNanos;
@@ -78,19 +77,16 @@ final class ModelDisk implements Storage {
     if (log != null) {
       int survivors = isPowerLost ? random.below(log.waiting.size() + 1) : log.waiting.size();
       for (UnsyncedAppend append : log.waiting.subList(0, survivors)) {
-        append.records.forEach(this::keep);
+        append.records.forEach(durable::add);
       }
       if (survivors < log.waiting.size()) { // an append is not atomic
         List<LogRecord> torn = log.waiting.get(survivors).records;
-        torn.subList(0, random.below(torn.size() + 1)).forEach(this::keep);
+        torn.subList(0, random.below(torn.size() + 1)).forEach(durable::add);
       }
     }
   }
 
-  private void keep(LogRecord record) {
-    durable.add(record);
-    decrees.add(record);
-  }
+  
 
   @Override
   public void stall(long untilNanos) {
@@ -113,23 +109,16 @@ final class ModelDisk implements Storage {
    */
   @Override
   public boolean rotLog() {
-    if (durable.isEmpty()) {
-      return false;
-    }
-    int first = random.below(durable.size());
-    int most = random.chance(0.2) ? durable.size() : 8;
-    int end = first + 1 + random.below(Math.min(most, durable.size() - first));
-    while (end < durable.size() && durable.get(end) instanceof LogRecord.Reached) {
-      end++; // it bounds an earlier loss, and also this one if it includes the earlier one
-    }
-    LogRecord.Reached reached = LogRecord.Reached.NOTHING;
-    for (LogRecord record : durable.subList(0, end)) {
-      reached = reached.with(record);
-    }
-    durable.subList(first, end).clear();
-    durable.addAll(first, List.of(new LogRecord.Lost("rot " + ++rots), reached));
-    decrees.clear();
-    durable.forEach(decrees::add);
+    List<LogRecord> records = durable.list();
+if (records.isEmpty()) { return false; }
+int first = random.below(records.size());
+int most = random.chance(0.2) ? records.size() : 8;
+int end = first + 1 + random.below(Math.min(most, records.size() - first));
+while (end < records.size() && records.get(end) instanceof LogRecord.Reached) {
+end++; // it bounds an earlier loss, and also this one if it includes the earlier one
+}
+int last = end - 1;
+durable.damage(index -> index >= first && index <= last, "rot " + ++rots);
     return true;
   }
 
@@ -198,7 +187,7 @@ final class ModelDisk implements Storage {
         throw new IOException("the disk of node " + node + " cannot be read");
       }
       this.listener = listener;
-      durable.forEach(replay);
+      durable.list().forEach(replay);
       boots = boots.opened(boots.boot()); // not sent to any peer, because there are no handshakes
       return new Identity(cluster, node, incarnation, boots);
     }
@@ -254,7 +243,7 @@ final class ModelDisk implements Storage {
       }
       List<UnsyncedAppend> group = List.copyOf(waiting.subList(0, appends));
       waiting.subList(0, appends).clear();
-      group.forEach(append -> append.records.forEach(ModelDisk.this::keep));
+      group.forEach(append -> append.records.forEach(durable::add));
       callbacksLeft = group.size();
       for (UnsyncedAppend append : group) {
         callbacksLeft--;
@@ -265,12 +254,12 @@ final class ModelDisk implements Storage {
 
     @Override
     public List<Decree> read(long firstSlot, long throughSlot, long maxBytes) {
-      return decrees.read(firstSlot, throughSlot, maxBytes);
+      return durable.read(firstSlot, throughSlot, maxBytes);
     }
 
     @Override
     public List<Vote> readVotes(long firstSlot, long throughSlot, long maxBytes) {
-      return decrees.readVotes(firstSlot, throughSlot, maxBytes);
+      return durable.readVotes(firstSlot, throughSlot, maxBytes);
     }
 
     /** Returns 0, because a disk without bytes needs no padding. */
@@ -285,9 +274,7 @@ final class ModelDisk implements Storage {
     @Override
     public void compact(long throughSlot) {
       if (open == this) {
-        int dropped = CompactablePrefix.count(durable, throughSlot);
-        durable.subList(0, dropped).clear();
-        decrees.forgetThrough(throughSlot);
+        durable.compact(throughSlot);
       }
     }
 

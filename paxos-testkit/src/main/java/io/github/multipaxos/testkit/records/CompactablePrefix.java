@@ -1,4 +1,4 @@
-package io.github.multipaxos.testkit.memory;
+package io.github.multipaxos.testkit.records;
 
 import io.github.multipaxos.record.LogRecord;
 import java.util.List;

@@ -1,4 +1,4 @@
-package io.github.multipaxos.testkit.memory;
+package io.github.multipaxos.testkit.records;
 
 import io.github.multipaxos.model.Decree;
 import io.github.multipaxos.model.Vote;
@@ -13,16 +13,14 @@ import java.util.function.ToLongFunction;
  * Holds the latest durable decree and the latest durable vote of each slot, and reads them as a
  * {@link io.github.multipaxos.spi.DurableLog} must. Not thread-safe.
  */
-public final class DecreeTable {
+final class DecreeTable {
 
   private final Map<Long, Decree> decrees = new HashMap<>();
   private final Map<Long, Vote> votes = new HashMap<>();
 
-  /** Creates an empty table. */
-  public DecreeTable() {}
 
   /** Adds the next record that has become durable. */
-  public void add(LogRecord record) {
+  void add(LogRecord record) {
     if (record instanceof LogRecord.Voted voted) {
       decrees.put(voted.slot(), voted.vote().decree());
       votes.put(voted.slot(), voted.vote());
@@ -32,13 +30,13 @@ public final class DecreeTable {
   }
 
   /** Removes all slots up to {@code slot}. */
-  public void forgetThrough(long slot) {
+  void forgetThrough(long slot) {
     decrees.keySet().removeIf(other -> other <= slot);
     votes.keySet().removeIf(other -> other <= slot);
   }
 
   /** Removes all slots. */
-  public void clear() {
+  void clear() {
     decrees.clear();
     votes.clear();
   }
@@ -46,7 +44,7 @@ public final class DecreeTable {
   /**
    * Returns the decrees of consecutive slots, as {@link io.github.multipaxos.spi.DurableLog#read}.
    */
-  public List<Decree> read(long firstSlot, long throughSlot, long maxBytes) {
+  List<Decree> read(long firstSlot, long throughSlot, long maxBytes) {
     return read(decrees, Decree::bytes, firstSlot, throughSlot, maxBytes);
   }
 
@@ -54,7 +52,7 @@ public final class DecreeTable {
    * Returns the votes of consecutive slots, as {@link
    * io.github.multipaxos.spi.DurableLog#readVotes}.
    */
-  public List<Vote> readVotes(long firstSlot, long throughSlot, long maxBytes) {
+  List<Vote> readVotes(long firstSlot, long throughSlot, long maxBytes) {
     return read(votes, Vote::bytes, firstSlot, throughSlot, maxBytes);
   }
 
