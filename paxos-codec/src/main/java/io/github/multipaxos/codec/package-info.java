@@ -6,6 +6,8 @@
  * TypeResolver} examines the class and builds a tree of {@code StoredType}s, one for each Java type
  * in it. These write to a {@code CborWriter} and read from a {@code CborReader}, the only classes
  * that know the format of the bytes.
+ *
+ * @since 0.1.0
  */
 @NullMarked
 package io.github.multipaxos.codec;

@@ -4,6 +4,8 @@
  * <p>Read {@link io.github.multipaxos.message.Message}: first the four messages of Paxos (prepare,
  * promise, accept, accepted), then those that make it efficient (chosen, heartbeat). The messages
  * for clients, catch-up, routing and membership have files of their own.
+ *
+ * @since 0.1.0
  */
 @NullMarked
 package io.github.multipaxos.message;

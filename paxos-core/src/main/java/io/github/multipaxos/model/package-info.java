@@ -7,6 +7,8 @@
  *
  * <p>Read {@link io.github.multipaxos.model.Ballot} first, then {@link
  * io.github.multipaxos.model.Decree}.
+ *
+ * @since 0.1.0
  */
 @NullMarked
 package io.github.multipaxos.model;

@@ -8,6 +8,8 @@
  *
  * <p>Read {@link io.github.multipaxos.register.WriteOnceRegister} first. {@code docs/register.md}
  * explains how to use it.
+ *
+ * @since 0.1.0
  */
 @NullMarked
 package io.github.multipaxos.register;

@@ -11,6 +11,8 @@
  * except those of snapshots. Time is the replicated clock. Read {@code SessionMachine} first, then
  * {@link io.github.multipaxos.session.SessionCommand} and {@link
  * io.github.multipaxos.session.SessionReply}.
+ *
+ * @since 0.1.0
  */
 @NullMarked
 package io.github.multipaxos.session;

@@ -4,6 +4,8 @@
  *
  * <p>Each interface documents its guarantees, the threads that call it, and what the node does when
  * it fails. The test kit has a conformance suite for each.
+ *
+ * @since 0.1.0
  */
 @NullMarked
 package io.github.multipaxos.spi;

@@ -3,6 +3,8 @@
  *
  * <p>The data is read from {@link io.github.multipaxos.PaxosNode#status()} when a client asks for
  * it. Read {@link io.github.multipaxos.operations.OperationsServer} first.
+ *
+ * @since 0.1.0
  */
 @NullMarked
 package io.github.multipaxos.operations;

@@ -18,6 +18,8 @@
  *
  * <p>For a log, start with {@link io.github.multipaxos.testkit.conformance.LogStorage}: the suite
  * needs to know what a crash leaves behind.
+ *
+ * @since 0.1.0
  */
 @NullMarked
 package io.github.multipaxos.testkit.conformance;

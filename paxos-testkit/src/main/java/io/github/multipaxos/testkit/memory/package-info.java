@@ -9,6 +9,8 @@
  *
  * <p>Start with {@link io.github.multipaxos.testkit.memory.MemoryDisk}, which describes which
  * records survive a crash.
+ *
+ * @since 0.1.0
  */
 @NullMarked
 package io.github.multipaxos.testkit.memory;

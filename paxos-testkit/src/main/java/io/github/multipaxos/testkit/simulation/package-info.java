@@ -4,6 +4,8 @@
  *
  * <p>No code in this package reads a clock, starts a thread or draws a number that the seed does
  * not determine.
+ *
+ * @since 0.1.0
  */
 @NullMarked
 package io.github.multipaxos.testkit.simulation;

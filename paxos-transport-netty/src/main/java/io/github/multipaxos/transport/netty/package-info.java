@@ -8,6 +8,8 @@
  *
  * <p>Read {@link io.github.multipaxos.transport.netty.NettyTransport} first, then {@code
  * Connection}.
+ *
+ * @since 0.1.0
  */
 @NullMarked
 package io.github.multipaxos.transport.netty;
