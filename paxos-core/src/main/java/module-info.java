@@ -27,7 +27,5 @@ module io.github.multipaxos.core {
   exports io.github.multipaxos.session.client;
   exports io.github.multipaxos.spi;
 
-  // The test kit's state-space explorer compares replicas by reflection over all their fields.
-  opens io.github.multipaxos.protocol to
-      io.github.multipaxos.testkit;
+  
 }

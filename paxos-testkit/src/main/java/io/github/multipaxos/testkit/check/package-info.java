@@ -7,10 +7,6 @@
  * io.github.multipaxos.testkit.check.Verdict} is legal. A check that exceeded its budget is no
  * better than one that found a violation.
  *
- * <p>If the log can be read, no search is necessary: {@link
- * io.github.multipaxos.testkit.check.LogChecker} compares the operations with the log, and handles
- * millions of them.
- *
  * <p>The checkers need only a list of {@link io.github.multipaxos.testkit.check.Operation}. It may
  * be recorded by threads of this process, or read from files that several processes wrote.
  *

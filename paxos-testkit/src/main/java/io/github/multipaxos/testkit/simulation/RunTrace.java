@@ -76,11 +76,7 @@ final class RunTrace {
     return tail;
   }
 
-  /** Returns when the first of those events happened. */
-  long tailNanos(int lines) {
-    long first = Math.max(0, Math.max(count - KEPT, count - lines));
-    return count == 0 ? 0 : times[(int) (first & (KEPT - 1))];
-  }
+  
 
   private static String line(NodeId node, @Nullable NodeId peer, Object thing) {
     if (thing instanceof Message message) {

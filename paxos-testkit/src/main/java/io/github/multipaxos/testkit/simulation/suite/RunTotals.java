@@ -43,10 +43,7 @@ final class RunTotals {
     return findings;
   }
 
-  /** Returns how many cluster-hours were simulated with faults. */
-  synchronized double faultyHours() {
-    return faultyNanos / NANOS_PER_HOUR;
-  }
+  
 
   private double minutes() {
     return (System.nanoTime() - beganNanos) / NANOS_PER_MINUTE;
