@@ -26,6 +26,4 @@ module io.github.multipaxos.core {
   exports io.github.multipaxos.session;
   exports io.github.multipaxos.session.client;
   exports io.github.multipaxos.spi;
-
-  
 }

@@ -64,9 +64,9 @@ public final class PaxosNode<C, R> implements AutoCloseable {
    * machine and never leads. It lets two data centres and a small third machine survive the loss of
    * any one of them. A witness needs no application code.
    *
-   * <p>A witness rejects proposals and reads with {@link RejectionReason#WITNESS}. It
-   * needs as much disk space as the other members, because it also keeps their snapshots. Start it
-   * with {@link Builder#joinsAs}, and add it with {@link MembershipEdit#addWitness}.
+   * <p>A witness rejects proposals and reads with {@link RejectionReason#WITNESS}. It needs as much
+   * disk space as the other members, because it also keeps their snapshots. Start it with {@link
+   * Builder#joinsAs}, and add it with {@link MembershipEdit#addWitness}.
    *
    * @param <C> the command type; any type works, because a witness applies no commands
    * @param <R> the result type of the cluster, or any other type

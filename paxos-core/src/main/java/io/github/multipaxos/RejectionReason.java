@@ -2,38 +2,38 @@ package io.github.multipaxos;
 
 /** Why an operation was rejected: see {@link RejectedException}. */
 public enum RejectionReason {
-    /** Too many operations are in flight, on this node or on the leader. Retry after a pause. */
-    OVERLOADED,
-    /** The encoded command is larger than {@link PaxosConfig#maxCommandBytes()}. */
-    TOO_LARGE,
-    /**
-     * The operation timed out before the command was sent, for instance because there is no leader.
-     */
-    DEADLINE,
-    /**
-     * The log is short of disk space or file descriptors, or a requested snapshot could not be
-     * written. No data is lost.
-     */
-    STORAGE,
-    /** Only the leader can do this, and the node is not the leader. */
-    NOT_LEADING,
-    /** The target of a leadership transfer is too far behind. Retry later. */
-    TARGET_BEHIND,
-    /** Too few voters answer to elect another leader. Start the missing ones, then retry. */
-    NO_QUORUM,
-    /** The node is a witness, which has no state machine. Use another member. */
-    WITNESS,
-    /** The members were not changed; the message says why. */
-    MEMBERS_UNCHANGED,
-    /** The node was removed from the cluster. Use one of the members. */
-    REMOVED,
-    /** The session has expired. Open a new one. */
-    NO_SESSION,
-    /**
-     * The call came from inside the state machine or a query, which run on every replica. Let the
-     * caller of {@code propose} act on the result instead.
-     */
-    INSIDE_STATE_MACHINE,
-    /** The node is closing, is closed, or has stopped after a failure. */
-    STOPPED
-  }
+  /** Too many operations are in flight, on this node or on the leader. Retry after a pause. */
+  OVERLOADED,
+  /** The encoded command is larger than {@link PaxosConfig#maxCommandBytes()}. */
+  TOO_LARGE,
+  /**
+   * The operation timed out before the command was sent, for instance because there is no leader.
+   */
+  DEADLINE,
+  /**
+   * The log is short of disk space or file descriptors, or a requested snapshot could not be
+   * written. No data is lost.
+   */
+  STORAGE,
+  /** Only the leader can do this, and the node is not the leader. */
+  NOT_LEADING,
+  /** The target of a leadership transfer is too far behind. Retry later. */
+  TARGET_BEHIND,
+  /** Too few voters answer to elect another leader. Start the missing ones, then retry. */
+  NO_QUORUM,
+  /** The node is a witness, which has no state machine. Use another member. */
+  WITNESS,
+  /** The members were not changed; the message says why. */
+  MEMBERS_UNCHANGED,
+  /** The node was removed from the cluster. Use one of the members. */
+  REMOVED,
+  /** The session has expired. Open a new one. */
+  NO_SESSION,
+  /**
+   * The call came from inside the state machine or a query, which run on every replica. Let the
+   * caller of {@code propose} act on the result instead.
+   */
+  INSIDE_STATE_MACHINE,
+  /** The node is closing, is closed, or has stopped after a failure. */
+  STOPPED
+}

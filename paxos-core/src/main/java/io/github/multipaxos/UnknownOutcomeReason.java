@@ -2,22 +2,22 @@ package io.github.multipaxos;
 
 /** Why the outcome of an operation is unknown: see {@link OutcomeUnknownException}. */
 public enum UnknownOutcomeReason {
-    /** The operation timed out after the command had been proposed or forwarded to the leader. */
-    DEADLINE,
-    /** The leader that had received the command was replaced, and the new leader is overloaded. */
-    LEADER_CHANGED,
-    /**
-     * The command was applied, but its result is not available: this node caught up from a
-     * snapshot, which does not contain results, or the session no longer caches the result.
-     */
-    RESULT_LOST,
-    /**
-     * A membership change may or may not take effect: since the request, the membership or the
-     * leader has changed, a newer request has superseded it, or no leader was found.
-     */
-    MEMBERS_CHANGED,
-    /** An earlier attempt may have been applied, and the session that recorded it has expired. */
-    NO_SESSION,
-    /** This node was closed or failed while the command was in flight. */
-    STOPPED
-  }
+  /** The operation timed out after the command had been proposed or forwarded to the leader. */
+  DEADLINE,
+  /** The leader that had received the command was replaced, and the new leader is overloaded. */
+  LEADER_CHANGED,
+  /**
+   * The command was applied, but its result is not available: this node caught up from a snapshot,
+   * which does not contain results, or the session no longer caches the result.
+   */
+  RESULT_LOST,
+  /**
+   * A membership change may or may not take effect: since the request, the membership or the leader
+   * has changed, a newer request has superseded it, or no leader was found.
+   */
+  MEMBERS_CHANGED,
+  /** An earlier attempt may have been applied, and the session that recorded it has expired. */
+  NO_SESSION,
+  /** This node was closed or failed while the command was in flight. */
+  STOPPED
+}

@@ -1,8 +1,5 @@
 package io.github.multipaxos.forwarding;
 
-import io.github.multipaxos.spi.SnapshotStore;
-import io.github.multipaxos.spi.PeerMemory;
-import io.github.multipaxos.spi.DurableLog;
 import io.github.multipaxos.model.ClusterId;
 import io.github.multipaxos.model.Decree;
 import io.github.multipaxos.model.Epoch;
@@ -10,6 +7,9 @@ import io.github.multipaxos.model.Identity;
 import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.model.Vote;
 import io.github.multipaxos.record.LogRecord;
+import io.github.multipaxos.spi.DurableLog;
+import io.github.multipaxos.spi.PeerMemory;
+import io.github.multipaxos.spi.SnapshotStore;
 import java.io.IOException;
 import java.util.List;
 import java.util.Set;
@@ -20,8 +20,8 @@ import java.util.function.Consumer;
  * for example to measure appends, or to fail in a test.
  *
  * <p>Extend this class instead of implementing the interface: it also forwards the methods with a
- * default implementation. A subclass that changes {@link
- * #append} usually has to change {@link #appendNow} in the same way.
+ * default implementation. A subclass that changes {@link #append} usually has to change {@link
+ * #appendNow} in the same way.
  */
 public abstract class ForwardingLog implements DurableLog {
 

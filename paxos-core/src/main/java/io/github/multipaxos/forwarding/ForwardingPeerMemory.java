@@ -1,8 +1,8 @@
 package io.github.multipaxos.forwarding;
 
-import io.github.multipaxos.spi.PeerMemory;
 import io.github.multipaxos.model.KnownPeer;
 import io.github.multipaxos.model.NodeId;
+import io.github.multipaxos.spi.PeerMemory;
 import java.util.Optional;
 
 /**

@@ -1,11 +1,11 @@
 package io.github.multipaxos.forwarding;
 
-import io.github.multipaxos.spi.Transport;
 import io.github.multipaxos.message.Message;
 import io.github.multipaxos.model.LogPosition;
 import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.model.Versions;
 import io.github.multipaxos.model.VoterDirectories;
+import io.github.multipaxos.spi.Transport;
 import java.util.SortedSet;
 
 /**

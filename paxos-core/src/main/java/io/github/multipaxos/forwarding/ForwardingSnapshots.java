@@ -1,9 +1,9 @@
 package io.github.multipaxos.forwarding;
 
-import io.github.multipaxos.spi.SnapshotStore;
 import io.github.multipaxos.model.Bytes;
 import io.github.multipaxos.model.PartialSnapshot;
 import io.github.multipaxos.model.SnapshotId;
+import io.github.multipaxos.spi.SnapshotStore;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.List;

@@ -1,13 +1,13 @@
 package io.github.multipaxos.forwarding;
 
-import io.github.multipaxos.spi.ConnectionProblem;
-import io.github.multipaxos.spi.Traffic;
-import io.github.multipaxos.spi.Transport;
-import io.github.multipaxos.spi.PeerMemory;
 import io.github.multipaxos.message.Message;
 import io.github.multipaxos.model.Identity;
 import io.github.multipaxos.model.Members;
 import io.github.multipaxos.model.NodeId;
+import io.github.multipaxos.spi.ConnectionProblem;
+import io.github.multipaxos.spi.PeerMemory;
+import io.github.multipaxos.spi.Traffic;
+import io.github.multipaxos.spi.Transport;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;

@@ -1,6 +1,5 @@
 package io.github.multipaxos.node;
 
-import io.github.multipaxos.UnknownOutcomeReason;
 import io.github.multipaxos.Codec;
 import io.github.multipaxos.Consistency;
 import io.github.multipaxos.Moment;
@@ -9,6 +8,7 @@ import io.github.multipaxos.PaxosConfig;
 import io.github.multipaxos.PaxosException;
 import io.github.multipaxos.RejectedException;
 import io.github.multipaxos.RejectionReason;
+import io.github.multipaxos.UnknownOutcomeReason;
 import io.github.multipaxos.model.Bytes;
 import io.github.multipaxos.model.ClusterConfiguration;
 import io.github.multipaxos.model.Command;
@@ -289,14 +289,14 @@ final class ClientOperations<C, R> {
                   + " commands in flight");
       case STOPPED ->
           new OutcomeUnknownException(
-              UnknownOutcomeReason.STOPPED,
-              "the node closed while the command was in flight");
+              UnknownOutcomeReason.STOPPED, "the node closed while the command was in flight");
     };
   }
 
   private PaxosException readFailure() {
     return new RejectedException(
-        RejectionReason.DEADLINE, "the read timed out before a leader confirmed it; " + timeoutAdvice());
+        RejectionReason.DEADLINE,
+        "the read timed out before a leader confirmed it; " + timeoutAdvice());
   }
 
   /**
@@ -336,14 +336,14 @@ final class ClientOperations<C, R> {
   void reject(Event event, String why) {
     if (event instanceof Event.Proposed proposed) {
       proposals.fail(
-          proposed.command().id().sequence(), () -> new RejectedException(RejectionReason.STOPPED, why));
+          proposed.command().id().sequence(),
+          () -> new RejectedException(RejectionReason.STOPPED, why));
     }
   }
 
   /** Fails all operations in flight, and rejects all later ones. */
   void failAll(String why) {
-    proposals.failAll(
-        () -> new OutcomeUnknownException(UnknownOutcomeReason.STOPPED, why));
+    proposals.failAll(() -> new OutcomeUnknownException(UnknownOutcomeReason.STOPPED, why));
     reads.failAll(() -> new RejectedException(RejectionReason.STOPPED, why));
   }
 

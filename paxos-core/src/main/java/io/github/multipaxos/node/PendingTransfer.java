@@ -41,7 +41,9 @@ final class PendingTransfer {
       if (leader.equals(target)) {
         future.complete(null);
       } else {
-        fail(RejectionReason.NOT_LEADING, "node " + leader + " became leader instead of node " + target);
+        fail(
+            RejectionReason.NOT_LEADING,
+            "node " + leader + " became leader instead of node " + target);
       }
       target = null;
     }

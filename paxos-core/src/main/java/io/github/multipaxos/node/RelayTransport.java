@@ -1,5 +1,7 @@
 package io.github.multipaxos.node;
 
+import io.github.multipaxos.forwarding.ForwardingReceiver;
+import io.github.multipaxos.forwarding.ForwardingTransport;
 import io.github.multipaxos.logging.AsyncLogger;
 import io.github.multipaxos.message.Introduction;
 import io.github.multipaxos.message.Message;
@@ -10,8 +12,6 @@ import io.github.multipaxos.model.KnownPeer;
 import io.github.multipaxos.model.Members;
 import io.github.multipaxos.model.Membership;
 import io.github.multipaxos.model.NodeId;
-import io.github.multipaxos.forwarding.ForwardingReceiver;
-import io.github.multipaxos.forwarding.ForwardingTransport;
 import io.github.multipaxos.spi.PeerMemory;
 import io.github.multipaxos.spi.Transport;
 import java.io.IOException;

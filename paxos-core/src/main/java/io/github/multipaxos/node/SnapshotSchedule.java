@@ -1,7 +1,7 @@
 package io.github.multipaxos.node;
 
-import io.github.multipaxos.RejectionReason;
 import io.github.multipaxos.RejectedException;
+import io.github.multipaxos.RejectionReason;
 import io.github.multipaxos.logging.AsyncLogger;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.LongBinaryOperator;

@@ -1,9 +1,9 @@
 package io.github.multipaxos.node;
 
-import io.github.multipaxos.RejectionReason;
 import static java.util.stream.Collectors.toSet;
 
 import io.github.multipaxos.RejectedException;
+import io.github.multipaxos.RejectionReason;
 import io.github.multipaxos.logging.AsyncLogger;
 import io.github.multipaxos.message.SnapshotPart;
 import io.github.multipaxos.model.Bytes;

@@ -14,15 +14,15 @@ public sealed interface Outcome {
    */
   record Rejected(long sequence, RejectedCode reason) implements Outcome {}
 
-    /** Why a command was not proposed. */
-    public enum RejectedCode {
-      /** The leader's queue is full. */
-      OVERLOADED,
-      /** The deadline passed while the command waited for a leader or for a slot. */
-      DEADLINE,
-      /** The node is shutting down. */
-      STOPPED
-    }
+  /** Why a command was not proposed. */
+  public enum RejectedCode {
+    /** The leader's queue is full. */
+    OVERLOADED,
+    /** The deadline passed while the command waited for a leader or for a slot. */
+    DEADLINE,
+    /** The node is shutting down. */
+    STOPPED
+  }
 
   /**
    * The command may have been chosen, or may still be.
@@ -32,16 +32,16 @@ public sealed interface Outcome {
    */
   record Unknown(long sequence, UnknownCode reason) implements Outcome {}
 
-    /** Why an outcome is not known. */
-    public enum UnknownCode {
-      /** The deadline passed after the command was proposed or forwarded. */
-      DEADLINE,
-      /**
-       * The leader that had the command was replaced, and the new leader refused it because its
-       * queue is full.
-       */
-      LEADER_CHANGED,
-      /** The node is shutting down. */
-      STOPPED
-    }
+  /** Why an outcome is not known. */
+  public enum UnknownCode {
+    /** The deadline passed after the command was proposed or forwarded. */
+    DEADLINE,
+    /**
+     * The leader that had the command was replaced, and the new leader refused it because its queue
+     * is full.
+     */
+    LEADER_CHANGED,
+    /** The node is shutting down. */
+    STOPPED
+  }
 }

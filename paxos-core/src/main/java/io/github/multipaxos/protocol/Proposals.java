@@ -1,7 +1,5 @@
 package io.github.multipaxos.protocol;
 
-import io.github.multipaxos.protocol.Outcome.UnknownCode;
-import io.github.multipaxos.protocol.Outcome.RejectedCode;
 import io.github.multipaxos.message.Refused;
 import io.github.multipaxos.model.Ballot;
 import io.github.multipaxos.model.Command;
@@ -9,7 +7,9 @@ import io.github.multipaxos.model.CommandId;
 import io.github.multipaxos.model.Decree;
 import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.protocol.Outcome.Rejected;
+import io.github.multipaxos.protocol.Outcome.RejectedCode;
 import io.github.multipaxos.protocol.Outcome.Unknown;
+import io.github.multipaxos.protocol.Outcome.UnknownCode;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -176,8 +176,7 @@ final class Proposals {
       Pending pending = id.boot() == boot ? bySequence.get(id.sequence()) : null;
       if (pending != null && pending.submittedIn.equals(refused.ballot())) {
         switch (refused.reason()) {
-          case OVERLOADED ->
-              fail(pending, RejectedCode.OVERLOADED, UnknownCode.LEADER_CHANGED);
+          case OVERLOADED -> fail(pending, RejectedCode.OVERLOADED, UnknownCode.LEADER_CHANGED);
           case NOT_LEADING -> requeue(pending);
           case UNKNOWN_BALLOT -> {
             pending.mayBeProposed = true;
@@ -236,8 +235,7 @@ final class Proposals {
     if (tick < earliestDeadline) {
       return;
     }
-    failAll(
-        pending -> pending.deadlineTick <= tick, RejectedCode.DEADLINE, UnknownCode.DEADLINE);
+    failAll(pending -> pending.deadlineTick <= tick, RejectedCode.DEADLINE, UnknownCode.DEADLINE);
     waiting.removeIf(pending -> pending.isDone); // only drained while there is a leader
     earliestDeadline = Long.MAX_VALUE;
     for (Pending pending : bySequence.values()) {
@@ -251,8 +249,7 @@ final class Proposals {
     waiting.clear();
   }
 
-  private void failAll(
-      Predicate<Pending> which, RejectedCode ifCertain, UnknownCode otherwise) {
+  private void failAll(Predicate<Pending> which, RejectedCode ifCertain, UnknownCode otherwise) {
     for (Pending pending : bySequence.values()) {
       if (which.test(pending)) {
         fail(pending, ifCertain, otherwise);

@@ -1,4 +1,5 @@
-/** The records that a node writes to its durable log. The log defines their format on disk.
+/**
+ * The records that a node writes to its durable log. The log defines their format on disk.
  *
  * @since 0.1.0
  */

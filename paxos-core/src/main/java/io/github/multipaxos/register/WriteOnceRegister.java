@@ -1,6 +1,5 @@
 package io.github.multipaxos.register;
 
-import io.github.multipaxos.RejectionReason;
 import io.github.multipaxos.Codec;
 import io.github.multipaxos.Consistency;
 import io.github.multipaxos.NodeListener;
@@ -8,6 +7,7 @@ import io.github.multipaxos.NodeStatus;
 import io.github.multipaxos.PaxosConfig;
 import io.github.multipaxos.PaxosNode;
 import io.github.multipaxos.RejectedException;
+import io.github.multipaxos.RejectionReason;
 import io.github.multipaxos.model.Bytes;
 import io.github.multipaxos.model.Members;
 import io.github.multipaxos.spi.DurableLog;

@@ -58,16 +58,19 @@ class PublishedModulesTest {
 
   @Test
   void everyExportedPackageNamesItsFirstRelease() {
-for (String module : find(MODULE, ROOT.resolve("pom.xml"))) {
-if (isLibrary(module)) {
-Path sources = ROOT.resolve(module).resolve("src/main/java");
-for (String name : find(EXPORTED, sources.resolve("module-info.java"))) {
-Path info = sources.resolve(name.replace('.', '/')).resolve("package-info.java");
-assertThat(Sources.read(info)).as(name).contains("@since ");
-}}}}
+    for (String module : find(MODULE, ROOT.resolve("pom.xml"))) {
+      if (isLibrary(module)) {
+        Path sources = ROOT.resolve(module).resolve("src/main/java");
+        for (String name : find(EXPORTED, sources.resolve("module-info.java"))) {
+          Path info = sources.resolve(name.replace('.', '/')).resolve("package-info.java");
+          assertThat(Sources.read(info)).as(name).contains("@since ");
+        }
+      }
+    }
+  }
 
-@Test
-void otherModulesAreNotPublished() {
+  @Test
+  void otherModulesAreNotPublished() {
     List<String> others =
         find(MODULE, ROOT.resolve("pom.xml")).stream()
             .filter(module -> !isLibrary(module) && !module.equals(BOM))

@@ -1,12 +1,12 @@
 package io.github.multipaxos.forwarding;
 
-import io.github.multipaxos.spi.Transport;
-import io.github.multipaxos.spi.SnapshotStore;
-import io.github.multipaxos.spi.PeerMemory;
-import io.github.multipaxos.spi.DurableLog;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.params.provider.Arguments.arguments;
 
+import io.github.multipaxos.spi.DurableLog;
+import io.github.multipaxos.spi.PeerMemory;
+import io.github.multipaxos.spi.SnapshotStore;
+import io.github.multipaxos.spi.Transport;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.lang.reflect.Proxy;

@@ -1,9 +1,9 @@
 package io.github.multipaxos.node;
 
-import io.github.multipaxos.RejectionReason;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.multipaxos.RejectedException;
+import io.github.multipaxos.RejectionReason;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
@@ -35,8 +35,7 @@ class SnapshotScheduleTest {
   /** A caller may pass the check for a closed node a moment before the node closes. */
   @Test
   void rejectsARequestThatArrivesAfterItWasClosed() {
-    RejectedException stopped =
-        new RejectedException(RejectionReason.STOPPED, "the node closed");
+    RejectedException stopped = new RejectedException(RejectionReason.STOPPED, "the node closed");
     CompletableFuture<Long> before = schedule.request();
 
     schedule.close(stopped);

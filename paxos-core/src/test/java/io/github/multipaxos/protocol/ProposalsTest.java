@@ -1,7 +1,5 @@
 package io.github.multipaxos.protocol;
 
-import io.github.multipaxos.protocol.Outcome.UnknownCode;
-import io.github.multipaxos.protocol.Outcome.RejectedCode;
 import static io.github.multipaxos.protocol.Samples.BOOT;
 import static io.github.multipaxos.protocol.Samples.NODE_1;
 import static io.github.multipaxos.protocol.Samples.NOOP;
@@ -19,7 +17,9 @@ import io.github.multipaxos.model.Bytes;
 import io.github.multipaxos.model.Command;
 import io.github.multipaxos.model.CommandId;
 import io.github.multipaxos.protocol.Outcome.Rejected;
+import io.github.multipaxos.protocol.Outcome.RejectedCode;
 import io.github.multipaxos.protocol.Outcome.Unknown;
+import io.github.multipaxos.protocol.Outcome.UnknownCode;
 import java.lang.ref.WeakReference;
 import java.util.List;
 import java.util.function.Consumer;

@@ -1,7 +1,5 @@
 package io.github.multipaxos.protocol;
 
-import io.github.multipaxos.protocol.Outcome.UnknownCode;
-import io.github.multipaxos.protocol.Outcome.RejectedCode;
 import static io.github.multipaxos.protocol.Samples.BATCH_BYTES;
 import static io.github.multipaxos.protocol.Samples.ELECTION_TICKS;
 import static io.github.multipaxos.protocol.Samples.RED;
@@ -24,7 +22,9 @@ import io.github.multipaxos.model.Command;
 import io.github.multipaxos.model.Decree;
 import io.github.multipaxos.model.StateHash;
 import io.github.multipaxos.protocol.Outcome.Rejected;
+import io.github.multipaxos.protocol.Outcome.RejectedCode;
 import io.github.multipaxos.protocol.Outcome.Unknown;
+import io.github.multipaxos.protocol.Outcome.UnknownCode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
@@ -211,8 +211,7 @@ class ProtocolClientTest {
     node.propose(command(1, 2), 5);
     node.ticks(2);
 
-    assertThat(node.outcomes.subList(1, 2))
-        .containsExactly(new Unknown(2, UnknownCode.DEADLINE));
+    assertThat(node.outcomes.subList(1, 2)).containsExactly(new Unknown(2, UnknownCode.DEADLINE));
     assertThat(node.saidTo(2, Forward.class))
         .containsExactly(new Forward(LEADER, List.of(command(1, 2))));
   }

@@ -1,12 +1,12 @@
 package io.github.multipaxos.register;
 
-import io.github.multipaxos.UnknownOutcomeReason;
-import io.github.multipaxos.RejectionReason;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.multipaxos.OutcomeUnknownException;
 import io.github.multipaxos.PaxosConfig;
 import io.github.multipaxos.RejectedException;
+import io.github.multipaxos.RejectionReason;
+import io.github.multipaxos.UnknownOutcomeReason;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -101,10 +101,7 @@ class ClaimRetryTest {
   }
 
   @ParameterizedTest
-  @EnumSource(
-      value = RejectionReason.class,
-      mode = EnumSource.Mode.EXCLUDE,
-      names = "OVERLOADED")
+  @EnumSource(value = RejectionReason.class, mode = EnumSource.Mode.EXCLUDE, names = "OVERLOADED")
   void doesNotRetryAPermanentRejection(RejectionReason reason) {
     failLatest(reason);
 

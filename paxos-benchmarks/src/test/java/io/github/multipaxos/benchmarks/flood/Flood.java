@@ -1,9 +1,9 @@
 package io.github.multipaxos.benchmarks.flood;
 
-import io.github.multipaxos.RejectionReason;
 import io.github.multipaxos.OutcomeUnknownException;
 import io.github.multipaxos.PaxosNode;
 import io.github.multipaxos.RejectedException;
+import io.github.multipaxos.RejectionReason;
 import java.util.BitSet;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;

@@ -1,10 +1,10 @@
 package io.github.multipaxos.session.client;
 
-import io.github.multipaxos.UnknownOutcomeReason;
-import io.github.multipaxos.RejectionReason;
 import io.github.multipaxos.OutcomeUnknownException;
 import io.github.multipaxos.PaxosException;
 import io.github.multipaxos.RejectedException;
+import io.github.multipaxos.RejectionReason;
+import io.github.multipaxos.UnknownOutcomeReason;
 import io.github.multipaxos.session.SessionCommand;
 import io.github.multipaxos.session.SessionReply;
 import io.github.multipaxos.session.SessionReply.RejectionCause;
@@ -112,8 +112,7 @@ final class CommandRetry<C, R> {
     if (failure instanceof OutcomeUnknownException unknown) {
       mayBeApplied = true;
       retryOrFail(
-          unknown,
-          unknown.reason() == UnknownOutcomeReason.STOPPED && !cluster.hasOtherNodes());
+          unknown, unknown.reason() == UnknownOutcomeReason.STOPPED && !cluster.hasOtherNodes());
     } else if (failure instanceof RejectedException rejected) {
       retryOrFail(rejected, isFinal(rejected.reason()));
     } else if (failure != null) {

@@ -1,11 +1,11 @@
 package io.github.multipaxos.examples.demo;
 
+import io.github.multipaxos.forwarding.ForwardingLog;
+import io.github.multipaxos.forwarding.ForwardingTransport;
 import io.github.multipaxos.message.Message;
 import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.record.LogRecord;
 import io.github.multipaxos.spi.DurableLog;
-import io.github.multipaxos.forwarding.ForwardingLog;
-import io.github.multipaxos.forwarding.ForwardingTransport;
 import io.github.multipaxos.spi.Transport;
 import java.io.IOException;
 import java.util.List;

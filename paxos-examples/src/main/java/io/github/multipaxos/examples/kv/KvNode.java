@@ -1,6 +1,5 @@
 package io.github.multipaxos.examples.kv;
 
-import io.github.multipaxos.RejectionReason;
 import io.github.multipaxos.Consistency;
 import io.github.multipaxos.MembershipEdit;
 import io.github.multipaxos.Moment;
@@ -9,6 +8,7 @@ import io.github.multipaxos.NodeStatus;
 import io.github.multipaxos.PaxosConfig;
 import io.github.multipaxos.PaxosNode;
 import io.github.multipaxos.RejectedException;
+import io.github.multipaxos.RejectionReason;
 import io.github.multipaxos.examples.kv.resp.KvStore;
 import io.github.multipaxos.examples.kv.store.KvCommand;
 import io.github.multipaxos.examples.kv.store.KvSessions;

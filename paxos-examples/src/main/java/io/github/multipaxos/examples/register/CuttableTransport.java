@@ -1,8 +1,8 @@
 package io.github.multipaxos.examples.register;
 
+import io.github.multipaxos.forwarding.ForwardingTransport;
 import io.github.multipaxos.message.Message;
 import io.github.multipaxos.model.NodeId;
-import io.github.multipaxos.forwarding.ForwardingTransport;
 import io.github.multipaxos.spi.Transport;
 import java.util.function.BiPredicate;
 

@@ -1,11 +1,9 @@
 package io.github.multipaxos.examples.jobs;
 
-import io.github.multipaxos.UnknownOutcomeReason;
-import io.github.multipaxos.RejectionReason;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.github.multipaxos.OutcomeUnknownException;
-import io.github.multipaxos.RejectedException;
+import io.github.multipaxos.RejectionReason;
+import io.github.multipaxos.UnknownOutcomeReason;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -253,9 +253,7 @@ class IncomingSnapshotTest {
 
     SnapshotStore store =
         FileSnapshotStore.in(
-            directory.failReads(PART, 0),
-            SampleRecords.CLUSTER,
-            List.of(PART, "identity"));
+            directory.failReads(PART, 0), SampleRecords.CLUSTER, List.of(PART, "identity"));
 
     assertThat(parts()).isEmpty();
     assertThat(offer(store, PART_BYTES)).isZero();

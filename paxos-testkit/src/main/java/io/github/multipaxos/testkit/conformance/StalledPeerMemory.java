@@ -1,7 +1,7 @@
 package io.github.multipaxos.testkit.conformance;
 
-import io.github.multipaxos.model.KnownPeer;
 import io.github.multipaxos.forwarding.ForwardingPeerMemory;
+import io.github.multipaxos.model.KnownPeer;
 import io.github.multipaxos.spi.PeerMemory;
 import io.github.multipaxos.testkit.memory.MemoryPeers;
 import java.util.ArrayList;

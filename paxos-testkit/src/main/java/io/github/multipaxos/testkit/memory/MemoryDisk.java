@@ -1,6 +1,5 @@
 package io.github.multipaxos.testkit.memory;
 
-import io.github.multipaxos.testkit.records.DurableRecords;
 import io.github.multipaxos.model.Boots;
 import io.github.multipaxos.model.ClusterId;
 import io.github.multipaxos.model.Decree;
@@ -10,6 +9,7 @@ import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.model.Vote;
 import io.github.multipaxos.record.LogRecord;
 import io.github.multipaxos.spi.DurableLog;
+import io.github.multipaxos.testkit.records.DurableRecords;
 import java.io.IOException;
 import java.security.SecureRandom;
 import java.util.ArrayList;
@@ -37,7 +37,7 @@ public final class MemoryDisk {
 
   private final long incarnation;
   private final DurableRecords durable = new DurableRecords();
-private final List<LogRecord> unsynced = new ArrayList<>();
+  private final List<LogRecord> unsynced = new ArrayList<>();
   private final MemorySnapshots snapshots;
   private final MemoryDiskFaults faults = new MemoryDiskFaults();
   private final AtomicLong
@@ -79,8 +79,8 @@ private final List<LogRecord> unsynced = new ArrayList<>();
     copy.boots = boots;
     copy.peers = peers.copy();
     durable.list().forEach(copy.durable::add);
-copy.unsynced.addAll(unsynced);
-copy.durableThrough = durableThrough;
+    copy.unsynced.addAll(unsynced);
+    copy.durableThrough = durableThrough;
     return copy;
   }
 
@@ -227,8 +227,8 @@ copy.durableThrough = durableThrough;
   private void checkVoters(Set<NodeId> voters) throws IOException {
     LogRecord.Reached reached = LogRecord.Reached.NOTHING;
     List<LogRecord> written = new ArrayList<>(durable.list());
-written.addAll(unsynced);
-for (LogRecord record : written) {
+    written.addAll(unsynced);
+    for (LogRecord record : written) {
       reached = reached.with(record);
     }
     boolean isFirstEpoch = epoch != null && reached.promised().epoch() == 0;
@@ -315,8 +315,8 @@ for (LogRecord record : written) {
 
   private void advanceDurable(int throughRecord) {
     List<LogRecord> synced = unsynced.subList(0, throughRecord - durableThrough);
-synced.forEach(durable::add);
-synced.clear();
-durableThrough = throughRecord;
+    synced.forEach(durable::add);
+    synced.clear();
+    durableThrough = throughRecord;
   }
 }

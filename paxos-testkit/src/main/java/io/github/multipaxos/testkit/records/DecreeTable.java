@@ -18,7 +18,6 @@ final class DecreeTable {
   private final Map<Long, Decree> decrees = new HashMap<>();
   private final Map<Long, Vote> votes = new HashMap<>();
 
-
   /** Adds the next record that has become durable. */
   void add(LogRecord record) {
     if (record instanceof LogRecord.Voted voted) {

@@ -9,7 +9,8 @@ import java.util.function.IntPredicate;
 import java.util.function.Predicate;
 
 /**
- * The durable records of a log in memory, which can be read, compacted and damaged. The caller decides when a record becomes durable. Not thread-safe.
+ * The durable records of a log in memory, which can be read, compacted and damaged. The caller
+ * decides when a record becomes durable. Not thread-safe.
  */
 public final class DurableRecords {
 
@@ -49,7 +50,8 @@ public final class DurableRecords {
   }
 
   /**
-   * Damages the records at the matching indexes and returns their number. Replaces each run of them by a report of the loss and a bound on the lost records, as a real log does (rules D5 and D6).
+   * Damages the records at the matching indexes and returns their number. Replaces each run of them
+   * by a report of the loss and a bound on the lost records, as a real log does (rules D5 and D6).
    */
   public int damage(IntPredicate isDamaged, String description) {
     List<LogRecord> before = removeAll();

@@ -1,13 +1,12 @@
 package io.github.multipaxos.testkit.scenario;
 
-import io.github.multipaxos.testkit.records.DurableRecords;
 import io.github.multipaxos.message.Decrees;
 import io.github.multipaxos.model.Decree;
 import io.github.multipaxos.protocol.Effects;
 import io.github.multipaxos.protocol.LogWrite;
 import io.github.multipaxos.protocol.RecoveredState;
 import io.github.multipaxos.record.LogRecord;
-import io.github.multipaxos.testkit.records.CompactablePrefix;
+import io.github.multipaxos.testkit.records.DurableRecords;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -88,12 +87,10 @@ public final class ReplicaDisk {
     return unsynced.subList(survivors, unsynced.size());
   }
 
-  /**
-   * Damages the matching durable records and returns their number. 
-   */
+  /** Damages the matching durable records and returns their number. */
   public int rot(Predicate<LogRecord> isDamaged) {
     List<LogRecord> records = durable.list();
-return durable.damage(index -> isDamaged.test(records.get(index)), "a damaged disk");
+    return durable.damage(index -> isDamaged.test(records.get(index)), "a damaged disk");
   }
 
   /** Returns the appended records that are not durable. */

@@ -1,6 +1,5 @@
 package io.github.multipaxos.testkit.simulation;
 
-import io.github.multipaxos.testkit.records.DurableRecords;
 import io.github.multipaxos.model.Boots;
 import io.github.multipaxos.model.ClusterId;
 import io.github.multipaxos.model.Decree;
@@ -12,9 +11,9 @@ import io.github.multipaxos.record.LogRecord;
 import io.github.multipaxos.spi.DurableLog;
 import io.github.multipaxos.spi.PeerMemory;
 import io.github.multipaxos.spi.SnapshotStore;
-import io.github.multipaxos.testkit.records.CompactablePrefix;
 import io.github.multipaxos.testkit.memory.MemoryPeers;
 import io.github.multipaxos.testkit.memory.MemorySnapshots;
+import io.github.multipaxos.testkit.records.DurableRecords;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -86,8 +85,6 @@ final class ModelDisk implements Storage {
     }
   }
 
-  
-
   @Override
   public void stall(long untilNanos) {
     stalledUntilNanos = Math.max(stalledUntilNanos, untilNanos);
@@ -110,15 +107,17 @@ final class ModelDisk implements Storage {
   @Override
   public boolean rotLog() {
     List<LogRecord> records = durable.list();
-if (records.isEmpty()) { return false; }
-int first = random.below(records.size());
-int most = random.chance(0.2) ? records.size() : 8;
-int end = first + 1 + random.below(Math.min(most, records.size() - first));
-while (end < records.size() && records.get(end) instanceof LogRecord.Reached) {
-end++; // it bounds an earlier loss, and also this one if it includes the earlier one
-}
-int last = end - 1;
-durable.damage(index -> index >= first && index <= last, "rot " + ++rots);
+    if (records.isEmpty()) {
+      return false;
+    }
+    int first = random.below(records.size());
+    int most = random.chance(0.2) ? records.size() : 8;
+    int end = first + 1 + random.below(Math.min(most, records.size() - first));
+    while (end < records.size() && records.get(end) instanceof LogRecord.Reached) {
+      end++; // it bounds an earlier loss, and also this one if it includes the earlier one
+    }
+    int last = end - 1;
+    durable.damage(index -> index >= first && index <= last, "rot " + ++rots);
     return true;
   }
 

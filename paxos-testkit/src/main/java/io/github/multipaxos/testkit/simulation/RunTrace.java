@@ -76,8 +76,6 @@ final class RunTrace {
     return tail;
   }
 
-  
-
   private static String line(NodeId node, @Nullable NodeId peer, Object thing) {
     if (thing instanceof Message message) {
       return ScenarioLines.message(node, peer, message, "");

@@ -1,12 +1,12 @@
 package io.github.multipaxos.testkit.simulation;
 
+import io.github.multipaxos.forwarding.ForwardingLog;
 import io.github.multipaxos.model.ClusterId;
 import io.github.multipaxos.model.Decree;
 import io.github.multipaxos.model.Identity;
 import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.model.Vote;
 import io.github.multipaxos.record.LogRecord;
-import io.github.multipaxos.forwarding.ForwardingLog;
 import io.github.multipaxos.spi.PeerMemory;
 import io.github.multipaxos.spi.ShortageException;
 import io.github.multipaxos.spi.SnapshotStore;

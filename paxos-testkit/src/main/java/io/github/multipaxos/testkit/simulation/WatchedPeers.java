@@ -1,8 +1,8 @@
 package io.github.multipaxos.testkit.simulation;
 
+import io.github.multipaxos.forwarding.ForwardingPeerMemory;
 import io.github.multipaxos.model.KnownPeer;
 import io.github.multipaxos.model.NodeId;
-import io.github.multipaxos.forwarding.ForwardingPeerMemory;
 import io.github.multipaxos.spi.PeerMemory;
 import java.util.function.Consumer;
 

@@ -1,5 +1,7 @@
 package io.github.multipaxos.testkit.simulation;
 
+import io.github.multipaxos.forwarding.ForwardingReceiver;
+import io.github.multipaxos.forwarding.ForwardingTransport;
 import io.github.multipaxos.message.Decrees;
 import io.github.multipaxos.message.Message;
 import io.github.multipaxos.message.Message.Accept;
@@ -9,8 +11,6 @@ import io.github.multipaxos.model.Decree;
 import io.github.multipaxos.model.Identity;
 import io.github.multipaxos.model.Members;
 import io.github.multipaxos.model.NodeId;
-import io.github.multipaxos.forwarding.ForwardingReceiver;
-import io.github.multipaxos.forwarding.ForwardingTransport;
 import io.github.multipaxos.spi.PeerMemory;
 import io.github.multipaxos.spi.Transport;
 import io.github.multipaxos.transport.netty.wire.ProtocolVersion;

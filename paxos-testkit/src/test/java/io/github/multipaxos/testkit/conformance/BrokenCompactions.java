@@ -1,9 +1,9 @@
 package io.github.multipaxos.testkit.conformance;
 
+import io.github.multipaxos.forwarding.ForwardingLog;
 import io.github.multipaxos.model.Decree;
 import io.github.multipaxos.record.LogRecord;
 import io.github.multipaxos.spi.DurableLog;
-import io.github.multipaxos.forwarding.ForwardingLog;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,5 +1,6 @@
 package io.github.multipaxos.testkit.conformance;
 
+import io.github.multipaxos.forwarding.ForwardingLog;
 import io.github.multipaxos.model.Ballot;
 import io.github.multipaxos.model.ClusterId;
 import io.github.multipaxos.model.Decree;
@@ -9,7 +10,6 @@ import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.model.Vote;
 import io.github.multipaxos.record.LogRecord;
 import io.github.multipaxos.spi.DurableLog;
-import io.github.multipaxos.forwarding.ForwardingLog;
 import io.github.multipaxos.spi.PeerMemory;
 import io.github.multipaxos.testkit.memory.MemoryDisk;
 import io.github.multipaxos.testkit.memory.MemoryLog;

@@ -1,9 +1,9 @@
 package io.github.multipaxos.testkit.conformance;
 
+import io.github.multipaxos.forwarding.ForwardingSnapshots;
 import io.github.multipaxos.model.Bytes;
 import io.github.multipaxos.model.PartialSnapshot;
 import io.github.multipaxos.model.SnapshotId;
-import io.github.multipaxos.forwarding.ForwardingSnapshots;
 import io.github.multipaxos.spi.SnapshotStore;
 import io.github.multipaxos.testkit.memory.MemorySnapshots;
 import java.io.IOException;

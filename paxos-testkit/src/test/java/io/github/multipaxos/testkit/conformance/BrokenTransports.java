@@ -1,13 +1,13 @@
 package io.github.multipaxos.testkit.conformance;
 
 import io.github.multipaxos.PaxosConfig;
+import io.github.multipaxos.forwarding.ForwardingPeerMemory;
 import io.github.multipaxos.message.Message;
 import io.github.multipaxos.model.Boots;
 import io.github.multipaxos.model.Identity;
 import io.github.multipaxos.model.KnownPeer;
 import io.github.multipaxos.model.Members;
 import io.github.multipaxos.model.NodeId;
-import io.github.multipaxos.forwarding.ForwardingPeerMemory;
 import io.github.multipaxos.spi.PeerMemory;
 import io.github.multipaxos.spi.Transport;
 import io.github.multipaxos.testkit.memory.MemoryNetwork;

@@ -1,17 +1,17 @@
 package io.github.multipaxos.testkit.conformance;
 
-import java.lang.reflect.Proxy;
-import java.lang.reflect.Method;
-import java.lang.reflect.InvocationTargetException;
-import java.lang.reflect.InvocationHandler;
-import java.io.IOException;
-import java.io.Closeable;
-import io.github.multipaxos.testkit.simulation.disk.SimulatedDirectory;
-import io.github.multipaxos.testkit.simulation.RandomSource;
-import io.github.multipaxos.log.file.StorageFile;
-import io.github.multipaxos.log.file.StorageDirectory;
 import io.github.multipaxos.log.FileLog;
+import io.github.multipaxos.log.file.StorageDirectory;
+import io.github.multipaxos.log.file.StorageFile;
 import io.github.multipaxos.spi.DurableLog;
+import io.github.multipaxos.testkit.simulation.RandomSource;
+import io.github.multipaxos.testkit.simulation.disk.SimulatedDirectory;
+import java.io.Closeable;
+import java.io.IOException;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Method;
+import java.lang.reflect.Proxy;
 import java.security.SecureRandom;
 import java.util.Optional;
 
@@ -28,39 +28,59 @@ class FaultyFileLogConformanceTest implements DurableLogConformance, SnapshotSto
   }
 
   /** Makes the simulator's directory thread-safe, and lets its syncs hang or fail. */
-private static final class Faulty implements LogStorage, StorageFaults {
+  private static final class Faulty implements LogStorage, StorageFaults {
 
-private final SimulatedDirectory directory;
-private boolean isStalled;
-private boolean failsNextSync;
+    private final SimulatedDirectory directory;
+    private boolean isStalled;
+    private boolean failsNextSync;
 
-Faulty(SimulatedDirectory directory) { this.directory = directory; }
+    Faulty(SimulatedDirectory directory) {
+      this.directory = directory;
+    }
 
-private <T> T guarded(Class<T> type, T target) {
-InvocationHandler handler = (proxy, method, arguments) -> method.isDefault() // writeDurably: a write, then a sync that can hang
- ? InvocationHandler.invokeDefault(proxy, method, arguments) : call(target, method, arguments);
-return type.cast(Proxy.newProxyInstance(getClass().getClassLoader(), new Class<?>[] {type}, handler));
-}
+    private <T> T guarded(Class<T> type, T target) {
+      InvocationHandler handler =
+          (proxy, method, arguments) ->
+              method.isDefault() // writeDurably: a write, then a sync that can hang
+                  ? InvocationHandler.invokeDefault(proxy, method, arguments)
+                  : call(target, method, arguments);
+      return type.cast(
+          Proxy.newProxyInstance(getClass().getClassLoader(), new Class<?>[] {type}, handler));
+    }
 
-private synchronized Object call(Object target, Method method, Object[] arguments) throws Throwable {
-if (method.getName().equals("force")) { beforeSync(); }
-try {
-Object result = method.invoke(target, arguments);
-if (result instanceof StorageFile file) { return guarded(StorageFile.class, file); }
-return result instanceof Closeable lock ? guarded(Closeable.class, lock) : result;
-} catch (InvocationTargetException e) { throw e.getCause(); }
-}
+    private synchronized Object call(Object target, Method method, Object[] arguments)
+        throws Throwable {
+      if (method.getName().equals("force")) {
+        beforeSync();
+      }
+      try {
+        Object result = method.invoke(target, arguments);
+        if (result instanceof StorageFile file) {
+          return guarded(StorageFile.class, file);
+        }
+        return result instanceof Closeable lock ? guarded(Closeable.class, lock) : result;
+      } catch (InvocationTargetException e) {
+        throw e.getCause();
+      }
+    }
 
-private void beforeSync() throws IOException, InterruptedException {
-while (isStalled) { wait(); }
-if (failsNextSync) { failsNextSync = false; throw new IOException("the sync fails on purpose"); }
-}
-
+    private void beforeSync() throws IOException, InterruptedException {
+      while (isStalled) {
+        wait();
+      }
+      if (failsNextSync) {
+        failsNextSync = false;
+        throw new IOException("the sync fails on purpose");
+      }
+    }
 
     @Override
     public DurableLog newLog() {
       return FileLog.in(
-          guarded(StorageDirectory.class, directory), FileLogConformanceTest.OPTIONS, new PooledThreads(), RANDOM::nextLong);
+          guarded(StorageDirectory.class, directory),
+          FileLogConformanceTest.OPTIONS,
+          new PooledThreads(),
+          RANDOM::nextLong);
     }
 
     @Override
@@ -85,7 +105,8 @@ if (failsNextSync) { failsNextSync = false; throw new IOException("the sync fail
 
     @Override
     public synchronized void resumeSyncs() {
-      isStalled = false; notifyAll();
+      isStalled = false;
+      notifyAll();
     }
 
     @Override

@@ -1,10 +1,10 @@
 package io.github.multipaxos.testkit.conformance;
 
+import io.github.multipaxos.forwarding.ForwardingTransport;
 import io.github.multipaxos.message.Message;
 import io.github.multipaxos.model.Identity;
 import io.github.multipaxos.model.Members;
 import io.github.multipaxos.model.NodeId;
-import io.github.multipaxos.forwarding.ForwardingTransport;
 import io.github.multipaxos.spi.PeerMemory;
 import io.github.multipaxos.spi.Transport;
 import java.io.IOException;

@@ -1,12 +1,11 @@
 package io.github.multipaxos.testkit.node;
 
-import io.github.multipaxos.RejectionReason;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.github.multipaxos.Backup;
 import io.github.multipaxos.PaxosNode;
-import io.github.multipaxos.RejectedException;
+import io.github.multipaxos.RejectionReason;
 import io.github.multipaxos.model.NodeId;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;

@@ -1,8 +1,8 @@
 package io.github.multipaxos.testkit.node;
 
+import io.github.multipaxos.forwarding.ForwardingSnapshots;
 import io.github.multipaxos.model.Bytes;
 import io.github.multipaxos.model.SnapshotId;
-import io.github.multipaxos.forwarding.ForwardingSnapshots;
 import io.github.multipaxos.spi.SnapshotStore;
 import java.io.IOException;
 

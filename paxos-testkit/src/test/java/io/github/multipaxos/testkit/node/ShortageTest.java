@@ -1,9 +1,8 @@
 package io.github.multipaxos.testkit.node;
 
-import io.github.multipaxos.RejectionReason;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.github.multipaxos.RejectedException;
+import io.github.multipaxos.RejectionReason;
 import org.junit.jupiter.api.Test;
 
 /** A node accepts commands again as soon as a resource shortage of its log ends. */

@@ -1,10 +1,9 @@
 package io.github.multipaxos.testkit.node;
 
-import io.github.multipaxos.RejectionReason;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.github.multipaxos.RejectedException;
+import io.github.multipaxos.RejectionReason;
 import io.github.multipaxos.model.NodeId;
 import java.io.UncheckedIOException;
 import java.util.List;

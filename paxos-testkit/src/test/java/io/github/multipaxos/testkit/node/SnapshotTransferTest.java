@@ -1,11 +1,10 @@
 package io.github.multipaxos.testkit.node;
 
-import io.github.multipaxos.UnknownOutcomeReason;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.multipaxos.NodeStatus;
-import io.github.multipaxos.OutcomeUnknownException;
 import io.github.multipaxos.SnapshotTransfer;
+import io.github.multipaxos.UnknownOutcomeReason;
 import io.github.multipaxos.message.Message;
 import io.github.multipaxos.message.SnapshotPart;
 import io.github.multipaxos.message.SnapshotRequest;
@@ -19,8 +18,7 @@ import org.junit.jupiter.api.Test;
 class SnapshotTransferTest {
 
   private static final NodeId AWAY = NodeId.of(3);
-  private static final Answer RESULT_LOST =
-      new Answer.Unknown(UnknownOutcomeReason.RESULT_LOST);
+  private static final Answer RESULT_LOST = new Answer.Unknown(UnknownOutcomeReason.RESULT_LOST);
 
   private static void write(TestMember<Journal> testMember, int count) {
     for (int i = 0; i < count; i++) {

@@ -1,10 +1,10 @@
 package io.github.multipaxos.examples.kv.resp;
 
-import io.github.multipaxos.UnknownOutcomeReason;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.multipaxos.Consistency;
 import io.github.multipaxos.OutcomeUnknownException;
+import io.github.multipaxos.UnknownOutcomeReason;
 import io.github.multipaxos.examples.kv.store.Blob;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.ChannelHandlerContext;

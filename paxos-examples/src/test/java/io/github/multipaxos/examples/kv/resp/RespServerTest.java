@@ -1,7 +1,5 @@
 package io.github.multipaxos.examples.kv.resp;
 
-import io.github.multipaxos.UnknownOutcomeReason;
-import io.github.multipaxos.RejectionReason;
 import static io.github.multipaxos.examples.kv.resp.RawClient.request;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -9,6 +7,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.github.multipaxos.OutcomeUnknownException;
 import io.github.multipaxos.PaxosConfig;
 import io.github.multipaxos.RejectedException;
+import io.github.multipaxos.RejectionReason;
+import io.github.multipaxos.UnknownOutcomeReason;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Arrays;
@@ -308,8 +308,7 @@ class RespServerTest {
     assertThat(client.ask("GET", "k")).isEqualTo("-OVERLOADED too much  at 1");
     store.failWith(new RejectedException(RejectionReason.STOPPED, "closed"));
     assertThat(client.ask("SET", "k", "v")).isEqualTo("-REJECTED closed");
-    store.failWith(
-        new OutcomeUnknownException(UnknownOutcomeReason.DEADLINE, "no answer"));
+    store.failWith(new OutcomeUnknownException(UnknownOutcomeReason.DEADLINE, "no answer"));
     assertThat(client.ask("SET", "k", "v")).isEqualTo("-UNKNOWN no answer");
     assertThat(client.ask("GET", "k")).isEqualTo("-REJECTED the read failed: no answer");
     store.failWith(new IllegalStateException("bug"));

@@ -1,13 +1,13 @@
 package io.github.multipaxos.examples.kv.resp;
 
-import io.github.multipaxos.UnknownOutcomeReason;
-import io.github.multipaxos.RejectionReason;
 import static io.github.multipaxos.examples.kv.resp.RawClient.request;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.multipaxos.OutcomeUnknownException;
 import io.github.multipaxos.PaxosConfig;
 import io.github.multipaxos.RejectedException;
+import io.github.multipaxos.RejectionReason;
+import io.github.multipaxos.UnknownOutcomeReason;
 import java.io.IOException;
 import java.time.Duration;
 import org.junit.jupiter.api.AfterEach;

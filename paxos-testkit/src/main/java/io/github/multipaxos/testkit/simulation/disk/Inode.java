@@ -100,21 +100,23 @@ final class Inode {
   }
 
   /** Returns a copy of this file in which the same data is durable, and the same is not. */
-Inode fork() {
-Inode fork = new Inode();
-fork.cached = cached.clone();
-fork.durable = durable.clone();
-fork.dirty.or(dirty);
-fork.cachedRot.or(cachedRot);
-fork.durableRot.or(durableRot);
-return fork;
-}
+  Inode fork() {
+    Inode fork = new Inode();
+    fork.cached = cached.clone();
+    fork.durable = durable.clone();
+    fork.dirty.or(dirty);
+    fork.cachedRot.or(cachedRot);
+    fork.durableRot.or(durableRot);
+    return fork;
+  }
 
-/** Makes everything written durable. */
-void force() {
-durable = durable.length == cached.length ? durable : Arrays.copyOf(durable, cached.length);
-for (int at = dirty.nextSetBit(0); at >= 0; at = dirty.nextSetBit(at + 1)) { keep(at); }
-dirty.clear();
+  /** Makes everything written durable. */
+  void force() {
+    durable = durable.length == cached.length ? durable : Arrays.copyOf(durable, cached.length);
+    for (int at = dirty.nextSetBit(0); at >= 0; at = dirty.nextSetBit(at + 1)) {
+      keep(at);
+    }
+    dirty.clear();
   }
 
   /** Makes everything durable that was written to that range. */
@@ -143,11 +145,11 @@ dirty.clear();
    */
   void losePower(RandomSource random) {
     keepSome(random, random.chance(0.5) ? 1 : 4096 / SECTOR_BYTES);
-discardUnsynced();
-}
+    discardUnsynced();
+  }
 
-/** Discards all data that is not durable. */
-void discardUnsynced() {
+  /** Discards all data that is not durable. */
+  void discardUnsynced() {
     dirty.clear();
     cached = durable.clone();
     cachedRot.clear();

@@ -1,10 +1,10 @@
 package io.github.multipaxos.testkit.simulation.disk;
 
-import java.util.IdentityHashMap;
 import io.github.multipaxos.testkit.simulation.RandomSource;
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;
 import java.util.ArrayList;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -72,23 +72,27 @@ final class Names {
   }
 
   /** Discards all names and all data that are not durable. */
-void discardUnsynced() {
-changes.clear();
-seen.clear();
-seen.putAll(durable);
-seen.values().forEach(Inode::discardUnsynced);
-}
+  void discardUnsynced() {
+    changes.clear();
+    seen.clear();
+    seen.putAll(durable);
+    seen.values().forEach(Inode::discardUnsynced);
+  }
 
-/** Adds copies of all files of another directory. Its unsynced changes of names become one. */
-void fork(Names others) {
-Map<Inode, Inode> forks = new IdentityHashMap<>();
-Map<String, Inode> cached = new TreeMap<>();
-others.durable.forEach((name, it) -> durable.put(name, forks.computeIfAbsent(it, Inode::fork)));
-others.seen.forEach((name, it) -> cached.put(name, forks.computeIfAbsent(it, Inode::fork)));
-change(map -> { map.clear(); map.putAll(cached); });
-}
+  /** Adds copies of all files of another directory. Its unsynced changes of names become one. */
+  void fork(Names others) {
+    Map<Inode, Inode> forks = new IdentityHashMap<>();
+    Map<String, Inode> cached = new TreeMap<>();
+    others.durable.forEach((name, it) -> durable.put(name, forks.computeIfAbsent(it, Inode::fork)));
+    others.seen.forEach((name, it) -> cached.put(name, forks.computeIfAbsent(it, Inode::fork)));
+    change(
+        map -> {
+          map.clear();
+          map.putAll(cached);
+        });
+  }
 
-/** Adds copies of all files of another directory, with everything durable. */
+  /** Adds copies of all files of another directory, with everything durable. */
   void copy(Names others) {
     others.forEach((name, inode) -> seen.put(name, inode.copy()));
     durable.putAll(seen);

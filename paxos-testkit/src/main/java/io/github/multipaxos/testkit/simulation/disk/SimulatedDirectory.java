@@ -130,20 +130,20 @@ public final class SimulatedDirectory implements StorageDirectory {
   }
 
   /** Returns a copy as it is found after a crash of the process: unsynced data stays unsynced. */
-public SimulatedDirectory afterKill() {
-SimulatedDirectory copy = blank();
-copy.names.fork(names);
-return copy;
-}
+  public SimulatedDirectory afterKill() {
+    SimulatedDirectory copy = blank();
+    copy.names.fork(names);
+    return copy;
+  }
 
-/** Returns a copy that contains only the durable names and data. */
-public SimulatedDirectory afterPowerCut() {
-SimulatedDirectory copy = afterKill();
-copy.names.discardUnsynced();
-return copy;
-}
+  /** Returns a copy that contains only the durable names and data. */
+  public SimulatedDirectory afterPowerCut() {
+    SimulatedDirectory copy = afterKill();
+    copy.names.discardUnsynced();
+    return copy;
+  }
 
-/** Returns the total size of the files. */
+  /** Returns the total size of the files. */
   public long bytes() {
     return names.bytes();
   }

@@ -43,8 +43,6 @@ final class RunTotals {
     return findings;
   }
 
-  
-
   private double minutes() {
     return (System.nanoTime() - beganNanos) / NANOS_PER_MINUTE;
   }
