@@ -308,7 +308,8 @@ final class EpochTracker {
     members.replaceAll(this::withAddress);
     members.replaceAll(this::withDirectory);
     requireDistinctAddresses(members);
-    ClusterConfiguration next = now.towards(new WantedMembers(members, wanted.quorums()), id);
+    ClusterConfiguration next =
+        withAddresses(now).towards(new WantedMembers(members, wanted.quorums()), id);
     return pending.begin(
         new MembershipRequest(wanted.isUpgrade() ? next.withVersions(supported) : next));
   }
@@ -333,6 +334,14 @@ final class EpochTracker {
                     + "; correct it, or remove the dead one of them in the same change");
           }
         });
+  }
+
+  /** Adds the addresses of the current members: new members also connect to those that leave. */
+  private ClusterConfiguration withAddresses(ClusterConfiguration now) {
+    SortedMap<NodeId, ConfiguredMember> members = new TreeMap<>(now.members());
+    members.replaceAll(this::withAddress);
+    return new ClusterConfiguration(
+        now.epoch(), now.lastId(), members, now.quorums(), now.request(), now.versions());
   }
 
   /** Adds the address of a member to its entry, because new members may not know it. */

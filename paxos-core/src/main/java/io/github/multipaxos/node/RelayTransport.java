@@ -16,6 +16,7 @@ import io.github.multipaxos.spi.PeerMemory;
 import io.github.multipaxos.spi.Transport;
 import java.io.IOException;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.concurrent.ConcurrentHashMap;
@@ -42,7 +43,6 @@ final class RelayTransport extends ForwardingTransport {
    */
   private final Map<NodeId, Long> processes = new ConcurrentHashMap<>();
 
-  private volatile Members members;
   private volatile Routes routes;
   private Reachability reported = Reachability.NONE;
   private long reportedTick;
@@ -66,7 +66,6 @@ final class RelayTransport extends ForwardingTransport {
       int electionTicks) {
     super(transport);
     this.self = self;
-    this.members = members;
     this.peers = peers;
     this.heartbeatTicks = heartbeatTicks;
     this.electionTicks = electionTicks;
@@ -80,7 +79,6 @@ final class RelayTransport extends ForwardingTransport {
 
   /** Connects to the members of a new epoch. Called only by the protocol thread. */
   void begin(Members next, Membership membership) {
-    members = next;
     routes = routes(membership);
     transport.setMembers(next);
   }
@@ -101,7 +99,7 @@ final class RelayTransport extends ForwardingTransport {
     }
     tick = now;
     Reachability reached = routes.update(now);
-    boolean hasChanged = !reached.equals(reported);
+    boolean hasChanged = !Objects.equals(reached, reported);
     if (hasChanged || now - reportedTick >= heartbeatTicks) {
       reported = reached;
       reportedTick = now;
@@ -123,10 +121,8 @@ final class RelayTransport extends ForwardingTransport {
   }
 
   private void report() {
-    for (NodeId member : members.ids()) {
-      if (!member.equals(self.node())) {
-        transport.send(member, reported);
-      }
+    for (NodeId member : routes.members()) { // a member without a known address may be connected
+      transport.send(member, reported);
     }
     transport.flush();
   }

@@ -4,6 +4,8 @@ import io.github.multipaxos.message.Reachability;
 import io.github.multipaxos.model.Membership;
 import io.github.multipaxos.model.NodeId;
 import java.util.Collections;
+import java.util.Objects;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
@@ -26,6 +28,7 @@ final class Routes {
   private final SortedMap<NodeId, Neighbour> neighbours = new TreeMap<>();
   private volatile SortedMap<NodeId, Route> routes = Collections.emptySortedMap();
   private volatile long tick;
+  private Reachability ownReport = Reachability.NONE;
   private SortedSet<NodeId> isolated = Collections.emptySortedSet();
 
   /**
@@ -45,6 +48,9 @@ final class Routes {
   private static final class Neighbour {
     private volatile long lastContactTick = NEVER;
     private volatile Reachability advertised = Reachability.NONE;
+
+    /** The report on which the routes are based; null if the member was silent. */
+    private @Nullable Reachability used;
   }
 
   /**
@@ -89,6 +95,11 @@ final class Routes {
     }
   }
 
+  /** Returns all other members. */
+  Set<NodeId> members() {
+    return neighbours.keySet();
+  }
+
   /** Returns the route to a member, or null if none is known. */
   @Nullable Route to(NodeId member) {
     return routes.get(member);
@@ -97,24 +108,34 @@ final class Routes {
   /** Computes the current routes, and returns the report for the other members. */
   Reachability update(long now) {
     tick = now;
+    boolean hasChanged = false;
+    for (Neighbour neighbour : neighbours.values()) {
+      Reachability current =
+          now - neighbour.lastContactTick < linkTimeoutTicks ? neighbour.advertised : null;
+      hasChanged |= !Objects.equals(current, neighbour.used);
+      neighbour.used = current;
+    }
+    if (hasChanged) { // the computation is quadratic in the number of members
+      ownReport = compute();
+    }
+    return ownReport;
+  }
+
+  private Reachability compute() {
     SortedSet<NodeId> receivesFrom = new TreeSet<>();
     SortedMap<NodeId, Route> found = new TreeMap<>();
     neighbours.forEach(
         (member, neighbour) -> {
-          if (now - neighbour.lastContactTick < linkTimeoutTicks) {
+          if (neighbour.used != null) {
             receivesFrom.add(member);
-            if (neighbour.advertised.receivesFrom().contains(self)) {
+            if (neighbour.used.receivesFrom().contains(self)) {
               found.put(member, new Route(member, 1));
             }
           }
         });
     SortedSet<NodeId> direct = new TreeSet<>(found.keySet());
     for (NodeId via : direct) {
-      neighbours
-          .get(via)
-          .advertised
-          .hops()
-          .forEach((to, hops) -> consider(found, to, via, hops + 1));
+      neighbours.get(via).used.hops().forEach((to, hops) -> consider(found, to, via, hops + 1));
     }
     routes = found;
     isolated = findIsolated(direct, new TreeSet<>(found.keySet()));
@@ -150,7 +171,7 @@ final class Routes {
         it ->
             membership.mayLead(it)
                 && direct.contains(it)
-                && isQuorum(it, neighbours.get(it).advertised.direct()));
+                && isQuorum(it, neighbours.get(it).used.direct()));
     boolean hasBetterNeighbour = isolated.size() < reached.size();
     if (hasBetterNeighbour && !isQuorum(self, direct)) {
       isolated.add(self);
