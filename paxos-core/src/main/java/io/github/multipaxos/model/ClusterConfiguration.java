@@ -239,7 +239,12 @@ public record ClusterConfiguration(
 
   /** Returns whether a change is in progress: joining members still have to catch up. */
   public boolean isChanging() {
-    return !all(Kind.JOINING).isEmpty();
+    for (ConfiguredMember member : members.values()) {
+      if (member.kind() == Kind.JOINING) {
+        return true;
+      }
+    }
+    return false;
   }
 
   /**

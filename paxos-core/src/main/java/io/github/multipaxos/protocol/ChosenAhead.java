@@ -2,6 +2,7 @@ package io.github.multipaxos.protocol;
 
 import io.github.multipaxos.collection.SortedMaps;
 import io.github.multipaxos.model.Decree;
+import io.github.multipaxos.model.Vote;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
@@ -77,8 +78,13 @@ final class ChosenAhead {
    * counted once.
    */
   long bytesWith(Votes votes) {
-    SortedMap<Long, Decree> held = new TreeMap<>(decrees);
-    votes.inMemory().forEach((slot, vote) -> held.put(slot, vote.decree()));
-    return held.values().stream().mapToLong(Decree::bytes).sum();
+    long bytes = 0;
+    for (Vote vote : votes.inMemory().values()) {
+      bytes += vote.decree().bytes();
+    }
+    for (var entry : decrees.entrySet()) {
+      bytes += votes.inMemory().containsKey(entry.getKey()) ? 0 : entry.getValue().bytes();
+    }
+    return bytes;
   }
 }
