@@ -144,7 +144,7 @@ public final class ThreadedNode<C, R> implements AutoCloseable {
       return CompletableFuture.failedFuture(
           new RejectedException(
               RejectionReason.NOT_LEADING,
-              "node " + parts.identity().node() + " does not lead; " + leader + " does"));
+              "node " + parts.identity().node() + " does not lead; " + leader + " does. Request the transfer on the leader"));
     }
     ClusterConfiguration members = parts.epochs().configuration();
     if (!members.membership().mayLead(target)) {

@@ -48,12 +48,19 @@ public final class NodeMetrics implements AutoCloseable {
             node.status().identity().cluster().name(),
             "node",
             node.status().identity().node().toString());
+    if (registry.find("paxos.live").tags(tags).meter() != null) {
+      // Micrometer would keep the earlier gauges, which describe a node that may be closed.
+      throw new IllegalStateException(
+          "the registry already has the metrics of " + tags + "; close the NodeMetrics that the earlier bind(…) returned");
+    }
     this.durations = new DurationMetrics(registry, tags);
   }
 
   /**
    * Adds the metrics of a node to a registry. Those that count events begin at 0. Close the result
    * to remove them, for instance before the node is started again in the same process.
+   *
+   * @throws IllegalStateException if the registry has the metrics of that cluster and node id
    */
   public static NodeMetrics bind(PaxosNode<?, ?> node, MeterRegistry registry) {
     NodeMetrics metrics = new NodeMetrics(node, registry);
@@ -222,6 +229,9 @@ public final class NodeMetrics implements AutoCloseable {
   /** Removes the metrics from the registry. */
   @Override
   public synchronized void close() {
+    if (isClosed) {
+ return; // the same names may belong to a restarted node by now
+}
     isClosed = true;
     meters.forEach(registry::remove);
     durations.meters().forEach(registry::remove);

@@ -1,5 +1,6 @@
 package io.github.multipaxos.operations;
 
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -240,6 +241,22 @@ class NodeMetricsTest {
           .withThrowableThat()
           .withCauseInstanceOf(ArithmeticException.class);
       assertThat(cluster.node(1).propose(7L)).succeedsWithin(MAX_WAIT);
+    }
+  }
+
+  @Test
+  void neverShowsTheValuesOfANodeBeforeItsRestart() {
+    try (MemoryCluster<Total, Long, Long> cluster = Total.cluster(1)) {
+      NodeMetrics earlier = NodeMetrics.bind(cluster.node(1), registry);
+      cluster.kill(1);
+      cluster.restart(1);
+
+      assertThatThrownBy(() -> NodeMetrics.bind(cluster.node(1), registry)).hasMessageContaining("close the NodeMetrics");
+      earlier.close();
+      NodeMetrics.bind(cluster.node(1), registry);
+      earlier.close();
+
+      assertThat(value("paxos.live")).isEqualTo(1);
     }
   }
 }

@@ -20,7 +20,8 @@ final class StatusOptions {
       paramLabel = "PORT",
       description =
           "Serve a status page for browsers on this port, with the probes /live and /ready, and"
-              + " /metrics for Prometheus; 0 selects a free port. Default: off.")
+              + " /metrics for Prometheus; 0 selects a free port. The command paxos expects 8081."
+ + " Default: off.")
   private @Nullable Integer port;
 
   @Option(
