@@ -22,8 +22,8 @@ public sealed interface Consistency {
    * a lease, and one request to the leader on other nodes.
    *
    * <p>Falls back to a {@link #LINEARIZABLE} read if the leader holds no lease at the moment, or if
-   * {@link PaxosConfig#leaseDuration()} is zero, which is the default. The query may then run a
-   * second time.
+   * {@link PaxosConfig#leaseDuration()} is zero, which is the default. If the lease expires while
+   * the query runs, the query runs a second time.
    */
   Consistency LEASE = Level.LEASE;
 
@@ -38,9 +38,9 @@ public sealed interface Consistency {
    * returned to any client, on any node, at least {@code age} before the read began. The age is
    * measured by the clock of this node only.
    *
-   * <p>Costs no messages while an earlier request to the leader still guarantees that bound;
-   * otherwise the read is a {@link #LINEARIZABLE} read. That is at most one request per {@code
-   * age}, however many reads there are.
+   * <p>Costs no messages if this node obtained a read index from the leader within the last {@code
+   * age}; otherwise the read is a {@link #LINEARIZABLE} read. The node therefore sends at most one
+   * read index request per {@code age}, however many reads there are.
    *
    * @throws IllegalArgumentException if the age is negative
    */

@@ -88,7 +88,7 @@ public final class MembershipEdit {
   }
 
   /**
-   * Adds a witness: a member that votes and keeps the log, but has no state machine and never
+   * Adds a witness: a member that votes and stores the log, but has no state machine and never
    * leads. It must have been started with {@link PaxosNode#witness}. If the id is that of a voter,
    * this voter becomes a witness; restart it with {@link PaxosNode#witness} after the change.
    *
@@ -137,9 +137,9 @@ public final class MembershipEdit {
 
   /**
    * Replaces a member with a new one that has a different id and must be running with {@link
-   * PaxosNode.Builder#joinsAs}. The new member inherits the votes and the priority of the old
-   * member, and is a witness or a learner if the old member was one. The old member keeps its votes
-   * until the new member has caught up.
+   * PaxosNode.Builder#joinsAs}. The new member inherits the voting weight and the priority of the
+   * old member, and is a witness or a learner if the old member was one. The old member remains a
+   * voter until the new member has caught up.
    *
    * @param oldId the member to remove
    * @param newId an id higher than that of any current or former member
@@ -173,9 +173,9 @@ public final class MembershipEdit {
   }
 
   /**
-   * Sets the number of votes of a voter; the default is 1. A voter with more than half of all votes
-   * is a quorum by itself: commands are then acknowledged when they are on its disk, and are lost
-   * if this disk is lost.
+   * Sets the weight of a voter, which is the number of votes that it contributes to a quorum; the
+   * default is 1. A voter with more than half of all votes is a quorum by itself: commands are then
+   * acknowledged when they are on its disk, and are lost if this disk is lost.
    *
    * @param id the voter
    * @param votes 1 to {@link VoterSettings#MAX_WEIGHT}
@@ -220,8 +220,8 @@ public final class MembershipEdit {
    * be up to replace a failed leader. Without this call, both quorums are majorities.
    *
    * <p>An acknowledged command is on the disks of an accept quorum, and perhaps on no other. With
-   * {@code accept} = 1 that is a single disk. If this disk is lost, the latest commands are lost
-   * too, and the other members cannot elect a leader.
+   * {@code accept} = 1, a command may be stored on a single disk. If the only disk with a command
+   * is lost, the latest commands are lost too, and the other members cannot elect a leader.
    *
    * @param prepare how many votes a new leader needs
    * @param accept how many votes a command needs

@@ -8,7 +8,8 @@ package io.github.multipaxos;
  *     slot
  * @param timeMillis the replicated clock, in milliseconds since the Unix epoch. It follows the wall
  *     clocks of a majority of the nodes and never goes back. Under a stable leader, it advances at
- *     no less than 99 % of the rate of real time. It does not advance between commands.
+ *     no less than 99 % of the rate of real time. The clock advances only when commands are
+ *     applied.
  * @param commandVersion the version of commands that all replicas support, from 1; see {@link
  *     StateMachine#newestCommandVersion}
  */

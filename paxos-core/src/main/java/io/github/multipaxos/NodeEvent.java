@@ -44,7 +44,8 @@ public sealed interface NodeEvent {
 
   /**
    * The members of the cluster changed, or this node learnt of an earlier change. A change that
-   * adds voters is reported twice: when they begin to catch up, and when they start voting.
+   * adds voters is reported twice: when the new voters begin to catch up, and when they start
+   * voting.
    *
    * @param members the current members. If this node is not among them, it was removed, or has not
    *     been added yet

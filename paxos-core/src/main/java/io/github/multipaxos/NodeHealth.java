@@ -34,7 +34,7 @@ public record NodeHealth(boolean isLive, boolean isReady, List<String> reasons) 
    */
   public static final long MAX_SLOTS_BEHIND = 10_000;
 
-  /** Copies the list. */
+  /** Takes an unmodifiable copy of the reasons. */
   public NodeHealth {
     reasons = List.copyOf(reasons);
   }
@@ -118,7 +118,10 @@ public record NodeHealth(boolean isLive, boolean isReady, List<String> reasons) 
             : ". Start " + addresses(absent, status) + ", or restore the connection");
   }
 
-  /** Returns the nodes that may be down. A refused connection shows that the peer is running. */
+  /**
+   * Returns those of the given nodes that may be down. Excludes a node whose handshake with this
+   * node was refused, because that node is evidently running.
+   */
   private static List<NodeId> startable(Collection<NodeId> nodes, NodeStatus status) {
     return nodes.stream()
         .filter(node -> !status.peers().containsKey(node) || !status.peers().get(node).isRefused())
@@ -152,7 +155,10 @@ public record NodeHealth(boolean isLive, boolean isReady, List<String> reasons) 
     }
   }
 
-  /** Returns whether this node leads without a quorum. It soon steps down. */
+  /**
+   * Returns whether this node is the leader but is not connected to a quorum. Such a leader soon
+   * steps down.
+   */
   private static boolean lacksQuorum(NodeStatus status) {
     return status.role() == Role.LEADER && status.spareVoters() < 0;
   }

@@ -28,10 +28,10 @@ import org.jspecify.annotations.Nullable;
  * One member of a cluster that replicates a state machine. Thread-safe.
  *
  * <p>Futures complete on the node's own threads. A callback that is chained without an executor
- * runs there and must be short. It may propose, but it must not block: {@code join} and {@code get}
- * of an incomplete future throw an {@link IllegalStateException} on these threads. Chain the next
- * step with {@code thenCompose}, and run longer work with the {@code …Async} methods and an
- * executor.
+ * runs on those threads and must be short. It may propose, but it must not block: {@code join} and
+ * {@code get} of an incomplete future throw an {@link IllegalStateException} on these threads.
+ * Chain the next step with {@code thenCompose}, and run longer work with the {@code …Async} methods
+ * and an executor.
  *
  * <p>The state machine and queries must not propose or read through the node, because every replica
  * runs them, and runs them again when it replays its log. Such calls are rejected.
@@ -61,8 +61,8 @@ public final class PaxosNode<C, R> implements AutoCloseable {
 
   /**
    * Returns a builder for a witness: a member that votes and keeps the log, but has no state
-   * machine and never leads. It lets two data centres and a small third machine survive the loss of
-   * any one of them. A witness needs no application code.
+   * machine and never leads. With a witness on a small machine at a third site, a cluster in two
+   * data centres survives the loss of any one site. A witness needs no application code.
    *
    * <p>A witness rejects proposals and reads with {@link RejectionReason#WITNESS}. It needs as much
    * disk space as the other members, because it also keeps their snapshots. Start it with {@link
@@ -192,7 +192,7 @@ public final class PaxosNode<C, R> implements AutoCloseable {
     return node.snapshot();
   }
 
-  /** Saves a {@link #backup() backup} to a new file, durably. The future returns its slot. */
+  /** Saves a {@link #backup() backup} to a new file, durably, and returns the backup's slot. */
   public CompletableFuture<Long> backup(Path file) {
     return node.backup(file);
   }
@@ -374,7 +374,7 @@ public final class PaxosNode<C, R> implements AutoCloseable {
      * other members, and the state machine catches up with the log in the background.
      *
      * @throws IOException if the log cannot be opened, or if the node cannot listen on its address;
-     *     the message says which and what to do
+     *     the message names the cause and the fix
      * @throws IllegalArgumentException if a required setting is missing, or if settings contradict
      *     each other
      * @throws IllegalStateException if this state machine object has been started before

@@ -6,7 +6,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Thrown when a command was <em>not</em> applied and never will be, or when a read was not run. It
- * is safe to retry; the {@link #reason()} says what to change before that.
+ * is safe to retry; the {@link #reason()} indicates what must change for a retry to succeed.
  */
 public final class RejectedException extends PaxosException {
 

@@ -51,11 +51,11 @@ public interface StateMachine<C, R> {
 
   /**
    * Returns a hash of the state: equal on replicas whose states are equal, and most likely
-   * different otherwise. Optional. With a digest, divergence is detected even if no result shows
-   * it.
+   * different otherwise. Optional. With a digest, divergence is detected even if all replicas
+   * return the same results.
    *
-   * <p>Called between two slots, every {@value StateHash#EVERY_SLOTS} slots, so it must be cheap:
-   * update it in {@code apply}, for instance as the sum of the hashes of all entries.
+   * <p>Called after every {@value StateHash#EVERY_SLOTS} applied slots, so it must be cheap: update
+   * the hash incrementally in {@code apply}, for instance as the sum of the hashes of all entries.
    *
    * <p>You can add a digest in a later release without further steps. To change an existing one,
    * see {@link #digestVersion}.
@@ -68,9 +68,9 @@ public interface StateMachine<C, R> {
    * Returns the version of {@link #digest} and of the results of {@link #apply}. Only replicas with
    * equal versions are compared. Must be constant while the node runs.
    *
-   * <p>Increase it in each release that changes an existing digest, or the result of an existing
-   * command in the same state. Otherwise the first node that is upgraded differs from the others
-   * and stops.
+   * <p>Increase this version in each release that changes an existing digest, or the result of an
+   * existing command in the same state. Otherwise the first node that is upgraded differs from the
+   * others and stops.
    */
   default int digestVersion() {
     return 0;
@@ -80,9 +80,9 @@ public interface StateMachine<C, R> {
    * Returns the newest version of the commands that this release of the application supports. The
    * first release has version 1. Must be constant while the node runs.
    *
-   * <p>Increase it in a release that adds a command or a field, or changes the effect of an
-   * existing command. {@link PaxosNode#commandVersion} and {@link Moment#commandVersion} return the
-   * version that all members support. As long as they return the old version, propose no new
+   * <p>Increase this version in a release that adds a command or a field, or changes the effect of
+   * an existing command. {@link PaxosNode#commandVersion} and {@link Moment#commandVersion} return
+   * the version that all members support. As long as they return the old version, propose no new
    * commands, apply the existing commands as before, and write snapshots that the previous release
    * can restore: a node that still runs the previous release, or is rolled back to it, may have to
    * restore them. To choose the format of a snapshot, remember the {@code commandVersion} of the
@@ -94,8 +94,8 @@ public interface StateMachine<C, R> {
   }
 
   /**
-   * Captures the state, so that the log before it can be compacted. Called between two slots and
-   * must return quickly: copy small structures, and share immutable ones.
+   * Captures the state, so that the log before it can be compacted. Never called in the middle of a
+   * batch of commands, and must return quickly: copy small structures, and share immutable ones.
    *
    * <p>Another thread writes the returned snapshot while {@code apply} continues. The snapshot must
    * contain the state as it is now, so it must use a copy and never the fields or collections that

@@ -3,21 +3,21 @@ package io.github.multipaxos.concurrent;
 import java.util.function.LongSupplier;
 
 /**
- * Limits the time that a thread spends on the work of another thread. Doing such work inline saves
- * a context switch.
+ * Limits how long a thread runs tasks inline instead of passing them to a worker thread. Running a
+ * task inline saves a context switch, but delays the calling thread.
  *
- * <p>After a piece of work that took longer than the limit, inline work is paused for a while, and
- * the other thread does the work. Inline work therefore delays the first thread for a small
- * fraction of the time only. Far above the limit, the pause grows with the square of the work's
- * duration, so work that is occasionally very slow delays the first thread about once in several
+ * <p>After a task that exceeds the time limit, inline execution is suspended for a multiple of the
+ * task's duration, and the worker runs the tasks. Slow tasks therefore take only a small fraction
+ * of the calling thread's time. Far above the limit, the suspension grows with the square of the
+ * task's duration, so occasional very slow tasks delay the calling thread about once in several
  * hours. Used by one thread at a time.
  */
 public final class InlineBudget {
 
-  /** The minimum length of a pause, as a multiple of the duration of the work before it. */
+  /** After a slow task, inline execution is suspended for at least this many times its duration. */
   static final long PAUSE_FACTOR = 20;
 
-  /** Work that takes longer than this multiple of the limit is followed by a longer pause. */
+  /** For tasks slower than this multiple of the limit, the suspension grows quadratically. */
   static final long QUADRATIC_THRESHOLD = 10;
 
   private final long limitNanos;
@@ -28,7 +28,7 @@ public final class InlineBudget {
   /**
    * Creates a budget that initially allows inline work.
    *
-   * @param limitNanos work that takes longer than this is followed by a pause
+   * @param limitNanos a task that takes longer than this suspends inline execution
    * @param nanos the current time, as {@link System#nanoTime} returns it
    */
   public InlineBudget(long limitNanos, LongSupplier nanos) {
@@ -36,7 +36,7 @@ public final class InlineBudget {
     this.nanos = nanos;
   }
 
-  /** Returns whether the thread may do the work now. */
+  /** Returns whether the calling thread may run a task inline now. */
   public boolean isAvailable() {
     if (isPaused && nanos.getAsLong() - pausedUntil >= 0) {
       isPaused = false;
@@ -44,17 +44,17 @@ public final class InlineBudget {
     return !isPaused;
   }
 
-  /** Begins a piece of work. Returns its start time for the other methods. */
+  /** Returns the start time of an inline task, to pass to {@link #isExceeded} and {@link #end}. */
   public long begin() {
     return nanos.getAsLong();
   }
 
-  /** Returns whether the work that began at the given time has used up the limit. */
+  /** Returns whether the task that started at {@code startNanos} has exceeded the time limit. */
   public boolean isExceeded(long startNanos) {
     return nanos.getAsLong() - startNanos > limitNanos;
   }
 
-  /** Ends the work that began at the given time. */
+  /** Records the end of an inline task, and suspends inline execution if the task was too slow. */
   public void end(long startNanos) {
     long now = nanos.getAsLong();
     if (now - startNanos > limitNanos) {

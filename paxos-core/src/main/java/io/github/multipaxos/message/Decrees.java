@@ -9,7 +9,7 @@ import java.util.List;
  *
  * @param firstSlot the slot of the first decree
  * @param decrees the decrees; empty if the sender has none of the requested ones
- * @param chosenThrough the sender's chosen prefix
+ * @param chosenThrough the sender's commit index
  * @param firstRetained the first slot whose decree the sender still has. Lower slots are available
  *     only in a snapshot (rule L9)
  * @param prefix the sender's hash of all decrees before {@code firstSlot}. If the sender does not
@@ -18,19 +18,17 @@ import java.util.List;
 public record Decrees(
     long firstSlot, List<Decree> decrees, long chosenThrough, long firstRetained, PrefixHash prefix)
     implements Message.CatchUpMessage {
-  /** Copies the list. */
+  /** Takes an unmodifiable copy of the decrees. */
   public Decrees {
     decrees = List.copyOf(decrees);
   }
 
-  /** Creates a response without a hash of the prefix. */
+  /** Creates a response without the hash that lets the receiver compare the two nodes' logs. */
   public Decrees(long firstSlot, List<Decree> decrees, long chosenThrough, long firstRetained) {
     this(firstSlot, decrees, chosenThrough, firstRetained, PrefixHash.NONE);
   }
 
-  /**
-   * Creates a response from a node whose log still has every slot, without a hash of the prefix.
-   */
+  /** Creates a response from a node that has never compacted its log, without a log hash. */
   public Decrees(long firstSlot, List<Decree> decrees, long chosenThrough) {
     this(firstSlot, decrees, chosenThrough, 1);
   }

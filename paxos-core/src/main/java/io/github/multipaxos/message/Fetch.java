@@ -1,7 +1,8 @@
 package io.github.multipaxos.message;
 
 /**
- * Asks any peer for chosen decrees (rule L5).
+ * Requests committed log entries (chosen decrees) from a peer, which need not be the leader (rule
+ * L5).
  *
  * @param firstSlot the first slot requested
  * @param throughSlot the last slot requested

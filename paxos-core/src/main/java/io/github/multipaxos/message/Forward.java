@@ -5,14 +5,14 @@ import io.github.multipaxos.model.Command;
 import java.util.List;
 
 /**
- * Forwards commands, proposed on the sender, to the leader. Valid only in one ballot. The leader
- * accepts the commands at most once in that ballot, however often the message arrives (rule C2).
+ * Forwards client commands from a follower to the leader. Only the leader of {@code ballot} may
+ * propose the commands, and it does so at most once, even if the message is duplicated (rule C2).
  *
  * @param ballot the ballot of the intended leader
  * @param commands at least one command, in the order in which the sender's clients proposed them
  */
 public record Forward(Ballot ballot, List<Command> commands) implements Message.Client {
-  /** Copies the list. */
+  /** Takes an unmodifiable copy of the commands. */
   public Forward {
     commands = List.copyOf(commands);
   }

@@ -15,7 +15,7 @@ public record MembershipRefused(CommandId request, String reason)
   /** The longest reason, in characters. */
   public static final int MAX_REASON = 1024;
 
-  /** Checks the length of the reason. */
+  /** Checks that the reason has at most {@link #MAX_REASON} characters. */
   public MembershipRefused {
     if (reason.length() > MAX_REASON) {
       throw new IllegalArgumentException(

@@ -11,8 +11,8 @@ import java.util.SortedMap;
  * A message between nodes. Messages may be lost, duplicated, reordered or arbitrarily delayed; the
  * protocol tolerates all of that.
  *
- * <p>Messages that assert durable state are {@linkplain Vow vows}, and are sent only after the disk
- * has confirmed that state. All others may be sent at once.
+ * <p>Messages that depend on the sender's persistent state are {@linkplain Vow vows}, and are sent
+ * only after that state is synced to disk. All other messages may be sent at once.
  */
 public sealed interface Message {
 
@@ -22,12 +22,16 @@ public sealed interface Message {
   }
 
   /**
-   * A message that asserts durable state: the records created with it are synced before it is sent
-   * (rule D1). It is a separate type so that an attempt to send one too early can be detected.
+   * A message that may be sent only after the log records behind it are synced to disk, such as the
+   * confirmation of a vote (rule D1). It is a separate type so that an attempt to send one before
+   * the sync can be detected.
    */
   sealed interface Vow extends Message permits Prepare, Promise, Accepted {}
 
-  /** A message about links, handled below the protocol (rule K1). */
+  /**
+   * A message of the routing layer, which relays messages around broken network links. The
+   * consensus protocol never receives one (rule K1).
+   */
   sealed interface Routing extends Message permits Reachability, Relayed, Introduction {}
 
   /** A message about client operations: forwarded commands and read indexes (rules C2 and R1). */
@@ -53,7 +57,7 @@ public sealed interface Message {
   record PreVoteRequest(Ballot ballot, long attempt) implements Message {}
 
   /**
-   * Response to a {@link PreVoteRequest}. Promises nothing.
+   * Response to a {@link PreVoteRequest}. Granting a pre-vote does not bind the sender.
    *
    * @param ballot the ballot of the request
    * @param attempt the attempt of the request
@@ -68,11 +72,11 @@ public sealed interface Message {
    * Phase 1a, like Raft's RequestVote: asks for the promise of a ballot, and for the receiver's
    * votes from {@code firstSlot} on.
    *
-   * <p>This is a vow, because the ballot is durable on the sender, which must not use it a second
-   * time after a restart (rule P1).
+   * <p>The sender persists the ballot before it sends this message, so that it cannot reuse the
+   * ballot after a restart (rule P1).
    *
    * @param ballot the ballot, owned by the sender
-   * @param firstSlot the first slot above the sender's chosen prefix, or the start of the next page
+   * @param firstSlot the first slot above the sender's commit index, or the start of the next page
    *     requested. The promise covers this slot and all later ones
    * @param released the ballot of the leader that transferred its leadership to the sender, and no
    *     longer holds a lease in that ballot (rule R7); {@link Ballot#NONE} if there was no
@@ -86,17 +90,19 @@ public sealed interface Message {
   }
 
   /**
-   * Phase 1b: promises {@code ballot}, and contains all votes of the sender in a range of slots.
+   * Phase 1b, like a granted RequestVote: the sender will reject ballots below {@code ballot}, and
+   * reports the entries that it has accepted (its votes) in a range of slots.
    *
-   * <p>A promise may consist of several pages, and counts only when the pages together cover every
-   * slot (rule P2). Each page stays valid as long as the promise does, so pages may arrive in any
-   * order and may come from several responses.
+   * <p>A large promise is split into several messages (pages), and counts towards the quorum only
+   * when its pages cover every slot (rule P2). The reported votes cannot change before the
+   * candidate leads, so pages may arrive in any order and may respond to different retransmissions
+   * of the prepare.
    *
    * @param ballot the promised ballot, as in the {@link Prepare}
    * @param firstSlot the first slot that this page covers
    * @param throughSlot the last slot that this page covers; {@link Long#MAX_VALUE} for the last
    *     page
-   * @param chosenThrough the sender's chosen prefix. The candidate proposes nothing in these slots,
+   * @param chosenThrough the sender's commit index. The candidate proposes nothing in these slots,
    *     but fetches their decrees (rule P5)
    * @param firstRetained the first slot whose decree the sender still has
    * @param faultyThrough the last slot for which the sender may have lost its vote; 0 if it has
@@ -117,7 +123,7 @@ public sealed interface Message {
       SortedMap<Long, Vote> votes,
       long clockMillis)
       implements Vow {
-    /** Copies the votes, because the acceptor continues to vote. */
+    /** Takes an unmodifiable copy of the votes, so that later votes do not change this message. */
     public Promise {
       votes = SortedMaps.copyOf(votes);
     }
@@ -142,13 +148,13 @@ public sealed interface Message {
   /**
    * Phase 2a, like AppendEntries: proposes a decree for a slot, and asks for the receiver's vote.
    *
-   * <p>Not a vow, because it asserts nothing durable: the leader sends it while its own disk is
-   * still writing. The leader's own vote counts only when it is durable, like any other vote.
+   * <p>The leader sends this message in parallel with its own disk write, so it is not a {@link
+   * Vow}. The leader's own vote counts only when it is durable, like any other vote.
    *
    * @param ballot the leader's ballot
    * @param slot the slot, from 1
    * @param decree the only decree that is proposed for this slot in this ballot (rule P6)
-   * @param chosenThrough the leader's chosen prefix, as in {@link Chosen}
+   * @param chosenThrough the leader's commit index, as in {@link Chosen}
    */
   record Accept(Ballot ballot, long slot, Decree decree, long chosenThrough) implements Message {
     @Override
@@ -175,8 +181,8 @@ public sealed interface Message {
   record Nack(Ballot rejected, Ballot promised) implements Message {}
 
   /**
-   * Announces the leader's chosen prefix (commit index). The receiver may apply this to a slot only
-   * if it has voted there in the same ballot (rule L1).
+   * Announces the leader's chosen prefix (commit index). The receiver may treat its own entry in a
+   * slot as committed only if it accepted that entry in the same ballot (rule L1).
    *
    * @param ballot the leader's ballot
    * @param through every slot up to this one is chosen
@@ -184,15 +190,15 @@ public sealed interface Message {
   record Chosen(Ballot ballot, long through) implements Message {}
 
   /**
-   * Heartbeat of the leader. Suppresses elections, and starts a round that confirms leadership for
-   * linearizable reads (rule R2).
+   * Heartbeat of the leader. Suppresses elections, and starts a round of acknowledgements that
+   * confirms leadership for linearizable reads (rule R2).
    *
    * @param ballot the leader's ballot
-   * @param round the number of the confirmation round in this ballot, from 1
+   * @param round the number of the heartbeat round in this ballot, from 1
    * @param barrierSlot the slot of the leader's first no-op. Lower slots may have been chosen in
    *     earlier ballots, so the leader knows the whole chosen prefix only when this slot is chosen
    *     (rule C4)
-   * @param chosenThrough the leader's chosen prefix, as in {@link Chosen}
+   * @param chosenThrough the leader's commit index, as in {@link Chosen}
    * @param agreed the state hash on which a majority of the replicas agrees (rule L10)
    */
   record Heartbeat(
@@ -209,9 +215,10 @@ public sealed interface Message {
    *
    * @param ballot the ballot of the heartbeat
    * @param round the latest round received in that ballot
-   * @param chosenThrough the sender's chosen prefix
-   * @param guardMillis the lease guard, in milliseconds of the sender's clock: for this time the
-   *     sender promises no higher ballot to any other node (rule R5); 0 without leases
+   * @param chosenThrough the sender's commit index
+   * @param guardMillis the lease that the sender grants, in milliseconds of the sender's clock: for
+   *     this time the sender promises no higher ballot to any other node (rule R5); 0 without
+   *     leases
    * @param state the sender's latest state hash (rule L10)
    * @param clockMillis the sender's wall clock, in milliseconds since the Unix epoch (rule T1)
    */
@@ -223,7 +230,7 @@ public sealed interface Message {
       StateHash state,
       long clockMillis)
       implements Message {
-    /** Creates an acknowledgement without a lease guard, a state hash or a clock reading. */
+    /** Creates an acknowledgement that grants no lease, and has no state hash or clock reading. */
     public HeartbeatAck(Ballot ballot, long round, long chosenThrough) {
       this(ballot, round, chosenThrough, 0, StateHash.NONE, 0);
     }

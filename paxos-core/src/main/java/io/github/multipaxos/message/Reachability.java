@@ -19,10 +19,10 @@ import java.util.TreeSet;
 public record Reachability(SortedSet<NodeId> receivesFrom, SortedMap<NodeId, Integer> hops)
     implements Message.Routing {
 
-  /** The value for a node that has not sent a report yet. */
+  /** The placeholder for a peer from which no route advertisement has arrived yet. */
   public static final Reachability NONE = new Reachability(new TreeSet<>(), new TreeMap<>());
 
-  /** Takes unmodifiable copies. */
+  /** Takes unmodifiable copies of the set and the map. */
   public Reachability {
     receivesFrom = SortedSets.copyOf(receivesFrom);
     hops = SortedMaps.copyOf(hops);

@@ -13,7 +13,7 @@ package io.github.multipaxos.message;
  */
 public record ReadIndexRequest(long boot, long requestId, boolean mayLease)
     implements Message.Client {
-  /** Creates a request that a quorum must confirm. */
+  /** Creates a request for which the leader must confirm its leadership with a quorum. */
   public ReadIndexRequest(long boot, long requestId) {
     this(boot, requestId, false);
   }

@@ -5,15 +5,16 @@ import io.github.multipaxos.model.CommandId;
 import java.util.List;
 
 /**
- * Tells the origin of forwarded commands that they were refused. The reason says whether an earlier
- * copy may have been proposed.
+ * Response to a {@link Forward} whose commands the receiver of the {@code Forward} refuses to
+ * propose. The reason indicates whether an earlier transmission of the commands may have been
+ * proposed.
  *
  * @param ballot the ballot of the {@link Forward}
  * @param ids the ids of the rejected commands
  * @param reason why they were rejected
  */
 public record Refused(Ballot ballot, List<CommandId> ids, Cause reason) implements Message.Client {
-  /** Copies the list. */
+  /** Takes an unmodifiable copy of the ids. */
   public Refused {
     ids = List.copyOf(ids);
   }
@@ -31,13 +32,13 @@ public record Refused(Ballot ballot, List<CommandId> ids, Cause reason) implemen
     /** The leader's queue is full. These commands were not proposed and never will be. */
     OVERLOADED,
     /**
-     * The sender of this message no longer leads in that ballot, and never proposed these commands
-     * in it.
+     * The sender of this message no longer leads in the ballot of the {@link Forward}, and did not
+     * propose these commands while it led.
      */
     NOT_LEADING,
     /**
-     * The sender of this message does not know whether it led in that ballot, so it may have
-     * proposed the commands.
+     * The sender of this message has no record of the ballot of the {@link Forward}, for instance
+     * after a restart, so it cannot rule out that it has proposed the commands.
      */
     UNKNOWN_BALLOT
   }

@@ -6,7 +6,8 @@ package io.github.multipaxos.model;
  */
 public enum Amnesia {
   /**
-   * The directory is a different one, for instance because the old one was lost and created again.
+   * The node has a different data directory than before, for instance because its disk was
+   * replaced.
    */
   OTHER_DIRECTORY,
   /**

@@ -5,9 +5,9 @@ package io.github.multipaxos.model;
  * totally ordered. Each belongs to one node, whose id is part of it, so two nodes never use the
  * same ballot ("The Part-Time Parliament", section 2.2).
  *
- * <p>A ballot belongs to one epoch, and is higher than every ballot of an earlier epoch (rule M1).
- * The epoch is the high part of the round, as in ZooKeeper's transaction ids, so every comparison
- * and every format takes it into account.
+ * <p>A ballot belongs to one epoch (a period with unchanged membership), and is higher than every
+ * ballot of an earlier epoch (rule M1). The epoch number is stored in the high bits of the counter,
+ * as in ZooKeeper's transaction ids, so comparing two counters also compares their epochs.
  *
  * @param counter the epoch in the high bits, and the attempt number within that epoch in the low
  *     {@value #ATTEMPT_BITS} bits; 0 only in {@link #NONE}
@@ -15,13 +15,16 @@ package io.github.multipaxos.model;
  */
 public record Ballot(long counter, NodeId node) implements Comparable<Ballot> {
 
-  /** The number of bits for the attempts of one epoch: enough for 30 years at 1,000 a second. */
+  /**
+   * The number of counter bits for the election attempts within one epoch: enough for 30 years at
+   * 1,000 attempts a second.
+   */
   public static final int ATTEMPT_BITS = 40;
 
   /** No ballot; lower than every ballot in which a node proposes. */
   public static final Ballot NONE = new Ballot(0, NodeId.NOBODY);
 
-  /** Checks that the round is not negative. */
+  /** Checks that the counter is not negative. */
   public Ballot {
     if (counter < 0) {
       throw new IllegalArgumentException("ballot counter must not be negative, was " + counter);
@@ -29,8 +32,8 @@ public record Ballot(long counter, NodeId node) implements Comparable<Ballot> {
   }
 
   /**
-   * Returns a ballot that is lower than every ballot in which a node of that epoch proposes, and
-   * higher than those of earlier epochs.
+   * Returns the lower bound of an epoch's ballots: below every ballot that a node uses in {@code
+   * epoch}, and above all ballots of earlier epochs.
    */
   public static Ballot lowestOf(long epoch) {
     return new Ballot(epoch << ATTEMPT_BITS, NodeId.NOBODY);
@@ -41,7 +44,7 @@ public record Ballot(long counter, NodeId node) implements Comparable<Ballot> {
     return counter >>> ATTEMPT_BITS;
   }
 
-  /** Returns the ballot of {@code owner} in the next round of this epoch. */
+  /** Returns the ballot with the next higher counter in the same epoch, owned by {@code owner}. */
   public Ballot next(NodeId owner) {
     Ballot next = new Ballot(Math.addExact(counter, 1), owner);
     if (next.epoch() != epoch()) {

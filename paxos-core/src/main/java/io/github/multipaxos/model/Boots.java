@@ -18,13 +18,16 @@ import java.util.OptionalLong;
  */
 public record Boots(long boot, List<Long> processes) {
 
-  /** The number of boots whose processes are remembered. */
+  /** The number of most recent node starts (boots) whose process ids the history stores. */
   public static final int MAX_PROCESSES = 256;
 
   /** The history of a directory that has never been opened. */
   public static final Boots NONE = new Boots(0, List.of());
 
-  /** Checks that there are at most as many processes as boots, and not more than the limit. */
+  /**
+   * Checks that the history has at most one process id per boot, and at most {@link
+   * #MAX_PROCESSES}.
+   */
   public Boots {
     processes = List.copyOf(processes);
     if (processes.size() > Math.min(boot, MAX_PROCESSES)) {
@@ -38,12 +41,12 @@ public record Boots(long boot, List<Long> processes) {
     }
   }
 
-  /** Returns a history that contains only the process of the latest boot. */
+  /** Returns a boot history that contains only the process id of the latest node start. */
   public static Boots latest(long boot, long process) {
     return new Boots(boot, List.of(process));
   }
 
-  /** Returns this history with one more boot by the given process. */
+  /** Returns this history extended by one more node start, with the given process id. */
   public Boots opened(long process) {
     List<Long> more = new ArrayList<>();
     more.add(process);
@@ -62,7 +65,7 @@ public record Boots(long boot, List<Long> processes) {
     return isKnown ? OptionalLong.of(processes.get((int) (boot - ofBoot))) : OptionalLong.empty();
   }
 
-  /** Returns the latest boot with its process, and the number of remembered boots. */
+  /** Returns the boot count, the latest process id, and the number of stored process ids. */
   @Override
   public String toString() {
     String process = processes.isEmpty() ? "" : " by process " + Long.toHexString(process());

@@ -11,20 +11,21 @@ import java.util.TreeSet;
 import java.util.function.ToLongFunction;
 
 /**
- * The members of the cluster in one epoch. A {@link Decree.StopSign} ends an epoch, and contains
- * the configuration of the next epoch. No stop sign precedes the first epoch: its members are those
- * with which the nodes were started.
+ * The members of the cluster during one epoch, which is the part of the log between two
+ * configuration changes. A {@link Decree.StopSign} ends an epoch, and contains the configuration of
+ * the next epoch. The members of the first epoch come from the nodes' startup settings, not from
+ * the log.
  *
  * <p>New voters must catch up before they vote. A change that adds voters therefore takes two
- * epochs. In the first, the new voters are {@link Kind#JOINING}. The second, {@link #completed},
- * begins when they have caught up.
+ * epochs. In the first epoch of the change, the new voters are {@link Kind#JOINING}. The second
+ * epoch (see {@link #completed}) begins when the new voters have caught up.
  *
  * @param epoch the number of the epoch, from 0
  * @param lastId the highest id that a member has ever had. No id is used twice, because votes under
  *     it would be mistaken for those of the earlier member
  * @param members the members, by id
- * @param quorums the quorum sizes in epochs without joining and leaving members. In other epochs, a
- *     majority of the current voters' total weight is a quorum
+ * @param quorums the quorum sizes that apply while no member is joining or leaving. During such a
+ *     change, a majority of the current voters' total weight is a quorum
  * @param request the request that led to this configuration; {@link #NO_REQUEST} for the first one
  * @param versions the versions that the cluster uses; all members support them
  */
@@ -42,7 +43,10 @@ public record ClusterConfiguration(
   /** The highest epoch number that fits into a {@link Ballot}. */
   public static final long LAST_EPOCH = Long.MAX_VALUE >>> Ballot.ATTEMPT_BITS;
 
-  /** The placeholder request id of a configuration that no client requested. */
+  /**
+   * The placeholder request id of a configuration that did not result from a client's membership
+   * request.
+   */
   public static final CommandId NO_REQUEST = new CommandId(NodeId.NOBODY, 0, 0);
 
   /** No configuration yet: the members with which the node was started apply. */
@@ -65,7 +69,10 @@ public record ClusterConfiguration(
     this(epoch, lastId, members, quorums, request, Versions.FIRST);
   }
 
-  /** Takes an unmodifiable copy of the members, and checks the bounds. */
+  /**
+   * Copies the members, and checks that the quorum sizes match the voters' total weight and that
+   * the member count and the epoch are within their limits.
+   */
   public ClusterConfiguration {
     members = SortedMaps.copyOf(members);
     int votes = majority(members).votes();
@@ -98,7 +105,7 @@ public record ClusterConfiguration(
 
   /**
    * Returns majority quorums for the members that will vote when the change is complete: voters and
-   * joining members. Counts at least one vote.
+   * joining members. If there are no such members, returns the quorums for a single vote.
    */
   public static Quorums majority(SortedMap<NodeId, ConfiguredMember> members) {
     int votes = 0;
@@ -109,7 +116,7 @@ public record ClusterConfiguration(
     return Quorums.majority(Math.max(1, votes));
   }
 
-  /** Returns whether that node is a member that votes. */
+  /** Returns whether the given node is a member that votes. */
   public boolean isVoter(NodeId node) {
     ConfiguredMember member = members.get(node);
     return member != null && member.kind().votes();
@@ -200,10 +207,10 @@ public record ClusterConfiguration(
   }
 
   /**
-   * Returns a requested member's entry at the beginning of the next epoch: a voter stays a voter
-   * with the same data directory, and a new voter is {@link Kind#JOINING}. If the directory of a
-   * voter is not recorded yet, because it is one of the initial members, the one in the request is
-   * recorded.
+   * Returns the entry of a requested member in the next configuration: an existing voter remains a
+   * voter, and a new voter starts as {@link Kind#JOINING}. An existing voter keeps its recorded
+   * data directory id (incarnation). An initial member has no recorded id yet, and gets the id in
+   * the request.
    */
   private ConfiguredMember nextEntry(NodeId node, ConfiguredMember wanted) {
     if (wanted.kind() != Kind.VOTER) {
@@ -273,7 +280,8 @@ public record ClusterConfiguration(
 
   /**
    * Returns a copy with these versions. Keeps the command version if {@code to} has {@link
-   * Versions#ANY_COMMANDS}, because a node without a state machine cannot choose one.
+   * Versions#ANY_COMMANDS}, because a node without a state machine (a witness) has no command
+   * version of its own.
    */
   public ClusterConfiguration withVersions(Versions to) {
     boolean isAny = to.commands() == Versions.ANY_COMMANDS;

@@ -7,8 +7,8 @@ package io.github.multipaxos.model;
  * @param address {@code host:port}, to which the other members connect; empty if they know the
  *     address only from their own settings. An address in the settings of a node takes precedence
  *     over this one
- * @param incarnation the incarnation of the data directory with which the member votes; 0 if the
- *     other members have confirmed its directory instead (rule N4)
+ * @param incarnation the incarnation of the data directory with which the member votes; 0 for an
+ *     initial member, whose directory the peers confirm in their handshakes (rule N4)
  * @param settings the settings of a voter; {@link VoterSettings#DEFAULT} for a learner
  */
 public record ConfiguredMember(
@@ -23,7 +23,9 @@ public record ConfiguredMember(
     VOTER(true),
     /** Learns and applies everything, but does not vote: a read replica. */
     LEARNER(false),
-    /** Does not vote yet. It votes from the next epoch on, which begins when it has caught up. */
+    /**
+     * Does not vote yet. Becomes a voter by a second configuration change once it has caught up.
+     */
     JOINING(false),
     /** Votes until the joining members have caught up, and then leaves the cluster. */
     LEAVING(true);
@@ -40,8 +42,8 @@ public record ConfiguredMember(
     }
 
     /**
-     * Returns whether the member is joining or leaving: it votes only after or only before the
-     * change in progress.
+     * Returns whether the member is joining or leaving: its right to vote changes when the
+     * membership change in progress completes.
      */
     boolean isTransitional() {
       return this == JOINING || this == LEAVING;
@@ -75,7 +77,9 @@ public record ConfiguredMember(
     return new ConfiguredMember(kind, other, incarnation, settings);
   }
 
-  /** Returns a copy that is a voter with the given data directory incarnation. */
+  /**
+   * Returns a copy that is a voter, bound to the data directory with the given id (incarnation).
+   */
   public ConfiguredMember votingWith(long directory) {
     return new ConfiguredMember(Kind.VOTER, address, directory, settings);
   }

@@ -42,8 +42,8 @@ public sealed interface Decree permits Decree.CommandBatch, Decree.Noop, Decree.
     }
 
     /**
-     * Returns the time that a quorum of wall clocks had reached, in milliseconds since the Unix
-     * epoch.
+     * Returns the timestamp of the batch: the latest time that the wall clocks of a quorum had
+     * reached when the leader created it, in milliseconds since the Unix epoch.
      */
     public long clockMillis() {
       return clockMillis;
@@ -106,8 +106,9 @@ public sealed interface Decree permits Decree.CommandBatch, Decree.Noop, Decree.
   }
 
   /**
-   * The last decree of an epoch. Contains the members of the next epoch, which vote from the next
-   * slot on (rule M2). Stop signs come from "Stoppable Paxos" (Lamport, Malkhi and Zhou, 2008).
+   * A configuration change entry, which is the last decree of its epoch. Contains the members of
+   * the next epoch, which vote from the next slot on (rule M2). Stop signs come from "Stoppable
+   * Paxos" (Lamport, Malkhi and Zhou, 2008).
    *
    * @param next the configuration of the next epoch
    * @param successor the member that campaigns at once in the next epoch, so that the cluster is

@@ -8,8 +8,9 @@ import java.util.TreeSet;
 
 /**
  * The set of voting members, with a number that counts its changes. Every data directory records
- * its epoch (rule N6). Quorums of two different sets of voters need not intersect, so a node that
- * is started with a different set of voters could choose a second decree for a slot.
+ * the voters with which it was created (rule N6). Quorums of two different sets of voters need not
+ * intersect, so starting a node with different voters could commit two different entries in one
+ * slot.
  *
  * @param number the number of changes since the cluster was created
  * @param voters the ids of the voting members; their addresses are not part of the epoch
@@ -27,9 +28,10 @@ public record Epoch(long number, SortedSet<NodeId> voters) {
   }
 
   /**
-   * Returns whether the node whose directory records this first epoch can belong to the same
-   * cluster as a peer (rule N5). A node that joined later records no voters, and has a higher id
-   * than all first members.
+   * Returns whether this node and a peer can belong to the same cluster, given the initial voters
+   * that each has recorded (rule N5). This object must be the first epoch in this node's data
+   * directory. A node that joined later records no initial voters, and must have a higher id than
+   * all of them.
    *
    * @param self the id of the node
    * @param others the voters that the directory of the peer records
@@ -40,8 +42,8 @@ public record Epoch(long number, SortedSet<NodeId> voters) {
   }
 
   /**
-   * Returns why a node whose directory records this epoch must not start with the given voters;
-   * empty if it may start.
+   * Compares the voters recorded in a data directory with those that the node is started with.
+   * Returns an error message if they differ, and empty if they match.
    */
   public Optional<String> mismatchWith(Collection<NodeId> others) {
     if (voters.equals(new TreeSet<>(others))) {

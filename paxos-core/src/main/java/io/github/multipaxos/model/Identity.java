@@ -1,7 +1,7 @@
 package io.github.multipaxos.model;
 
 /**
- * The identity of a running node, as recorded in its data directory (rule N1).
+ * The identity of a running node, as stored in its data directory (rule N1).
  *
  * @param cluster the cluster that the directory belongs to
  * @param node the member that the directory belongs to
@@ -19,7 +19,7 @@ public record Identity(
     this(cluster, node, incarnation, boots, LogPosition.NONE);
   }
 
-  /** Returns a copy with the position at which the log was opened. */
+  /** Returns a copy that records where the log ended when the node started. */
   public Identity openedAt(LogPosition position) {
     return new Identity(cluster, node, incarnation, boots, position);
   }

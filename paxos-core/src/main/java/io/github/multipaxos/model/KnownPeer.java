@@ -4,18 +4,19 @@ import java.util.Optional;
 import java.util.OptionalLong;
 
 /**
- * What a node remembers about a peer that it has connected to.
+ * The persistent record of a peer's identity and log position, used to detect a peer that has lost
+ * data.
  *
  * @param node the id of the peer
  * @param incarnation the incarnation of the peer's data directory
  * @param boot the highest boot count seen from the peer
  * @param process the random id of the process that had this boot count
- * @param reached the position up to which the peer's log was known to be durable at that time
+ * @param reached the highest durable log position that the peer has reported
  */
 public record KnownPeer(
     NodeId node, long incarnation, long boot, long process, LogPosition reached) {
 
-  /** Returns the entry to remember for a peer with the given identity. */
+  /** Returns the entry to persist for a peer with the given identity. */
   public static KnownPeer of(Identity presented) {
     return new KnownPeer(
         presented.node(),
@@ -43,11 +44,11 @@ public record KnownPeer(
    * returns why the directory may lack promises or votes that the peer has made before (rule N3).
    * Returns empty if nothing is wrong.
    *
-   * <p>A boot count belongs to one process. If two processes have the same boot count, each has a
-   * directory of its own, and one of them is a copy. A copy that has been opened often enough has a
-   * higher boot count than this entry, but its boot history does not contain the process of this
-   * entry. If that boot is older than the history, the check cannot tell: a healthy node that
-   * restarted that many times without connecting to this node looks the same.
+   * <p>Each start of a node increments the boot count in its data directory. If two processes
+   * present the same boot count, one of them runs on a copy of the directory. A copy with a higher
+   * boot count is detected because its boot history lacks the process id recorded in this entry.
+   * The history has a limited length: once the recorded boot has dropped out of it, the history
+   * cannot distinguish a copy from a healthy node that has restarted many times.
    */
   public Optional<Amnesia> amnesiaOf(Identity presented) {
     if (presented.incarnation() != incarnation) {

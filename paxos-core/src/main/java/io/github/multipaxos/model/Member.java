@@ -17,7 +17,9 @@ public record Member(NodeId id, String host, int port) {
       Pattern.compile(
           "[\\p{L}\\p{N}._-]+|[0-9A-Fa-f]*:[0-9A-Fa-f]*:[0-9A-Fa-f:.]*(%[\\p{L}\\p{N}._-]+)?");
 
-  /** Checks the id, the host and the port. */
+  /**
+   * Checks that the id is not 0, the host is a name or an IP address, and the port is 1 to 65535.
+   */
   public Member {
     if (id.equals(NodeId.NOBODY)) {
       throw new IllegalArgumentException("node id 0 is reserved; number members from 1");

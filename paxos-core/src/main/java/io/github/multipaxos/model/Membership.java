@@ -68,7 +68,7 @@ public record Membership(
     return settings.getOrDefault(voter, VoterSettings.DEFAULT);
   }
 
-  /** Returns whether that node may lead: it is a voter, and not a witness (rule M9). */
+  /** Returns whether the given node may lead: it is a voter, and not a witness (rule M9). */
   public boolean mayLead(NodeId node) {
     return voters.contains(node) && !settings(node).isWitness();
   }
@@ -103,8 +103,8 @@ public record Membership(
 
   /**
    * Returns whether these nodes have more than half of the votes of all voters with a state
-   * machine. Two such majorities always have a node in common, whatever the quorum sizes are, so at
-   * most one state has a majority (rule L10).
+   * machine. Two such majorities always have a node in common, whatever the quorum sizes are, so
+   * two different state hashes cannot both have a majority (rule L10).
    */
   public boolean isMajorityOfStates(Set<NodeId> nodes) {
     SortedSet<NodeId> leaders = leaders();
@@ -113,7 +113,7 @@ public record Membership(
     return 2 * votes(among) > votes(leaders);
   }
 
-  /** Returns how many votes these nodes have. */
+  /** Returns the total voting weight of the given nodes. */
   public int votes(Set<NodeId> nodes) {
     int votes = 0;
     for (NodeId node : nodes) {

@@ -9,7 +9,7 @@ package io.github.multipaxos.model;
  */
 public record PrefixHash(long slot, long hash) {
 
-  /** No hash: the sender does not know one, and the receiver compares nothing. */
+  /** The placeholder that a sender without a hash uses; the receiver then skips the comparison. */
   public static final PrefixHash NONE = new PrefixHash(0, 0);
 
   @Override

@@ -13,7 +13,7 @@ public record SnapshotId(long slot, long bytes, int checksum) {
   /** No snapshot: the state before the first slot. */
   public static final SnapshotId NONE = new SnapshotId(0, 0, 0);
 
-  /** Checks that slot and length are not negative. */
+  /** Checks that the slot and the length are not negative. */
   public SnapshotId {
     if (slot < 0 || bytes < 0) {
       throw new IllegalArgumentException(

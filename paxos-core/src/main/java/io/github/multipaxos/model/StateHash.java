@@ -3,8 +3,8 @@ package io.github.multipaxos.model;
 /**
  * A hash of a replica's state at one slot: over the commands applied, their latest results, and the
  * digest of the state machine if it has one. If two replicas have different hashes for the same
- * slot and basis, they have applied different commands, or their state machine is not
- * deterministic.
+ * slot, computed in the same way ({@code basis}), they have applied different commands, or their
+ * state machine is not deterministic.
  *
  * @param slot the slot; 0 in {@link #NONE}
  * @param basis identifies which of these parts the hash covers, the version of the state machine's

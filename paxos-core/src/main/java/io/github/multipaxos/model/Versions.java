@@ -21,7 +21,7 @@ public record Versions(int level, int commands) {
    */
   public static final int NEWEST_LEVEL = 2;
 
-  /** The version of commands that a node without a state machine supports. */
+  /** The command version of a witness, which applies no commands and so supports every version. */
   public static final int ANY_COMMANDS = Integer.MAX_VALUE;
 
   /** The versions of a new cluster. */
@@ -29,7 +29,10 @@ public record Versions(int level, int commands) {
 
   private static final int COMMANDS_LEVEL = 2;
 
-  /** Checks that both versions are at least 1, and that level 1 has command version 1. */
+  /**
+   * Checks that both versions are at least 1, and that the command version is 1 at feature level 1,
+   * which has no others.
+   */
   public Versions {
     if (level < 1 || commands < 1) {
       throw new IllegalArgumentException(
@@ -43,7 +46,10 @@ public record Versions(int level, int commands) {
     }
   }
 
-  /** Returns the versions that a node supports. A node at level 1 has only command version 1. */
+  /**
+   * Returns the versions that a node supports. Feature level 1 predates command versions, so {@code
+   * commands} is treated as 1 at that level.
+   */
   public static Versions supported(int level, int commands) {
     return new Versions(level, level < COMMANDS_LEVEL ? 1 : commands);
   }

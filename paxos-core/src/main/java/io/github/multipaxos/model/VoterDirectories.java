@@ -6,25 +6,27 @@ import java.util.SortedMap;
 import java.util.function.ToLongFunction;
 
 /**
- * The data directories of the voters of a cluster, as far as one node knows them. They distinguish
- * two clusters that have the same name and the same node ids (rule N9).
+ * The random ids (incarnations) of the voters' data directories, as recorded by one node. Nodes
+ * compare these ids to distinguish two clusters that have the same name and the same node ids (rule
+ * N9).
  *
  * @param incarnations the incarnation of each voter's data directory
  */
 public record VoterDirectories(SortedMap<NodeId, Long> incarnations) {
 
-  /** No directories. They conflict with none. */
+  /** The empty set of directory ids, for which {@link #conflictWith} never finds a conflict. */
   public static final VoterDirectories NONE = new VoterDirectories(SortedMaps.empty());
 
-  /** Takes an unmodifiable copy. */
+  /** Takes an unmodifiable copy of the map. */
   public VoterDirectories {
     incarnations = SortedMaps.copyOf(incarnations);
   }
 
   /**
-   * Returns a voter whose directory shows that another node belongs to another cluster: that node
-   * knows a different directory under the voter's id, and none of these directories. One difference
-   * alone proves nothing, because a node may have met a member that had lost its disk.
+   * Checks whether another node belongs to a different cluster, and if so, returns a voter for
+   * which the two nodes have recorded different data directories. There is no conflict if the nodes
+   * agree on at least one voter's directory. A single mismatch is not proof, because that voter may
+   * have lost its disk and reconnected with a new directory.
    *
    * @param known returns the incarnation that the other node knows under an id; 0 if none
    */

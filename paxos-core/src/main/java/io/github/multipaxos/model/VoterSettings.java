@@ -24,7 +24,7 @@ public record VoterSettings(boolean isWitness, int weight, int priority) {
   /** A witness with one vote. */
   public static final VoterSettings WITNESS = new VoterSettings(true, 1, 0);
 
-  /** Checks the bounds. */
+  /** Checks that weight and priority are within their limits, and that a witness has priority 0. */
   public VoterSettings {
     if (weight < 1 || weight > MAX_WEIGHT) {
       throw new IllegalArgumentException(

@@ -6,12 +6,12 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Lets a watchdog thread see whether another thread is busy with a repeated task, and for how long.
- * At most one thread runs the task at a time. Each run costs two ordered stores at the beginning
- * and two at the end.
+ * At most one thread runs the task at a time. Tracking is cheap: two {@code lazySet} calls when the
+ * task begins, and two when it ends.
  */
 final class Activity {
 
-  /** Increased when a piece of work begins, progresses or ends; odd while work is in progress. */
+  /** Incremented when the task begins, progresses or ends; odd while the task is running. */
   private final AtomicLong changes = new AtomicLong();
 
   private final AtomicReference<@Nullable Thread> worker = new AtomicReference<>();
@@ -26,7 +26,7 @@ final class Activity {
     worker.lazySet(null);
   }
 
-  /** Does one piece of work. */
+  /** Runs {@code work}, and marks the calling thread as busy in the meantime. */
   void run(Runnable work) {
     begin();
     try {
@@ -36,25 +36,25 @@ final class Activity {
     }
   }
 
-  /** Records that the current piece of work has progressed, as if another one had begun. */
+  /** Records that the running task has made progress, which restarts the watchdog's stall timer. */
   void progress() {
     changes.lazySet(changes.getPlain() + 2);
   }
 
-  /** Returns whether the calling thread is doing this work now. */
+  /** Returns whether the calling thread is running the tracked task. */
   boolean isCurrent() {
     return worker.get() == Thread.currentThread();
   }
 
   /**
-   * Returns a number that changes whenever a piece of work begins, progresses or ends. It is odd
-   * while work is in progress.
+   * Returns a counter that changes whenever the task begins, progresses or ends. The counter is odd
+   * while the task is running.
    */
   long changes() {
     return changes.get();
   }
 
-  /** Returns the thread that is doing the work now, or null. */
+  /** Returns the thread that is running the tracked task, or null. */
   @Nullable Thread worker() {
     return worker.get();
   }

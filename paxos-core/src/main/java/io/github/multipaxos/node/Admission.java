@@ -29,7 +29,8 @@ final class Admission {
   }
 
   /**
-   * Admits an operation of that size and returns null, or returns the exception to reject it with.
+   * Reserves capacity for an operation of {@code operationBytes}. Returns null on success, and
+   * otherwise the exception with which the operation must be rejected.
    */
   @Nullable RejectedException admit(long operationBytes) {
     RejectedException refusal = refusal();
@@ -72,8 +73,8 @@ final class Admission {
   }
 
   /**
-   * Handles the start of a resource shortage in the log, or its end if {@code reason} is empty.
-   * During a shortage only reads are admitted.
+   * Handles the start of a resource shortage in the log, such as a full disk, or its end if {@code
+   * reason} is empty. During a shortage only reads are admitted.
    */
   void onShortage(Optional<String> reason) {
     shortage = reason.orElse(null);
@@ -90,7 +91,10 @@ final class Admission {
     bytes.addAndGet(-operationBytes);
   }
 
-  /** Rejects every operation from now on. Only the first reason is kept. */
+  /**
+   * Rejects every operation from now on. If called repeatedly, the rejections use the reason from
+   * the first call.
+   */
   void close(String why) {
     if (closed == null) {
       closed = why;

@@ -14,21 +14,22 @@ import java.util.TreeMap;
  * once (rule C6). Part of the replicated state: it changes only with the log, and is in every
  * snapshot.
  *
- * <p>Its size is bounded. For each node it covers only the latest boot from which a command was
- * applied, and a limited number of ranges of sequences. Commands that are older than that are never
- * applied.
+ * <p>Memory use is bounded. For each proposing node, only the commands since its latest restart are
+ * tracked, as a limited number of ranges of sequence numbers. A command that is too old to be
+ * tracked is treated as a duplicate and skipped.
  */
 final class AppliedCommands {
 
   /**
-   * The maximum number of ranges per node. Above it, the commands in the lowest gap, which are the
-   * oldest, count as applied. Most gaps are commands that were rejected.
+   * The maximum number of sequence number ranges per node. If there are more, the two oldest ranges
+   * are merged, so the commands between them count as applied. Most gaps between ranges come from
+   * rejected commands, which will never be applied anyway.
    */
   static final int MAX_RANGES = 65_536;
 
   private final TreeMap<NodeId, BootCommands> byOrigin = new TreeMap<>();
 
-  /** The sequence numbers of the applied commands from one boot of a node. */
+  /** The sequence numbers of the applied commands that one node proposed between two restarts. */
   private record BootCommands(long boot, SequenceSet sequences) {}
 
   /**

@@ -4,16 +4,17 @@ import io.github.multipaxos.model.StateHash;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Hashes the results of the commands applied in the current span of slots (rule L10).
+ * Hashes the results of applied commands, so that diverging replicas can be detected (rule L10).
+ * The hash is reset every {@link #SPAN_SLOTS} slots; such an interval is called a span.
  *
  * <p>Another release of the application may return different results for the same commands, and
- * another release of this library may hash them differently. Nodes are upgraded one at a time, so
- * the hash of a span is valid only if one version has applied the whole span. From the next span
- * on, all nodes of that version can be compared again.
+ * another release of this library may hash them differently. If a node is upgraded in the middle of
+ * a span, its hash is therefore invalid for the rest of that span. After the next reset, the hash
+ * is comparable with those of all nodes that run the same version.
  */
 final class AppliedResults {
 
-  /** The length of a span in slots. The hash is reset at the beginning of each span. */
+  /** The number of slots after which the result hash is reset. */
   static final int SPAN_SLOTS = 64 * StateHash.EVERY_SLOTS;
 
   private final long version;
@@ -21,7 +22,7 @@ final class AppliedResults {
   private boolean isComplete = true;
 
   /**
-   * Creates a hash that begins with the first slot.
+   * Creates the result hash of a state machine that has applied nothing yet.
    *
    * @param hashing the version of the library's result hashing
    * @param application the version of the application's results
@@ -44,9 +45,9 @@ final class AppliedResults {
   }
 
   /**
-   * Must be called before the commands of a slot are applied. Resets the hash at the first slot of
-   * a span, and not after the last slot of the previous span, because the hash after that slot is
-   * still to be compared.
+   * Resets the hash if {@code slot} begins a new interval of {@link #SPAN_SLOTS} slots. Must be
+   * called before the commands of each slot are applied. Resetting at the end of the previous slot
+   * would be too early, because the hash at that slot has yet to be reported for comparison.
    */
   void begin(long slot) {
     if (slot % SPAN_SLOTS == 1) {
@@ -55,12 +56,15 @@ final class AppliedResults {
     }
   }
 
-  /** Returns the version of the results and of their hashing. Its two highest bits are not used. */
+  /**
+   * Returns the application's result version and the library's hashing version, packed into the low
+   * 62 bits.
+   */
   long version() {
     return version;
   }
 
-  /** Returns whether the hash covers every result of the span so far. */
+  /** Returns whether the hash covers every result since its last periodic reset. */
   boolean isComplete() {
     return isComplete;
   }
@@ -74,7 +78,7 @@ final class AppliedResults {
     return new Mark(version, isComplete, hash.value());
   }
 
-  /** Continues from a snapshot, which another version may have written. */
+  /** Restores the hash from a snapshot, and marks it incomplete if another version computed it. */
   void reset(Mark mark) {
     isComplete = mark.isComplete() && mark.version() == version;
     hash.reset(mark.hash());

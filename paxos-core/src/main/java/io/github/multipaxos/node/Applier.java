@@ -24,8 +24,8 @@ import java.util.function.Consumer;
 import org.slf4j.Logger;
 
 /**
- * Applies chosen decrees in slot order, each slot once, and runs the reads that are due. While the
- * node runs, the state machine is used only through this class.
+ * Applies chosen decrees in slot order, each slot once, and runs each read once its read index has
+ * been applied. While the node runs, the state machine is used only through this class.
  *
  * <p>The queue is only an optimization, because the log contains every chosen decree. A decree that
  * is not in the queue, because the node has just started or the queue was full, is read from the
@@ -60,10 +60,7 @@ final class Applier<C, R> implements ReplicatedState.Outcomes<R> {
   private volatile boolean isClosed;
   private String shortage = "";
 
-  /**
-   * Creates an applier that continues after the last slot of the state, and first applies the rest
-   * of the log's chosen prefix.
-   */
+  /** Creates an applier that first replays the committed entries that {@code state} lacks. */
   Applier(
       NodeSettings<C, R> settings,
       Identity self,
@@ -91,8 +88,8 @@ final class Applier<C, R> implements ReplicatedState.Outcomes<R> {
   }
 
   /**
-   * Queues the decrees that one step chose, and the reads that may run after them. Wakes no thread.
-   * Called by the protocol thread.
+   * Queues newly chosen decrees, and the reads that may run once they are applied. Does not wake
+   * the apply thread. Called by the protocol thread.
    */
   void submit(List<ChosenDecree> chosen, List<Long> dueReads, List<LeasedRead> leasedReads) {
     for (ChosenDecree one : chosen) {
@@ -113,8 +110,8 @@ final class Applier<C, R> implements ReplicatedState.Outcomes<R> {
   }
 
   /**
-   * Returns whether the next turn can apply a decree or run a read without reading from the disk
-   * and without taking a snapshot.
+   * Returns whether the next call of {@link #runOnce} can apply a decree or run a read without
+   * reading from the disk and without taking a snapshot.
    */
   boolean isNextInMemory() {
     ApplyQueue.Item next = queue.peek();
@@ -125,8 +122,9 @@ final class Applier<C, R> implements ReplicatedState.Outcomes<R> {
   }
 
   /**
-   * Schedules a fetched snapshot to be restored in the next turn. The snapshot replaces every
-   * decree up to its slot, including those in the queue. Called by the protocol thread.
+   * Schedules a fetched snapshot to be restored by the next call of {@link #runOnce}. The snapshot
+   * replaces every decree up to its slot, including those in the queue. Called by the protocol
+   * thread.
    */
   void install(SnapshotId snapshot) {
     toInstall = snapshot;
@@ -134,21 +132,24 @@ final class Applier<C, R> implements ReplicatedState.Outcomes<R> {
     parker.wake();
   }
 
-  /** Lets a witness compact its log with a fetched snapshot (rule L14). */
+  /** Compacts the log of a witness, using a snapshot downloaded from a peer (rule L14). */
   void adopt(SnapshotId snapshot) {
     snapshots.adopt(snapshot, history, state::slot);
   }
 
   /**
-   * Schedules every decree up to that slot to be applied. Decrees that are not in the queue are
-   * read from the log (rule L11). Called by the protocol thread.
+   * Schedules every decree up to {@code throughSlot} to be applied. Decrees that are not in the
+   * queue are read from the log (rule L11). Called by the protocol thread.
    */
   void resume(long throughSlot) {
     chosenThrough = Math.max(chosenThrough, throughSlot);
     parker.wake();
   }
 
-  /** Requests a snapshot as soon as possible. The future returns its slot. Called by any thread. */
+  /**
+   * Requests a snapshot as soon as possible. The future completes with the slot of the snapshot.
+   * Called by any thread.
+   */
   CompletableFuture<Long> takeSnapshot() {
     CompletableFuture<Long> requested = schedule.request();
     parker.wake();
@@ -195,8 +196,8 @@ final class Applier<C, R> implements ReplicatedState.Outcomes<R> {
 
   /**
    * Applies decrees, runs a read or restores a snapshot, whichever is next. Returns false if
-   * nothing can be done now. A slot may be chosen while this node's own record of it is still being
-   * synced; then a call a moment later succeeds.
+   * nothing can be done now. If the next decree must be read from the log but has not been synced
+   * yet, the caller has to retry shortly.
    *
    * @throws IOException if the log cannot be read
    * @throws StateMachineFailure if the state machine threw
@@ -248,7 +249,7 @@ final class Applier<C, R> implements ReplicatedState.Outcomes<R> {
     }
   }
 
-  /** Runs a read whose index has been applied (rule R3). */
+  /** Runs a read whose read index has been applied (rule R3). */
   private void run(long number) {
     ReadOperation<?> read = reads.take(number);
     if (read != null) {
@@ -257,8 +258,8 @@ final class Applier<C, R> implements ReplicatedState.Outcomes<R> {
   }
 
   /**
-   * Runs a query, and then checks whether the lease is still held (rule R8). Otherwise the read is
-   * repeated without a lease.
+   * Runs the query of a lease read, and then checks that the leader lease is still valid (rule R8).
+   * If the lease has expired, discards the result and retries the read with a read index.
    */
   private void run(LeasedRead due) {
     ReadOperation<?> read = reads.get(due.read());
@@ -298,9 +299,9 @@ final class Applier<C, R> implements ReplicatedState.Outcomes<R> {
   }
 
   /**
-   * Reports to the protocol which of this node's own commands are in decrees that were applied from
-   * the log. The replica may not have seen these decrees, and would otherwise still wait for the
-   * commands (rule A9).
+   * Notifies the protocol core of locally proposed commands that were applied directly from the
+   * log. The core may never have seen their decrees, and would otherwise keep retrying them (rule
+   * A9).
    */
   private void reportOwnCommands(List<Decree> decrees) {
     List<Long> sequences = new ArrayList<>();
@@ -319,8 +320,8 @@ final class Applier<C, R> implements ReplicatedState.Outcomes<R> {
   }
 
   /**
-   * Reads decrees from the log. A damaged record stops the node, and the next start repairs the
-   * loss (rule D5).
+   * Reads decrees from the log. A damaged record stops the node, which fetches the lost entries
+   * from its peers after a restart (rule D5).
    */
   private List<Decree> read(long firstSlot, long throughSlot) throws IOException {
     try {

@@ -31,8 +31,8 @@ final class ApplyLoop implements Runnable {
   }
 
   /**
-   * Waits for more work. New work wakes this thread, but the end of a sync does not: while the next
-   * decree is not yet durable, the thread polls.
+   * Waits until there is something to apply. If the next decree is still being synced to disk,
+   * polls every millisecond, because the log does not wake this thread when a sync completes.
    */
   private void awaitWork() {
     if (applier.isUpToDate()) {

@@ -19,7 +19,7 @@ final class ApplyQueue {
 
   /** A piece of work of the {@link Applier}. */
   sealed interface Item {
-    /** Returns the slot that must be applied before this item is taken. */
+    /** Returns the slot that must be applied before this item is processed. */
     long afterSlot();
 
     /** A decree to apply. */
@@ -33,7 +33,10 @@ final class ApplyQueue {
     /** A read to run. */
     record Due(long read, long afterSlot) implements Item {}
 
-    /** A read to run while the lease is held. */
+    /**
+     * A lease read, whose result is valid only if the leader lease has not expired when the query
+     * ends.
+     */
     record Leased(LeasedRead due, long afterSlot) implements Item {}
   }
 

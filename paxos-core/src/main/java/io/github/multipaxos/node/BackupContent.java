@@ -37,9 +37,10 @@ public final class BackupContent {
   }
 
   /**
-   * Writes this state as the content of a snapshot with a later slot. Call only once.
+   * Writes the backed-up state as a snapshot at {@code slot}, where the log of the restored cluster
+   * begins. Call only once, because it consumes the backup stream.
    *
-   * @param slot above the slot of the backup
+   * @param slot must be above the slot of the backup
    */
   public void writeTo(long slot, OutputStream out) throws IOException {
     PrefixHashes prefixes = new PrefixHashes(); // the old hashes use the old slot numbers

@@ -31,7 +31,7 @@ record BackupTask<T>(
     CompletableFuture<T> result)
     implements Runnable {
 
-  /** Receives a backup, and closes it. */
+  /** Consumes the stream of a backup, and is responsible for closing it. */
   interface BackupConsumer<T> {
     T receive(InputStream backup) throws IOException;
   }

@@ -9,9 +9,9 @@ import java.util.TreeSet;
 import java.util.function.Consumer;
 
 /**
- * Reports each link that stays broken while other members relay messages. When a member has
- * stopped, the others may believe for a moment that they reach it through each other. Such
- * transient routes are not reported.
+ * Reports peers that have been reachable only through a relay for some time, which means that the
+ * direct link is broken. After a member has stopped, stale route advertisements briefly make it
+ * appear reachable through a relay. The reporting delay filters out such transient routes.
  */
 final class BrokenLinks {
 

@@ -10,8 +10,8 @@ import java.io.IOException;
  * The content of a snapshot: the replicated state at one slot, which consists of the library's own
  * state and the application's state.
  *
- * @param configuration the members after that slot, written first so that it can be read without
- *     the rest
+ * @param configuration the cluster configuration as of the snapshot's slot, written first so that
+ *     it can be read without the rest
  * @param slot the last slot applied
  * @param timeMillis the replicated clock
  * @param hash the rolling hash over every decree applied

@@ -30,8 +30,8 @@ import java.util.function.Supplier;
 
 /**
  * Accepts proposals and reads from the threads of the application. Encodes and admits them, keeps
- * their futures, and completes each future with a result or with one of the two kinds of failure
- * (rule C1).
+ * their futures, and completes each future with a result or with a {@link RejectedException} or
+ * {@link OutcomeUnknownException} (rule C1).
  *
  * @param <C> the command type
  * @param <R> the result type
@@ -39,8 +39,9 @@ import java.util.function.Supplier;
 final class ClientOperations<C, R> {
 
   /**
-   * The message for calls from inside the state machine or a query. Every replica would make the
-   * same call, and would repeat it whenever it replays its log.
+   * The error message for a proposal or read made from inside the state machine or a query. Such
+   * calls are rejected because every replica would make them, and would repeat them when it replays
+   * its log.
    */
   static final String PROPOSED_INSIDE =
       "propose() or read() was called from inside the state machine or a query. Every replica runs"
@@ -182,8 +183,8 @@ final class ClientOperations<C, R> {
   }
 
   /**
-   * Runs a query as soon as its consistency allows. A {@link Consistency#LOCAL} read does not wait
-   * for the protocol: {@code local} receives its number.
+   * Runs a query as soon as its consistency allows. A {@link Consistency#LOCAL} read bypasses the
+   * protocol thread: its id is passed directly to {@code local}.
    */
   <T> CompletableFuture<T> read(
       Consistency consistency, Function<Moment, T> query, Duration wanted, LongConsumer local) {
@@ -219,8 +220,8 @@ final class ClientOperations<C, R> {
   }
 
   /**
-   * Returns whether a lease that ends at the beginning of that tick is still held, according to a
-   * fresh clock reading (rule R8).
+   * Reads the clock, and returns whether a leader lease that expires at the start of {@code
+   * endTick} is still valid (rule R8).
    */
   boolean isLeaseValid(long endTick) {
     return ticks.now() < endTick;
@@ -300,8 +301,9 @@ final class ClientOperations<C, R> {
   }
 
   /**
-   * Returns the next step for an operator. When a cluster starts for the first time, a majority is
-   * not enough (rule N4), so the message names the missing members.
+   * Returns the troubleshooting advice for the message of a timeout. A new cluster needs all
+   * members, not just a majority, for its first election (rule N4), so in that case the advice
+   * lists the missing members.
    */
   private String timeoutAdvice() {
     String problem = memberStatus.problem();
@@ -321,8 +323,9 @@ final class ClientOperations<C, R> {
   }
 
   /**
-   * Fails the operations whose deadline passed some time ago. The protocol thread normally does
-   * this, but it may be stuck.
+   * Fails the operations that are past their deadline by more than a grace period. This is the
+   * watchdog's fallback for when the protocol thread, which normally enforces deadlines, is
+   * blocked.
    */
   void failOverdue() {
     long grace = config.tick().toNanos() * 3 + Duration.ofMillis(100).toNanos();

@@ -13,7 +13,7 @@ final class DurablePosition {
 
   private volatile Reached durable = Reached.NOTHING;
 
-  /** Adds a record that was found when the log was opened. Such a record is durable. */
+  /** Advances the position over a record replayed at startup, which is already durable. */
   void found(LogRecord record) {
     durable = durable.with(record);
   }

@@ -14,9 +14,9 @@ import java.util.function.Consumer;
  *     replace
  * @param events receives the events of the node, on several threads
  * @param observer is called after each step, on the protocol thread
- * @param appliesInline returns whether the current turn also applies the decrees that were chosen
- *     in it, as long as this is fast, and wakes the apply thread for the others. If false, the
- *     caller runs the applier
+ * @param appliesInline returns whether the current iteration of the protocol thread also applies
+ *     the decrees that were chosen in it, as long as this is fast, and wakes the apply thread for
+ *     the others. If false, the caller runs the applier
  */
 record Environment(
     FailStop failStop,

@@ -48,12 +48,15 @@ final class EpochTracker {
   private static final Logger LOG = AsyncLogger.of("io.github.multipaxos.node");
 
   /**
-   * How long a caller waits for a change while no leader answers, in election timeouts. With the
-   * default configuration, this is a minute.
+   * How long a membership change may remain pending without a response from a leader, in election
+   * timeouts. With the default configuration, this is a minute.
    */
   private static final int LEADERLESS_TIMEOUTS = 60;
 
-  /** A joining node names the peers with ids below this, so that a handshake stays small. */
+  /**
+   * A joining node includes in its handshake only the data directory ids of peers whose node id is
+   * below this limit, which bounds the size of the handshake.
+   */
   private static final int NAMED_IDS = 64;
 
   private final Identity self;
@@ -100,7 +103,7 @@ final class EpochTracker {
     operations.accept(configuration);
   }
 
-  /** Returns the members of the epoch that this node has reached. Called by any thread. */
+  /** Returns the latest committed cluster configuration on this node. Called by any thread. */
   ClusterConfiguration configuration() {
     return configuration;
   }
@@ -117,15 +120,19 @@ final class EpochTracker {
     return local.get(node).map(Member::address).orElse(recorded);
   }
 
-  /** Returns the first members; empty if this node joined later. Called by any thread. */
+  /**
+   * Returns the initial members of the cluster; empty if this node joined later. Called by any
+   * thread.
+   */
   SortedSet<NodeId> firstMembers() {
     return firstMembers;
   }
 
   /**
-   * Returns the data directories of the voters (rule N9): those in the configuration, and if every
-   * first member has confirmed this node, those that it has met. A joining node may know no
-   * configuration, and names the peers that it has met. Called by any thread.
+   * Returns the ids of the voters' data directories, which handshakes compare to detect a node of
+   * another cluster (rule N9). The ids come from the current configuration and, once all initial
+   * members have confirmed this node's directory, from earlier handshakes. A joining node may have
+   * no configuration yet, so it also uses the ids from earlier handshakes. Called by any thread.
    */
   VoterDirectories directories() {
     SortedMap<NodeId, Long> incarnations = new TreeMap<>();
@@ -154,9 +161,10 @@ final class EpochTracker {
   }
 
   /**
-   * Returns whether this node must stop because the peer rejects it. A voter stops for a peer
-   * without a vote only if its directory is a copy: a new member may have its knowledge from
-   * another cluster (rule N9).
+   * Returns whether this node must stop after {@code peer} has permanently rejected it. A voter
+   * ignores a rejection by a non-voting peer, unless its own data directory was found to be a copy:
+   * a new member may have recorded this node's id while it was connected to another cluster (rule
+   * N9).
    */
   boolean mustStopFor(NodeId peer) {
     ClusterConfiguration now = configuration;
@@ -170,8 +178,8 @@ final class EpochTracker {
   }
 
   /**
-   * Checks after a turn whether the replica has entered another epoch. Called by the protocol
-   * thread.
+   * Applies a configuration change, if the latest step of the protocol core has committed one, and
+   * updates the pending membership request. Called by the protocol thread.
    */
   void afterStep(ProtocolCore core, Effects effects, long tick) {
     for (Notice notice : effects.notices()) {
@@ -212,8 +220,9 @@ final class EpochTracker {
   }
 
   /**
-   * Stops this node if it has no state machine although the cluster has added it as a member with
-   * one. It is still joining and does not vote yet, so the cluster continues with the old members.
+   * Stops this node if it was started as a witness, but the configuration lists it as a member with
+   * a state machine. A newly added node does not vote yet at this point, so the cluster continues
+   * with the old members.
    */
   private void requireStateMachine(@Nullable ConfiguredMember member) {
     if (isWitness && member != null && !member.isWitness()) {
@@ -246,8 +255,8 @@ final class EpochTracker {
   }
 
   /**
-   * Adds a member to the list. Removes another member with the same address: it must be dead,
-   * because the new member was started in its place.
+   * Adds a member to the list. Removes any other member with the same address, which the new member
+   * must have replaced.
    */
   private static void add(Member member, List<Member> members) {
     members.removeIf(it -> it.address().equalsIgnoreCase(member.address()));
@@ -315,8 +324,8 @@ final class EpochTracker {
   }
 
   /**
-   * Checks that no two members have the same address. Other nodes would assume that one of them is
-   * dead and that the other one replaces it, and would no longer connect to the first.
+   * Checks that no two members have the same address. Otherwise the other nodes would treat one of
+   * the two as the replacement of the other, and would stop connecting to the replaced one.
    */
   private static void requireDistinctAddresses(SortedMap<NodeId, ConfiguredMember> wanted) {
     SortedMap<String, NodeId> owners = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
@@ -351,11 +360,11 @@ final class EpochTracker {
   }
 
   /**
-   * Adds the incarnation of a first member's data directory to the request. That member may still
-   * be waiting for a confirmation (rule N4) from a member that this change removes; once the
-   * configuration contains its incarnation, it may vote without that confirmation. Only a node that
-   * has itself been admitted adds the incarnation, because it has seen every directory that has
-   * ever voted.
+   * Adds the data directory id (incarnation) of an initial member to its entry in a membership
+   * request. An initial member may not vote until all peers have confirmed its directory (rule N4),
+   * and this change may remove a peer that has not done so; a directory id in the configuration
+   * replaces these confirmations. Only a node whose own directory is confirmed adds the id, because
+   * such a node has recorded the directory of every initial member that has voted.
    */
   private ConfiguredMember withDirectory(NodeId node, ConfiguredMember member) {
     boolean isUnnamed = member.kind() == Kind.VOTER && member.incarnation() == 0;

@@ -7,9 +7,9 @@ import io.github.multipaxos.protocol.Notice;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Records elections, leadership transfers and snapshot transfers in the JDK Flight Recorder. Each
- * Flight Recorder event spans the time between two node events or protocol notices. Called by the
- * protocol thread, and before it starts.
+ * Records elections, leadership transfers and snapshot transfers in the JDK Flight Recorder. An
+ * election is timed from the loss of a leader until the next leader is known, and a transfer until
+ * the snapshot is installed or discarded. Called by the protocol thread, and before it starts.
  */
 final class FlightJournal {
 

@@ -7,7 +7,7 @@ import java.util.function.Consumer;
 /**
  * Collects the records that the log contains when it is opened.
  *
- * @param state the state of the replica, restored from the records
+ * @param state the state of the protocol core, restored from the records
  * @param position how far the log is durable
  * @param damage counts the damaged and missing records
  */
@@ -17,7 +17,7 @@ record FoundRecords(RecoveredState state, DurablePosition position, LogDamage da
   /**
    * Creates an instance without records.
    *
-   * @param votesBytes the memory budget for votes above the chosen prefix (rule A9)
+   * @param votesBytes the memory budget for votes above the commit index (rule A9)
    */
   FoundRecords(long votesBytes) {
     this(new RecoveredState(votesBytes), new DurablePosition(), new LogDamage());

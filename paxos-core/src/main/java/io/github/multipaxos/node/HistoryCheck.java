@@ -8,8 +8,9 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 
 /**
- * Compares this node's history with that of each peer from which it catches up, before it learns
- * anything from that peer (rule L13). If the histories differ, the node stops.
+ * Compares a hash of this node's committed log with that of a peer before this node accepts
+ * catch-up entries from the peer (rule L13). If the hashes differ, the logs have diverged, and the
+ * node stops.
  */
 final class HistoryCheck {
 
@@ -17,7 +18,7 @@ final class HistoryCheck {
   private final Supplier<PrefixHashes> own;
   private final FailStop failStop;
 
-  /** The hash of a peer, to be compared as soon as this node has applied the slot of the hash. */
+  /** A peer's log hash for a slot that this node has not applied yet; compared once it has. */
   private final AtomicReference<PeerHash> deferred = new AtomicReference<>();
 
   private record PeerHash(NodeId peer, PrefixHash prefix) {}
@@ -45,16 +46,16 @@ final class HistoryCheck {
   /**
    * Returns whether the peer no longer has the requested decrees, so that this node would have to
    * fetch a snapshot. The snapshot would replace the local state and its hashes before they have
-   * been compared. Until this node has applied its own prefix, it therefore ignores such a
-   * response, and repeats the request.
+   * been compared. This node therefore ignores such a response and retries the fetch, until it has
+   * applied enough of its own log to compare the hashes.
    */
   private static boolean refersToSnapshot(Decrees decrees) {
     return decrees.decrees().isEmpty() && decrees.firstRetained() > decrees.firstSlot();
   }
 
   /**
-   * Runs the deferred comparison with a peer's hash, if this slot makes it possible. Called for
-   * each applied slot, so it must be cheap.
+   * Runs the deferred comparison with a peer's hash, once the slot of that hash has been applied.
+   * Called for each applied slot, so it must be cheap.
    */
   void onApplied(long slot) {
     PeerHash peerHash = deferred.get();
@@ -65,8 +66,8 @@ final class HistoryCheck {
   }
 
   /**
-   * Returns whether a snapshot belongs to this node's own history. Called by a witness before the
-   * snapshot replaces part of its log. Stops the node if the histories differ.
+   * Returns whether the log hash in a downloaded snapshot matches this node's own log, and stops
+   * the node if it does not. Called by a witness before the snapshot replaces part of its log.
    */
   boolean matches(SnapshotId snapshot, Checkpoint content) {
     PrefixHashes mine = own.get();

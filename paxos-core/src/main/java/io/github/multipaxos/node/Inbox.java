@@ -15,7 +15,10 @@ import org.jspecify.annotations.Nullable;
  */
 final class Inbox {
 
-  /** The maximum number of events in one turn, so that turns stay short and ticks are not late. */
+  /**
+   * The maximum number of events processed in one iteration of the protocol thread, so that timers
+   * are not delayed.
+   */
   private static final int MAX_EVENTS_PER_ITERATION = 4096;
 
   private final AtomicReference<@Nullable QueuedEvent> newest = new AtomicReference<>();
@@ -27,8 +30,9 @@ final class Inbox {
   private volatile boolean isPaused;
 
   /**
-   * An event in a linked list. {@code next} is the event added before this one, and after the
-   * consumer thread has reversed the list, the event added after it.
+   * A node of the linked list of events. {@code next} points to the next older event while
+   * producers share the list, and to the next newer event once the consumer has detached and
+   * reversed the list.
    */
   private static final class QueuedEvent {
     private final Event event;
@@ -98,7 +102,8 @@ final class Inbox {
   }
 
   /**
-   * Adds a message from a peer. Returns false if the transport must pause until peers are resumed.
+   * Adds a message from a peer. Returns false if the transport must pause reading, because the
+   * inbox is full.
    */
   boolean putReceived(NodeId from, Message message) {
     long bytes = peerBytes.addAndGet(message.bytes());
@@ -111,9 +116,9 @@ final class Inbox {
   }
 
   /**
-   * Moves waiting events into {@code events}, up to the limit of one turn. Called by the protocol
-   * thread, and by the watchdog thread when it shuts down the node, even if the protocol thread is
-   * stuck.
+   * Moves waiting events into {@code events}, up to {@link #MAX_EVENTS_PER_ITERATION}. Called by
+   * the protocol thread, and by the watchdog thread when it shuts down the node, even if the
+   * protocol thread is stuck.
    */
   synchronized void drainTo(NodeId self, List<Event> events) {
     for (int i = 0; i < MAX_EVENTS_PER_ITERATION; i++) {

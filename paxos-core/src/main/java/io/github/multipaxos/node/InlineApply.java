@@ -5,14 +5,16 @@ import java.util.concurrent.locks.ReentrantLock;
 
 /**
  * Runs the {@link Applier} inline on the protocol thread as long as the state machine is fast, and
- * on the apply thread otherwise. Waking another thread takes longer than applying a few commands.
- * Turns never overlap, and each turn sees the effects of the one before.
+ * on the apply thread otherwise. Waking another thread takes longer than applying a few commands. A
+ * lock ensures that only one of the two threads runs the applier at a time, and that it sees the
+ * changes made by the other.
  */
 final class InlineApply {
 
   /**
-   * If a turn takes longer than this, the apply thread applies commands for a while. The limit is
-   * far below the heartbeat interval, and enough for several thousand commands.
+   * If applying on the protocol thread takes longer than this, the apply thread applies commands
+   * for a while. The limit is far below the heartbeat interval, and enough for several thousand
+   * commands.
    */
   private static final long LIMIT_NANOS = 2_000_000;
 
@@ -23,7 +25,10 @@ final class InlineApply {
   private final Stopwatch stopwatch;
   private final ReentrantLock applyLock = new ReentrantLock();
 
-  /** Creates an instance. The settings say whether only the apply thread may apply commands. */
+  /**
+   * Creates an instance that never applies inline if {@code applyApart} is set in the
+   * configuration.
+   */
   InlineApply(
       Applier<?, ?> applier, FailStop failStop, NodeSettings<?, ?> settings, Stopwatch stopwatch) {
     this.applier = applier;
@@ -33,7 +38,7 @@ final class InlineApply {
     this.stopwatch = stopwatch;
   }
 
-  /** Runs one turn on the apply thread. Returns false if there was nothing to do. */
+  /** Runs the applier once on the apply thread. Returns false if there was nothing to do. */
   boolean runOnce() {
     applyLock.lock();
     try {
@@ -44,9 +49,9 @@ final class InlineApply {
   }
 
   /**
-   * Runs one turn on the calling thread, unless the node has failed. A failure is recorded before
-   * the other thread can begin a turn. That thread would otherwise continue with a state machine
-   * whose state is unknown, and might write that state to a snapshot.
+   * Runs the applier once on the calling thread, unless the node has failed. A failure is recorded
+   * before the lock is released. Otherwise the next thread to take the lock would continue with a
+   * state machine in an undefined state, and might write that state to a snapshot.
    */
   private boolean runOnce(String thread) {
     if (failStop.hasFailed()) {

@@ -8,8 +8,8 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 
 /**
- * Handles log failures and resource shortages. A failure stops the node. During a shortage the node
- * accepts no new commands from its clients.
+ * Handles log failures and resource shortages, such as a full disk. A failure stops the node.
+ * During a shortage the node accepts no new commands from its clients.
  */
 final class LogAlarm implements DurableLog.FailureListener {
 

@@ -8,7 +8,7 @@ final class LogDamage {
 
   private final AtomicLong found = new AtomicLong();
 
-  /** Counts a record that was found when the log was opened, if it reports a loss. */
+  /** Inspects a record replayed at startup, and counts it if it is a marker for lost records. */
   void onReplayed(LogRecord record) {
     if (record instanceof LogRecord.Lost) {
       found.incrementAndGet();

@@ -19,7 +19,7 @@ final class NoLeaderAlarm {
 
   /**
    * If more time than this passes between two checks, the process was paused and could not receive
-   * messages from a leader.
+   * heartbeats, so the leaderless timer restarts.
    */
   private static final Duration PAUSE = Duration.ofSeconds(2);
 
@@ -44,7 +44,10 @@ final class NoLeaderAlarm {
     }
   }
 
-  /** Returns whether the node should know a leader, and does not. A removed member needs none. */
+  /**
+   * Returns whether this node is a member of the cluster and has no known leader. A removed node is
+   * not expected to have one.
+   */
   static boolean isMissing(StatusView statusView) {
     return statusView.isMember() && statusView.view().leaderNode().isEmpty();
   }

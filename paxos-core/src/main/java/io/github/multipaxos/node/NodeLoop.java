@@ -8,9 +8,9 @@ import io.github.multipaxos.spi.DurableLog;
 import java.util.List;
 
 /**
- * Runs the replica: passes events to it, and passes the effects of each step to the {@link
- * io.github.multipaxos.protocol.EffectDispatcher}. Has no thread of its own: the node calls {@link
- * #runOnce} on its protocol thread, and a simulator on any thread.
+ * Drives the protocol core: passes events to it, and passes the effects of each step to the {@link
+ * EffectDispatcher}. Has no thread of its own: the node calls {@link #runOnce} on its protocol
+ * thread, and a simulator on any thread.
  */
 final class NodeLoop {
 
@@ -20,10 +20,10 @@ final class NodeLoop {
   private final IterationObserver observer;
   private long tick;
 
-  /** Observes each completed turn. Must not block. */
+  /** Observes each completed iteration of the loop. Must not block. */
   @FunctionalInterface
   interface IterationObserver {
-    /** Handles the end of a turn in that tick, after its effects were carried out. */
+    /** Called at the end of an iteration, after its effects have been dispatched. */
     void observe(ProtocolCore core, List<Event> events, Effects effects, long tick);
   }
 
@@ -36,16 +36,21 @@ final class NodeLoop {
   }
 
   /**
-   * Returns whether a turn may be run. While the log is stalled, the node behaves as if it were
-   * paused: it could neither vote nor promise, and records must not accumulate.
+   * Returns false while the log cannot write, for instance because the disk is full. The node then
+   * processes no events, because it could not persist votes or promises, and unwritten records
+   * would accumulate in memory.
    */
   boolean canRun() {
     return !log.isStalled();
   }
 
-  /** Runs one turn: passes the events to the replica, and carries out the effects of the step. */
+  /**
+   * Runs one iteration: passes the events to the protocol core, and dispatches the resulting
+   * effects.
+   */
   void runOnce(List<Event> events) {
-    if (!events.isEmpty() && events.get(0) instanceof Event.Tick now) { // all but the last turn
+    if (!events.isEmpty()
+        && events.get(0) instanceof Event.Tick now) { // all but the last iteration
       tick = now.tick();
     }
     Effects effects = core.step(events);

@@ -36,9 +36,9 @@ final class NodeParts<C, R> {
   private static final Logger LOG = AsyncLogger.of("io.github.multipaxos.node");
 
   /**
-   * The memory budget for votes above the chosen prefix, as a multiple of {@code windowBytes} (rule
-   * A9). A node that keeps up holds the current window, and the slots of the previous one that it
-   * does not yet know to be chosen.
+   * The memory budget for accepted but uncommitted entries, as a multiple of the leader's in-flight
+   * limit {@code windowBytes} (rule A9). An up-to-date follower needs twice that limit: for the
+   * entries in flight, and for earlier entries whose commit has not been announced to it yet.
    */
   private static final long VOTE_WINDOWS = 2;
 
@@ -299,8 +299,7 @@ final class NodeParts<C, R> {
   }
 
   /**
-   * Propagates the state of the replica after a turn to log lines, events, the status and the
-   * routes.
+   * Updates the node's log output, events, status and routing table after each step of the core.
    */
   private void observe(ProtocolCore core, List<Event> events, Effects effects, long tick) {
     environment.observer().onStep(core, events, effects);
@@ -358,7 +357,10 @@ final class NodeParts<C, R> {
     return protocol;
   }
 
-  /** Rejects new commands and transfers leadership while the log lacks a resource (rule E6). */
+  /**
+   * Rejects new commands and transfers leadership while the log is short of disk space or file
+   * descriptors (rule E6).
+   */
   private void onShortage(Optional<String> reason) {
     clientOperations.admission().onShortage(reason);
     if (reason.isPresent()) {

@@ -127,8 +127,9 @@ public record NodeSettings<C, R>(
   }
 
   /**
-   * Returns this node and the members that must confirm its data directory (rule N4). The only
-   * first member needs no confirmation, even if its list names later members. The log must be open.
+   * Returns this node and the members that must confirm its data directory (rule N4). A node that
+   * started as a single-node cluster needs no confirmation, even if its member list now includes
+   * nodes that were added later. The log must be open.
    */
   Members confirmingMembers() {
     boolean isOnlyFirst = log.firstEpoch().voters().size() == 1;
@@ -177,8 +178,8 @@ public record NodeSettings<C, R>(
   }
 
   /**
-   * Returns the members from which this node learns chosen decrees until it knows the current
-   * members. Does not contain this node if it is joining, and may then be empty.
+   * Returns the members that this node contacts to catch up until it has read the current
+   * configuration from the log. Does not contain this node if it is joining, and may then be empty.
    */
   private Membership initialMembership() {
     SortedSet<NodeId> ids = new TreeSet<>(members.ids());

@@ -1,8 +1,8 @@
 package io.github.multipaxos.node;
 
 /**
- * A thread that a node needs to make progress. Code on such a thread must not wait for a future of
- * the node.
+ * Marks one of the node's internal threads. Code on such a thread must not wait for a future of the
+ * node, which could deadlock.
  */
 final class NodeThread extends Thread {
 

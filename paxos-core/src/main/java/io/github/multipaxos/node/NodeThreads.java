@@ -100,7 +100,9 @@ final class NodeThreads {
     this.watchdogThread = thread(parts.settings(), parts.failStop(), "watch", watchdog);
   }
 
-  /** Creates a thread that the node needs to make progress. */
+  /**
+   * Creates an internal thread of the node, on which waiting for the node's futures is forbidden.
+   */
   static Thread thread(
       NodeSettings<?, ?> settings, FailStop failStop, String threadRole, Runnable task) {
     return supervised(new NodeThread(settings, threadRole, task), failStop, threadRole);
@@ -132,8 +134,8 @@ final class NodeThreads {
   }
 
   /**
-   * Starts the protocol, on the event loop of the transport if it has one. Received messages then
-   * need no thread switch.
+   * Starts the protocol, on the event loop of the transport if it has one. Sharing the event loop
+   * saves a context switch for each received message.
    */
   private void startProtocol() {
     ScheduledExecutorService on =
@@ -155,7 +157,7 @@ final class NodeThreads {
 
   /**
    * Waits up to 40 seconds until the node has shut down. An interrupt restarts the wait instead of
-   * ending it, because the caller may start the node again afterwards.
+   * ending it, because the caller may rely on the node's files and port being released.
    */
   void join() {
     boolean isInterrupted = Thread.interrupted();

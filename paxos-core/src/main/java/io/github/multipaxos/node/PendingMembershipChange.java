@@ -19,9 +19,9 @@ import org.jspecify.annotations.Nullable;
  * have changed, because messages may be lost and leaders may be replaced; a repeated request has no
  * effect (rule M8).
  *
- * <p>The change is rejected only if it is certain that it was not made and never will be. A leader
- * may have proposed it and been replaced. If the next leader refuses the repeated request, a later
- * one may still recover that proposal.
+ * <p>The change is reported as rejected only if it certainly has not taken effect and never will.
+ * After a leader change, a refusal is reported as an unknown outcome instead: the old leader may
+ * have proposed the change, and a later leader may still commit that proposal.
  */
 final class PendingMembershipChange {
 
@@ -43,7 +43,7 @@ final class PendingMembershipChange {
    * Creates a tracker with no pending change.
    *
    * @param retransmitTicks after how many ticks a request is repeated
-   * @param leaderlessTicks after how many ticks without a leader that answers the future fails
+   * @param leaderlessTicks after how many ticks without a responsive leader the future fails
    * @param inbox receives the requests
    */
   PendingMembershipChange(int retransmitTicks, long leaderlessTicks, Consumer<Event> inbox) {
@@ -53,8 +53,9 @@ final class PendingMembershipChange {
   }
 
   /**
-   * Requests a change. Rejects it if a pending request is for the same epoch. Supersedes a change
-   * that has begun and waits for new members: the future of that change fails.
+   * Requests a change. The request is rejected if another pending request is based on the same
+   * configuration. If an earlier change is still waiting for new members to catch up, the new
+   * request supersedes it, and the future of the earlier change fails.
    */
   synchronized CompletableFuture<ClusterConfiguration> begin(MembershipRequest wanted) {
     if (request != null && request.next().epoch() >= wanted.next().epoch()) {
@@ -72,8 +73,8 @@ final class PendingMembershipChange {
   }
 
   /**
-   * Checks after a turn whether the members have changed, and completes, fails or repeats the
-   * request.
+   * Checks after each step of the protocol whether the members have changed, and completes, fails
+   * or repeats the request.
    *
    * @param members the current members
    * @param isServing whether a decree of this epoch is chosen, so that a majority of its voters

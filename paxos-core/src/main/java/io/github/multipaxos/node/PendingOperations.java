@@ -13,8 +13,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Holds the pending proposals or the pending reads, by number. The thread that removes an operation
- * completes it. Each operation is therefore completed once, even if several threads try.
+ * Holds the pending proposals or the pending reads, by operation number. The thread that removes an
+ * operation completes it. Each operation is therefore completed once, even if several threads try.
  *
  * <p>An operation is stored in an array, at its number modulo the length of the array, without a
  * lock or an allocation. If an older operation still occupies that index, the newer one is stored
@@ -24,10 +24,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class PendingOperations<O extends PendingOperation<?>> {
 
-  /**
-   * The size of the array; a power of two. With twice as many operations in flight, half of them
-   * are in the map.
-   */
+  /** The size of the array; a power of two. Operations that do not fit go into the overflow map. */
   private static final int TABLE_SIZE = 1 << 13;
 
   private final Admission admission;
@@ -74,7 +71,10 @@ final class PendingOperations<O extends PendingOperation<?>> {
     return operation;
   }
 
-  /** Removes an operation. If several threads try, only one of them gets true. */
+  /**
+   * Removes an operation. If several threads race to remove it, returns true for exactly one of
+   * them.
+   */
   private boolean tryRemove(O operation) {
     long number = operation.number();
     return table.compareAndSet(indexOf(number), operation, null)
@@ -90,8 +90,8 @@ final class PendingOperations<O extends PendingOperation<?>> {
   }
 
   /**
-   * Fails every operation whose deadline passed more than {@code graceNanos} ago. By then, the
-   * thread that should have failed it is probably blocked.
+   * Fails every operation whose deadline passed more than {@code graceNanos} ago. This happens only
+   * if the thread that should have completed the operation is blocked or slow.
    */
   void failOverdue(long nowNanos, long graceNanos, Supplier<PaxosException> why) {
     forEach(

@@ -11,8 +11,8 @@ import java.util.concurrent.atomic.AtomicLongArray;
 /**
  * Stores past values of the {@link RollingHash}, more sparsely for older slots (rule L13): for the
  * latest 127 slots, the latest 127 even slots, the latest 127 multiples of four, and so on. A node
- * can therefore compare its prefix with that of any peer, however far behind the peer is, and needs
- * only 32 KiB of memory.
+ * can therefore compare the hash of its log with that of any peer, however far behind the peer is,
+ * and needs only 32 KiB of memory.
  *
  * <p>Written by one thread at a time, and read by any.
  */
@@ -21,7 +21,10 @@ final class PrefixHashes {
   private static final int KEPT = 128;
   private static final int LEVELS = 32;
 
-  /** Level <i>n</i> holds the hashes after the latest multiples of 2<sup>n</sup>. */
+  /**
+   * One ring buffer per level: level <i>n</i> stores the hashes of the latest slots that are
+   * multiples of 2<sup>n</sup>.
+   */
   private final AtomicLongArray hashes = new AtomicLongArray(LEVELS * KEPT);
 
   private volatile long newest;
@@ -30,7 +33,10 @@ final class PrefixHashes {
     return level * KEPT + (int) ((slot >> level) % KEPT);
   }
 
-  /** Returns the highest level that the slot belongs to, which keeps its hash the longest. */
+  /**
+   * Returns the highest level <i>n</i> such that {@code slot} is a multiple of 2<sup>n</sup>. The
+   * ring buffer of this level retains the slot's hash the longest.
+   */
   private static int levelOf(long slot) {
     return Math.min(Long.numberOfTrailingZeros(slot), LEVELS - 1);
   }
@@ -40,7 +46,7 @@ final class PrefixHashes {
     return newest;
   }
 
-  /** Adds the hash after the next slot. */
+  /** Stores the hash of the log up to and including {@code slot}, which becomes the newest slot. */
   void add(long slot, long hash) {
     for (int level = levelOf(slot); level >= 0; level--) {
       hashes.lazySet(index(level, slot), hash);
@@ -48,7 +54,7 @@ final class PrefixHashes {
     newest = slot;
   }
 
-  /** Returns the hash after that slot; 0 if it is not known. */
+  /** Returns the hash of the log up to and including {@code slot}; 0 if that hash is not stored. */
   long after(long slot) {
     if (slot <= 0 || slot > newest) {
       return 0;

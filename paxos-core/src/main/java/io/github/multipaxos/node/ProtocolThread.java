@@ -16,15 +16,15 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs the turns of a {@link NodeLoop}: when the inbox has events, and at least once per tick. The
- * turns run on the thread of an executor, which may have other tasks too. If it is the event loop
- * of the transport, messages need no thread switch.
+ * Runs an iteration of the {@link NodeLoop} whenever the inbox has events, and at least once per
+ * tick. The iterations run on a single-threaded executor, which may have other tasks too. If the
+ * executor is the transport's event loop, messages are processed without a context switch.
  */
 final class ProtocolThread {
 
   /**
-   * Reserves the first position in a turn for the tick, because the clock is read only after the
-   * other events have been collected.
+   * A placeholder for the tick at the head of each batch of events. It is replaced once the batch
+   * is complete, because the clock must be read after the inbox has been drained.
    */
   private static final Event.Tick NO_TIME = new Event.Tick(0, 0, 0);
 
@@ -57,7 +57,7 @@ final class ProtocolThread {
     this.failStop = failStop;
   }
 
-  /** Starts to run turns on the executor, which must have a single thread. */
+  /** Starts running the loop on the executor, which must have a single thread. */
   void start(ScheduledExecutorService on, Duration tick) {
     executor = on;
     ticking =
@@ -66,14 +66,17 @@ final class ProtocolThread {
     wake();
   }
 
-  /** Schedules a turn. Called by any thread, after it has put an event into the inbox. */
+  /**
+   * Schedules an iteration of the loop. Called by any thread, after it has put an event into the
+   * inbox.
+   */
   void wake() {
     ScheduledExecutorService on = executor;
     if (on != null && !isAwake.get() && isAwake.compareAndSet(false, true)) {
       try {
         on.execute(this::onWakeup);
       } catch (RejectedExecutionException e) {
-        hasEnded.countDown(); // the executor has ended, and no turn can run any more
+        hasEnded.countDown(); // the executor has ended, and the loop cannot run again
       }
     }
   }
@@ -87,7 +90,8 @@ final class ProtocolThread {
   }
 
   /**
-   * Runs a turn if none has run in this tick. Every turn includes an event with the current time.
+   * Runs an iteration of the loop if none has run during the current tick, so that the protocol's
+   * timers advance while the node is idle.
    */
   private void tick() {
     if (ticks.now() > lastTick.getPlain()) {
@@ -135,9 +139,10 @@ final class ProtocolThread {
   }
 
   /**
-   * Runs a turn with the current tick, followed by the events in the inbox. The time is read after
-   * the events were taken out of the inbox. Otherwise, if this thread was delayed in between, the
-   * tick would be older than the events (rule R6).
+   * Drains the inbox, and passes the current tick followed by the drained events to the loop. The
+   * clock is read after the inbox is drained. In the opposite order, a pause of this thread could
+   * make the protocol process new events with an outdated time, which is unsafe for leases (rule
+   * R6).
    */
   void runOnce() {
     if (!loop.canRun()) {
@@ -154,17 +159,17 @@ final class ProtocolThread {
   }
 
   /**
-   * Returns whether the inbox has events, so that a turn would process more than the tick. Called
-   * by the protocol thread.
+   * Returns whether the inbox has events and the loop is able to process them. Called by the
+   * protocol thread.
    */
   boolean hasEvents() {
     return !inbox.isEmpty() && loop.canRun();
   }
 
   /**
-   * Returns the number of ticks since the last turn; at most 1 unless the protocol thread is
-   * blocked. A turn that is skipped because the log is stalled also counts as a turn. Called by any
-   * thread.
+   * Returns the number of ticks since the last iteration of the loop; at most 1 unless the protocol
+   * thread is blocked. An iteration that was skipped because the log cannot write also counts.
+   * Called by any thread.
    */
   long ticksSinceIteration() {
     return Math.max(0, ticks.now() - lastTick.get());
@@ -176,9 +181,9 @@ final class ProtocolThread {
   }
 
   /**
-   * Runs one last turn, which fails the proposals and reads that the protocol has not finished.
-   * Returns whether it ended within {@code timeout}. Called by any thread except the protocol
-   * thread.
+   * Runs a final iteration of the loop, which fails the proposals and reads that the protocol has
+   * not finished. Returns whether that iteration ended within {@code timeout}. Called by any thread
+   * except the protocol thread.
    */
   boolean close(Duration timeout) throws InterruptedException {
     isClosed = true;

@@ -24,9 +24,9 @@ import java.util.function.Supplier;
 import org.slf4j.Logger;
 
 /**
- * Reads records from the log on the reader thread: decrees for peers that missed them, and votes
- * for promises. Handles at most one request of each kind per peer at a time, and drops further
- * requests, which the peer retries if necessary.
+ * Reads records from the log on the reader thread: decrees for peers that missed them, and this
+ * node's accepted entries (votes) for its phase 1 responses. Handles at most one request of each
+ * kind per peer at a time, and drops further requests, which the peer retries if necessary.
  */
 final class ReadBacks {
 
@@ -70,7 +70,8 @@ final class ReadBacks {
   }
 
   /**
-   * Reads votes for a promise and passes them to the protocol, which sends the promise (rule A9).
+   * Reads accepted entries (votes) from the log and passes them to the protocol core, which sends
+   * them to a candidate in a promise (rule A9).
    */
   void read(VoteRead request) {
     execute(voteRequesters, request.to(), () -> readVotes(request));
@@ -156,16 +157,16 @@ final class ReadBacks {
   }
 
   /**
-   * Tells the peer that this node has lost the first slot requested, so that it asks another peer
-   * (rule D5).
+   * Responds that the first requested slot is unavailable on this node, so that the peer fetches it
+   * from another node (rule D5).
    */
   private void sendUnavailable(ReadBack request) {
     send(request, List.of(), Math.max(request.firstRetained(), request.firstSlot() + 1));
   }
 
   /**
-   * Sends decrees and the hash of the prefix before them. The peer compares the hash with its own
-   * before it learns anything (rule L13).
+   * Sends decrees to a peer, with a hash of the log that precedes them. The peer compares the hash
+   * with that of its own log to detect divergence (rule L13).
    */
   private void send(ReadBack request, List<Decree> decrees, long firstRetained) {
     long first = request.firstSlot();

@@ -1,9 +1,9 @@
 package io.github.multipaxos.node;
 
 /**
- * The last slot whose decree may be read back from the log (rule D4). A slot may be chosen and its
- * decree appended while the disk still has only this node's vote for another decree, in an older
- * ballot.
+ * The last slot whose decree may be read back from the log (rule D4). This slot can lag behind the
+ * commit index: until the chosen decree of a slot is synced, the disk may still contain a different
+ * decree that this node accepted from an earlier leader.
  */
 final class ReadablePrefix {
 
@@ -14,8 +14,8 @@ final class ReadablePrefix {
   }
 
   /**
-   * Advances the readable prefix. Called once all records are durable up to and including the step
-   * that advanced the chosen prefix to this slot.
+   * Allows reads from the log up to {@code chosenThrough}. Called once the chosen decrees up to
+   * that slot are durable on this node.
    */
   void onDurable(long chosenThrough) {
     throughSlot = chosenThrough;

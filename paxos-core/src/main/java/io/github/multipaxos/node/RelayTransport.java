@@ -38,8 +38,8 @@ final class RelayTransport extends ForwardingTransport {
   private final int electionTicks;
 
   /**
-   * For each member, the number of the process that this node has durably recorded and accepts
-   * relayed messages from.
+   * The durably recorded process id of each member. Relayed messages are accepted only if they
+   * carry this id.
    */
   private final Map<NodeId, Long> processes = new ConcurrentHashMap<>();
 
@@ -53,7 +53,7 @@ final class RelayTransport extends ForwardingTransport {
    * Wraps a transport.
    *
    * @param peers what this node knows about its peers
-   * @param heartbeatTicks how often this node tells the other members which members it reaches
+   * @param heartbeatTicks how often this node advertises its routes
    * @param electionTicks the election timeout. A link counts as broken if no message arrives for
    *     half of this time, so it is bypassed before a follower would start a pre-vote
    */
@@ -90,7 +90,7 @@ final class RelayTransport extends ForwardingTransport {
   }
 
   /**
-   * Updates the routes, and tells the other members about them, if a new tick has begun. Called
+   * Updates the routes, and advertises them to the other members, if a new tick has begun. Called
    * only by the protocol thread.
    */
   void onTick(long now) {
@@ -140,7 +140,7 @@ final class RelayTransport extends ForwardingTransport {
     transport.flush();
   }
 
-  /** Returns the members that should not lead, as {@link Routes#isolated} does. */
+  /** Returns the members that lack direct links to a quorum; see {@link Routes#isolated}. */
   SortedSet<NodeId> isolated() {
     return routes.isolated();
   }
@@ -212,9 +212,9 @@ final class RelayTransport extends ForwardingTransport {
     }
 
     /**
-     * Records the process of a member that identified itself through a relay (rule K3). Ignores the
-     * introduction if this node has a direct link with the member: a restart would have broken that
-     * link, so a different process with the same id must be running on a copy of the data
+     * Records the process id of a member that identified itself through a relay (rule K3). Ignores
+     * the introduction if this node has a direct link with the member: a restart would have broken
+     * that link, so a different process with the same id must be running on a copy of the data
      * directory. The copy is rejected when it connects directly.
      */
     private void onIntroduction(Identity presented) {

@@ -18,8 +18,8 @@ import java.util.Optional;
 
 /**
  * The replicated state of a node: the application's state machine, the replicated clock, the
- * applied commands and the hashes. Changes only with the log. Used by one thread at a time. On a
- * witness, there is no state machine.
+ * applied commands and the hashes. Changes only when a log entry is applied or a snapshot is
+ * restored. Used by one thread at a time. On a witness, there is no state machine.
  *
  * @param <C> the command type
  * @param <R> the result type
@@ -69,7 +69,7 @@ final class ReplicatedState<C, R> {
     return slot;
   }
 
-  /** Returns the members after the last slot applied. */
+  /** Returns the cluster configuration as of the last slot applied. */
   ClusterConfiguration configuration() {
     return configuration;
   }
@@ -162,7 +162,10 @@ final class ReplicatedState<C, R> {
     }
   }
 
-  /** Returns the hash of the state, if one is due at this slot (rule L10). */
+  /**
+   * Returns the hash of the state, if the last applied slot is one at which replicas compare their
+   * states (rule L10).
+   */
   Optional<StateHash> hashed() throws StateMachineFailure {
     if (isWitness || slot % StateHash.EVERY_SLOTS != 0) {
       return Optional.empty();
@@ -214,8 +217,9 @@ final class ReplicatedState<C, R> {
   }
 
   /**
-   * Checks that a snapshot of the first epoch has the same members as those with which this node
-   * was started. The members of later epochs are known from the log and from snapshots alone.
+   * Checks that a snapshot taken before the first configuration change lists the same members as
+   * this node's settings. After a configuration change, the log and the snapshots define the
+   * members, so there is nothing to check.
    */
   private void requireSameMembers(ClusterConfiguration from) throws StateMachineFailure {
     boolean isFirstEpoch = from.epoch() == 0 && configuration.epoch() == 0;

@@ -20,7 +20,8 @@ import org.jspecify.annotations.Nullable;
  * <p>Covers null, strings, boxed primitives, enums by name, and arrays, records, lists, sets, maps
  * and optionals of these. All other objects have the hash 0, because their hash codes may differ
  * between processes, and a false alarm would stop a healthy node. A digest of the state machine can
- * still find such a difference. The hash function for each class is chosen once and cached.
+ * still detect divergence that these hashes miss. The hash function for each class is chosen once
+ * and cached.
  */
 final class ResultHash {
 

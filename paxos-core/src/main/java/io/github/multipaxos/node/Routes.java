@@ -105,7 +105,9 @@ final class Routes {
     return routes.get(member);
   }
 
-  /** Computes the current routes, and returns the report for the other members. */
+  /**
+   * Computes the current routes, and returns the route advertisement to send to the other members.
+   */
   Reachability update(long now) {
     tick = now;
     boolean hasChanged = false;
@@ -160,10 +162,11 @@ final class Routes {
   }
 
   /**
-   * Finds the members without links to an accept quorum. The links of a member that is reached only
-   * through a relay are not known, so it counts as isolated. A leader with links to an accept
-   * quorum keeps its leadership, however many other members it does not reach. So does a leader
-   * without those links, unless a neighbour that is eligible to lead has them.
+   * Returns the members that are unsuitable as leader, because they lack direct links to an accept
+   * quorum. A member that is reachable only through a relay is included, because its links are
+   * unknown. This node is included only if it lacks such links and a directly connected member that
+   * may lead has them. A leader therefore gives up leadership only if there is a better-connected
+   * successor.
    */
   private SortedSet<NodeId> findIsolated(SortedSet<NodeId> direct, SortedSet<NodeId> reached) {
     SortedSet<NodeId> isolated = new TreeSet<>(reached);
@@ -186,8 +189,8 @@ final class Routes {
   }
 
   /**
-   * Returns the members that should not lead, because they have no links with an accept quorum
-   * (rule E7). This node is among them only if a neighbour has such links.
+   * Returns the members that should not lead, because they lack direct links to an accept quorum
+   * (rule E7). This node is included only if a directly connected member is better connected.
    */
   SortedSet<NodeId> isolated() {
     return isolated;

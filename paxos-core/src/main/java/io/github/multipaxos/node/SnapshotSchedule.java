@@ -9,8 +9,8 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 
 /**
- * Decides when to take a snapshot: when the slots applied since the last one reach the size limit
- * of the log, or when a caller requests one. At most one snapshot is written at a time. Any thread
+ * Decides when to take a snapshot: when the log has grown by {@code snapshotBytes} since the last
+ * snapshot, or when a caller requests one. At most one snapshot is written at a time. Any thread
  * may request a snapshot; everything else is done by the thread that applies decrees.
  */
 final class SnapshotSchedule {
@@ -26,7 +26,10 @@ final class SnapshotSchedule {
   /** The maximum space that a log is expected to use for a slot, in addition to its decree. */
   private static final int SLOT_OVERHEAD_BYTES = 1 << 15;
 
-  /** A failed snapshot is retried once the log has grown by the limit divided by this number. */
+  /**
+   * A failed snapshot is retried once the log has grown by the snapshot threshold divided by this
+   * number.
+   */
   private static final int RETRIES_PER_LIMIT = 4;
 
   private final long everyBytes;
@@ -70,10 +73,11 @@ final class SnapshotSchedule {
   }
 
   /**
-   * Counts an applied slot. Only the log knows how much space a slot takes: a single small decree
-   * takes far more on disk than its own size, and a small command in a large batch takes less than
-   * in memory. Because the log has to search its index, it is queried rarely until the size
-   * approaches the limit. Between two queries, the size of each decree is added.
+   * Adds an applied slot to the estimate of how much the log has grown since the last snapshot. The
+   * size of a decree in memory is only an approximation: padding makes a single small decree far
+   * larger on disk, and commands in a large batch are smaller on disk. The estimate is therefore
+   * corrected periodically with the size that the log reports. That query searches the log's index,
+   * so it runs rarely until the estimate approaches the snapshot threshold.
    */
   void onApplied(long slot, long decreeBytes) {
     if (writing.isCompletedExceptionally()) {
@@ -88,8 +92,8 @@ final class SnapshotSchedule {
   }
 
   /**
-   * Handles a failed snapshot: counts from the previous snapshot again, because the log still keeps
-   * everything since then.
+   * Schedules the retry of a failed snapshot. Log growth is measured from the previous snapshot
+   * again, because nothing was compacted.
    */
   private void onFailed() {
     writing = CompletableFuture.completedFuture(0L);
@@ -102,7 +106,9 @@ final class SnapshotSchedule {
     return Math.max(MIN_SIZE_CHECK_INTERVAL, (dueBytes - bytes) / SLOT_OVERHEAD_BYTES);
   }
 
-  /** Restarts the count at the slot of a snapshot that was fetched from a peer. */
+  /**
+   * Resets the measured log growth, because a peer's snapshot has been installed at {@code slot}.
+   */
   void onInstalled(long slot) {
     lastSlot = slot;
     slotBefore = slot;

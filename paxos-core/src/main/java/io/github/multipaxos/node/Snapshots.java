@@ -50,9 +50,9 @@ final class Snapshots {
   private static final int BUFFER_BYTES = 64 << 10;
 
   /**
-   * The minimum time for which a snapshot is kept for a peer that has stopped requesting parts. If
-   * the transfer had been running for longer than this, its duration is used instead: the peer may
-   * be restarting, and will need the rest of the same snapshot.
+   * The minimum time for which a snapshot is kept for a peer that has stopped requesting parts.
+   * After a longer transfer, the snapshot is kept for as long as the transfer had been running: the
+   * peer may be restarting, and will need the rest of the same snapshot.
    */
   private static final long MIN_PIN_NANOS = 10_000_000_000L;
 
@@ -74,7 +74,7 @@ final class Snapshots {
   private volatile SnapshotId newest = SnapshotId.NONE;
   private final Map<NodeId, Pin> pins = new ConcurrentHashMap<>();
 
-  /** Completes when a witness has fetched the snapshot that is due. */
+  /** Completes when a witness has downloaded the snapshot that it needs to compact its log. */
   private volatile CompletableFuture<Long> fetched = new CompletableFuture<>();
 
   /**
@@ -129,10 +129,10 @@ final class Snapshots {
   }
 
   /**
-   * Restores the newest intact snapshot that is ahead of the state. Deletes damaged snapshots: only
-   * two snapshots are kept, and a damaged one would take the place of an intact one. Does not
-   * delete snapshots that cannot be read: otherwise a failing disk would cause the loss of all
-   * snapshots.
+   * Restores the newest intact snapshot that is newer than {@code state}. Deletes damaged
+   * snapshots: only two snapshots are kept, and a damaged one would take the place of an intact
+   * one. Does not delete snapshots that cannot be read: otherwise a failing disk would cause the
+   * loss of all snapshots.
    */
   void restoreNewest(ReplicatedState<?, ?> state) throws IOException, StateMachineFailure {
     for (SnapshotId snapshot : readable()) {
@@ -220,9 +220,9 @@ final class Snapshots {
   }
 
   /**
-   * Lets a witness delete older snapshots and compact its log, using a fetched snapshot of slots
-   * that it has already learnt. Stops the node instead if the snapshot's history differs from its
-   * own.
+   * Deletes older snapshots and compacts the log of a witness, using a downloaded snapshot that
+   * covers only slots that are already committed on the witness. Stops the node instead if the log
+   * hash in the snapshot does not match the local log.
    */
   void adopt(SnapshotId snapshot, HistoryCheck history, LongSupplier appliedThrough) {
     run(
@@ -295,8 +295,8 @@ final class Snapshots {
   }
 
   /**
-   * Sends a part of a snapshot to a peer (rule L9). If the snapshot cannot be read, the peer is
-   * told that there is none; the node continues, because its log is not affected.
+   * Sends a part of a snapshot to a peer (rule L9). If the snapshot cannot be read, responds that
+   * no snapshot is available; the node continues, because its log is not affected.
    */
   private void sendPart(StorageTask.SendPart request) {
     try {
@@ -335,9 +335,9 @@ final class Snapshots {
   }
 
   /**
-   * Resumes the transfers that were in progress when the node last stopped. Keeps the oldest
-   * snapshot for a while, because a peer may need the rest of it, and returns how much of a
-   * snapshot this node itself has fetched.
+   * Resumes the transfers that were in progress when the node last stopped. Protects the oldest
+   * snapshot from deletion for a while, because a peer may have been downloading it. Returns the
+   * progress of this node's own interrupted download.
    */
   PartialSnapshot resumeTransfers() throws IOException {
     List<SnapshotId> all = readable();

@@ -27,14 +27,14 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 
 /**
- * Publishes the connection status and the replica's state as of the last turn to all threads.
- * Reports changes as events; a change of role comes before a change of leader.
+ * Publishes the connection status and the latest state of the protocol core to all threads. Reports
+ * changes as events; a change of role comes before a change of leader.
  */
 final class StatusView {
 
   /**
-   * The interval at which the progress of the members is updated, in ticks. The members report
-   * their progress about as often.
+   * The interval at which the progress of the members is updated, in ticks. This equals the default
+   * heartbeat interval, at which followers report their progress.
    */
   private static final int PROGRESS_TICKS = 5;
 
@@ -50,7 +50,7 @@ final class StatusView {
   private volatile View view =
       new View(Role.FOLLOWER, Ballot.NONE, Ballot.NONE, 0, Optional.empty());
 
-  /** A consistent copy of the replica's state. */
+  /** A consistent copy of the state of the protocol core. */
   record View(
       Role role,
       Ballot leader,
@@ -61,7 +61,7 @@ final class StatusView {
       return leader.equals(Ballot.NONE) ? Optional.empty() : Optional.of(leader.node());
     }
 
-    /** Returns the leader's ballot, or the highest one promised if there is none. */
+    /** Returns the leader's ballot, or the highest one promised if no leader is known. */
     Ballot ballot() {
       return leader.equals(Ballot.NONE) ? promised : leader;
     }
@@ -96,7 +96,10 @@ final class StatusView {
     return isMember;
   }
 
-  /** Updates the view after a turn. Called by the protocol thread. */
+  /**
+   * Publishes the current state of the protocol core, and emits events for role and leader changes.
+   * Called by the protocol thread.
+   */
   void update(ProtocolCore core) {
     View before = view;
     Role role = core.role();
@@ -121,7 +124,10 @@ final class StatusView {
     }
   }
 
-  /** Updates the progress of the members, if that is due. Called by the protocol thread. */
+  /**
+   * Refreshes the published replication progress every {@link #PROGRESS_TICKS} ticks. Called by the
+   * protocol thread.
+   */
   void updateProgress(ProtocolCore core, long tick) {
     if (tick >= progressTick) {
       progressTick = tick + PROGRESS_TICKS;
@@ -136,7 +142,7 @@ final class StatusView {
         : Optional.of(new SnapshotTransfer(fetching.slot(), core.fetchedBytes(), fetching.bytes()));
   }
 
-  /** Reports the node as stopped from now on, whatever the last state of the replica was. */
+  /** Reports the node as stopped from now on, whatever the last state of the protocol core was. */
   void stop() {
     isStopped = true;
   }
@@ -175,7 +181,7 @@ final class StatusView {
   }
 
   /**
-   * Returns what this node knows about each other member.
+   * Returns the address, connection state, lag and traffic of each other member.
    *
    * @param addresses returns the address of a member
    * @param transport provides connection problems and traffic counters

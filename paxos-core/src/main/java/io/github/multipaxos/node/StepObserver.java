@@ -5,7 +5,7 @@ import io.github.multipaxos.protocol.Event;
 import io.github.multipaxos.protocol.ProtocolCore;
 import java.util.List;
 
-/** Observes the steps of a replica, on the protocol thread. Must not block. */
+/** Observes the steps of a protocol core, on the protocol thread. Must not block. */
 @FunctionalInterface
 public interface StepObserver {
 

@@ -40,9 +40,9 @@ public final class SteppedNode<C, R> {
    *
    * @param reader runs the tasks for which a {@link ThreadedNode} has background threads
    * @param observer is called after each step
-   * @param appliesInline called in each turn that has work for the applier. If it returns true, the
-   *     turn does the work inline, as a {@link ThreadedNode} with a fast state machine does;
-   *     otherwise the work waits for {@link #apply}
+   * @param appliesInline called in each iteration that has work for the applier. If it returns
+   *     true, the iteration does the work inline, as a {@link ThreadedNode} with a fast state
+   *     machine does; otherwise the work waits for {@link #apply}
    * @throws IOException if the log cannot be opened or the node cannot listen on its address
    */
   public static <C, R> SteppedNode<C, R> start(
@@ -95,20 +95,17 @@ public final class SteppedNode<C, R> {
     return parts.applier().takeSnapshot();
   }
 
-  /**
-   * Returns whether the inbox has events, so that {@link #runOnce} would process more than the
-   * tick.
-   */
+  /** Returns whether events are waiting for the next call of {@link #runOnce}. */
   public boolean hasEvents() {
     return parts.protocol().hasEvents();
   }
 
-  /** Runs one turn of the protocol with the current tick and the events in the inbox. */
+  /** Runs one iteration of the protocol with the current tick and the events in the inbox. */
   public void runOnce() {
     parts.protocol().runOnce();
   }
 
-  /** Runs one turn of the applier. Returns false if there was nothing that could be done. */
+  /** Runs the applier once. Returns false if there was nothing that could be done. */
   public boolean apply() {
     try {
       return parts.applier().runOnce();
@@ -164,7 +161,10 @@ public final class SteppedNode<C, R> {
     transferLeadership(NodeId.NOBODY);
   }
 
-  /** Makes the next turn, which must be the last one, complete all operations in flight. */
+  /**
+   * Queues the shutdown event. The next call of {@link #runOnce} fails all operations in flight,
+   * and must be the last call.
+   */
   public void endClose() {
     parts.inbox().put(new Event.Closing());
   }

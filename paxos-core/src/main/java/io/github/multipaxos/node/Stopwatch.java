@@ -13,7 +13,7 @@ import org.slf4j.Logger;
 
 /**
  * Measures durations for {@link NodeTimings}, and records slow steps in the JDK Flight Recorder.
- * Reads no clock while neither is used.
+ * Avoids reading the clock if no {@code NodeTimings} is registered and no recording is active.
  */
 final class Stopwatch implements DurableLog.SyncListener {
 
@@ -51,7 +51,7 @@ final class Stopwatch implements DurableLog.SyncListener {
     return recording;
   }
 
-  /** Returns the current time, or {@link #OFF} if there is no receiver. */
+  /** Returns the current time, or {@link #OFF} if no {@link NodeTimings} is registered. */
   private long began() {
     return receivers.isEmpty() ? OFF : time.nanos();
   }

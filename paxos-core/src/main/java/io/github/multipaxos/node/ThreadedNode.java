@@ -144,7 +144,11 @@ public final class ThreadedNode<C, R> implements AutoCloseable {
       return CompletableFuture.failedFuture(
           new RejectedException(
               RejectionReason.NOT_LEADING,
-              "node " + parts.identity().node() + " does not lead; " + leader + " does. Request the transfer on the leader"));
+              "node "
+                  + parts.identity().node()
+                  + " does not lead; "
+                  + leader
+                  + " does. Request the transfer on the leader"));
     }
     ClusterConfiguration members = parts.epochs().configuration();
     if (!members.membership().mayLead(target)) {
@@ -173,7 +177,7 @@ public final class ThreadedNode<C, R> implements AutoCloseable {
         : cause;
   }
 
-  /** Returns the configuration of the epoch that this node has reached. */
+  /** Returns the latest committed cluster configuration on this node. */
   public ClusterConfiguration members() {
     return parts.epochs().configuration();
   }

@@ -17,8 +17,8 @@ final class Ticks {
   }
 
   /**
-   * Restarts the count at the current time. Called right before the node starts to run, and never
-   * after that.
+   * Makes the current time tick 0. Called right before the node starts to run, and never after
+   * that.
    */
   void start() {
     startNanos = time.nanos();
@@ -29,12 +29,12 @@ final class Ticks {
     return sinceStart() / tickNanos;
   }
 
-  /** Returns the tick of a time that {@link #nanos} has returned. */
+  /** Converts a reading of {@link #nanos} to a tick number. */
   long at(long nanos) {
     return (nanos - startNanos) / tickNanos;
   }
 
-  /** Returns the current time as an event for the replica. */
+  /** Returns the current time as an event for the protocol core. */
   Event.Tick event() {
     long nanos = sinceStart();
     return new Event.Tick(nanos / tickNanos, nanos / 1_000_000, time.wallMillis());

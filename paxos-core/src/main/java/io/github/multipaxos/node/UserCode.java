@@ -50,12 +50,18 @@ final class UserCode {
     return snapshots;
   }
 
-  /** Returns the activity that tracks protocol turns, which also run callbacks. */
+  /**
+   * Returns the activity that tracks iterations of the protocol thread, which may also run
+   * callbacks.
+   */
   Activity iterations() {
     return iterations;
   }
 
-  /** Returns whether the node needs the calling thread to complete its futures. */
+  /**
+   * Returns whether the calling thread is an internal thread of the node, on which waiting for one
+   * of the node's futures could deadlock.
+   */
   boolean isOnNodeThread() {
     return iterations.isCurrent()
         || Thread.currentThread() instanceof NodeThread thread && thread.isOf(node);

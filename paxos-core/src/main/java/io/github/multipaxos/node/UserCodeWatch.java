@@ -13,8 +13,9 @@ import org.jspecify.annotations.Nullable;
 final class UserCodeWatch {
 
   /**
-   * The number of checks before the first report. Checks are counted instead of time, so that a
-   * pause of the whole process is not reported as slow application code.
+   * The number of checks for which a call must be blocked before it is first reported. Checks are
+   * counted instead of time, so that a pause of the whole process is not reported as slow
+   * application code.
    */
   private static final int FIRST_REPORT = 8;
 
@@ -25,8 +26,9 @@ final class UserCodeWatch {
   private static final int SNAPSHOT_REPORT = 300;
 
   /**
-   * The advice for code that waits for a future. {@link NodeFuture} throws an exception in this
-   * case, but the future of {@code CompletableFuture.allOf} does not.
+   * The advice that is logged if application code blocks a node thread on a future. A {@link
+   * NodeFuture} throws an exception instead of blocking, but a future from {@code
+   * CompletableFuture.allOf} has no such protection.
    */
   private static final String WAITS_FOR_FUTURE =
       ". It waits for a future that this thread may have to complete: chain the next step with"
@@ -40,7 +42,7 @@ final class UserCodeWatch {
   private final List<Stall> stalls;
 
   /**
-   * Creates a watch.
+   * Creates a monitor for all kinds of application code that {@code userCode} tracks.
    *
    * @param appliedThrough returns the last slot applied
    * @param nanos returns the time

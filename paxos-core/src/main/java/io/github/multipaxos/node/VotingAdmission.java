@@ -14,9 +14,10 @@ import java.util.TreeSet;
 import org.slf4j.Logger;
 
 /**
- * Tracks which peers must still confirm this node's new data directory (rule N4). A peer confirms
- * that it has never seen another directory under this node's id. When all peers have done so, the
- * node records this durably, and never asks for confirmations again.
+ * Tracks which peers must still confirm this node's new data directory before the node may vote
+ * (rule N4). This stops a node that has lost its disk from voting again under its old id. A peer
+ * confirms that it has never seen another directory under this node's id. When all peers have done
+ * so, the node records this durably, and never asks for confirmations again.
  */
 final class VotingAdmission {
 
@@ -49,8 +50,9 @@ final class VotingAdmission {
   }
 
   /**
-   * Checks that no peer has permanently rejected the data directory. Without this check, the peers
-   * might accept the directory after enough restarts, when its boot count has caught up.
+   * Checks that no peer has permanently rejected the data directory. Peers recognize an outdated
+   * copy of a directory by its low boot count, so without this check, restarting the node often
+   * enough could make them accept the copy.
    *
    * @throws IOException if a peer has rejected it
    */
@@ -85,8 +87,8 @@ final class VotingAdmission {
   }
 
   /**
-   * Handles the confirmation by a peer. After the last one, {@code whenAdmitted} runs as soon as
-   * the admission is durable.
+   * Records that a peer has confirmed this node's data directory. Once all peers have done so,
+   * persists this node's right to vote, and then runs {@code whenAdmitted}.
    */
   synchronized void confirmed(NodeId peer, Runnable whenAdmitted) {
     if (!awaited.remove(peer)) {

@@ -86,7 +86,9 @@ final class WatchedMachine<C, R> implements StateMachine<C, R> {
     }
   }
 
-  /** Reports each write to an activity. */
+  /**
+   * Reports each write as progress, so that the watchdog does not consider the snapshot stalled.
+   */
   private static final class WatchedOutput extends FilterOutputStream {
     private final Activity writing;
 

@@ -2,9 +2,9 @@
  * The runtime around the protocol: threads, queues, deadlines and snapshots.
  *
  * <ul>
- *   <li>The protocol thread takes events from the inbox, calls the replica and carries out the
- *       effects. It is the transport's event loop, if the transport shares one. While the disk and
- *       the state machine are fast, it also does the work of the log's thread and of the apply
+ *   <li>The protocol thread takes events from the inbox, calls the protocol core and carries out
+ *       the effects. It is the transport's event loop, if the transport shares one. While the disk
+ *       and the state machine are fast, it also does the work of the log's thread and of the apply
  *       thread.
  *   <li>The apply thread runs the application's state machine and queries, and completes the
  *       callers' futures.
@@ -22,11 +22,12 @@
  * a simulator drives each component step by step.
  *
  * <p>The log and the transport have threads of their own. The transport's threads put messages into
- * the inbox. The log's thread sends vows, as soon as their records are durable.
+ * the inbox. The log's thread sends the messages that must wait for a sync (vows), such as promises
+ * and vote confirmations.
  *
  * <p>Read {@link io.github.multipaxos.node.NodeLoop} first, and then {@link
  * io.github.multipaxos.protocol.EffectDispatcher}, which defines the order of effects and ensures
- * that no vow is sent before its records are durable.
+ * that no promise or vote is confirmed before it is durable.
  */
 @NullMarked
 package io.github.multipaxos.node;

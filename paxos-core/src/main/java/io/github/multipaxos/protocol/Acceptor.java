@@ -16,16 +16,18 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Promises ballots and votes for decrees, and persists both: the safety of the protocol depends on
- * this state. Promises and votes are vows, so they are sent only once they are durable. Changes of
- * role or leader do not affect them.
+ * this state. A promise or vote is confirmed to the proposer only once it is durable. Promises and
+ * votes survive changes of role and leader.
  *
- * <p>Votes at or below the chosen prefix are kept on disk only: no candidate may propose there
- * (rule P5). Above the prefix, the log has the decrees that {@link Votes} does not hold in memory.
+ * <p>Votes in committed slots are kept on disk only, because no new leader proposes in those slots
+ * (rule P5). Votes in uncommitted slots are cached in {@link Votes} up to a memory limit, and
+ * otherwise read from the log.
  */
 final class Acceptor {
 
   /**
-   * How far a ballot's round may exceed the promised round. Correct nodes increase the round by 1.
+   * How far the counter of a received ballot may exceed that of the promised ballot. A correct node
+   * increments the counter by 1 per election.
    */
   static final long MAX_COUNTER_JUMP = 1L << 32;
 
@@ -54,8 +56,8 @@ final class Acceptor {
 
   /**
    * Begins an epoch: promises the lowest ballot of the epoch, so that this node never votes in an
-   * earlier epoch again (rule M2). Its votes above the stop sign were cast in earlier epochs, and
-   * are void.
+   * earlier epoch again (rule M2). Discards the votes of earlier epochs in slots after the
+   * configuration change, because those decrees can never be chosen.
    */
   void enter(long epoch) {
     Ballot beginning = Ballot.lowestOf(epoch);
@@ -70,14 +72,16 @@ final class Acceptor {
     return promised;
   }
 
-  /** Returns the votes above the chosen prefix. Callers must not change them. */
+  /**
+   * Returns this node's votes in the slots above the commit index. Callers must not change them.
+   */
   Votes votes() {
     return votes;
   }
 
   /**
-   * Returns whether a correct node could be using this ballot: false if its round is too far above
-   * the promised round (rule A6).
+   * Returns whether a correct node could be using this ballot: false if its counter is too far
+   * above that of the promised ballot (rule A6).
    */
   boolean isPlausible(Ballot ballot) {
     boolean isLater = ballot.epoch() > promised.epoch();
@@ -86,8 +90,8 @@ final class Acceptor {
   }
 
   /**
-   * Promises the ballot unless a higher one is promised, and reports the first page of the votes
-   * that the candidate requests (rule A1).
+   * Handles a phase 1a message: rejects it if a higher ballot is promised, and otherwise promises
+   * its ballot and responds with the first batch (page) of the requested votes (rule A1).
    */
   void onPrepare(NodeId from, Prepare prepare, long chosenThrough, long firstRetained) {
     if (prepare.ballot().isBelow(promised)) {
@@ -99,11 +103,12 @@ final class Acceptor {
   }
 
   /**
-   * Sends one page of the promise (rules A4 and A9). The page contains the votes from the requested
-   * slot on. It ends at its size limit, or before the first vote whose decree is not in memory. If
-   * the decree of the very first vote is not in memory, the page is sent after the decree has been
-   * read from the log. The candidate requests the next page when it has received this one, so only
-   * one page is in flight at a time, however large the promise is.
+   * Sends one part (page) of a phase 1b response, which may be too large for a single message
+   * (rules A4 and A9). The page contains the votes from the requested slot on. It ends at its size
+   * limit, or before the first vote whose decree is not in memory. If the decree of the very first
+   * vote is not in memory, the page is sent after the decree has been read from the log. The
+   * candidate requests the next page when it has received this one, so only one page is in flight
+   * at a time, however large the promise is.
    */
   private void promise(NodeId to, Prepare prepare, long chosenThrough, long firstRetained) {
     long firstSlot = Math.max(prepare.firstSlot(), chosenThrough + 1);
@@ -128,10 +133,10 @@ final class Acceptor {
   }
 
   /**
-   * Sends the next page of a promise with votes that were read from the log (rule A9). The state
-   * may have changed during the read: a vote counts only if its ballot is still the ballot of this
-   * node's latest vote in the slot. Sends nothing if a higher ballot has been promised meanwhile;
-   * the candidate will repeat its request, and be refused.
+   * Sends the next page of a promise with votes that were read from the log (rule A9). The read was
+   * asynchronous, so a vote is included only if this node has not cast a newer vote in the same
+   * slot in the meantime. Sends nothing if a higher ballot has been promised meanwhile; the
+   * candidate will repeat its request, and be refused.
    */
   void onVotesRead(Event.VotesRead read, long chosenThrough, long firstRetained) {
     Ballot requested = read.prepare().ballot();
@@ -171,8 +176,8 @@ final class Acceptor {
   }
 
   /**
-   * Marks a slot as faulty, because the vote in the log is not this node's latest vote in that slot
-   * (rule A8).
+   * Records that this node has lost its latest vote in {@code slot}, because the log returned a
+   * vote of a different ballot (rule A8).
    */
   private void markFaulty(long slot) {
     votes.remove(slot);
@@ -180,10 +185,10 @@ final class Acceptor {
   }
 
   /**
-   * Sends a page, and states up to which slot votes may be lost (rule A8). A slot above the prefix
-   * may be known to be chosen although its decree is lost. This node no longer knows its vote
-   * there, so the slot is faulty too. A vote that the log could not read is faulty in this page
-   * only: the next prepare triggers another read.
+   * Sends one page of a promise, with the last slot in which this node may have lost a vote (rule
+   * A8). Slots that are known to be committed but whose decrees are missing locally are reported as
+   * lost too. A vote that could not be read from the log is reported as lost in this response only,
+   * because the next prepare retries the read.
    */
   private void sendPage(
       NodeId to,
@@ -241,7 +246,10 @@ final class Acceptor {
     votes.put(slot, vote);
   }
 
-  /** Checks rule A3 if the decree of the earlier vote is in memory. */
+  /**
+   * Checks that a leader has not proposed two different decrees for one slot in the same ballot
+   * (rule A3). The check is skipped if the earlier decree is not in memory.
+   */
   private static void requireSameDecree(long slot, @Nullable Vote earlier, Decree decree) {
     if (earlier != null && !earlier.decree().equals(decree)) {
       throw new SafetyViolation(
@@ -256,12 +264,15 @@ final class Acceptor {
     }
   }
 
-  /** Records the promise again, because the log is about to remove older records (rule L8). */
+  /**
+   * Appends the promised ballot to the log again, because compaction is about to delete the
+   * original record (rule L8).
+   */
   void persistPromise() {
     outbox.persist(new LogRecord.Promised(promised));
   }
 
-  /** Removes the votes up to this slot, which is chosen, from memory. They stay on disk. */
+  /** Evicts the votes up to the committed slot {@code slot} from memory. The votes stay on disk. */
   void removeThrough(long slot) {
     votes.removeThrough(slot);
   }

@@ -7,7 +7,7 @@ import java.util.SortedSet;
  * The leader postpones the cluster upgrade, because some members do not support the newer versions
  * (rule M11).
  *
- * @param older the members that run an older release or do not answer
+ * @param older the members that run an older release or do not respond
  */
 public record AwaitsUpgrade(SortedSet<NodeId> older) implements Notice {
   @Override

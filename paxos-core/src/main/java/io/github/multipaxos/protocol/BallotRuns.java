@@ -34,7 +34,7 @@ final class BallotRuns {
     return byFirstSlot.isEmpty();
   }
 
-  /** Returns the ballot of that slot, or null if the slot has none. */
+  /** Returns the ballot of {@code slot}, or null if the slot has none. */
   @Nullable Ballot get(long slot) {
     Map.Entry<Long, BallotRun> run = byFirstSlot.floorEntry(slot);
     return run == null || run.getValue().throughSlot() < slot ? null : run.getValue().ballot();
@@ -100,7 +100,10 @@ final class BallotRuns {
     return higher == null ? Long.MAX_VALUE : higher;
   }
 
-  /** Returns the last slot of the run that contains this slot. */
+  /**
+   * Returns the end of the range of consecutive slots that contains {@code slot} and has the same
+   * ballot.
+   */
   long throughOf(long slot) {
     return byFirstSlot.floorEntry(slot).getValue().throughSlot();
   }

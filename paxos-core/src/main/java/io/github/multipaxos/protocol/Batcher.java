@@ -8,9 +8,10 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Packs waiting commands into batches. A batch for a slot contains commands of this node's clients
- * and commands forwarded by other nodes; the two sources take turns going first. A batch for a
- * {@code Forward} contains only commands of this node's clients. The batcher never waits for more
- * commands: batches grow while the window is full.
+ * and commands forwarded by other nodes; for fairness, successive batches alternate which of the
+ * two sources has priority. A batch for a {@code Forward} contains only commands of this node's
+ * clients. The batcher never waits for more commands: commands accumulate on their own while the
+ * leader is at its in-flight limit.
  */
 final class Batcher {
 
@@ -49,9 +50,9 @@ final class Batcher {
 
   /**
    * Returns the commands for the next {@code Forward} to the leader of {@code ballot}. Empty if no
-   * commands are queued, or if the commands in flight have reached the window's byte limit. The
-   * network drops messages that exceed its capacity, and a retransmission costs far more time than
-   * waiting here.
+   * commands are queued, or if the commands in flight have reached {@code windowBytes}. The limit
+   * exists because the transport drops messages when its send queue is full, and a retransmission
+   * takes far longer than waiting in this queue.
    */
   List<Command> forLeader(Ballot ballot, long tick) {
     OpenBatch batch = new OpenBatch();

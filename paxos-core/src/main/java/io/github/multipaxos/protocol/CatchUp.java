@@ -14,8 +14,8 @@ import java.util.TreeSet;
 final class CatchUp {
 
   /**
-   * How long a gap must exist before its decrees are fetched. A gap that is younger is probably
-   * caused by reordered messages, and then closes without a fetch.
+   * How many ticks a gap in the log must persist before the missing decrees are fetched. A
+   * short-lived gap is usually caused by reordered messages, and closes without a fetch.
    */
   private static final int GRACE_TICKS = 2;
 
@@ -34,8 +34,8 @@ final class CatchUp {
   private NodeId source = NodeId.NOBODY;
 
   /**
-   * The source of the snapshot transfer. {@code prefixAtTransferStart} is the last slot of this
-   * node's chosen prefix when the transfer began.
+   * The peer from which a snapshot is being downloaded. {@code prefixAtTransferStart} is this
+   * node's commit index when the download began.
    */
   private NodeId snapshotSource = NodeId.NOBODY;
 
@@ -72,8 +72,9 @@ final class CatchUp {
   }
 
   /**
-   * Requests the stop sign that this node lacks, because the peer is in a later epoch. The peer may
-   * be a member that this node does not know yet.
+   * Starts catching up from a peer that has a newer configuration, because this node has missed the
+   * configuration change entry (stop sign). The peer may not be a member in this node's
+   * configuration yet.
    */
   void onLaterEpoch(NodeId peer, long chosenThrough) {
     if (!peers.contains(peer)) {
@@ -94,7 +95,10 @@ final class CatchUp {
     }
   }
 
-  /** Records how far a peer's chosen prefix reaches. */
+  /**
+   * Records a peer's commit index, and makes the peer the catch-up source if it is the highest so
+   * far.
+   */
   void onPrefix(NodeId peer, long chosenThrough) {
     boolean isFurthest = chosenThrough > targetSlot;
     targetSlot = Math.max(targetSlot, chosenThrough);
@@ -105,8 +109,8 @@ final class CatchUp {
   }
 
   /**
-   * Records the prefix of a peer like {@link #onPrefix}, and requests the missing decrees without a
-   * grace period, because this node cannot lead without them.
+   * Records a peer's commit index like {@link #onPrefix}, and requests the missing decrees without
+   * a grace period, because this node cannot lead without them.
    */
   void onPrefixNeeded(NodeId peer, long chosenThrough) {
     onPrefix(peer, chosenThrough);
@@ -115,7 +119,7 @@ final class CatchUp {
 
   /**
    * Polls the peers round-robin for the next decree. Needed only while no leader is known, because
-   * a leader announces its chosen prefix.
+   * a leader broadcasts its commit index.
    */
   void probe(boolean isLeaderKnown, long chosenThrough, long tick) {
     if (isLeaderKnown) {
@@ -128,11 +132,11 @@ final class CatchUp {
   }
 
   /**
-   * Handles a peer's response to a fetch. If the response has extended the prefix, the same peer
-   * gets the next request in this step. Otherwise the next peer gets the request; when all peers
-   * have been asked, the next request waits for the retransmission timeout.
+   * Selects the target of the next fetch after a response. If the response advanced the commit
+   * index, the next fetch goes to the same peer at once. Otherwise it goes to the next peer, or, if
+   * all peers have been tried, waits for the retransmission timeout.
    *
-   * @param madeProgress whether the response has extended the prefix
+   * @param madeProgress whether the response has advanced the commit index
    */
   void onDecrees(boolean madeProgress) {
     isInFlight = false;
@@ -157,8 +161,8 @@ final class CatchUp {
   }
 
   /**
-   * Requests the decrees that are missing above the prefix, or a snapshot if no peer's log has
-   * them.
+   * Requests the decrees that this node lacks above its commit index, or a snapshot if no peer's
+   * log has them.
    *
    * @param gapThrough the last slot of the first gap
    */
@@ -224,7 +228,10 @@ final class CatchUp {
     source = peers.isEmpty() ? NodeId.NOBODY : peers.get(next % peers.size());
   }
 
-  /** Returns the last slot of the longest chosen prefix known locally or reported by a peer. */
+  /**
+   * Returns the slot up to which this node must catch up: the highest commit index found in its own
+   * log or reported by a peer.
+   */
   long targetSlot() {
     return targetSlot;
   }

@@ -9,8 +9,9 @@ import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Holds the slots above a gap that are known to be chosen. For some of them it holds the decree;
- * for the others it only records that the decree is in the log (rule A9).
+ * Buffers slots that were committed out of order, and cannot be applied until a gap below them is
+ * filled. The decree of such a slot is either in memory, or marked as stored only in the log (rule
+ * A9).
  */
 final class ChosenAhead {
 
@@ -25,7 +26,9 @@ final class ChosenAhead {
     return decrees.containsKey(slot) || inLog.contains(slot);
   }
 
-  /** Returns the first known slot above this one; {@link Long#MAX_VALUE} if there is none. */
+  /**
+   * Returns the lowest buffered slot above {@code slot}; {@link Long#MAX_VALUE} if there is none.
+   */
   long firstAbove(long slot) {
     Long first = decrees.higherKey(slot);
     return Math.min(first == null ? Long.MAX_VALUE : first, inLog.firstAbove(slot));
@@ -43,8 +46,8 @@ final class ChosenAhead {
   }
 
   /**
-   * Adds slots whose chosen decrees are only in the log: for each of them, the latest record of the
-   * slot has the chosen decree.
+   * Adds slots whose chosen decrees are only in the log: the latest log record of each slot must
+   * contain the chosen decree.
    */
   void addInLog(long firstSlot, long throughSlot) {
     inLog.add(firstSlot, throughSlot);
@@ -56,8 +59,8 @@ final class ChosenAhead {
   }
 
   /**
-   * Returns the end of the run of slots that starts at {@code slot} and whose decrees are only on
-   * disk; 0 if {@code slot} is not in such a run.
+   * Returns the end of the range of consecutive chosen slots that starts at {@code slot} and whose
+   * decrees are only on disk; 0 if {@code slot} is not in such a range.
    */
   long inLogThrough(long slot) {
     return inLog.contains(slot) ? inLog.throughOf(slot) : 0;
@@ -74,8 +77,8 @@ final class ChosenAhead {
   }
 
   /**
-   * Returns the size of these decrees and of the votes in memory, in bytes. A slot that has both is
-   * counted once.
+   * Returns the size in bytes of the buffered decrees plus the in-memory decrees of {@code votes},
+   * counting each slot once.
    */
   long bytesWith(Votes votes) {
     long bytes = 0;

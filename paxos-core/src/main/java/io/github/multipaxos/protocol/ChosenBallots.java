@@ -3,10 +3,10 @@ package io.github.multipaxos.protocol;
 import io.github.multipaxos.model.Ballot;
 
 /**
- * Records the last slot that was chosen in the latest ballot, and the last slot that was chosen in
- * any lower ballot (rule L12). Includes a slot only if this node can prove the ballot in which its
- * decree was chosen: the node voted in that ballot, and the leader of that ballot has counted a
- * quorum or announced the slot as chosen.
+ * Tracks the highest slot committed in the latest ballot, and the highest slot committed in any
+ * lower ballot, to detect a new leader that lacks committed entries (rule L12). A slot is tracked
+ * only if this node is certain of the ballot that committed it: this node voted in that ballot, and
+ * the ballot's leader counted a quorum or announced the commit.
  */
 final class ChosenBallots {
 
@@ -36,13 +36,15 @@ final class ChosenBallots {
     }
   }
 
-  /** Removes the slots up to this one. */
+  /** Stops tracking the slots up to and including {@code slot}. */
   void removeThrough(long slot) {
     throughInLatest = throughInLatest > slot ? throughInLatest : 0;
     throughBefore = throughBefore > slot ? throughBefore : 0;
   }
 
-  /** Returns the last slot known to be chosen in a ballot below this one; 0 if none is. */
+  /**
+   * Returns the last slot known to be chosen in a ballot lower than {@code ballot}; 0 if none is.
+   */
   long throughBelow(Ballot ballot) {
     if (ballot.isAbove(latest)) {
       return Math.max(throughBefore, throughInLatest);

@@ -57,7 +57,7 @@ final class ClientRequests {
     proposals.onRefused(refused);
   }
 
-  /** Handles commands that another node forwards, and the leader's answers to reads. */
+  /** Handles commands that another node forwards, and the leader's read index responses. */
   void receive(NodeId from, Message.Client message) {
     if (message instanceof Forward forward) {
       forwardedCommands.onForward(from, forward);
@@ -94,14 +94,17 @@ final class ClientRequests {
     }
   }
 
-  /** Removes commands of this node that were applied from a snapshot or from the log. */
+  /**
+   * Stops tracking locally proposed commands that were applied from a snapshot or directly from the
+   * log.
+   */
   void onApplied(List<Long> sequences) {
     sequences.forEach(proposals::onApplied);
   }
 
   /**
-   * Runs the reads whose index the prefix has reached, and retries pending commands once the
-   * barrier of a new leader is chosen (rules R3 and C4).
+   * Releases the reads whose read index is committed, and, once a new leader's first no-op is
+   * committed, resubmits the commands that were sent to earlier leaders (rules R3 and C4).
    */
   void onPrefix(long chosenThrough, Ballot leader, long barrierSlot) {
     reads.release(chosenThrough);
@@ -114,7 +117,7 @@ final class ClientRequests {
   }
 
   /**
-   * Proposes waiting commands in this leader's next slots, as far as its window allows.
+   * Proposes waiting commands in this leader's next slots, up to its in-flight limit.
    *
    * @param clocks timestamps each batch
    */
@@ -128,7 +131,10 @@ final class ClientRequests {
     }
   }
 
-  /** Forwards waiting commands to the leader of that ballot, which is another node (rule C2). */
+  /**
+   * Forwards waiting commands to the leader, which must be another node, and retransmits overdue
+   * ones (rule C2).
+   */
   void forward(Ballot leader, long tick) {
     List<Command> commands = batcher.forLeader(leader, tick);
     while (!commands.isEmpty()) {
@@ -140,13 +146,16 @@ final class ClientRequests {
         .forEach(overdue -> outbox.send(leader.node(), new Forward(leader, overdue)));
   }
 
-  /** Requests a read index from the leader of that ballot, which may be this node itself. */
+  /** Requests a read index from the leader, which may be this node itself. */
   void requestReadIndex(Ballot leader, long tick) {
     reads.requestReadIndex(leader, tick);
     leasedReads.requestReadIndex(leader, tick);
   }
 
-  /** Runs the reads that may use a lease, because this node leads and holds one (rule R8). */
+  /**
+   * Releases the waiting lease reads for execution. Called when this node holds the leader lease
+   * (rule R8).
+   */
   void release(Lease lease) {
     leasedReads.release(lease);
   }

@@ -1,6 +1,8 @@
 package io.github.multipaxos.protocol;
 
-/** Holds the time of the latest {@link Event.Tick}. The replica never reads a clock itself. */
+/**
+ * Holds the time of the latest {@link Event.Tick}. The protocol core never reads a clock itself.
+ */
 final class Clock {
 
   private long tick;

@@ -13,8 +13,8 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The epoch of the next slot after this node's chosen prefix. The node promises, votes and
- * campaigns only in this epoch (rule M2).
+ * Tracks the configuration (epoch) in effect after this node's last committed slot. The node
+ * promises, votes and campaigns only in this epoch (rule M2).
  */
 final class CurrentEpoch {
 
@@ -51,7 +51,7 @@ final class CurrentEpoch {
   /**
    * Enters the next epoch.
    *
-   * @param end the stop sign of the previous epoch
+   * @param end the configuration change that ended the previous epoch
    * @param first the first slot of the next epoch
    */
   void enter(StopSign end, long first) {
@@ -62,8 +62,8 @@ final class CurrentEpoch {
   }
 
   /**
-   * Returns whether this node's epoch is before that of the ballot, so that the node must catch up
-   * first.
+   * Returns whether {@code ballot} belongs to a newer configuration than this node's, so that the
+   * node must catch up before it processes messages of that ballot.
    */
   boolean isBefore(Ballot ballot) {
     return configuration.epoch() < ballot.epoch();
@@ -83,14 +83,17 @@ final class CurrentEpoch {
   }
 
   /**
-   * Returns whether this node should campaign at once: the stop sign names it as successor, and no
-   * other node had campaigned in this epoch when this node reached it.
+   * Returns whether this node should start an election at once: the configuration change named it
+   * as the next leader, and it has received no message from another candidate of the new epoch.
    */
   boolean isSuccessor() {
     return isSuccessor && !latest.isAbove(Ballot.lowestOf(configuration.epoch()));
   }
 
-  /** Removes and returns the buffered prepare, if this node has reached its epoch. */
+  /**
+   * Removes and returns the prepare that arrived for a future configuration, once this node has
+   * committed that configuration; otherwise returns empty.
+   */
   Optional<Prepare> takeEarly() {
     Prepare kept = early;
     if (kept == null || isBefore(kept.ballot())) {
@@ -101,10 +104,10 @@ final class CurrentEpoch {
   }
 
   /**
-   * Returns whether this node can stop asking peers for decrees: it is not a member, and has learnt
-   * a decree of the epoch. If it was removed, it has seen that the others continue without it; if
-   * it is to be added, the leader will contact it. While other members join, this node continues to
-   * ask, because one of its clients may be waiting for the membership change to complete.
+   * Returns whether this node is a non-member that can stop polling peers for new log entries. This
+   * requires a committed entry in the current epoch, which proves that the cluster works without
+   * this node. If the node is added later, the leader will contact it. Polling continues while
+   * other members are joining, because a local client may be waiting for that change to complete.
    */
   boolean isOutsideCluster(long chosenThrough) {
     return !membership.all().contains(self)
@@ -122,14 +125,14 @@ final class CurrentEpoch {
     return mayLead(self);
   }
 
-  /** Returns whether that node may lead. */
+  /** Returns whether the given node may lead. */
   boolean mayLead(NodeId node) {
     return membership.mayLead(node);
   }
 
   /**
-   * Records the incarnation of a member's data directory. The next configuration allows the member
-   * to vote with this directory.
+   * Records the id (incarnation) of a joining member's data directory. The configuration that
+   * promotes the member to voter will contain this id.
    */
   void onIdentified(NodeId member, long incarnation) {
     incarnations.put(member, incarnation);

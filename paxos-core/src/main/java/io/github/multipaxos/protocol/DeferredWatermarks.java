@@ -13,11 +13,13 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Delays {@code ChosenDecree} messages for which no node is waiting. If the next proposal follows
- * soon, its {@code Accept} contains the watermark as well. Otherwise the message is sent at the
- * next tick. When commands come one at a time, this saves one message to each peer per command.
+ * Delays commit index announcements ({@code Chosen} messages, or watermarks) that no follower
+ * urgently needs. If another proposal follows soon, the commit index is piggybacked on its {@code
+ * Accept}. Otherwise the announcement is sent at the next tick. When commands arrive one at a time,
+ * this saves one message to each peer per command.
  *
- * <p>Delaying or dropping these messages is safe, because any message may be lost.
+ * <p>Delaying or dropping an announcement is safe, because the protocol tolerates the loss of any
+ * message.
  */
 final class DeferredWatermarks {
 
@@ -30,8 +32,8 @@ final class DeferredWatermarks {
   }
 
   /**
-   * Returns the messages to send now: those of the current step, unless they are delayed, and
-   * earlier ones that are due.
+   * Returns the messages to send now: those in {@code effects}, except for commit index
+   * announcements that can be deferred, plus the deferred announcements whose delay has ended.
    */
   List<Envelope<Message>> filter(Effects effects, long tick) {
     List<Envelope<Message>> messages = effects.messages();
@@ -54,8 +56,8 @@ final class DeferredWatermarks {
   }
 
   /**
-   * Returns whether another node waits for the watermark: to answer a client of its own, or to
-   * learn that the first no-op of a new leader is chosen.
+   * Returns whether a follower needs the new commit index at once: to respond to one of its
+   * clients, or to learn that a new leader's first no-op is committed.
    */
   private boolean isAwaited(List<Effects.ChosenDecree> chosen) {
     for (Effects.ChosenDecree one : chosen) {
@@ -79,8 +81,8 @@ final class DeferredWatermarks {
   }
 
   /**
-   * Adds the delayed watermarks to the messages. Skips a watermark if one of the messages to the
-   * same peer already contains a newer one.
+   * Returns {@code messages} plus the deferred commit index announcements. Drops an announcement if
+   * another message to the same peer already carries the commit index.
    */
   private List<Envelope<Message>> release(List<Envelope<Message>> messages) {
     List<Envelope<Message>> all = new ArrayList<>(deferred.size() + messages.size());

@@ -35,12 +35,15 @@ final class DivergenceDetector {
   /** The latest conflicting hashes that no majority has resolved yet. */
   private SortedMap<NodeId, StateHash> undecided = SortedMaps.empty();
 
-  /** The last tick without an unresolved divergence. */
+  /** The last tick in which the replicas' state hashes had no unresolved conflict. */
   private long undecidedTick;
 
   private boolean isReported;
 
-  /** The last tick in which a reachable voter could still break the tie. */
+  /**
+   * The last tick in which a reachable voter could still resolve a conflict of state hashes by
+   * reporting its own.
+   */
   private long undecidableTick;
 
   DivergenceDetector(ProtocolConfig config, Outbox outbox) {
@@ -90,8 +93,8 @@ final class DivergenceDetector {
   }
 
   /**
-   * Stores the hashes in {@link #undecided} if they differ. Called when no majority has the same
-   * hash.
+   * Stores the replicas' state hashes in {@link #undecided} if any two of them conflict. Called
+   * when no hash has a majority.
    */
   private void compareAll(SortedMap<NodeId, StateHash> hashes) {
     boolean isSame =
@@ -103,9 +106,10 @@ final class DivergenceDetector {
 
   /**
    * Stops the leader if a divergence cannot be resolved. Called on every tick. The leader continues
-   * as long as a reachable replica has yet to report its hash. Otherwise it stops after two
-   * election timeouts, because its own state may lack acknowledged commands, and reads would return
-   * wrong results. A divergence that lasts for one election timeout is reported once.
+   * as long as a reachable replica has yet to report its hash. If no such replica is left, the
+   * leader stops after two election timeouts, because its own state may lack acknowledged commands,
+   * and reads would return wrong results. A divergence that lasts for one election timeout is
+   * reported once.
    *
    * @param isActive returns whether a voter is reachable
    */

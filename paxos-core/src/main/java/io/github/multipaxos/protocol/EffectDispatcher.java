@@ -11,22 +11,25 @@ import org.jspecify.annotations.Nullable;
  * Passes the effects of each step to an {@link EffectHandler}, in this order:
  *
  * <ol>
- *   <li>Messages are sent at once: they assert nothing durable. Only a watermark for which no node
- *       is waiting may be delayed ({@code DeferredWatermarks}).
- *   <li>If peers are waiting for the vows of the step, its records are appended to the log.
+ *   <li>Messages that do not depend on a disk write are sent at once. Only a commit index
+ *       announcement that no follower is waiting for may be delayed ({@code DeferredWatermarks}).
+ *   <li>If messages to peers must wait for the step's log records (see {@link Vow}), the records
+ *       are appended now.
  *   <li>Storage tasks start in order, so that a snapshot is installed before the state machine
- *       resumes from the log after it (rule L7).
+ *       applies the log entries that follow the snapshot (rule L7).
  *   <li>Chosen decrees are applied, and clients get their answers.
  *   <li>Decrees are read from the log for peers.
- *   <li>If no peer was waiting, the records are appended now: this may wait for the disk.
+ *   <li>Records that no peer is waiting for are appended last, because the append may block on the
+ *       disk.
  * </ol>
  *
  * <p>When the records of the step and all earlier records are durable, the {@link LogWrite} sends
- * the vows, reads votes from the log, and starts a compaction of the log.
+ * the messages that waited for the sync, reads votes from the log, and starts a compaction of the
+ * log.
  *
- * <p>This is the only place that decides on the order. Running nodes, scenarios, the explorer and
- * tests differ only in their {@link EffectHandler}. Used by one thread. A replica that restarts
- * needs a new dispatcher.
+ * <p>This is the only place that decides on the order. Running nodes, scenario tests and the model
+ * checker differ only in their {@link EffectHandler}. Used by one thread. A protocol core that
+ * restarts needs a new dispatcher.
  */
 public final class EffectDispatcher {
 
@@ -37,9 +40,9 @@ public final class EffectDispatcher {
   private long chosenThrough;
 
   /**
-   * Creates a dispatcher for a replica that has not run a step yet.
+   * Creates a dispatcher for a protocol core that has not run a step yet.
    *
-   * @param recovered the state with which the replica was created
+   * @param recovered the state with which the protocol core was created
    */
   public EffectDispatcher(
       NodeId self, ProtocolCore core, RecoveredState recovered, EffectHandler handler) {
@@ -60,9 +63,9 @@ public final class EffectDispatcher {
   }
 
   /**
-   * Creates a dispatcher that sends every watermark at once. For model checking, in which messages
-   * may arrive at any time: an additional delay before a message is sent would add states, but no
-   * new behaviour.
+   * Creates a dispatcher that sends every commit index announcement at once. For model checking, in
+   * which messages may arrive at any time: an additional delay before a message is sent would add
+   * states, but no new behaviour.
    */
   public static EffectDispatcher withoutDelay(
       NodeId self, ProtocolCore core, RecoveredState recovered, EffectHandler handler) {
@@ -70,7 +73,7 @@ public final class EffectDispatcher {
   }
 
   /**
-   * Carries out the effects of the latest step of the replica.
+   * Carries out the effects of the latest step of the protocol core.
    *
    * @param tick the tick in which the step ran
    */
@@ -114,8 +117,8 @@ public final class EffectDispatcher {
   }
 
   /**
-   * Appends the records of a step, if it has any or if other effects have to wait for earlier
-   * records (rules D1, D4 and A9).
+   * Submits a {@link LogWrite} if the step has produced log records, or has effects that must wait
+   * until earlier records are durable (rules D1, D4 and A9).
    */
   private void append(Effects effects) {
     long prefix = core.chosenThrough();

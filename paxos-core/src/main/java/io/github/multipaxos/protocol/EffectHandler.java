@@ -22,13 +22,17 @@ public interface EffectHandler {
   /** Sends any buffered messages. Called after each batch of {@link #send} calls. */
   default void flush() {}
 
-  /** Passes a vow that this node sends to itself back to the replica, in a later step. */
+  /**
+   * Queues a promise or vote that this node has addressed to itself, now that it is durable, as
+   * input for a later step of the protocol core.
+   */
   void receive(Event.Received vow);
 
   /**
-   * Appends the records of a write to the log, and runs the write when these records, and all
-   * records appended before, are durable. Writes run one at a time, in the order of the calls. A
-   * write without records waits for the earlier ones too. May run the write before it returns.
+   * Appends the records of {@code write} to the log, and calls {@link LogWrite#run} once they and
+   * all earlier records are durable. These callbacks run one at a time, in the order of the
+   * appends. The callback of a write without records also waits for all earlier records. The
+   * callback may run before this method returns.
    */
   void append(LogWrite write);
 
@@ -42,8 +46,9 @@ public interface EffectHandler {
   void perform(StorageTask task);
 
   /**
-   * Applies the chosen decrees, and runs the reads that are due. Decrees that a {@link
-   * StorageTask.Resume} covers are read from the log, and applied in slot order with the others.
+   * Applies the chosen decrees, and runs the reads that were waiting for them. Decrees that a
+   * {@link StorageTask.Resume} covers are read from the log, and applied in slot order with the
+   * others.
    */
   void apply(Effects effects);
 
@@ -53,9 +58,14 @@ public interface EffectHandler {
    */
   void reportFailures(Effects effects);
 
-  /** Reads decrees from the log, up to the durable chosen prefix, and sends them to a peer. */
+  /**
+   * Reads decrees from the log, up to the last slot that is both committed and durable locally, and
+   * sends them to a peer.
+   */
   void readBack(Effects.ReadBack request);
 
-  /** Reads votes from the log and returns them to the replica as an {@link Event.VotesRead}. */
+  /**
+   * Reads votes from the log and returns them to the protocol core as an {@link Event.VotesRead}.
+   */
   void readVotes(Effects.VoteRead request);
 }

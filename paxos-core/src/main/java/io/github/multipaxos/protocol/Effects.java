@@ -11,11 +11,11 @@ import io.github.multipaxos.record.LogRecord;
 import java.util.List;
 
 /**
- * The actions that a step of the replica requests, as data. An {@link EffectDispatcher} decides in
- * which order they are carried out; the elements of each list keep their order.
+ * The actions that a step of the protocol core requests, as data. An {@link EffectDispatcher}
+ * decides in which order they are carried out; the elements of each list keep their order.
  *
- * @param messages messages that assert nothing durable and may be sent at once; none is for the
- *     node itself
+ * @param messages messages that do not depend on a disk write and may be sent at once; none is for
+ *     the node itself
  * @param records records that must be durable before the vows are sent
  * @param vows messages to send when the records are durable; one for the node itself is returned to
  *     it as an {@link Event.Received}
@@ -69,21 +69,22 @@ public record Effects(
    *
    * @param to the peer
    * @param firstSlot the first slot to read
-   * @param throughSlot the last slot to read, not above the chosen prefix (rule L6); less than
+   * @param throughSlot the last slot to read, not above the commit index (rule L6); less than
    *     {@code firstSlot} if the log has none of the decrees, in which case the response is empty
-   * @param chosenThrough this node's chosen prefix, for the answer
-   * @param firstRetained the first slot that this node's log has, for the answer
+   * @param chosenThrough this node's commit index, to include in the response
+   * @param firstRetained the first slot that this node's log has, to include in the response
    */
   public record ReadBack(
       NodeId to, long firstSlot, long throughSlot, long chosenThrough, long firstRetained) {}
 
   /**
-   * Votes that are needed for a promise, but whose decrees are not in memory (rule A9). The node
-   * reads them from its log and returns them as an {@link Event.VotesRead}. If the log cannot be
-   * read at the moment, the node does nothing: the candidate asks again.
+   * A request to load accepted entries (votes) that a phase 1 response must include, but that are
+   * not in memory (rule A9). The node reads the votes from its log and returns them as an {@link
+   * Event.VotesRead}. If the log is temporarily unreadable, the node drops the request, and the
+   * candidate retransmits its prepare.
    *
    * @param to the candidate
-   * @param prepare its request
+   * @param prepare the candidate's request
    * @param firstSlot the first slot to read
    * @param throughSlot the last slot to read; this node has voted in each slot of the range
    * @param maxBytes the maximum size of the votes to read, in bytes, unless the first vote alone is

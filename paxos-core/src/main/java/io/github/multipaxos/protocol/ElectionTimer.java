@@ -38,14 +38,14 @@ final class ElectionTimer {
     return leader;
   }
 
-  /** Returns the slot of the leader's barrier; 0 while it is not known. */
+  /** Returns the slot of the leader's first no-op (its barrier); 0 while it is not known. */
   long barrierSlot() {
     return barrierSlot;
   }
 
   /**
-   * Records a message from the leader of that ballot. Returns whether the leader's ballot has
-   * changed.
+   * Resets the election timeout after a message from the leader of {@code ballot}. Returns whether
+   * the leader's ballot has changed.
    */
   boolean onLeader(Ballot ballot, long tick) {
     boolean isNew = !ballot.equals(leader);
@@ -60,14 +60,14 @@ final class ElectionTimer {
   }
 
   /**
-   * Returns whether the leadership of that ballot has ended: this node follows a later leader, or
-   * the leader of that ballot has reported that it no longer leads.
+   * Returns whether the leadership of {@code ballot} has ended: this node follows a later leader,
+   * or the leader of that ballot has reported that it no longer leads.
    */
   boolean isStale(Ballot ballot) {
     return ballot.isBelow(leader) || !ballot.isAbove(resigned);
   }
 
-  /** Records that the leader of that ballot has reported that it no longer leads. */
+  /** Records that the leader of {@code ballot} has reported that it no longer leads. */
   void onLeaderResigned(Ballot ballot) {
     if (resigned.isBelow(ballot)) {
       resigned = ballot;
@@ -78,8 +78,8 @@ final class ElectionTimer {
   }
 
   /**
-   * Records that this node has promised the ballot of another node, and gives that candidate time
-   * to win the election.
+   * Records that this node has promised the ballot of another node, and resets the election timeout
+   * so that the candidate has time to win.
    *
    * @param firstSlot the first slot for which the candidate requested votes. If it is higher than
    *     in the previous request, the candidate is making progress
@@ -94,12 +94,12 @@ final class ElectionTimer {
     }
   }
 
-  /** Records the barrier of the leader that this node follows. */
+  /** Records the slot of the current leader's first no-op (its barrier). */
   void onBarrier(long slot) {
     barrierSlot = Math.max(barrierSlot, slot);
   }
 
-  /** Stops following the leader. The time of the next campaign does not change. */
+  /** Clears the known leader without resetting the election timeout. */
   void clearLeader() {
     leader = Ballot.NONE;
     barrierSlot = 0;
@@ -115,9 +115,9 @@ final class ElectionTimer {
   }
 
   /**
-   * Returns whether this node must refuse the pre-vote of a candidate (rule E2): another node
-   * leads, or this node has promised a ballot of another node so recently that the other node may
-   * be about to lead.
+   * Returns whether this node must refuse the pre-vote of a candidate (rule E2): within the last
+   * election timeout, this node has received a message from a different leader or has sent a
+   * promise to a different candidate.
    */
   boolean rejectsPreVote(long tick, NodeId candidate) {
     return isRecent(leader, lastContactTick, candidate, tick)
@@ -134,7 +134,7 @@ final class ElectionTimer {
     return !leader.equals(Ballot.NONE) && tick - lastContactTick >= electionTicks;
   }
 
-  /** Returns whether it is time to campaign. */
+  /** Returns whether the election timeout has expired. */
   boolean isExpired(long tick) {
     return tick >= campaignTick;
   }
@@ -146,15 +146,16 @@ final class ElectionTimer {
   }
 
   /**
-   * Schedules an early campaign, because this node was the leader and no other node will campaign
-   * for a while (rule E3).
+   * Shortens the election timeout of a deposed leader, because its former followers will not time
+   * out for a while (rule E3).
    */
   void campaignSoon(long tick) {
     campaignTick = tick + 1 + jitter.below(Math.max(1, electionTicks / 4));
   }
 
   /**
-   * Draws the next campaign time at random, so that two nodes rarely campaign together (rule E3).
+   * Restarts the election timeout with a random duration, so that two nodes rarely start elections
+   * at the same time (rule E3).
    */
   private void reset(long tick) {
     campaignTick =

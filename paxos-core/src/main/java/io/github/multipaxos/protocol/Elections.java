@@ -13,7 +13,7 @@ import java.util.OptionalLong;
  * Decides when this node campaigns, when it steps down, and which leader it follows otherwise.
  * Connects the {@link Proposer}, which campaigns and leads, with the {@link ElectionTimer}, which
  * knows when to campaign. If two nodes believe that they lead at the same time, chosen decrees are
- * not at risk. Only leases depend on elections; the {@link LeaseGuard} protects them.
+ * not at risk. Lease reads do require a single leader, which {@link LeaseGuard} ensures.
  */
 final class Elections {
 
@@ -52,14 +52,14 @@ final class Elections {
     return timer.leader();
   }
 
-  /** Returns the slot of the leader's barrier; 0 while it is not known. */
+  /** Returns the slot of the leader's first no-op; 0 while it is not known. */
   long barrierSlot() {
     return timer.barrierSlot();
   }
 
   /**
-   * Handles a message that only the leader of that ballot sends: follows that leader, unless a
-   * higher ballot is promised.
+   * Follows the leader of {@code ballot} after a message from it, unless this node has promised a
+   * higher ballot.
    */
   void onLeader(Ballot ballot, Ballot promised) {
     proposer.onBallotSeen(ballot); // rule P1: a heartbeat does not raise the promise
@@ -75,7 +75,10 @@ final class Elections {
     }
   }
 
-  /** Records the barrier of the leader of that ballot, if this node follows it (rule C4). */
+  /**
+   * Records the slot of the first no-op of the leader of {@code ballot}, if this node follows that
+   * leader (rule C4).
+   */
   void onBarrier(Ballot ballot, long slot) {
     if (ballot.equals(timer.leader())) {
       timer.onBarrier(slot);
@@ -83,7 +86,8 @@ final class Elections {
   }
 
   /**
-   * Returns the barrier of that ballot, if this node follows its leader and the barrier is chosen.
+   * Returns the slot of the current leader's first no-op, if that leader has {@code ballot} and the
+   * no-op is committed.
    */
   OptionalLong chosenBarrier(Ballot ballot, long chosenThrough) {
     long slot = timer.barrierSlot();
@@ -91,7 +95,10 @@ final class Elections {
     return isChosen ? OptionalLong.of(slot) : OptionalLong.empty();
   }
 
-  /** Stops leading, campaigning or following in a lower ballot than the promised one (rule P10). */
+  /**
+   * Steps down, or stops following the leader, if this node has promised a higher ballot (rule
+   * P10).
+   */
   void yieldTo(Ballot promised) {
     if (proposer.ballot().filter(mine -> mine.isBelow(promised)).isPresent()) {
       stepDown("promised " + promised);
@@ -104,9 +111,9 @@ final class Elections {
   }
 
   /**
-   * Steps down if a node has promised a higher ballot (rule P10). A deposed leader retries soon,
-   * because no other node is likely to be campaigning; a candidate backs off, because it has a
-   * rival.
+   * Steps down if a node has promised a higher ballot (rule P10). A deposed leader campaigns again
+   * soon, because no other node is likely to be campaigning; a candidate backs off, because it has
+   * a rival.
    */
   void onNack(Message.Nack nack) {
     boolean hasLed = proposer.leadership().isPresent();
@@ -122,8 +129,8 @@ final class Elections {
 
   /**
    * Steps down if a peer reports a chosen decree that contradicts this leader's proposals (rule
-   * P12). A leader must not announce a slot in its ballot that was chosen in another ballot: its
-   * followers would treat their votes in its own ballot as chosen.
+   * P12). If this leader announced such a slot as committed, its followers would apply the decree
+   * that they accepted from it, instead of the chosen one.
    */
   void onChosenElsewhere(long slot, Decree decree) {
     if (proposer.leadership().filter(it -> it.isRefutedBy(slot, decree)).isPresent()) {
@@ -132,8 +139,8 @@ final class Elections {
   }
 
   /**
-   * Steps down after installing a snapshot, because the decrees in it were chosen in higher ballots
-   * (rule P12).
+   * Steps down if this node leads and has installed a peer's snapshot, because the decrees in it
+   * were chosen in higher ballots (rule P12).
    */
   void onInstalled(long slot) {
     if (proposer.leadership().isPresent()) {
@@ -156,8 +163,8 @@ final class Elections {
   }
 
   /**
-   * Handles a promise that this node has given (rules P10 and E2). The candidate gets time to win
-   * the election, and more time for each further page of the promise that it requests.
+   * Steps down if necessary and resets the election timeout after this node has sent a promise
+   * (rules P10 and E2). Each request for a further part of a large promise resets it again.
    */
   void onPromised(Ballot promised, Message.Prepare prepare) {
     yieldTo(promised);
@@ -169,8 +176,8 @@ final class Elections {
   }
 
   /**
-   * Returns whether leases allow this node to answer a prepare with a promise (rule R5). A prepare
-   * of the ballot that is already promised is always answered again.
+   * Returns false if promising the ballot could violate the current leader's lease (rule R5). A
+   * retransmitted prepare for the ballot that is already promised is always allowed.
    */
   boolean mayPromise(NodeId from, Message.Prepare prepare, Ballot promised) {
     long tick = clock.tick();
@@ -181,7 +188,7 @@ final class Elections {
     return true;
   }
 
-  /** Acknowledges a heartbeat, and restarts the guard period of the leader's lease (rule R5). */
+  /** Acknowledges a heartbeat, which also extends this node's support of the lease (rule R5). */
   void acknowledge(NodeId from, Message.Heartbeat heartbeat, long chosenThrough, StateHash state) {
     Ballot ballot = heartbeat.ballot();
     long guardMillis = guard.onLeader(ballot, clock.tick());
@@ -214,7 +221,8 @@ final class Elections {
 
   /**
    * Campaigns at once when a leader transfers its leadership to this node (rules E5 and R7). Skips
-   * the pre-vote, and ignores the lease guard, because that leader has given up its lease.
+   * the pre-vote, and does not wait for the old leader's lease to expire, because that leader has
+   * revoked it.
    */
   void onTimeoutNow(Message.TimeoutNow timeoutNow, Ballot promised, long chosenThrough) {
     Ballot released = timeoutNow.ballot();
@@ -226,8 +234,8 @@ final class Elections {
   }
 
   /**
-   * Campaigns at once in an epoch that has just begun, because its stop sign names this node as
-   * successor. Skips the pre-vote, because no other node leads in the new epoch.
+   * Campaigns at once after a configuration change that names this node as the next leader. Skips
+   * the pre-vote, because no other node leads in the new epoch.
    */
   void campaignAsSuccessor(Ballot promised, long chosenThrough) {
     boolean isIdle = proposer.state() instanceof Following && leader().equals(Ballot.NONE);
@@ -312,7 +320,7 @@ final class Elections {
     }
   }
 
-  /** Prepares a ballot if enough nodes have granted the pre-vote. */
+  /** Starts phase 1 (the real election) if a quorum has granted the pre-vote. */
   void campaignIfSupported(Ballot promised, long chosenThrough) {
     if (proposer.isSupported() && !guard.refusesSelf(clock.tick())) {
       proposer.campaign(promised, chosenThrough, clock.tick());
@@ -320,8 +328,8 @@ final class Elections {
   }
 
   /**
-   * Becomes the leader if a quorum has promised and this node has learnt every decree that it must
-   * know first. Returns whether it became the leader.
+   * Becomes the leader if a quorum has promised and this node has caught up with the commit indexes
+   * in the promises. Returns whether it became the leader.
    */
   boolean leadIfPromised(long chosenThrough) {
     if (!proposer.leadIfPromised(chosenThrough, clock.tick())) {

@@ -6,9 +6,10 @@ import io.github.multipaxos.message.SupportedVersions;
 import io.github.multipaxos.model.NodeId;
 
 /**
- * The components of a replica whose state ends with the epoch: the leadership, the campaign, and
- * the reports of the voters. They are created again for each epoch, so no state of an earlier epoch
- * can affect the next. The promise, the log and client requests outlive the epoch.
+ * The components of the protocol core that are reset by each configuration change (epoch): leader
+ * and candidate state, and the clock readings and state hashes of the voters. Recreating them
+ * ensures that no state of an earlier epoch affects the next. The promised ballot, the log and
+ * pending client requests are not reset.
  *
  * @param clock the time
  * @param clocks the wall clocks of the voters
@@ -25,7 +26,7 @@ record EpochRoles(
     Elections elections,
     VersionReports reports) {
 
-  /** Creates the roles of an epoch that has no leader yet. */
+  /** Creates the components for an epoch that has no leader yet. */
   static EpochRoles begin(
       ProtocolConfig config,
       Outbox outbox,

@@ -13,7 +13,7 @@ import io.github.multipaxos.model.Vote;
 import java.util.List;
 import java.util.SortedSet;
 
-/** An input to the replica. */
+/** An input to the protocol core. */
 public sealed interface Event {
 
   /**
@@ -36,7 +36,8 @@ public sealed interface Event {
   record StateHashed(StateHash state) implements Event {}
 
   /**
-   * A message arrived. This includes the node's vows to itself, which arrive when they are durable.
+   * A message arrived. A node's own promises and votes also arrive as messages from itself, once
+   * they are durable.
    *
    * @param from the sender
    * @param message the message
@@ -87,13 +88,14 @@ public sealed interface Event {
   record StaleReadRequested(long read, long deadlineTick, long staleTicks) implements ClientRead {}
 
   /**
-   * Reports which members should not lead, because they have no links with a quorum (rule E7).
+   * Reports which members should not lead, because they lack direct network links to a quorum (rule
+   * E7).
    *
    * @param isolated those members; includes this node only if another member has links with a
    *     quorum
    */
   record LinksChanged(SortedSet<NodeId> isolated) implements Event {
-    /** Takes an unmodifiable copy. */
+    /** Takes an unmodifiable copy of the set. */
     public LinksChanged {
       isolated = SortedSets.copyOf(isolated);
     }
@@ -102,8 +104,8 @@ public sealed interface Event {
   /**
    * Requests a leadership transfer, which this node starts if it leads (rule E5).
    *
-   * @param target a voter, or {@link NodeId#NOBODY} for the reachable voter with the longest chosen
-   *     prefix
+   * @param target a voter, or {@link NodeId#NOBODY} for the reachable voter with the highest commit
+   *     index
    * @param absent members known to be unreachable, which are not selected if {@code target} is
    *     {@code NOBODY}
    */
@@ -148,7 +150,10 @@ public sealed interface Event {
   record PartStored(
       SnapshotId snapshot, long bytes, boolean isFailed, ClusterConfiguration configuration)
       implements Event {
-    /** Reports a snapshot of the first epoch, or a part that does not complete a snapshot. */
+    /**
+     * Creates an event without a configuration, for an incomplete snapshot or one that was taken
+     * before the first configuration change.
+     */
     public PartStored(SnapshotId snapshot, long bytes, boolean isFailed) {
       this(snapshot, bytes, isFailed, ClusterConfiguration.UNKNOWN);
     }
@@ -187,11 +192,10 @@ public sealed interface Event {
   }
 
   /**
-   * Commands of this node's clients were applied from a snapshot (rule L7) or from the log. The
-   * clients have received the results, but the replica may not have seen the decrees that contain
-   * the commands.
+   * Commands of this node's clients were applied from a snapshot (rule L7) or from the log. Their
+   * futures are already completed, so the protocol core must stop tracking and retrying them.
    *
-   * @param sequences the sequences of their ids
+   * @param sequences the sequence numbers of the commands
    */
   record AppliedFromStorage(List<Long> sequences) implements Event {
     /** Takes an unmodifiable copy of the list. */

@@ -18,8 +18,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Holds the commands that other nodes have forwarded to this node as their leader: the commands
  * that wait for a slot, and the ids of all commands received in the ballot. The leader accepts or
- * refuses each command once, and ignores later copies (rule C2). The ids are kept after the
- * leadership has ended, so that late copies are still recognized.
+ * refuses each command once, and ignores retransmissions (rule C2). The ids are kept after the
+ * leadership has ended, so that delayed duplicates are still recognized.
  */
 final class ForwardedCommands {
 
@@ -37,7 +37,7 @@ final class ForwardedCommands {
   private boolean isLeading;
   private long bytes;
 
-  /** The node and boot from which a command originates. */
+  /** Identifies the process that proposed a command: a node id and the node's boot count. */
   private record Origin(NodeId node, long boot) implements Comparable<Origin> {
     @Override
     public int compareTo(Origin other) {
@@ -86,8 +86,8 @@ final class ForwardedCommands {
   }
 
   /**
-   * Returns whether this is the first copy of a command. The decision about the first copy is
-   * final, and later copies are ignored (rule C2).
+   * Records a command id, and returns false if it is a duplicate. A command is accepted or refused
+   * once, and its retransmissions are ignored (rule C2).
    */
   private boolean isFirstCopy(CommandId id) {
     Origin origin = new Origin(id.origin(), id.boot());

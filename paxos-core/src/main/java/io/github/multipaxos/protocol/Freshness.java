@@ -4,16 +4,16 @@ import io.github.multipaxos.collection.SortedMaps;
 import java.util.TreeMap;
 
 /**
- * Tracks an upper bound on the staleness of this node's chosen prefix (rule R9). A read index is
- * determined by the leader after this node has sent the request. It therefore covers every result
- * that any client had received when the request was sent. If the chosen prefix has reached the
- * index, the prefix is at most as old as the request. Only the clock of this node is used.
+ * Tracks how stale this node's committed state can be, for bounded-staleness reads (rule R9). A
+ * read index covers every write that had completed when this node sent the read index request. Once
+ * this node has committed up to that index, its staleness is at most the time since it sent the
+ * request. Only the clock of this node is used.
  */
 final class Freshness {
 
   /**
-   * The maximum number of unanswered requests that are stored. Older requests are unlikely to be
-   * answered.
+   * The maximum number of outstanding read index requests whose send times are tracked. Older
+   * requests are unlikely to be answered.
    */
   private static final int MAX_PENDING_REQUESTS = 1024;
 
@@ -29,7 +29,7 @@ final class Freshness {
     }
   }
 
-  /** Records the answer to a request. It also answers all earlier requests. */
+  /** Records a read index response, and stops tracking its request and all earlier ones. */
   void onReadIndexResponse(long requestId, long index) {
     Long tick = tickByRequest.get(requestId);
     if (tick != null) {
@@ -42,16 +42,15 @@ final class Freshness {
   }
 
   /**
-   * Returns whether a chosen prefix that has reached {@link #slot} is at most {@code staleTicks}
-   * old for a read that arrives in this tick. One tick is added to the age: the read may have
-   * arrived at the end of this tick, and the request may have been sent at the beginning of an
-   * earlier tick.
+   * Returns whether the state at {@link #slot} is at most {@code staleTicks} old for a read that
+   * arrives in {@code tick}. The age is rounded up by one tick, because the read index request may
+   * have been sent at the start of its tick, and the read may arrive at the end of the current one.
    */
   boolean isWithin(long staleTicks, long tick) {
     return slot >= 0 && tick + 1 - requestTick <= staleTicks;
   }
 
-  /** Returns the slot that the prefix must reach. */
+  /** Returns the latest read index, which must be applied before a bounded-staleness read runs. */
   long slot() {
     return slot;
   }

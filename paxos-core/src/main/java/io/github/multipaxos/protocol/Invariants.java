@@ -8,9 +8,9 @@ import io.github.multipaxos.model.Ballot;
 import io.github.multipaxos.model.NodeId;
 
 /**
- * Checks after every step the invariants that must hold whatever the peers of the replica do. The
- * checks also run in production, because each costs only a few comparisons. A node that violates an
- * invariant stops before it sends any message of that step.
+ * Checks after every step the invariants that must hold whatever the peers do. The checks also run
+ * in production, because each costs only a few comparisons. A node that violates an invariant stops
+ * before it sends any message of that step.
  */
 final class Invariants {
 
@@ -25,7 +25,7 @@ final class Invariants {
     this.self = self;
   }
 
-  /** Checks the replica, and compares it with its state after the previous step. */
+  /** Checks the protocol core, and compares it with its state after the previous step. */
   void check(ProtocolCore core, Effects effects) {
     promiseNeverDecreases(core);
     votesAreWithinThePromise(core);
@@ -41,7 +41,10 @@ final class Invariants {
     promised = core.promised();
   }
 
-  /** Checks rule A2 for the vote in the highest slot only, so that the check stays cheap. */
+  /**
+   * Checks that no vote has a higher ballot than the promised one (rule A2). Only the highest slot
+   * is inspected, so that the check stays cheap.
+   */
   private void votesAreWithinThePromise(ProtocolCore core) {
     long last = core.votes().last();
     Ballot ballot = core.votes().ballot(last);
@@ -49,7 +52,10 @@ final class Invariants {
     require(isWithin, "the vote in slot %s is above the promise", last);
   }
 
-  /** Checks that no vow names a ballot above the promised one (rules A1 and A2). */
+  /**
+   * Checks that no outgoing {@code Promise} or {@code Accepted} has a ballot above the promised one
+   * (rules A1 and A2).
+   */
   private void vowsAreWithinThePromise(ProtocolCore core, Effects effects) {
     for (Envelope<Vow> vow : effects.vows()) {
       if (vow.message() instanceof Promise promise) {
@@ -66,7 +72,7 @@ final class Invariants {
     }
   }
 
-  /** Checks that the prefix grows in slot order, without gaps (rule L2). */
+  /** Checks that committed decrees are delivered in slot order, without gaps (rule L2). */
   private void prefixGrowsWithoutGaps(ProtocolCore core, Effects effects) {
     if (hasChecked) {
       boolean hasResumed = false;
@@ -91,7 +97,10 @@ final class Invariants {
     chosenThrough = core.chosenThrough();
   }
 
-  /** Skips slots whose decrees the state machine reads from the log (rule L11). */
+  /**
+   * Advances the expected commit index over slots that are applied directly from the log, and
+   * therefore do not appear in {@link Effects#chosen} (rule L11).
+   */
   private void resume(Effects effects) {
     for (StorageTask task : effects.storageTasks()) {
       if (task instanceof StorageTask.Resume held && held.firstSlot() == chosenThrough + 1) {

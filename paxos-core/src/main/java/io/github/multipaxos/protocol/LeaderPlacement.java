@@ -5,21 +5,22 @@ import io.github.multipaxos.model.NodeId;
 import java.util.SortedSet;
 
 /**
- * Decides when a leader must give up its leadership because it has no links with a quorum, although
- * another member has (rule E7). Every decree then needs a relay, which may be slow or lose
- * messages.
+ * Decides when a leader that lacks direct network links to a quorum must yield to a
+ * better-connected member (rule E7). Such a leader can commit only by relaying messages through
+ * other members, which may be slow or lossy.
  */
 final class LeaderPlacement {
 
   /**
-   * How long a leader may lack links with a quorum before it transfers leadership, in election
+   * How long a leader may lack direct links to a quorum before it transfers leadership, in election
    * timeouts.
    */
   private static final int TRANSFER_TIMEOUTS = 2;
 
   /**
-   * How long a leader may lack links with a quorum before it steps down, in election timeouts. This
-   * is needed because a transfer cannot complete while the decrees in flight cannot be chosen.
+   * How long a leader may lack direct links to a quorum before it steps down, in election timeouts.
+   * Stepping down is the fallback for a leadership transfer that cannot complete, because the
+   * entries in flight cannot be committed.
    */
   private static final int STEP_DOWN_TIMEOUTS = 6;
 
@@ -34,7 +35,7 @@ final class LeaderPlacement {
     this.electionTicks = config.timing().electionTicks();
   }
 
-  /** Sets which members have no links with a quorum. */
+  /** Sets the members that lack direct links to a quorum. */
   void onLinks(SortedSet<NodeId> isolated, long tick) {
     if (!isIsolated()) {
       restart(tick);
@@ -43,8 +44,8 @@ final class LeaderPlacement {
   }
 
   /**
-   * Resets the isolation timer when this node becomes the leader. Returns the members that should
-   * not lead.
+   * Resets the isolation timer when this node becomes the leader. Returns the members that lack
+   * direct links to a quorum.
    */
   SortedSet<NodeId> onElected(long tick) {
     restart(tick);
@@ -56,12 +57,12 @@ final class LeaderPlacement {
     hasTransferred = false;
   }
 
-  /** Returns the members that should not lead. */
+  /** Returns the members that should not lead, because they lack direct links to a quorum. */
   SortedSet<NodeId> isolated() {
     return isolated;
   }
 
-  /** Returns whether this node should not lead, because it lacks links with a quorum. */
+  /** Returns whether this node should not lead, because it lacks direct links to a quorum. */
   boolean isIsolated() {
     return isolated.contains(self);
   }

@@ -18,8 +18,9 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs phase 2 for all slots of one leadership. The state exists only as long as the leadership,
- * and none of it is durable, because the acceptors record the votes.
+ * The leader state: replicates log entries (phase 2 of Paxos) in one ballot. This state is
+ * discarded when the node steps down, and none of it is persisted, because the acceptors persist
+ * the votes.
  */
 final class Leadership implements Proposing {
 
@@ -67,9 +68,9 @@ final class Leadership implements Proposing {
 
   /**
    * Re-proposes the decrees that may have been chosen, fills the gaps below them with no-ops, and
-   * then proposes this leader's barrier (rules P3, P4 and P8). If the last of these decrees is a
-   * stop sign, nothing may follow it (rule M3). The barrier slot then follows the stop sign, and
-   * this leader proposes nothing in it.
+   * then proposes this leader's own first no-op, the barrier (rules P3, P4 and P8). If the last
+   * recovered decree is a configuration change (stop sign), the no-op is omitted, because nothing
+   * may follow a stop sign in its epoch (rule M3).
    */
   void recover(SortedMap<Long, Vote> votes, long tick) {
     long firstSlot = nextSlot;
@@ -117,7 +118,10 @@ final class Leadership implements Proposing {
     }
   }
 
-  /** Returns whether the window allows another open slot (rule P9). */
+  /**
+   * Returns whether the leader may propose another slot: it is below its in-flight limits, and is
+   * neither transferring leadership nor ending the epoch (rule P9).
+   */
   boolean hasRoom(long chosenThrough) {
     return !transfer.isInProgress()
         && !change.isStopping()
@@ -161,8 +165,8 @@ final class Leadership implements Proposing {
   }
 
   /**
-   * Returns whether the lease allows this leader to use its chosen prefix as a read index without
-   * asking a quorum (rules R1 and R4).
+   * Returns whether the lease allows this leader to use its commit index as a read index without a
+   * heartbeat round (rules R1 and R4).
    */
   boolean isLeased(long chosenThrough, long tick) {
     return chosenThrough >= barrierSlot && lease.isHeld(tick);
@@ -172,7 +176,7 @@ final class Leadership implements Proposing {
     return lease;
   }
 
-  /** Sends a heartbeat, which begins a confirmation round. */
+  /** Broadcasts a heartbeat, whose acknowledgements confirm leadership for pending reads. */
   private void heartbeat(long chosenThrough, long tick) {
     heartbeatTick = tick;
     announcedThrough = watermark(chosenThrough);
@@ -182,8 +186,9 @@ final class Leadership implements Proposing {
   }
 
   /**
-   * Returns the last slot of the prefix that may be announced in this ballot (rule L1). A slot
-   * counts if this leader has counted a quorum for it, not if a peer has reported it as chosen.
+   * Returns the commit index that this leader may announce to followers (rule L1). It stops before
+   * the first slot for which this leader has not counted a quorum itself, even if a peer has
+   * reported that slot as chosen.
    */
   private long watermark(long chosenThrough) {
     return Math.min(chosenThrough, open.firstSlot() - 1);
@@ -213,8 +218,9 @@ final class Leadership implements Proposing {
   }
 
   /**
-   * Tells all members that the stop sign is chosen, which ends this leadership. Uses a heartbeat,
-   * because a lost {@code Chosen} message would be repeated only by the next leader.
+   * Announces to all members that the configuration change in {@code stopSlot} is committed, which
+   * ends this leadership. Sends a final heartbeat, because this leader will not be there to repeat
+   * the commit index later.
    */
   void end(long stopSlot, long tick) {
     heartbeat(stopSlot, tick);
@@ -242,7 +248,10 @@ final class Leadership implements Proposing {
     }
   }
 
-  /** Answers the reads that a quorum has confirmed, and begins a round for those still waiting. */
+  /**
+   * Responds to the read index requests for which a quorum has confirmed leadership, and starts a
+   * heartbeat round for the remaining ones.
+   */
   void confirmReads(long chosenThrough, long tick) {
     if (chosenThrough >= barrierSlot) {
       rounds.onBarrierChosen(chosenThrough);
@@ -255,9 +264,9 @@ final class Leadership implements Proposing {
   }
 
   /**
-   * Announces the chosen prefix at the end of a step, if it has grown and no other message of the
-   * step contains it. Also asks the target of a leadership transfer to campaign once no slot is
-   * open.
+   * Broadcasts the commit index at the end of a step, if it has advanced and no other message has
+   * carried it. During a leadership transfer, also sends {@code TimeoutNow} once no slot is in
+   * flight.
    */
   void announce(long chosenThrough, long tick) {
     long through = watermark(chosenThrough);
@@ -289,7 +298,7 @@ final class Leadership implements Proposing {
     return new ReplicationProgress(knownThrough, behind(tick), change.upgrade().supported(tick));
   }
 
-  /** Returns whether an accept quorum has answered within the last election timeout (rule E4). */
+  /** Returns whether an accept quorum has responded within the last election timeout (rule E4). */
   boolean isQuorumActive(long tick) {
     return peers.isQuorumActive(tick, config.timing().electionTicks());
   }

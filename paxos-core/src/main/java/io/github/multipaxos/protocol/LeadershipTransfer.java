@@ -10,9 +10,8 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 
 /**
- * Transfers the leadership of one ballot to another member (rule E5), and selects that member
- * unless the caller names it. The leader proposes no new commands until the target leads or the
- * transfer is aborted.
+ * Transfers leadership to another member (rule E5), and selects that member unless the caller names
+ * it. The leader proposes no new commands until the target leads or the transfer is aborted.
  */
 final class LeadershipTransfer {
 
@@ -47,7 +46,7 @@ final class LeadershipTransfer {
    * Starts a transfer. Refuses a named target that is far behind, because the cluster would have no
    * leader until the target had caught up. Keeps the leadership if no other member can lead.
    *
-   * @param wanted the target; {@link NodeId#NOBODY} for the member with the longest chosen prefix
+   * @param wanted the target; {@link NodeId#NOBODY} for the member with the highest commit index
    * @param absent members to exclude if no target is named
    */
   void start(NodeId wanted, Set<NodeId> absent, long tick) {
@@ -73,7 +72,10 @@ final class LeadershipTransfer {
     }
   }
 
-  /** Starts a transfer to the fastest of these nodes that can lead (rules E6 and E7). */
+  /**
+   * Starts a leadership transfer, because the local disk is slow, to the first node in {@code
+   * faster} that can lead (rules E6 and E7).
+   */
   void startForSlowDisk(List<NodeId> faster, long tick) {
     NodeId next =
         faster.stream()
@@ -87,16 +89,16 @@ final class LeadershipTransfer {
   }
 
   /**
-   * Returns whether another member can lead at once: it answers, has links with a quorum, and is
-   * not far behind (rule E7).
+   * Returns whether another member can lead at once: it has responded recently, has direct links to
+   * a quorum, and is not far behind (rule E7).
    */
   boolean hasSuccessor(long tick) {
     return isPossible(tick) && !bestReadyPeer(SortedSets.empty(), tick).equals(NodeId.NOBODY);
   }
 
   /**
-   * Returns whether enough voters answer to replace this leader. A smaller number may be enough to
-   * choose decrees (rule M10), but not to elect a new leader.
+   * Returns whether enough voters are reachable to elect a new leader. With flexible quorums, an
+   * election may need more voters than a commit does (rule M10).
    */
   private boolean isPossible(long tick) {
     return peers.isPrepareQuorumActive(tick, config.timing().electionTicks());
@@ -116,7 +118,7 @@ final class LeadershipTransfer {
     return isFarBehind(mostUpToDate) ? NodeId.NOBODY : mostUpToDate;
   }
 
-  /** Returns whether that member could lead at once; see {@link #hasSuccessor}. */
+  /** Returns whether the given member could lead at once; see {@link #hasSuccessor}. */
   boolean isReady(NodeId node, long tick) {
     return config.membership().mayLead(node)
         && !isolated.contains(node)
@@ -138,8 +140,8 @@ final class LeadershipTransfer {
   }
 
   /**
-   * Asks the target to campaign when no slot is open, and again after each retransmission timeout.
-   * Ends the lease before the first request (rule R7).
+   * Sends {@code TimeoutNow} to the transfer target once no slot is in flight, and again after each
+   * retransmission timeout. Revokes the leader lease before the first message is sent (rule R7).
    */
   void sendTimeoutNow(boolean isNothingOpen, Lease lease, long tick) {
     if (isInProgress()

@@ -11,9 +11,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Tracks which decrees are chosen: a prefix without gaps (the commit index of Raft), which is
- * delivered to the state machine in slot order, and individual decrees above it (rule L2). For
- * decrees that are only on disk, the learner delivers their slot numbers instead (rules L11 and
+ * The learner role of Paxos: tracks the commit index (the end of the gap-free prefix of chosen
+ * slots) and the slots chosen out of order above it, and delivers decrees in slot order (rule L2).
+ * Decrees that are not in memory are delivered as slot ranges to read from the log (rules L11 and
  * A9).
  */
 final class Learner {
@@ -52,14 +52,15 @@ final class Learner {
     extend();
   }
 
-  /** Returns the last slot of the chosen prefix; 0 if it is empty. */
+  /** Returns the commit index: the last slot of the gap-free chosen prefix; 0 if there is none. */
   long chosenThrough() {
     return chosenThrough;
   }
 
   /**
-   * Returns the last slot of the first gap. The gap begins above the prefix, and ends below the
-   * next slot whose decree is known or in the log, or at {@code through} if there is none.
+   * Returns the end of the first range of missing slots above the commit index. The range ends
+   * before the next chosen decree that this node has in memory or in its log, and at {@code
+   * through} at the latest.
    */
   long gapThrough(long through) {
     long known = Math.min(through, ahead.firstAbove(chosenThrough) - 1);
@@ -86,21 +87,23 @@ final class Learner {
     return slot <= chosenThrough || ahead.contains(slot);
   }
 
-  /** Returns the chosen slots above the first gap. Callers must not change them. */
+  /**
+   * Returns the slots chosen out of order, above the commit index. Callers must not change them.
+   */
   ChosenAhead ahead() {
     return ahead;
   }
 
   /**
-   * Handles a leader's watermark: every slot up to {@code through} is chosen (rule L1). Applies
-   * only to slots in which this node has voted in that leader's ballot, because an older vote may
-   * be for another decree.
+   * Handles the commit index (watermark) announced by a leader (rule L1). Commits only the slots in
+   * which this node has voted in that leader's ballot, because an older vote may be for another
+   * decree.
    *
-   * <p>Visits only the slots that the watermark adds, because a node that lags has a vote in every
-   * slot above its gap, and leaders send a watermark with every message. Votes below an earlier
-   * watermark of the same ballot were learnt with that watermark, or by {@link #onVote}.
+   * <p>Scans only the slots above the same leader's previous announcement, because every message
+   * carries a commit index and a lagging node may have very many uncommitted votes. Lower slots
+   * were handled by an earlier call, or by {@link #onVote}.
    *
-   * @param votes this node's votes above the prefix
+   * @param votes this node's votes above the commit index
    */
   void onWatermark(Ballot ballot, long through, Votes votes) {
     if (ballot.isBelow(watermarkBallot)) {
@@ -122,8 +125,8 @@ final class Learner {
   }
 
   /**
-   * Learns a decree for which this node has just voted, if a watermark that covers the slot has
-   * arrived before the vote (rule L1).
+   * Commits a decree that this node has just accepted, if the leader's commit index already covers
+   * its slot because messages were reordered (rule L1).
    */
   void onVote(long slot, Votes votes) {
     if (slot <= watermark && watermarkBallot.equals(votes.ballot(slot))) {
@@ -156,9 +159,9 @@ final class Learner {
   }
 
   /**
-   * Checks a leader's barrier that has been chosen (rule L12). All decrees that were chosen in
-   * lower ballots must be in slots below the barrier. If this node knows such a decree at or above
-   * the barrier, some member has lost its votes or promises.
+   * Checks that a new leader has not missed committed entries, once its first no-op in {@code
+   * barrierSlot} is committed (rule L12). Everything committed by earlier leaders must precede that
+   * no-op. A violation means that some member has lost its votes or promises.
    */
   void onBarrier(Ballot ballot, long barrierSlot) {
     long through = chosenBallots.throughBelow(ballot);
@@ -176,7 +179,7 @@ final class Learner {
     }
   }
 
-  /** Learns a chosen decree. Learning it again has no effect. */
+  /** Marks a decree as chosen, and advances the commit index if possible. Idempotent. */
   void learn(long slot, Decree decree) {
     if (slot > chosenThrough) {
       ahead.add(slot, decree);
@@ -185,9 +188,9 @@ final class Learner {
   }
 
   /**
-   * Learns a decree from a peer's log. Records it even if this node voted for it (rule L4), because
-   * the vote may have been cast in a ballot other than the one in which the decree was chosen (rule
-   * L12).
+   * Commits a decree fetched from a peer. Appends it to the log even if this node voted for it
+   * (rule L4), because the vote may have been cast in a ballot other than the one in which the
+   * decree was chosen (rule L12).
    */
   void learnFromPeer(long slot, Decree decree) {
     if (!hasDecree(slot)) {
@@ -197,10 +200,10 @@ final class Learner {
   }
 
   /**
-   * Learns a decree for which this node, as the leader, has counted a quorum.
+   * Commits a decree for which this node, as the leader, has counted a quorum.
    *
    * @param last the vote that completed the quorum
-   * @param votes this node's votes above the prefix
+   * @param votes this node's votes above the commit index
    */
   void learnCounted(Accepted last, Decree decree, Votes votes) {
     long slot = last.slot();
@@ -224,8 +227,8 @@ final class Learner {
   }
 
   /**
-   * Extends the prefix over decrees that are already on disk, once the gap below them is filled
-   * (rule L11).
+   * Advances the commit index over chosen decrees that are already on disk, once the gap below them
+   * is filled (rule L11).
    */
   private boolean resume() {
     long first = chosenThrough + 1;
@@ -254,7 +257,7 @@ final class Learner {
    * <p>The state machine must restore the snapshot before it applies decrees from the log: in slots
    * that the snapshot covers, the log may have votes for decrees that were never chosen.
    *
-   * @param configuration the members after that slot
+   * @param configuration the cluster configuration as of the snapshot's slot
    */
   boolean install(SnapshotId snapshot, ClusterConfiguration configuration) {
     long slot = snapshot.slot();
@@ -274,14 +277,14 @@ final class Learner {
     return true;
   }
 
-  /** Returns the stop signs that have joined the prefix. */
+  /** Returns the tracker of committed configuration changes (stop signs). */
   StopSigns stopSigns() {
     return stopSigns;
   }
 
   /**
-   * Records the chosen prefix now, before the log removes older records (rule L8), or before this
-   * node promises a ballot of the epoch that the prefix has reached (rule M2).
+   * Appends the commit index to the log now. Required before compaction deletes older records (rule
+   * L8), and before this node promises a ballot of a new epoch (rule M2).
    */
   void persistPrefix() {
     outbox.persist(new LogRecord.ChosenThrough(settledThrough()));
@@ -289,8 +292,8 @@ final class Learner {
   }
 
   /**
-   * Returns the decrees that have joined the prefix since the last call, in slot order. Omits
-   * decrees that are only in the log, and creates {@link StorageTask.Resume} tasks for them.
+   * Returns the decrees committed since the last call, in slot order. Omits decrees that are only
+   * in the log, and creates {@link StorageTask.Resume} tasks for them.
    */
   List<Effects.ChosenDecree> takeChosen() {
     resumed.forEach(outbox::task);
@@ -304,9 +307,9 @@ final class Learner {
   }
 
   /**
-   * Records the chosen prefix, so that this node knows it after a restart. The record is
-   * piggybacked on other records, which needs no extra sync, or written alone if the prefix has not
-   * grown for a heartbeat interval.
+   * Persists the commit index lazily, so that it survives a restart. The record is piggybacked on
+   * other records, which needs no extra sync, or written alone once the commit index has been
+   * unchanged for a heartbeat interval.
    */
   void persistPrefixIfDue(long tick) {
     if (chosenThrough > seenThrough) {

@@ -6,8 +6,8 @@ import java.util.TreeMap;
 /**
  * Tracks the leader lease: the period in which a leader can be sure that no other node leads (rule
  * R4). The lease begins at the <em>send</em> time of a heartbeat round that an accept quorum has
- * acknowledged and guards. The time at which the answers arrive does not matter, because each
- * follower's guard began after the round was sent.
+ * acknowledged. The send time is a safe start, because each follower refuses other candidates for
+ * one lease duration from the later time at which it received the heartbeat.
  */
 final class Lease {
 
@@ -25,8 +25,8 @@ final class Lease {
   }
 
   /**
-   * Records that a round is sent. Only the first round of each tick is stored, because an
-   * acknowledgement of a later round counts for it too.
+   * Records the send time of a heartbeat round. Only the first round of each tick is stored,
+   * because all rounds of one tick give the lease the same start time.
    */
   void onRound(long round, long tick) {
     if (!terms.isOn() || isRevoked) {
@@ -46,8 +46,7 @@ final class Lease {
   }
 
   /**
-   * Renews the lease: it now begins with the latest round that a quorum has acknowledged and
-   * guards.
+   * Renews the lease from the send time of the latest heartbeat for which a quorum has granted it.
    */
   void onAcknowledged() {
     for (var sent : tickByRound.descendingMap().entrySet()) {
@@ -59,16 +58,19 @@ final class Lease {
     }
   }
 
-  /** Ends the lease because the clock may be wrong (rule R6). Earlier rounds no longer count. */
+  /**
+   * Ends the lease because the clock may be wrong (rule R6). Acknowledgements of heartbeats sent
+   * before this call cannot renew the lease.
+   */
   void invalidate() {
     tickByRound.clear();
     confirmedTick = NEVER;
   }
 
   /**
-   * Ends the lease permanently, before another node is asked to campaign, because that node's
-   * prepare overrides the guards of this lease (rule R7). The request may arrive at any time, so
-   * there is no further lease in this ballot.
+   * Ends the lease permanently before a leadership transfer, because followers elect the transfer
+   * target without waiting for the lease to expire (rule R7). A delayed {@code TimeoutNow} may
+   * start that election at any later time, so this leader never takes a lease in this ballot again.
    */
   void revoke() {
     isRevoked = true;

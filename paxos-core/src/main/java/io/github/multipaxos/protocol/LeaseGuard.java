@@ -5,8 +5,8 @@ import io.github.multipaxos.model.NodeId;
 
 /**
  * Protects the lease of a leader whose heartbeat this node has acknowledged: for one lease
- * duration, this node promises no ballot to any other node, including itself (rule R5). The
- * duration is taken from this node's own configuration, not from the leader.
+ * duration, this node helps to elect no other node, including itself (rule R5). The duration is
+ * taken from this node's own configuration, not from the leader.
  */
 final class LeaseGuard {
 
@@ -17,9 +17,9 @@ final class LeaseGuard {
   private long endTick;
 
   /**
-   * Creates the guard of a node that has just started. Before it was restarted, the node may have
-   * acknowledged the heartbeat of any leader, and it has no record of that. It therefore refuses
-   * all candidates for one lease duration.
+   * Creates the lease protection of a node that has just started. Before it was restarted, the node
+   * may have acknowledged the heartbeat of any leader, and it has no record of that. It therefore
+   * refuses all candidates for one lease duration.
    */
   LeaseGuard(ProtocolConfig config) {
     boolean isAlone = config.membership().voters().size() == 1;
@@ -29,9 +29,10 @@ final class LeaseGuard {
   }
 
   /**
-   * Starts or renews the guard for the leader whose heartbeat is about to be acknowledged, and
-   * returns the guard's duration in milliseconds. Returns 0 for a leader of a lower ballot than the
-   * guarded one: that leader has been replaced and holds no lease, and the guard does not change.
+   * Starts or extends the period in which this node refuses candidates other than {@code leader},
+   * and returns its duration in milliseconds for the heartbeat acknowledgement. Returns 0 and
+   * changes nothing if this node already protects the lease of a higher ballot, because {@code
+   * leader} has then been replaced.
    */
   long onLeader(Ballot leader, long tick) {
     if (!leader.isBelow(guarded)) {
@@ -41,7 +42,10 @@ final class LeaseGuard {
     return leader.equals(guarded) ? terms.millis() : 0;
   }
 
-  /** Starts the guard for the candidate of a promised ballot, as if it were already the leader. */
+  /**
+   * Refuses other candidates for one lease duration after a promise, as if the owner of the
+   * promised ballot were already the leader.
+   */
   void onPromised(Ballot promised, long tick) {
     if (promised.isAbove(guarded)) {
       guarded = promised;
@@ -50,11 +54,11 @@ final class LeaseGuard {
   }
 
   /**
-   * Returns whether a candidate must be refused although its ballot is high enough.
+   * Returns whether a candidate must be refused because another node may still hold a leader lease.
    *
    * @param released the ballot of a leader that has given up its lease and asked the candidate to
-   *     campaign. All leases of lower ballots have ended too. The guard of a restarted node still
-   *     applies, because it may protect a leader of a higher ballot
+   *     campaign. All leases of lower ballots have ended too. A node that has just restarted
+   *     refuses the candidate anyway, because it may have granted a lease in a higher ballot
    */
   boolean refuses(NodeId candidate, Ballot released, long tick) {
     if (tick < bootEndTick) {
@@ -63,14 +67,16 @@ final class LeaseGuard {
     return tick < endTick && !guarded.node().equals(candidate) && released.isBelow(guarded);
   }
 
-  /** Returns whether this node must not campaign on its own initiative. */
+  /**
+   * Returns whether this node must not start an election, because another node may hold a lease.
+   */
   boolean refusesSelf(long tick) {
     return refuses(self, Ballot.NONE, tick);
   }
 
   /**
-   * Returns the ballot of the leader whose lease is guarded; {@link Ballot#NONE} if it is not
-   * known, because this node was restarted.
+   * Returns the ballot of the leader whose lease this node protects; {@link Ballot#NONE} if it is
+   * not known, because this node was restarted.
    */
   Ballot guarded(long tick) {
     return tick < bootEndTick ? Ballot.NONE : guarded;

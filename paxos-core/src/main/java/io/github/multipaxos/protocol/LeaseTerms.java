@@ -2,13 +2,13 @@ package io.github.multipaxos.protocol;
 
 /**
  * Defines how long leases last, in ticks of this node: rounded down for the leader that holds a
- * lease, and up for the nodes that guard it (rules R4 and R5).
+ * lease, and up for the followers, which refuse other candidates in the meantime (rules R4 and R5).
  *
  * @param millis the duration on which all nodes agree, in milliseconds; 0 if leases are off
  * @param holdTicks how many ticks a leader holds a lease, counted from and including the tick in
- *     which it sent the confirmed round
- * @param guardTicks how many ticks a node guards a lease, counted from and including the tick in
- *     which it acknowledged the round
+ *     which it sent the acknowledged heartbeat
+ * @param guardTicks how many ticks a follower refuses other candidates, counted from and including
+ *     the tick in which it acknowledged the heartbeat
  */
 public record LeaseTerms(long millis, int holdTicks, int guardTicks) {
 
@@ -18,12 +18,15 @@ public record LeaseTerms(long millis, int holdTicks, int guardTicks) {
   private static final long NANOS_PER_MILLI = 1_000_000;
 
   /**
-   * If the time between two ticks exceeds the duration of a lease divided by this number, the clock
-   * may be wrong.
+   * A pause between two ticks of more than the lease duration divided by this number invalidates
+   * the lease, because the clock may have jumped.
    */
   private static final int GAPS_PER_LEASE = 4;
 
-  /** Checks that no lease is held for longer than it is guarded. */
+  /**
+   * Checks that the leader's lease does not outlast the period in which followers refuse other
+   * candidates.
+   */
   public LeaseTerms {
     if (millis < 0 || holdTicks < 0 || holdTicks > guardTicks) {
       throw new IllegalArgumentException(
@@ -40,15 +43,17 @@ public record LeaseTerms(long millis, int holdTicks, int guardTicks) {
   /**
    * Converts the duration of a lease into ticks.
    *
-   * <p>With a clock that is fast by {@code drift}, a guard of D lasts only D / (1 + drift) in real
-   * time. With a clock that is slow by {@code drift}, a lease that is held for H lasts H / (1 -
-   * drift). H is therefore D (1 - drift) / (1 + drift). An event in tick t may have happened at any
-   * time from t to t + 1. The leader therefore counts from the beginning of the tick in which it
-   * sent the round to the end of the tick in which it checks the lease. A guard counts from the end
-   * of the tick in which it acknowledged the round to the beginning of the tick in which it checks
-   * the guard.
+   * <p>A follower whose clock is fast by {@code drift} and that refuses other candidates for a
+   * duration D does so for only D / (1 + drift) in real time. A leader whose clock is slow by
+   * {@code drift} and that uses its lease for a duration H does so for H / (1 - drift). The leader
+   * may therefore use its lease for H = D (1 - drift) / (1 + drift).
    *
-   * @param millis how long a node guards a lease, by its own clock
+   * <p>Times are known only to the tick, so both sides round conservatively. The leader measures
+   * from the start of the tick in which it sent the heartbeat to the end of the current tick. A
+   * follower measures from the end of the tick in which it acknowledged the heartbeat to the start
+   * of the current tick.
+   *
+   * @param millis how long a follower refuses other candidates, by its own clock
    * @param drift the largest error of any clock's rate, as a fraction
    * @param tickNanos the length of a tick of this node in nanoseconds
    */
@@ -66,7 +71,10 @@ public record LeaseTerms(long millis, int holdTicks, int guardTicks) {
     return millis > 0;
   }
 
-  /** Returns whether a gap of this many ticks shows that the clock may be wrong (rule R6). */
+  /**
+   * Returns whether a pause of {@code ticks} between two clock readings is so long that the lease
+   * must be invalidated (rule R6).
+   */
   boolean isGap(long ticks) {
     return isOn() && ticks > Math.max(2, guardTicks / GAPS_PER_LEASE);
   }

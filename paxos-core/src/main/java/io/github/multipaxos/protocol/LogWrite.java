@@ -7,8 +7,8 @@ import io.github.multipaxos.record.LogRecord;
 import java.util.List;
 
 /**
- * The records that a step appends to the log, and the effects that wait until they are durable.
- * Running the write carries out these effects.
+ * The records that a step appends to the log, and the effects that wait until they are durable. The
+ * log calls {@link #run} after the sync to carry out these effects.
  */
 public final class LogWrite implements Runnable {
 
@@ -29,14 +29,14 @@ public final class LogWrite implements Runnable {
     return effects.records();
   }
 
-  /** Returns the vows that wait for the records. */
+  /** Returns the messages that may be sent only once the records are durable. */
   public List<Envelope<Vow>> vows() {
     return effects.vows();
   }
 
   /**
-   * Returns the last slot of the chosen prefix after the step. Decrees up to this slot must not be
-   * read from the log before this write is durable (rule D4).
+   * Returns the commit index after the step. Decrees up to this slot must not be read from the log
+   * before this write is durable (rule D4).
    */
   public long chosenThrough() {
     return chosenThrough;
@@ -60,7 +60,7 @@ public final class LogWrite implements Runnable {
     }
   }
 
-  /** Sends the vows, whose records are durable now (rule D1). */
+  /** Sends the messages that were waiting for the records to become durable (rule D1). */
   private void sendVows() {
     boolean needsFlush = false;
     for (Envelope<Vow> vow : effects.vows()) {

@@ -14,7 +14,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Runs membership changes on the leader: checks requests, waits until joining members have caught
- * up, and decides when to propose the stop sign that ends the epoch (rules M3 and M8).
+ * up, and decides when to propose the configuration change entry (stop sign) that ends the epoch
+ * (rules M3 and M8).
  */
 final class MembershipChange {
 
@@ -48,21 +49,24 @@ final class MembershipChange {
     return upgrade;
   }
 
-  /** Returns whether a stop sign has been proposed, after which nothing may follow. */
+  /**
+   * Returns whether this leader has proposed a configuration change (stop sign), after which it
+   * must propose nothing more.
+   */
   boolean isStopping() {
     return isStopping;
   }
 
-  /** Records that this leader has proposed a stop sign. */
+  /** Records that this leader has proposed a configuration change (stop sign). */
   void onProposed() {
     isStopping = true;
   }
 
   /**
-   * Handles a request. A valid request waits until {@link #onTick} finds that enough of the new
-   * voters are running and caught up to elect a leader and choose decrees. Otherwise, a voter that
-   * has just failed could leave the cluster without a quorum permanently, and a voter that lags
-   * could leave it without a leader for a while.
+   * Handles a membership change request. A valid request waits until {@link #onTick} finds that
+   * enough of the new voters are running and caught up to elect a leader and choose decrees.
+   * Without this wait, a voter that has just failed could leave the cluster without a quorum
+   * permanently, and a voter that lags could leave it without a leader for a while.
    *
    * <p>A request whose target epoch has already ended gets no answer: the requesting node lags, and
    * will learn from the log whether its request took effect.
@@ -92,8 +96,9 @@ final class MembershipChange {
   }
 
   /**
-   * Returns a stop sign if the epoch should end now: for a request, to complete a change because
-   * all joining members have kept up with this leader for some time, or to upgrade the cluster.
+   * Returns the configuration change (stop sign) to propose now, if any: for a pending request, to
+   * promote joining members that have kept up with this leader for some time, or to upgrade the
+   * cluster's versions.
    */
   Optional<StopSign> onTick(long tick) {
     if (isStopping) {
@@ -165,14 +170,14 @@ final class MembershipChange {
     return next.membership().canServe(ready);
   }
 
-  /** Returns the voters of a configuration that are not ready. */
+  /** Returns the voters of {@code next} that lag or have not responded since {@code sinceTick}. */
   private SortedSet<NodeId> missing(ClusterConfiguration next, long sinceTick) {
     SortedSet<NodeId> missing = new TreeSet<>(next.membership().voters());
     missing.removeIf(it -> it.equals(config.self()) || isReady(it, sinceTick));
     return missing;
   }
 
-  /** Returns whether a member has answered after that tick, and has caught up. */
+  /** Returns whether a member has responded since {@code sinceTick}, and has caught up. */
   private boolean isReady(NodeId node, long sinceTick) {
     return peers.isActiveSince(node, sinceTick)
         && peers.behind(node) <= config.limits().maxSlotsBehind();

@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
 final class MessageCheck {
 
   /**
-   * The largest distance between a leader's chosen prefix and a slot that it proposes in. A leader
+   * The largest distance between a leader's commit index and a slot that it proposes in. A leader
    * proposes without gaps, so it would need this many decrees in memory to exceed the limit.
    */
   static final long MAX_SLOT_JUMP = 1L << 32;

@@ -10,8 +10,8 @@ import java.util.Set;
 import java.util.SortedSet;
 
 /**
- * An action of a replica that an operator may want to know about. {@code toString} returns the line
- * that logs and scenarios show: a verb in the present tense, then {@code key=value} pairs.
+ * A protocol event that an operator may want to know about. {@code toString} returns the line that
+ * logs and scenarios show: a verb in the present tense, then {@code key=value} pairs.
  */
 public interface Notice {
 
@@ -27,7 +27,7 @@ public interface Notice {
     }
   }
 
-  /** The node prepares a ballot. */
+  /** The node starts phase 1 of an election with {@code ballot}. */
   record Campaigns(Ballot ballot) implements Notice {
     @Override
     public String toString() {
@@ -36,8 +36,8 @@ public interface Notice {
   }
 
   /**
-   * The candidate has the promises of a prepare quorum, but must learn chosen decrees before it may
-   * propose (rule P5).
+   * The candidate has the promises of a prepare quorum, but must fetch committed entries before it
+   * may propose (rule P5).
    *
    * @param ballot the ballot
    * @param through the last slot that it must learn
@@ -50,8 +50,8 @@ public interface Notice {
   }
 
   /**
-   * The candidate has the promises of a prepare quorum, but in some slot too many of these nodes
-   * may have lost their votes (rule A8). It waits for more promises.
+   * The candidate has a quorum of promises, but cannot recover some slot, because too many of those
+   * nodes have damaged logs there (rule A8). It waits for more promises.
    *
    * @param ballot the ballot
    * @param slot the first such slot
@@ -124,7 +124,7 @@ public interface Notice {
 
   /**
    * The node no longer follows its leader: it has received nothing from it for too long, has
-   * promised a higher ballot, or was told by that node that it does not lead.
+   * promised a higher ballot, or the leader has reported that it stepped down.
    */
   record LosesLeader(Ballot ballot) implements Notice {
     @Override
@@ -199,7 +199,7 @@ public interface Notice {
   }
 
   /**
-   * The leader refuses to transfer leadership, because too few voters answer to elect another
+   * The leader refuses to transfer leadership, because too few voters respond to elect another
    * leader (rule E5).
    *
    * @param ballot the ballot it leads in
@@ -231,7 +231,7 @@ public interface Notice {
    * The node has reached a new epoch.
    *
    * @param configuration the members
-   * @param firstSlot the first slot for which they vote
+   * @param firstSlot the first slot of the new epoch
    */
   record EntersEpoch(ClusterConfiguration configuration, long firstSlot) implements Notice {
     @Override
@@ -264,10 +264,10 @@ public interface Notice {
   }
 
   /**
-   * The joining members have caught up, but they cannot vote yet: without these voters, the next
-   * epoch could not elect a leader or choose decrees (rule M8).
+   * The joining members have caught up, but they cannot vote yet: without the {@code missing}
+   * voters, the next epoch could not elect a leader or choose decrees (rule M8).
    *
-   * @param missing the voters that do not answer or have not caught up
+   * @param missing the voters that do not respond or have not caught up
    */
   record AwaitsVoters(SortedSet<NodeId> missing) implements Notice {
     @Override
@@ -313,7 +313,7 @@ public interface Notice {
    * The node installs a snapshot, which replaces all decrees up to its slot (rule L7).
    *
    * @param snapshot the snapshot
-   * @param before the last slot of the chosen prefix before the installation
+   * @param before the commit index before the installation
    */
   record Installs(SnapshotId snapshot, long before) implements Notice {
     @Override

@@ -23,7 +23,8 @@ final class OpenSlots {
 
   /**
    * The longest time between two retransmissions of a slot, in retransmission timeouts. The time
-   * doubles up to this limit. Otherwise, most decrees would cross a slow network several times.
+   * doubles up to this limit. Without this backoff, a slow network would be flooded with
+   * retransmissions.
    */
   private static final int MAX_TIMEOUTS = 4;
 
@@ -67,16 +68,17 @@ final class OpenSlots {
   /**
    * A decree that must be sent again.
    *
-   * @param to the voter that has not answered
+   * @param to the voter that has not responded
    * @param slot the slot
    * @param decree its decree
    */
   record Resend(NodeId to, long slot, Decree decree) {}
 
   /**
-   * Opens a slot, which happens only once in a ballot (rule P6). Returns whether its decree is to
-   * be sent now. Otherwise {@link #due} returns it later: a new leader may have far more decrees to
-   * re-propose than the log and the network can handle at once.
+   * Starts tracking a proposed slot; a leader proposes in each slot only once (rule P6). Returns
+   * whether its decree is to be sent now. If too many bytes are in flight, {@link #due} returns the
+   * decree later: a new leader may have far more decrees to re-propose than the log and the network
+   * can handle at once.
    */
   boolean open(long slot, Decree decree, long tick) {
     OpenSlot open = new OpenSlot(decree);
@@ -112,8 +114,8 @@ final class OpenSlots {
 
   /**
    * Returns the decrees to send now, oldest slots first, and marks them as sent: those that have
-   * been unanswered for too long (rule P11), and those that are sent for the first time. Only the
-   * latter are also sent to this node's own acceptor.
+   * been unanswered for too long (rule P11), and those that are sent for the first time.
+   * Retransmissions skip this node's own acceptor, because local delivery is reliable.
    */
   List<Resend> due(NodeId self, long tick, int retransmitTicks) {
     List<Resend> due = new ArrayList<>();

@@ -12,8 +12,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Collects the effects of one step. The roles write to it, and the replica drains it when the step
- * ends.
+ * Collects the effects of one step. The acceptor, the proposer and the other components write to
+ * it, and the protocol core drains it when the step ends.
  */
 final class Outbox {
 
@@ -37,8 +37,8 @@ final class Outbox {
   }
 
   /**
-   * Sends a message that asserts nothing durable. A message to the node itself is delivered within
-   * the step.
+   * Sends a message that need not wait for a disk write. A message to the node itself is delivered
+   * within the step.
    */
   void send(NodeId to, Message message) {
     if (message instanceof Vow) {
@@ -51,7 +51,7 @@ final class Outbox {
     }
   }
 
-  /** Sends a vow once every record persisted so far is durable (rule D1). */
+  /** Sends a message once all log records appended so far are durable (rule D1). */
   void vow(NodeId to, Vow vow) {
     vows.add(new Envelope<>(to, vow));
   }
@@ -146,8 +146,8 @@ final class Outbox {
   }
 
   /**
-   * Returns the list, or a constant if it is empty. Most lists are empty in most steps; the outbox
-   * keeps an empty list and uses it again.
+   * Returns {@code list}, or a shared immutable list if it is empty. The outbox can then reuse the
+   * empty list, which saves most allocations in a typical step.
    */
   private static <T> List<T> orEmpty(List<T> list) {
     return list.isEmpty() ? List.of() : list;

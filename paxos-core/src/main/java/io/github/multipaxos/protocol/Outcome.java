@@ -3,13 +3,13 @@ package io.github.multipaxos.protocol;
 /** The outcome of a proposal that ended without this node learning that it was chosen (rule C1). */
 public sealed interface Outcome {
 
-  /** Returns the sequence of the proposal. */
+  /** Returns the sequence number of the proposal. */
   long sequence();
 
   /**
    * No leader has proposed the command, and none ever will.
    *
-   * @param sequence the sequence of the proposal
+   * @param sequence the sequence number of the proposal
    * @param reason why it was rejected
    */
   record Rejected(long sequence, RejectedCode reason) implements Outcome {}
@@ -27,7 +27,7 @@ public sealed interface Outcome {
   /**
    * The command may have been chosen, or may still be.
    *
-   * @param sequence the sequence of the proposal
+   * @param sequence the sequence number of the proposal
    * @param reason why the outcome is not known
    */
   record Unknown(long sequence, UnknownCode reason) implements Outcome {}

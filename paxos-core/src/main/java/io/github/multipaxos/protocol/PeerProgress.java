@@ -7,8 +7,8 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * Tracks the leader's view of each member: when it last answered, the latest round that it
- * confirmed, and how far its chosen prefix reaches.
+ * Tracks the leader's view of each member: when it last responded, the latest heartbeat that it
+ * acknowledged, and its commit index.
  */
 final class PeerProgress {
 
@@ -34,7 +34,7 @@ final class PeerProgress {
     }
   }
 
-  /** Records that a member answered a message of this ballot. */
+  /** Records the time of a member's latest response to this leader. */
   void onContact(NodeId from, long tick) {
     MemberProgress peer = peers.get(from);
     if (peer != null) {
@@ -43,11 +43,11 @@ final class PeerProgress {
   }
 
   /**
-   * Records that a voter confirmed a round: it had not promised a higher ballot when it answered
-   * (rule R2).
+   * Records that a voter acknowledged a heartbeat round, which proves that it had promised no
+   * higher ballot at that time (rule R2).
    *
-   * @param chosenThrough the last slot of the voter's chosen prefix
-   * @param ownThrough the last slot of the leader's chosen prefix
+   * @param chosenThrough the voter's commit index
+   * @param ownThrough the leader's commit index
    */
   void onConfirmed(NodeId from, long round, long chosenThrough, long ownThrough) {
     MemberProgress peer = peers.get(from);
@@ -65,8 +65,8 @@ final class PeerProgress {
   }
 
   /**
-   * Records that a voter acknowledged a round with a guard that lasts at least as long as the lease
-   * (rule R5).
+   * Records that a voter acknowledged a heartbeat round, and will refuse other candidates for at
+   * least the lease duration (rule R5).
    */
   void onGuarded(NodeId from, long round) {
     MemberProgress peer = peers.get(from);
@@ -75,20 +75,20 @@ final class PeerProgress {
     }
   }
 
-  /** Returns whether the member answered within the last {@code withinTicks} ticks. */
+  /** Returns whether the member responded within the last {@code withinTicks} ticks. */
   boolean isActive(NodeId node, long tick, int withinTicks) {
     MemberProgress peer = peers.get(node);
     return peer != null && tick - peer.lastContactTick < withinTicks;
   }
 
-  /** Returns whether the member has answered after that tick. */
+  /** Returns whether the member has responded after {@code tick}. */
   boolean isActiveSince(NodeId node, long tick) {
     MemberProgress peer = peers.get(node);
     return peer != null && peer.lastContactTick > tick;
   }
 
   /**
-   * Returns whether an accept quorum that includes this node answered within the last {@code
+   * Returns whether an accept quorum that includes this node responded within the last {@code
    * withinTicks} ticks (rule E4).
    */
   boolean isQuorumActive(long tick, int withinTicks) {
@@ -96,7 +96,7 @@ final class PeerProgress {
   }
 
   /**
-   * Returns whether a prepare quorum that includes this node answered within the last {@code
+   * Returns whether a prepare quorum that includes this node responded within the last {@code
    * withinTicks} ticks, so that another member could lead (rule E5).
    */
   boolean isPrepareQuorumActive(long tick, int withinTicks) {
@@ -114,8 +114,8 @@ final class PeerProgress {
   }
 
   /**
-   * Returns whether an accept quorum has confirmed the round. It shares a voter with every prepare
-   * quorum (rule R2).
+   * Returns whether an accept quorum has acknowledged the heartbeat round. An accept quorum
+   * intersects every election quorum, so no newer leader existed when the round began (rule R2).
    */
   boolean isConfirmed(long round) {
     Set<NodeId> confirmed = new TreeSet<>();
@@ -128,8 +128,8 @@ final class PeerProgress {
   }
 
   /**
-   * Returns whether an accept quorum acknowledged this round, or a later one, with a lease guard
-   * (rule R4).
+   * Returns whether an accept quorum has granted the lease in response to this heartbeat round or a
+   * later one (rule R4).
    */
   boolean isGuarded(long round) {
     Set<NodeId> guards = new TreeSet<>();
@@ -142,8 +142,8 @@ final class PeerProgress {
   }
 
   /**
-   * Returns the voter that may lead and has the longest chosen prefix, among those that are not
-   * absent and answered within the last {@code withinTicks} ticks; {@link NodeId#NOBODY} if there
+   * Returns the voter that may lead and has the highest commit index, among those that are not
+   * absent and responded within the last {@code withinTicks} ticks; {@link NodeId#NOBODY} if there
    * is none.
    */
   NodeId mostUpToDate(Set<NodeId> absent, long tick, int withinTicks) {

@@ -12,16 +12,22 @@ import java.util.function.Predicate;
  */
 final class PreferredLeader {
 
-  /** How long a member must be ready before the first transfer, in election timeouts. */
+  /**
+   * How long a higher-priority member must be reachable and caught up before the first transfer to
+   * it, in election timeouts.
+   */
   private static final int MIN_TIMEOUTS = 3;
 
   /**
-   * The longest time for which a member must be ready before a later transfer, in election
-   * timeouts: about an hour by default.
+   * The upper limit of the backoff between repeated transfers to a higher-priority member, in
+   * election timeouts: about an hour by default.
    */
   private static final int MAX_TIMEOUTS = 3 << 10;
 
-  /** The backoff resets after this many backoff periods without a transfer. */
+  /**
+   * The delay before a transfer returns to its minimum after this many times the current delay has
+   * passed without a transfer.
+   */
   private static final int STABLE_WAITS = 4;
 
   private final Membership membership;
@@ -41,7 +47,7 @@ final class PreferredLeader {
     this.waitTicks = minTicks;
   }
 
-  /** Resets the readiness timer when this node becomes the leader. */
+  /** Restarts the wait for a higher-priority member when this node becomes the leader. */
   void onElected() {
     candidate = NodeId.NOBODY;
   }

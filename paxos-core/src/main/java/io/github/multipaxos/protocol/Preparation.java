@@ -15,7 +15,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * Runs phase 1, once for all slots above the candidate's chosen prefix. Collects promises until a
+ * Runs phase 1, once for all slots above the candidate's commit index. Collects promises until a
  * prepare quorum has promised, and keeps for each slot the reported vote with the highest ballot.
  */
 final class Preparation implements Proposing {
@@ -54,8 +54,9 @@ final class Preparation implements Proposing {
 
   /**
    * Returns the prepare for a voter whose promise is missing or incomplete: it requests the first
-   * missing page (rule P2). Does not request votes in slots that any voter knows to be chosen: they
-   * are not needed (rule P5), and may not fit into the memory of this node.
+   * range of slots that the voter has not reported yet (rule P2). Does not request votes in slots
+   * that any voter knows to be chosen: they are not needed (rule P5), and may not fit into the
+   * memory of this node.
    */
   Prepare prepareFor(NodeId voter) {
     PromisePages promised = pages.get(voter);
@@ -65,8 +66,9 @@ final class Preparation implements Proposing {
   }
 
   /**
-   * Adds a page of a promise (rule P2). A promise counts once, in exactly this ballot, and only
-   * when all its pages have arrived. Each page with new content extends the campaign's deadline.
+   * Adds one part (page) of a voter's promise (rule P2). The voter counts towards the quorum once
+   * all its pages for this ballot have arrived. Each page with new content extends the election's
+   * deadline.
    *
    * @return whether the voter has more pages and should be asked for the next one now
    */
@@ -94,7 +96,9 @@ final class Preparation implements Proposing {
     return isNew;
   }
 
-  /** Returns whether the promise of some voter is incomplete and pages are still arriving. */
+  /**
+   * Returns whether a promise that spans several messages is incomplete and still making progress.
+   */
   boolean isReceivingPages(long tick) {
     return !pages.isEmpty() && pageTick != Long.MIN_VALUE && tick - pageTick < electionTicks;
   }
@@ -106,11 +110,10 @@ final class Preparation implements Proposing {
   }
 
   /**
-   * Returns whether a prepare quorum has promised for every slot. A promise does not count for a
-   * slot in which its sender may have lost a vote (rule A8).
+   * Returns whether a prepare quorum has reported its votes for every uncommitted slot. A promise
+   * does not count for a slot in which its sender may have lost a vote (rule A8).
    *
-   * @param prefix the last slot of the candidate's own chosen prefix, which may have grown
-   *     meanwhile
+   * @param prefix the candidate's own commit index, which may have grown meanwhile
    */
   boolean isPromised(long prefix) {
     return membership.isPrepareQuorum(promisers.all()) && firstUnknown(prefix) == 0;
@@ -121,8 +124,9 @@ final class Preparation implements Proposing {
   }
 
   /**
-   * Returns, only once, a notice about the slot whose lost votes keep this candidate from leading
-   * although a quorum has promised (rule A8).
+   * Returns a notice if a quorum has promised, but this candidate cannot lead because too many
+   * voters have lost their records of some slot (rule A8). The notice is returned once per
+   * election.
    */
   Optional<Notice> faultToReport(long prefix) {
     if (isFaultReported || !membership.isPrepareQuorum(promisers.all())) {
@@ -136,7 +140,7 @@ final class Preparation implements Proposing {
     return Optional.of(new Notice.AwaitsVotes(ballot(), slot, promisers.lostBy(slot)));
   }
 
-  /** Returns the last slot of the longest chosen prefix that a promise has reported (rule P5). */
+  /** Returns the highest commit index that a promise has reported (rule P5). */
   long chosenThrough() {
     return chosenThrough;
   }
@@ -148,19 +152,22 @@ final class Preparation implements Proposing {
     return should;
   }
 
-  /** Returns the node that knows the decrees up to {@link #chosenThrough}. */
+  /**
+   * Returns the voter that reported the highest commit index, from which the candidate catches up.
+   */
   NodeId mostUpToDate() {
     return mostUpToDate;
   }
 
   /**
    * Returns the decrees that the new leader must propose again: for each slot the decree of the
-   * reported vote with the highest ballot (rule P3), with two exceptions for stop signs.
+   * reported vote with the highest ballot (rule P3), with two exceptions for configuration changes
+   * (stop signs).
    *
-   * <p>A stop sign is void if a later slot has a vote of a higher ballot: the leader of that ballot
-   * knew that the stop sign was not chosen, because otherwise it would have proposed nothing after
-   * it. A no-op replaces a void stop sign (rule M4). Nothing can have been chosen above a stop sign
-   * that is not void, so votes above it are ignored (rule M5).
+   * <p>A configuration change cannot have been chosen if a later slot has a vote of a higher
+   * ballot, because the leader of that ballot would have proposed nothing after a change that might
+   * be chosen. Such a change is replaced by a no-op (rule M4). Any other configuration change ends
+   * the epoch, so votes in later slots cannot have been chosen and are ignored (rule M5).
    */
   SortedMap<Long, Vote> votesToRecover() {
     TreeMap<Long, Vote> recovered = new TreeMap<>(highestVotes);

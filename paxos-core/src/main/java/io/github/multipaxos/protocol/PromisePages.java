@@ -6,11 +6,12 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * Collects the pages of one acceptor's promise until they cover every slot (rule P2).
+ * Reassembles one acceptor's promise from its messages (pages), until they cover every slot (rule
+ * P2).
  *
- * <p>The votes in a page stay up to date: after the promise the acceptor no longer votes in a lower
- * ballot, and the candidate has not proposed anything yet. Pages can therefore be combined in any
- * order, even if they answer different copies of the request.
+ * <p>The votes in a page cannot become outdated: after the promise the acceptor no longer votes in
+ * a lower ballot, and the candidate has not proposed anything yet. Pages can therefore be combined
+ * in any order, even if they respond to different retransmissions of the prepare.
  */
 final class PromisePages {
 
@@ -26,8 +27,8 @@ final class PromisePages {
   }
 
   /**
-   * Adds a page, and returns whether it covers more slots than earlier pages with the same first
-   * slot.
+   * Adds one part of the promise. Returns false if it is a duplicate: an earlier part had the same
+   * first slot and covered at least as many slots.
    */
   boolean add(Promise promise) {
     Long before = throughByFirst.get(promise.firstSlot());
@@ -49,17 +50,18 @@ final class PromisePages {
   }
 
   /**
-   * Returns whether the pages cover every slot that is not known to be chosen.
+   * Returns whether the received parts of the promise cover every slot that is not known to be
+   * chosen.
    *
-   * @param prefix the longest chosen prefix that any acceptor has reported
+   * @param prefix the highest commit index that any acceptor has reported
    */
   boolean isComplete(long prefix) {
     return firstMissing(prefix) == Long.MAX_VALUE;
   }
 
   /**
-   * Returns the first slot above a chosen prefix that no page covers; {@link Long#MAX_VALUE} if
-   * there is none.
+   * Returns the first uncommitted slot that no received part of the promise covers; {@link
+   * Long#MAX_VALUE} if the promise is complete.
    */
   long firstMissing(long prefix) {
     long next = Math.max(firstSlot, Math.max(prefix, chosenThrough) + 1);

@@ -50,9 +50,9 @@ final class PromiseQuorum {
   }
 
   /**
-   * Returns whether a prepare quorum has lost no votes from this slot on. This bounds the loop in
-   * {@link #firstUnknown}: any slot that it passes without such a quorum has a reported vote, so a
-   * high {@code faultyThrough} does not make the loop long.
+   * Returns whether a prepare quorum has lost no votes from this slot on. If so, {@link
+   * #firstUnknown} can stop scanning, even if another acceptor reports a very large range of lost
+   * votes.
    */
   private boolean isQuorumIntactFrom(long slot) {
     Set<NodeId> intact = new TreeSet<>();

@@ -39,8 +39,8 @@ final class Proposals {
   private final Deque<Pending> waiting = new ArrayDeque<>();
 
   /**
-   * Commands to resubmit after a leader change, by sequence. They are sent before those in {@link
-   * #waiting}.
+   * Commands to resubmit after a leader change, by sequence number. They are sent before those in
+   * {@link #waiting}.
    */
   private final SortedMap<Long, Pending> retries = new TreeMap<>();
 
@@ -50,16 +50,16 @@ final class Proposals {
   private long overdueTick = Long.MAX_VALUE;
 
   /**
-   * The newest retransmitted command, which serves as a loss probe. {@code probeTick} is the tick
-   * of its previous transmission.
+   * The newest retransmitted command: once it is committed, older commands that are still pending
+   * must have been lost. {@code probeTick} is the tick of its previous transmission.
    */
   private @Nullable Pending probe;
 
   private long probeTick;
 
   /**
-   * Commands that were forwarded up to this tick and are still unanswered were lost, because a
-   * command that was forwarded later has been chosen.
+   * Pending commands that were forwarded in or before this tick are considered lost, because a
+   * command that was forwarded later has been committed.
    */
   private long lostThroughTick = NOTHING_LOST;
 
@@ -142,8 +142,8 @@ final class Proposals {
   }
 
   /**
-   * Removes the commands of this node that are in a chosen decree: they are answered when they are
-   * applied.
+   * Stops tracking the locally proposed commands in a chosen decree. Their futures complete later,
+   * when the commands are applied.
    */
   void onChosen(Decree decree) {
     if (decree instanceof Decree.CommandBatch batch) {
@@ -217,9 +217,9 @@ final class Proposals {
 
   /**
    * Requeues the commands submitted to earlier leaders, to retry them with the leader of {@code
-   * ballot} (rule C4). Called when the barrier of that leader is chosen and this node has seen all
-   * decrees up to it. If the new leader had recovered such a command from an earlier ballot, this
-   * node would have seen it in one of those decrees.
+   * ballot} (rule C4). Called once this node has committed the log up to the new leader's first
+   * no-op. The commands that the new leader recovered precede that no-op, so they are no longer
+   * pending at this point.
    */
   void onRecovered(Ballot ballot) {
     for (Pending pending : bySequence.values()) {
@@ -259,7 +259,7 @@ final class Proposals {
 
   /**
    * Returns commands to be forwarded again to the leader of {@code ballot}, in batches of about
-   * {@code batchBytes}. The leader ignores copies of commands that have arrived (rule C2).
+   * {@code batchBytes}. The leader ignores duplicates (rule C2).
    *
    * <p>A command that has waited for a retransmission interval may still be queued at the leader,
    * or may have been lost. Only the newest batch of such commands is therefore forwarded again. The
@@ -292,7 +292,7 @@ final class Proposals {
 
   /**
    * Returns the commands submitted in {@code ballot} up to {@code throughTick}, in batches. Updates
-   * {@link #overdueTick} for the later ones.
+   * {@link #overdueTick} for the commands that were submitted later.
    */
   private List<List<Pending>> sentThrough(long throughTick, Ballot ballot, long batchBytes) {
     List<List<Pending>> batches = new ArrayList<>();

@@ -16,8 +16,9 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tries to become the leader, and proposes while it leads. It is always in one of four states. This
- * class handles the transitions; the state classes do the work.
+ * Tries to become the leader, and proposes while it leads. It is always in one of four states:
+ * {@link Following}, {@link PreVote}, {@link Preparation} or {@link Leadership}. This class handles
+ * the transitions; the state classes do the work.
  */
 final class Proposer {
 
@@ -74,8 +75,8 @@ final class Proposer {
   }
 
   /**
-   * Starts a pre-vote, which does not consume a ballot (rule E1). Does nothing while this node may
-   * not vote (rule N4).
+   * Starts a pre-vote, which does not raise any node's promised ballot (rule E1). Does nothing
+   * while this node may not vote (rule N4).
    */
   void startPreVote(Ballot promised, long tick) {
     if (!votingRight.mayCampaign(promised)) {
@@ -99,16 +100,17 @@ final class Proposer {
   }
 
   /**
-   * Prepares a ballot that was never used before (rule P1). This node's own promise, which records
-   * the ballot, is made in the same step, so it is durable before any {@code Prepare} is sent.
+   * Starts phase 1 with a ballot that was never used before (rule P1). This node persists the
+   * ballot, by promising it to itself, before any {@code Prepare} is sent.
    */
   void campaign(Ballot promised, long chosenThrough, long tick) {
     startPhaseOne(Ballot.NONE, promised, chosenThrough, tick);
   }
 
   /**
-   * Prepares a ballot at the request of the leader of the ballot {@code released}, which has given
-   * up its lease (rule R7). Does nothing if this node may not lead (rule M9).
+   * Starts phase 1 with a new ballot. In a leadership transfer, {@code released} is the ballot of
+   * the old leader, which has revoked its lease (rule R7). Does nothing if this node may not lead
+   * (rule M9).
    */
   void startPhaseOne(Ballot released, Ballot promised, long chosenThrough, long tick) {
     if (!votingRight.mayCampaign(promised)) {
@@ -148,7 +150,7 @@ final class Proposer {
     }
   }
 
-  /** Adds a page of a promise, and requests the next page if there is one (rule P2). */
+  /** Handles one part (page) of a promise, and requests the next part if there is one (rule P2). */
   void onPromise(NodeId from, Promise promise, long tick) {
     if (state instanceof Preparation preparation && preparation.ballot().equals(promise.ballot())) {
       clocks.onReading(from, promise.clockMillis());
@@ -167,15 +169,16 @@ final class Proposer {
   }
 
   /**
-   * Returns whether this node is a candidate and pages of promises are still arriving (rule E2).
+   * Returns whether this node is a candidate that is still receiving a promise split over several
+   * messages (rule E2).
    */
   boolean isReceivingPromises(long tick) {
     return state instanceof Preparation preparation && preparation.isReceivingPages(tick);
   }
 
   /**
-   * Returns the preparation if a quorum has promised, but this node must first learn slots that are
-   * known to be chosen (rule P5).
+   * Returns the candidate state if a quorum has promised, but this node must fetch committed
+   * entries before it can lead (rule P5).
    */
   Optional<Preparation> candidateBehind(long chosenThrough) {
     if (state instanceof Preparation preparation
@@ -190,8 +193,8 @@ final class Proposer {
   }
 
   /**
-   * Becomes the leader if a quorum has promised and no chosen decrees have to be learnt first.
-   * Returns whether it became the leader.
+   * Becomes the leader if a quorum has promised and this node has all entries that the promises
+   * report as committed. Returns whether it became the leader.
    */
   boolean leadIfPromised(long chosenThrough, long tick) {
     if (!(state instanceof Preparation preparation)
@@ -247,7 +250,10 @@ final class Proposer {
         .isPresent();
   }
 
-  /** Stops leading or campaigning, before anything more is sent in that ballot (rule P10). */
+  /**
+   * Stops leading or campaigning, so that this node sends no further requests in its ballot (rule
+   * P10).
+   */
   void stepDown(String reason) {
     int openSlots = leadership().map(Leadership::openSlots).orElse(0);
     ballot().ifPresent(mine -> outbox.notice(new Notice.StepsDown(mine, openSlots, reason)));

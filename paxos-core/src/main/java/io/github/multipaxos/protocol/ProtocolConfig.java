@@ -4,13 +4,13 @@ import io.github.multipaxos.model.Membership;
 import io.github.multipaxos.model.NodeId;
 
 /**
- * The configuration of a replica.
+ * The configuration of a protocol core.
  *
- * @param self the node on which the replica runs
+ * @param self the node on which the protocol core runs
  * @param boot the boot count of that node's data directory; distinguishes requests of this boot
  *     from those of earlier ones
- * @param membership the members of the first epoch; the replica passes its components a copy with
- *     the current members
+ * @param membership the members of the first epoch; the protocol core passes its components a copy
+ *     with the current members
  * @param timing the intervals and timeouts
  * @param limits the limits on proposals, messages and queues
  * @param seed the seed for random election timeouts; differs between nodes
@@ -25,7 +25,10 @@ public record ProtocolConfig(
     long seed,
     UpgradeTerms upgrades) {
 
-  /** Creates the configuration of a node that supports only the first versions. */
+  /**
+   * Creates the configuration of a node that supports only the initial feature level and command
+   * version.
+   */
   public ProtocolConfig(
       NodeId self,
       long boot,

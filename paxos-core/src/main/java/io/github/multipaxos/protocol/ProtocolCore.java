@@ -19,9 +19,9 @@ import java.util.Optional;
 /**
  * Runs the protocol of one node as a function: events in, effects out.
  *
- * <p>Passes each event to the class that handles it. The acceptor, the learner and the proposer do
- * not know each other; this class passes data between them. Not thread-safe. After an exception the
- * state is undefined, and the replica must not be used again.
+ * <p>Passes each event to the class that handles it. The acceptor, learner and proposer roles never
+ * call each other; this class passes data between them. Not thread-safe. After an exception the
+ * state is undefined, and the protocol core must not be used again.
  */
 public final class ProtocolCore {
 
@@ -37,7 +37,7 @@ public final class ProtocolCore {
   private final Invariants invariants;
   private EpochRoles roles;
 
-  /** Creates a replica with the state that was recovered from its node's log. */
+  /** Creates a protocol core with the state that was recovered from its node's log. */
   public ProtocolCore(ProtocolConfig config, RecoveredState recovered) {
     this.config = config;
     this.outbox = new Outbox(config.self());
@@ -114,7 +114,7 @@ public final class ProtocolCore {
     }
   }
 
-  /** Sends a request to the leader. If there is none, the node retries later. */
+  /** Sends a membership request to the leader. If there is none, the node retries later. */
   private void requestMembers(MembershipRequest request) {
     if (!leader().equals(Ballot.NONE)) {
       outbox.send(leader().node(), request);
@@ -129,7 +129,7 @@ public final class ProtocolCore {
     } while (enterNextEpoch());
   }
 
-  /** Enters the next epoch if its stop sign has joined the prefix (M2). Returns whether it did. */
+  /** Switches to a newly committed configuration (rule M2). Returns false if there is none. */
   private boolean enterNextEpoch() {
     StopSigns.EpochEnd end = learner.stopSigns().takeEnd();
     if (end == null || end.sign().next().epoch() <= epoch.configuration().epoch()) {
@@ -296,7 +296,7 @@ public final class ProtocolCore {
     return roles.elections().leader();
   }
 
-  /** Returns the members of the epoch that this node has reached. */
+  /** Returns the latest committed cluster configuration on this node. */
   public ClusterConfiguration configuration() {
     return epoch.configuration();
   }
@@ -322,7 +322,7 @@ public final class ProtocolCore {
     return retainedLog.fetching();
   }
 
-  /** Returns how many bytes of that snapshot have been fetched. */
+  /** Returns how many bytes of the current snapshot download are stored. */
   public long fetchedBytes() {
     return retainedLog.fetchedBytes();
   }
@@ -332,17 +332,17 @@ public final class ProtocolCore {
     return leadership().map(it -> Math.max(0, it.lease().endTick())).orElse(0L);
   }
 
-  /** Returns the leadership, for {@link Invariants}. */
+  /** Returns the leader state if this node leads, for {@link Invariants}. */
   Optional<Leadership> leadership() {
     return roles.proposer().leadership();
   }
 
-  /** Returns the size of the decrees above the prefix that are in memory, in bytes. */
+  /** Returns the size of the decrees above the commit index that are in memory, in bytes. */
   public long heldBytes() {
     return learner.ahead().bytesWith(acceptor.votes());
   }
 
-  /** Returns the acceptor's votes above the prefix, for {@link Invariants}. */
+  /** Returns the acceptor's votes above the commit index, for {@link Invariants}. */
   Votes votes() {
     return acceptor.votes();
   }

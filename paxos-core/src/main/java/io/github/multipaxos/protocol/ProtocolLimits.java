@@ -1,10 +1,10 @@
 package io.github.multipaxos.protocol;
 
 /**
- * The limits on what a replica proposes, sends and queues at a time. When a leader reaches a limit,
- * new commands wait (back-pressure).
+ * The limits on what a protocol core proposes, sends and queues at a time. When a leader reaches a
+ * limit, new commands wait (back-pressure).
  *
- * @param windowSlots how many slots above the chosen prefix a leader may use
+ * @param windowSlots how many slots above the commit index a leader may use
  * @param windowBytes how many bytes of decrees a leader may have in flight
  * @param batchBytes the maximum size of the commands that share a slot or a message, in bytes,
  *     unless a single command is larger
@@ -19,12 +19,12 @@ public record ProtocolLimits(
     long transferBytesPerTick) {
 
   /**
-   * The cap on a promise page: the size of the largest command that any configuration allows, in
-   * bytes.
+   * The upper limit for the votes in one promise message, in bytes. It equals the largest command
+   * size that can be configured.
    */
   private static final long MAX_PAGE_BYTES = 8L << 20;
 
-  /** Checks that all values are valid. */
+  /** Checks that every limit is positive. */
   public ProtocolLimits {
     ProtocolConfig.require(windowSlots >= 1, "windowSlots must be at least 1, was " + windowSlots);
     ProtocolConfig.require(windowBytes >= 1, "windowBytes must be positive, was " + windowBytes);
@@ -36,17 +36,18 @@ public record ProtocolLimits(
   }
 
   /**
-   * Returns the maximum size of one page of a promise, in bytes: enough for the votes of a few full
-   * slots, but no more than the largest command, so that a page is never the largest message of a
-   * transport.
+   * Returns the maximum size of the votes in one promise message, in bytes: four full batches, but
+   * no more than the largest possible command, so that the message fits the transport's frame
+   * limit.
    */
   long pageBytes() {
     return Math.min(4L * batchBytes, MAX_PAGE_BYTES);
   }
 
   /**
-   * Returns how many slots a member may lag and still count as up to date: four windows. Under full
-   * load, a healthy follower's answer to a heartbeat lags the leader by a few windows.
+   * Returns how many slots a member may lag and still count as up to date: four times the leader's
+   * in-flight limit. Under full load, the commit index that a healthy follower reports trails the
+   * leader's by a few times that limit.
    */
   long maxSlotsBehind() {
     return 4L * windowSlots;

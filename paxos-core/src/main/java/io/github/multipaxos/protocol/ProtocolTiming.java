@@ -1,7 +1,7 @@
 package io.github.multipaxos.protocol;
 
 /**
- * The intervals and timeouts of a replica, in ticks of the clock that its {@link Event.Tick}s
+ * The intervals and timeouts of a protocol core, in ticks of the clock that its {@link Event.Tick}s
  * report.
  *
  * @param heartbeatTicks the interval between two heartbeats of a leader
@@ -13,7 +13,10 @@ package io.github.multipaxos.protocol;
 public record ProtocolTiming(
     int heartbeatTicks, int electionTicks, int retransmitTicks, LeaseTerms lease) {
 
-  /** Checks that all values are valid. */
+  /**
+   * Checks that every interval is at least one tick, and that the election timeout exceeds the
+   * heartbeat interval.
+   */
   public ProtocolTiming {
     ProtocolConfig.require(
         heartbeatTicks >= 1, "heartbeatTicks must be at least 1, was " + heartbeatTicks);

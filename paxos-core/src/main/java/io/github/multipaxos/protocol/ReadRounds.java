@@ -7,10 +7,10 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Finds the read index for the requests that a leader receives. The index is the chosen prefix when
- * the request arrived. The response is sent when a quorum has confirmed a round that began after
- * the request had arrived. Without that, another node might already lead and have chosen further
- * decrees (rule R2). All waiting requests share one round.
+ * Implements the leader's side of the read index protocol. The read index is the leader's commit
+ * index when the request arrives. The response is sent once a quorum has acknowledged a heartbeat
+ * sent after the request arrived. Without this confirmation, a newer leader might already have
+ * committed further entries (rule R2). All waiting requests share one heartbeat round.
  */
 final class ReadRounds {
 
@@ -36,9 +36,9 @@ final class ReadRounds {
   }
 
   /**
-   * Handles a request for a read index. The request waits until the barrier is chosen: before that,
-   * the leader's prefix may lack decrees whose results clients have received from earlier leaders
-   * (rule R1).
+   * Handles a request for a read index. The request waits until the leader's first no-op is
+   * committed, because until then its commit index may not cover writes that earlier leaders have
+   * acknowledged (rule R1).
    */
   void onReadIndexRequest(
       NodeId from, ReadIndexRequest request, long chosenThrough, long barrierSlot) {
@@ -51,8 +51,8 @@ final class ReadRounds {
   }
 
   /**
-   * Sets the current prefix as the read index of the requests that arrived before the barrier was
-   * chosen.
+   * Assigns the current commit index as the read index of the requests that were waiting for the
+   * leader's first no-op to be committed.
    */
   void onBarrierChosen(long chosenThrough) {
     for (DeferredRequest pending : deferred) {
@@ -61,19 +61,22 @@ final class ReadRounds {
     deferred.clear();
   }
 
-  /** Returns the number of the latest round. */
+  /** Returns the number of the latest heartbeat round. */
   long round() {
     return round;
   }
 
-  /** Returns whether a round should begin now instead of with the next heartbeat. */
+  /**
+   * Returns whether to send a heartbeat at once: reads are waiting, and no heartbeat for reads is
+   * in flight.
+   */
   boolean needsRound() {
     return inFlight.isEmpty() && !waiting.isEmpty();
   }
 
   /**
-   * Begins a round and returns its number. The round serves all waiting requests, unless a round
-   * for earlier requests is still in flight.
+   * Begins a heartbeat round and returns its number. The round confirms leadership for all waiting
+   * read index requests, unless a round for earlier requests is still in flight.
    */
   long beginRound() {
     round++;
@@ -86,7 +89,8 @@ final class ReadRounds {
   }
 
   /**
-   * Answers the requests in flight if their round is confirmed. Returns whether any were answered.
+   * Sends the pending read index responses if a quorum has acknowledged their heartbeat round.
+   * Returns whether any were sent.
    */
   boolean answerConfirmed(PeerProgress peers) {
     if (inFlight.isEmpty() || !peers.isConfirmed(inFlightRound)) {

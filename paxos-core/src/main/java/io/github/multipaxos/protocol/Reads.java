@@ -12,9 +12,9 @@ import java.util.TreeMap;
  * Holds the reads of this node's own clients until they may run. One instance handles the reads
  * that may use a lease, and a second one handles the rest.
  *
- * <p>All waiting reads request a read index from the leader in one message, and run when the chosen
- * prefix has reached it. A read changes nothing, so an unanswered request is simply retried, with
- * the same leader or the next one.
+ * <p>All waiting reads request a read index from the leader in one message, and run when the local
+ * commit index has reached the read index. A read changes nothing, so an unanswered request is
+ * simply retried, with the same leader or the next one.
  */
 final class Reads {
 
@@ -46,8 +46,8 @@ final class Reads {
   }
 
   /**
-   * Handles a read that may be stale. It needs no request if the prefix is known to be fresh enough
-   * (rule R9).
+   * Queues a bounded-staleness read. The read reuses the latest read index, without contacting the
+   * leader, if that index is recent enough (rule R9).
    */
   void onReadRequested(Event.StaleReadRequested request, long tick) {
     if (freshness.isWithin(request.staleTicks(), tick)) {
@@ -60,8 +60,8 @@ final class Reads {
   }
 
   /**
-   * Runs the reads for which no index has been requested yet, because this node holds the lease
-   * (rule R8).
+   * Releases the waiting reads without a read index request, because this node holds the leader
+   * lease (rule R8).
    */
   void release(Lease lease) {
     for (PendingRead read : waiting) {
@@ -71,9 +71,9 @@ final class Reads {
   }
 
   /**
-   * Requests an index from the leader of that ballot, if any read needs one. A repeated request
-   * does not invalidate the answer to an earlier one: otherwise no read would ever run on a network
-   * that is slower than the retransmission interval.
+   * Requests a read index from the leader, if any read needs one. A repeated request does not
+   * invalidate the answer to an earlier one: otherwise no read would ever run on a network that is
+   * slower than the retransmission interval.
    */
   void requestReadIndex(Ballot leader, long tick) {
     boolean isOverdue = !leader.equals(requestBallot) || tick - requestTick >= retransmitTicks;
@@ -93,8 +93,8 @@ final class Reads {
   }
 
   /**
-   * Handles a read index. It serves every read that arrived before the answered request was sent
-   * (rule R2).
+   * Assigns the received read index to every read that arrived before the corresponding request was
+   * sent (rule R2).
    */
   void onReadIndexResponse(ReadIndexResponse index) {
     if (index.boot() != boot || index.mayLease() != mayLease) {
@@ -108,7 +108,7 @@ final class Reads {
     SortedMaps.removeThrough(byRequest, index.requestId());
   }
 
-  /** Runs the reads whose index the chosen prefix has reached (rule R3). */
+  /** Releases the reads whose read index is at or below the commit index (rule R3). */
   void release(long chosenThrough) {
     var reached = byIndex.headMap(chosenThrough, true);
     if (reached.isEmpty()) {

@@ -13,21 +13,21 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Restores the state of a replica from the records of its log, oldest first, and from the slot of
- * the snapshot with which its state machine was restored. Keeps votes and decrees only above the
- * slots that are known to be chosen, so a long log takes no more memory than a short one.
+ * Restores the state of a protocol core from the records of its log, oldest first, and from the
+ * slot of the snapshot with which its state machine was restored. Keeps votes and decrees only
+ * above the slots that are known to be chosen, so a long log takes no more memory than a short one.
  */
 public final class RecoveredState {
 
   private final Votes votes;
   private final TreeMap<Long, Decree> learnt = new TreeMap<>();
 
-  /** The slots whose decrees the log lacks, above and below {@link #settledThrough}. */
+  /** The slots whose decrees are missing from the log, whether committed or not. */
   private final SlotSet gaps = new SlotSet();
 
   /**
-   * The ballots of chosen decrees for which the log holds a vote of this node, and which were not
-   * learnt from a peer.
+   * The ballots in which slots were committed, for slots whose decree this node accepted from a
+   * leader instead of fetching it.
    */
   private final ChosenBallots chosenBallots = new ChosenBallots();
 
@@ -51,8 +51,8 @@ public final class RecoveredState {
   /**
    * Creates an empty state.
    *
-   * @param maxVoteBytes the maximum memory for votes above the chosen prefix with their decrees, in
-   *     bytes, now and while the replica runs. Further decrees are only in the log (rule A9)
+   * @param maxVoteBytes the maximum memory for votes above the commit index with their decrees, in
+   *     bytes, now and while the protocol core runs. Further decrees are only in the log (rule A9)
    */
   public RecoveredState(long maxVoteBytes) {
     this.votes = new Votes(maxVoteBytes);
@@ -96,10 +96,11 @@ public final class RecoveredState {
   }
 
   /**
-   * Adds a vote. If an earlier record says that the slot is chosen, the slot becomes a gap (rule
-   * D5). A node never votes in a slot that it knows to be chosen (rule A7), so the earlier record
-   * must have been unreadable when the node voted, and has become readable again. The vote may be
-   * for another decree, and the log would return that decree as the chosen one.
+   * Replays a vote. If an earlier record marks the slot as chosen, the slot's decree is treated as
+   * missing and will be fetched again (rule D5). A node never votes in a slot that it knows to be
+   * chosen (rule A7), so the earlier record must have been temporarily unreadable when the node
+   * voted. The vote may be for another decree, which the log would wrongly return as the chosen
+   * one.
    */
   private void onVote(LogRecord.Voted voted) {
     boolean isSettled = voted.slot() <= settledThrough;
@@ -126,8 +127,9 @@ public final class RecoveredState {
   }
 
   /**
-   * Handles a loss of records (rule D5). A lost record may have replaced a vote above the settled
-   * slots, so such votes are no longer used. A decree that is known to be chosen is still valid.
+   * Handles a marker for damaged records (rule D5). Discards the uncommitted votes replayed so far,
+   * because a lost record may have superseded them. Decrees that are known to be chosen remain
+   * valid.
    */
   private void onLost() {
     isReachedAwaited = true;
@@ -137,8 +139,8 @@ public final class RecoveredState {
   }
 
   /**
-   * Narrows the loss recorded by {@link #onLost} to the ballots and slots that the lost records
-   * could have contained (rule D6).
+   * Handles the first intact summary record after damaged ones, which limits the ballots and slots
+   * that must be treated as lost (rule D6).
    */
   private void onReached(LogRecord.Reached reached) {
     raise(reached.promised());
@@ -181,7 +183,7 @@ public final class RecoveredState {
    * Records that the state machine was restored from a snapshot.
    *
    * @param slot the slot of the snapshot
-   * @param configuration the members after that slot
+   * @param configuration the cluster configuration as of the snapshot's slot
    */
   public void restored(long slot, ClusterConfiguration configuration) {
     restoredConfiguration = configuration.epoch() == 0 ? null : configuration;
@@ -201,14 +203,14 @@ public final class RecoveredState {
 
   /**
    * Returns whether the snapshot contains slots that the log does not show to be chosen. If the
-   * power failed before the log was synced, or before an {@link LogRecord.Installed} was written,
-   * the log may hold votes for these slots that were never chosen (rule L7).
+   * power failed before the log was synced, or before a {@link LogRecord.Installed} record was
+   * written, the log may hold votes for these slots that were never chosen (rule L7).
    */
   public boolean isSnapshotAhead() {
     return isSnapshotAhead;
   }
 
-  /** Sets how much of a snapshot an earlier process has fetched (rule L9). */
+  /** Sets the progress of a snapshot download that a restart interrupted (rule L9). */
   public void fetched(PartialSnapshot partial) {
     fetched = partial;
   }
@@ -217,7 +219,7 @@ public final class RecoveredState {
     return fetched;
   }
 
-  /** Returns the highest ballot promised, by a promise or by a vote. */
+  /** Returns the highest ballot that this node has promised or voted in. */
   public Ballot promised() {
     if (isReachedAwaited) {
       throw new IllegalStateException(
@@ -235,8 +237,8 @@ public final class RecoveredState {
   }
 
   /**
-   * Returns the last slot of the chosen prefix that this node holds: the snapshot, and the chosen
-   * decrees that follow it in the log; 0 if it holds none.
+   * Returns the recovered commit index: the last slot that the snapshot and the chosen decrees in
+   * the log cover without a gap; 0 if there is none.
    */
   public long chosenThrough() {
     if (firstRetained > snapshotSlot + 1) {
@@ -246,8 +248,8 @@ public final class RecoveredState {
   }
 
   /**
-   * Returns the last slot up to which the log holds every decree above {@link #chosenThrough},
-   * except those in the gaps (rule L11).
+   * Returns the last committed slot that can be applied from the local log once its {@link #gaps}
+   * have been fetched; 0 if the log does not reach back to the snapshot (rule L11).
    */
   long storedThrough() {
     return firstRetained > snapshotSlot + 1 ? 0 : settledThrough;
@@ -263,7 +265,7 @@ public final class RecoveredState {
 
   /**
    * Returns the configuration in effect after {@link #chosenThrough}, from the snapshot and the
-   * stop signs after it; empty if there are none, so that the node is in the first epoch.
+   * configuration changes after it; empty if the configuration has never changed.
    */
   public Optional<ClusterConfiguration> configuration() {
     return stopSigns
@@ -271,7 +273,7 @@ public final class RecoveredState {
         .or(() -> Optional.ofNullable(restoredConfiguration));
   }
 
-  /** Returns the stop signs among the decrees up to {@link #storedThrough}. */
+  /** Returns the configuration changes (stop signs) in the log up to {@link #storedThrough}. */
   StopSigns stopSigns() {
     return stopSigns.copyThrough(storedThrough());
   }
@@ -308,8 +310,8 @@ public final class RecoveredState {
   }
 
   /**
-   * Returns the ballots in which decrees were chosen (rule L12). Does not contain compacted slots:
-   * for such a slot, the log may still have a vote but no longer the decree that was learnt later.
+   * Returns the ballots in which decrees were chosen (rule L12). Omits compacted slots, for which
+   * the log may retain a superseded vote without the chosen decree.
    */
   ChosenBallots chosenBallots() {
     ChosenBallots known = chosenBallots.copy();

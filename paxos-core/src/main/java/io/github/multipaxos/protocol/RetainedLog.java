@@ -30,7 +30,10 @@ final class RetainedLog {
   private Elections elections; // of the current epoch
   private long firstRetained;
 
-  /** A witness needs a snapshot newer than this slot; {@link Long#MAX_VALUE} if none is needed. */
+  /**
+   * On a witness that has to compact its log, the slot that the next downloaded snapshot must
+   * exceed; {@link Long#MAX_VALUE} if no snapshot is needed.
+   */
   private long dueAbove = Long.MAX_VALUE;
 
   RetainedLog(
@@ -52,16 +55,14 @@ final class RetainedLog {
     this.firstRetained = recovered.firstRetained();
   }
 
-  /** Sets the members and the elections of a new epoch. */
+  /** Switches to the members and the election state of a new configuration. */
   void begin(Membership membership, Elections elections) {
     this.elections = elections;
     snapshots.begin(membership);
     catchUp.begin(membership);
   }
 
-  /**
-   * Fetches the decrees up to the end of this epoch, because a peer is in a later epoch (rule M2).
-   */
+  /** Starts catching up from a peer that has a newer configuration than this node (rule M2). */
   void onLaterEpoch(NodeId peer) {
     catchUp.onLaterEpoch(peer, learner.chosenThrough());
   }
@@ -82,7 +83,7 @@ final class RetainedLog {
     return true;
   }
 
-  /** Returns the last slot of the chosen prefix. */
+  /** Returns the commit index. */
   long chosenThrough() {
     return learner.chosenThrough();
   }
@@ -92,12 +93,12 @@ final class RetainedLog {
     return firstRetained;
   }
 
-  /** Records how far the chosen prefix of a peer reaches. */
+  /** Records a peer's commit index, which starts a catch-up if it is ahead of this node's. */
   void onPrefix(NodeId peer, long chosenThrough) {
     catchUp.onPrefix(peer, chosenThrough);
   }
 
-  /** Answers a fetch, only with decrees of the chosen prefix (rule L6). */
+  /** Responds to a fetch, only with decrees at or below the commit index (rule L6). */
   private void onFetch(NodeId from, Fetch fetch) {
     long prefix = learner.chosenThrough();
     long first = fetch.firstSlot();
@@ -151,7 +152,7 @@ final class RetainedLog {
   }
 
   /**
-   * Installs a fetched snapshot, unless the chosen prefix has already reached its slot (rule L7).
+   * Installs a fetched snapshot, unless the commit index has already reached its slot (rule L7).
    */
   private void install(SnapshotId snapshot, ClusterConfiguration configuration) {
     long before = learner.chosenThrough();
@@ -195,10 +196,10 @@ final class RetainedLog {
   }
 
   /**
-   * Requests the decrees that are missing above the prefix, at the end of a step.
+   * Requests the decrees that are missing above the commit index, at the end of a step.
    *
-   * @param isLeaderKnown whether a leader is known. A leader announces its chosen prefix, so no
-   *     peer has to be asked for it
+   * @param isLeaderKnown whether a leader is known. A leader announces its commit index, so no peer
+   *     has to be asked for it
    */
   void requestMissing(boolean isLeaderKnown) {
     long prefix = learner.chosenThrough();
@@ -211,8 +212,8 @@ final class RetainedLog {
   }
 
   /**
-   * Returns whether this node lags by more than one window of slots. As a candidate it would have
-   * to catch up before it could lead (rule E3).
+   * Returns whether this node lags by more than the leader's limit of slots in flight. As a
+   * candidate it would have to catch up before it could lead (rule E3).
    */
   boolean isFarBehind() {
     return catchUp.targetSlot() - learner.chosenThrough() > windowSlots;
@@ -228,7 +229,7 @@ final class RetainedLog {
     return snapshots.snapshot();
   }
 
-  /** Returns how many bytes of that snapshot have been fetched. */
+  /** Returns how many bytes of the current snapshot download are stored. */
   long fetchedBytes() {
     return snapshots.bytes();
   }

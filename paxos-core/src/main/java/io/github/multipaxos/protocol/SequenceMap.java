@@ -7,8 +7,8 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Maps sequences to values, for sequences that are added in increasing order and removed in about
- * the same order.
+ * Maps sequence numbers to values, optimized for keys that are added in increasing order and
+ * removed in about the same order.
  *
  * <p>The low bits of a sequence determine its index in an array, so consecutive sequences are
  * adjacent. If an old entry still occupies that index, the new one goes into an overflow map. An

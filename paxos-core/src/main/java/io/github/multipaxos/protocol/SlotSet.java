@@ -77,7 +77,9 @@ final class SlotSet {
     }
   }
 
-  /** Returns the first slot of the set above this one; {@link Long#MAX_VALUE} if there is none. */
+  /**
+   * Returns the first slot of the set above {@code slot}; {@link Long#MAX_VALUE} if there is none.
+   */
   long firstAbove(long slot) {
     Map.Entry<Long, Long> range = throughByFirst.floorEntry(slot + 1);
     if (range != null && range.getValue() > slot) {
@@ -87,7 +89,7 @@ final class SlotSet {
     return higher == null ? Long.MAX_VALUE : higher;
   }
 
-  /** Returns the last slot of the set up to this one; 0 if there is none. */
+  /** Returns the last slot of the set at or below {@code slot}; 0 if there is none. */
   long lastThrough(long slot) {
     Map.Entry<Long, Long> range = throughByFirst.floorEntry(slot);
     return range == null ? 0 : Math.min(slot, range.getValue());

@@ -44,8 +44,8 @@ final class SlowDiskDetector {
   }
 
   /**
-   * Handles a vote. Returns the nodes to which leadership should be transferred, the fastest first;
-   * none if this node should keep it.
+   * Records the latency of a vote in the sampled slot. Returns the nodes to which leadership should
+   * be transferred, the fastest first; none if this node should keep it.
    */
   List<NodeId> onVote(NodeId from, long voteSlot, long tick) {
     if (voteSlot != slot) {
@@ -63,8 +63,8 @@ final class SlowDiskDetector {
 
   /**
    * Ends the sample if this node's own vote has not arrived within an election timeout. The disk
-   * counts as hung if a quorum of other nodes voted much sooner. Returns the same as {@link
-   * #onVote}.
+   * counts as hung if a quorum of other nodes voted much sooner. Returns the targets for a
+   * leadership transfer, as {@link #onVote} does.
    */
   List<NodeId> onTick(long tick) {
     if (slot != 0 && tick - sinceTick >= hangTicks) {

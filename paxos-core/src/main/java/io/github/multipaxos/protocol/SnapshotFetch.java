@@ -15,9 +15,9 @@ import java.util.TreeSet;
  *
  * <p>If the transfer is interrupted, because this node or the peer is restarted, the next one
  * continues with the same snapshot if any peer still has it. Otherwise a large snapshot would never
- * arrive if nodes restart before a transfer can complete. If a peer that may have this snapshot
- * does not answer, this node waits for the peer, but no longer than it would take to fetch the
- * stored bytes again.
+ * arrive if nodes restart before a transfer can complete. If a peer that may have the partly
+ * downloaded snapshot is unresponsive, this node waits for it at most as long as downloading the
+ * same number of bytes from scratch would take.
  */
 final class SnapshotFetch {
 
@@ -45,10 +45,7 @@ final class SnapshotFetch {
   /** The peers that have responded since {@link #storedTick} and do not have this snapshot. */
   private final TreeSet<NodeId> lacking = new TreeSet<>();
 
-  /**
-   * Whether this node fetches the snapshot only to compact its log, because it has learnt all
-   * decrees in it.
-   */
+  /** Whether the download serves only to compact the log of a witness, which is not lagging. */
   private boolean isInBackground;
 
   private boolean hasBegun;
@@ -76,7 +73,8 @@ final class SnapshotFetch {
   }
 
   /**
-   * Sets the members of a new epoch. Only its voters are expected to have the rest of a snapshot.
+   * Sets the peers from which an interrupted download may be resumed: the voters of the new
+   * configuration.
    */
   void begin(Membership membership) {
     peers.clear();
@@ -124,9 +122,9 @@ final class SnapshotFetch {
   }
 
   /**
-   * Handles a part of a snapshot, and requests that it be stored. If the part belongs to a snapshot
-   * other than the requested one, the sender no longer has the requested snapshot. This node then
-   * fetches the other snapshot, unless another peer may still have the requested one.
+   * Handles a part of a snapshot, and requests that it be stored. If the received part belongs to a
+   * snapshot other than the requested one, the sender no longer has the requested snapshot. This
+   * node then fetches the other snapshot, unless another peer may still have the requested one.
    *
    * @param knownThrough snapshots up to this slot contain nothing that this node needs
    */
@@ -247,7 +245,7 @@ final class SnapshotFetch {
     return isInProgress() ? snapshot : SnapshotId.NONE;
   }
 
-  /** Returns how many bytes of that snapshot are stored. */
+  /** Returns how many bytes of the current snapshot download are stored. */
   long bytes() {
     return offset;
   }

@@ -9,12 +9,14 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the stop signs in the chosen prefix, even if their decrees are only in the log. They
- * determine which epoch this node has reached (rule M2).
+ * Finds the committed configuration changes (stop signs), including those that are only on disk.
+ * The latest one determines this node's current epoch (rule M2).
  */
 final class StopSigns {
 
-  /** The stop signs found in the log, by slot. Only the latest record of a slot counts. */
+  /**
+   * The configuration changes found in the log, by slot. Only the latest record of a slot counts.
+   */
   private final TreeMap<Long, StopSign> inLog;
 
   private @Nullable EpochEnd end;
@@ -23,7 +25,7 @@ final class StopSigns {
    * The end of an epoch.
    *
    * @param slot the last slot of the epoch
-   * @param sign its decree
+   * @param sign the configuration change in that slot
    */
   record EpochEnd(long slot, StopSign sign) {}
 
@@ -35,7 +37,7 @@ final class StopSigns {
     this.inLog = inLog;
   }
 
-  /** Returns a copy with the stop signs up to this slot. */
+  /** Returns a copy with the configuration changes up to {@code slot}. */
   StopSigns copyThrough(long slot) {
     return new StopSigns(new TreeMap<>(inLog.headMap(slot, true)));
   }
@@ -49,7 +51,7 @@ final class StopSigns {
     }
   }
 
-  /** Returns the members after the last stop sign in these slots; empty if there is none. */
+  /** Returns the last configuration in the given range of slots; empty if there is none. */
   Optional<ClusterConfiguration> configuration(long firstSlot, long throughSlot) {
     var last = firstSlot > throughSlot ? null : inLog.floorEntry(throughSlot);
     return last == null || last.getKey() < firstSlot
@@ -57,24 +59,30 @@ final class StopSigns {
         : Optional.of(last.getValue().next());
   }
 
-  /** Records that a decree has joined the prefix. */
+  /** Inspects a newly committed decree, and records it if it is a configuration change. */
   void onChosen(long slot, Decree decree) {
     if (decree instanceof StopSign sign) {
       end = new EpochEnd(slot, sign);
     }
   }
 
-  /** Records that the prefix was extended over slots whose decrees are only on disk. */
+  /**
+   * Records the configuration changes in a newly committed range of slots whose decrees are only on
+   * disk.
+   */
   void onResumed(long firstSlot, long throughSlot) {
     inLog.subMap(firstSlot, throughSlot + 1).forEach(this::onChosen);
   }
 
-  /** Records that a snapshot has replaced the prefix. It may contain stop signs. */
+  /**
+   * Records the configuration of an installed snapshot, which may cover configuration changes that
+   * this node has missed.
+   */
   void onInstalled(long slot, ClusterConfiguration configuration) {
     end = new EpochEnd(slot, new StopSign(configuration, NodeId.NOBODY));
   }
 
-  /** Removes and returns the latest epoch boundary that the chosen prefix has reached, or null. */
+  /** Returns the latest configuration change committed since the previous call, or null. */
   @Nullable EpochEnd takeEnd() {
     EpochEnd taken = end;
     end = null;

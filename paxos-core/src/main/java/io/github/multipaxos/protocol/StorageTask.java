@@ -39,8 +39,9 @@ public sealed interface StorageTask {
   record Install(SnapshotId snapshot) implements StorageTask {}
 
   /**
-   * Adopts a fetched snapshot, so that the log can be compacted up to its slot. The snapshot is not
-   * ahead of the chosen prefix. Only a witness fetches such snapshots (rule L14).
+   * Registers a downloaded snapshot as this node's newest one, so that the log can be compacted up
+   * to its slot. The snapshot is not restored, because it covers only slots that this node has
+   * already committed. Only a witness fetches such snapshots (rule L14).
    *
    * @param snapshot the snapshot, complete and durable
    */
@@ -54,9 +55,10 @@ public sealed interface StorageTask {
   record Compact(long throughSlot) implements StorageTask {}
 
   /**
-   * Applies decrees that are read from the log, after all earlier decrees. They joined the prefix
-   * without being in {@link Effects#chosen}, because they are only on disk: they follow a gap that
-   * is now closed (rule L11), or exceeded the memory limit for votes (rule A9).
+   * Reads a range of committed decrees from the log and applies them, after all earlier decrees.
+   * These decrees are not in {@link Effects#chosen} because they are only on disk: they follow a
+   * gap that has just been filled (rule L11), or did not fit into the memory budget for votes (rule
+   * A9).
    *
    * @param firstSlot the slot of the first decree
    * @param throughSlot the slot of the last decree

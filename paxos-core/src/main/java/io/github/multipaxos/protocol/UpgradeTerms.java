@@ -11,6 +11,9 @@ import io.github.multipaxos.model.Versions;
  */
 public record UpgradeTerms(Versions supported, long delayTicks) {
 
-  /** The terms of a node that supports only the first versions. */
+  /**
+   * The settings of a node that supports only {@link Versions#FIRST} and never upgrades the
+   * cluster.
+   */
   public static final UpgradeTerms NONE = new UpgradeTerms(Versions.FIRST, 0);
 }

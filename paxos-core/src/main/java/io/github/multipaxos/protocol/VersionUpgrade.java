@@ -12,12 +12,14 @@ import java.util.TreeSet;
 
 /**
  * Decides when the leader upgrades the cluster to newer versions: when all members have supported
- * them for some time (rule M11). A member that does not answer may be running an older release, and
- * therefore counts as supporting only the versions in use.
+ * them for some time (rule M11). A member that does not respond may be running an older release,
+ * and therefore counts as supporting only the versions in use.
  */
 final class VersionUpgrade {
 
-  /** The time after which a report expires, in election timeouts. */
+  /**
+   * The time after which a member's report of its supported versions expires, in election timeouts.
+   */
   private static final int REPORT_TIMEOUTS = 2;
 
   private final ProtocolConfig config;
@@ -27,7 +29,10 @@ final class VersionUpgrade {
   private Versions candidate = Versions.FIRST;
   private long sinceTick;
 
-  /** The latest report of a member. A report with a lower round is older, and is ignored. */
+  /**
+   * The latest supported versions that a member has reported. The heartbeat round orders the
+   * reports, so that a delayed one is ignored.
+   */
   private record VersionReport(long round, long tick, Versions versions) {}
 
   VersionUpgrade(ProtocolConfig config, Outbox outbox, CurrentEpoch epoch) {
@@ -89,9 +94,9 @@ final class VersionUpgrade {
   }
 
   /**
-   * Returns the members that do not support the versions of a wanted configuration. Includes the
-   * members that it removes: the stop sign may need their votes, and an older release cannot
-   * receive it.
+   * Returns the members that do not support the versions of a requested configuration. Members that
+   * the change removes are checked too: committing the change may need their votes, and an older
+   * release cannot decode it.
    */
   SortedSet<NodeId> tooOld(ClusterConfiguration next, long tick) {
     SortedSet<NodeId> tooOld = new TreeSet<>();

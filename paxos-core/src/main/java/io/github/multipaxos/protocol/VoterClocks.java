@@ -51,7 +51,10 @@ final class VoterClocks {
     }
   }
 
-  /** Returns the latest time that a prepare quorum of wall clocks has reached (rule T1). */
+  /**
+   * Returns the highest time T such that the wall clocks of a prepare quorum all show at least T
+   * (rule T1).
+   */
   long quorumMillis() {
     long[] readings = new long[config.membership().quorums().votes()]; // 1970 if unknown
     int count = 0;
@@ -63,7 +66,10 @@ final class VoterClocks {
     return readings[readings.length - config.membership().quorums().prepare()];
   }
 
-  /** Adds a reading as many times as the node's weight, and returns the new count. */
+  /**
+   * Appends a node's clock reading to {@code readings} once per vote of that node, and returns the
+   * new number of readings.
+   */
   private int add(long millis, NodeId node, long[] readings, int count) {
     int end = count + config.membership().settings(node).weight();
     Arrays.fill(readings, count, end, millis);
@@ -87,8 +93,8 @@ final class VoterClocks {
   }
 
   /**
-   * Returns the monotonic time slowed by 1%, so that correct clocks can catch up with the
-   * replicated clock (rule T2).
+   * Returns the monotonic time slowed by 1%, so that a replicated clock that has run ahead
+   * gradually converges to real time (rule T2).
    */
   private long slowMillis() {
     return clock.monotonicMillis() - clock.monotonicMillis() / 100;

@@ -9,13 +9,13 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Holds the latest vote of this node in each slot above the chosen prefix (rule A9). All ballots
- * are in memory, but decrees only up to a limit in bytes; the other decrees are only in the log.
+ * Holds the latest vote of this node in each slot above the commit index (rule A9). All ballots are
+ * in memory, but decrees only up to a limit in bytes; the other decrees are only in the log.
  *
  * <p>A node that keeps up never reaches the limit. A node that lags votes in every new slot while
  * it still fetches old decrees, and the decrees of these votes can be larger than its heap. Votes
- * arrive in slot order, so the decrees in memory are those that are needed first when the gap
- * closes.
+ * arrive in slot order, so the decrees in memory are those that are needed first once the node has
+ * caught up.
  */
 final class Votes {
 
@@ -47,8 +47,8 @@ final class Votes {
 
   /**
    * Adds a vote that is in the log, or is about to be recorded there. It replaces any earlier vote
-   * in the slot. A stop sign always stays in memory, because this node must see it when it joins
-   * the prefix (rule M2).
+   * in the slot. A configuration change (stop sign) always stays in memory, because the protocol
+   * must act on it as soon as it is committed (rule M2).
    */
   void put(long slot, Vote vote) {
     remove(slot);
@@ -69,13 +69,13 @@ final class Votes {
     }
   }
 
-  /** Removes the votes of the slots up to this one. */
+  /** Removes the votes of the slots up to {@code slot}. */
   void removeThrough(long slot) {
     removeThrough(slot, (first, through, ballot) -> {});
   }
 
   /**
-   * Removes the votes of the slots up to this one, and passes their slots and ballots to {@code
+   * Removes the votes of the slots up to {@code slot}, and passes their slots and ballots to {@code
    * removed}.
    */
   void removeThrough(long slot, BallotRuns.Visitor removed) {
@@ -90,7 +90,10 @@ final class Votes {
     }
   }
 
-  /** Removes the votes of earlier epochs, which are void above the stop sign (rule M6). */
+  /**
+   * Removes the uncommitted votes of earlier epochs, whose decrees can no longer be chosen after
+   * the configuration change (rule M6).
+   */
   void removeBefore(long epoch) {
     inMemory.values().removeIf(vote -> vote.ballot().epoch() < epoch);
     memoryBytes = inMemory.values().stream().mapToLong(Vote::bytes).sum();
@@ -103,13 +106,13 @@ final class Votes {
     inLog.clear();
   }
 
-  /** Returns the ballot of the vote in that slot, or null if there is no vote. */
+  /** Returns the ballot of the vote in {@code slot}, or null if there is no vote. */
   @Nullable Ballot ballot(long slot) {
     Vote vote = inMemory.get(slot);
     return vote == null ? inLog.get(slot) : vote.ballot();
   }
 
-  /** Returns the vote in that slot if its decree is in memory, otherwise null. */
+  /** Returns the vote in {@code slot} if its decree is in memory, otherwise null. */
   @Nullable Vote inMemory(long slot) {
     return inMemory.get(slot);
   }

@@ -15,12 +15,12 @@ import java.util.Optional;
  *
  * <p>A new data directory may replace a lost directory, in which the node had recorded promises and
  * votes. Until its peers have confirmed that there was no earlier directory, the node processes no
- * request to promise, vote, campaign or confirm a heartbeat. It still learns from such messages
- * which node leads and what is chosen.
+ * request to promise, vote, campaign or confirm a heartbeat. The node still takes the leader's
+ * identity and commit index from such messages.
  *
  * <p>A member that does not vote in the current epoch is restricted in the same way, except that it
- * confirms heartbeats, so that the leader knows how far it has caught up. The leader does not count
- * these confirmations.
+ * confirms heartbeats, so that the leader knows how far it has caught up. Acknowledgements from
+ * non-voting members never count towards a quorum.
  */
 final class VotingRight {
 
@@ -33,9 +33,9 @@ final class VotingRight {
   }
 
   /**
-   * Returns whether this node may campaign. A witness never campaigns. Neither does a node that has
-   * promised a ballot of a later epoch than its prefix has reached, which happens if it has lost
-   * records.
+   * Returns whether this node may campaign. A witness never campaigns. A node also must not
+   * campaign if it has promised a ballot of a newer configuration than the one in its log, which
+   * happens if it has lost records.
    */
   boolean mayCampaign(Ballot promised) {
     return isGranted && epoch.mayLead() && !epoch.isBefore(promised);
@@ -47,10 +47,11 @@ final class VotingRight {
   }
 
   /**
-   * Filters a received message. A node that may vote gets the message unchanged. For other nodes, a
-   * request that needs voting rights is reduced to its watermark, or dropped if it has none. For a
-   * voter that is not yet admitted, this includes heartbeats, because an acknowledgement asserts
-   * that no higher ballot was promised (rule R2).
+   * Filters a received message. A node that may vote gets the message unchanged. On a node that may
+   * not vote, an {@code Accept} is replaced by a message with only its commit index, and election
+   * requests are dropped. A voter whose data directory is not confirmed yet treats heartbeats like
+   * accepts, because an acknowledgement would assert that it has never promised a higher ballot
+   * (rule R2).
    */
   Optional<Message> filter(Message message) {
     if (isGranted && epoch.isVoter()) {

@@ -26,7 +26,8 @@ public sealed interface LogRecord {
   }
 
   /**
-   * A vote. It also promises its ballot (rule A2), so it needs no separate {@link Promised}.
+   * A decree that this node has accepted for a slot. The record implies a promise of the vote's
+   * ballot (rule A2), so no separate {@link Promised} is needed.
    *
    * @param slot the slot, from 1
    * @param vote the vote
@@ -54,8 +55,9 @@ public sealed interface LogRecord {
 
   /**
    * The chosen prefix; Raft calls it the commit index. Every slot up to this one is chosen, and its
-   * decree is in the latest {@link Voted} or {@link Learnt} of that slot before this record. This
-   * record spares a restarted node a request to its peers. It may be written late or never.
+   * decree is in the latest {@link Voted} or {@link Learnt} of that slot before this record.
+   * Without this record, a restarted node would have to obtain the commit index from its peers. The
+   * record is only an optimization, so it may be written late or not at all.
    *
    * @param slot the last slot of the gap-free chosen prefix
    */
@@ -82,8 +84,8 @@ public sealed interface LogRecord {
 
   /**
    * The log may delete everything up to this slot, because a durable snapshot contains it (rule
-   * L8). The promise and the chosen prefix are written again directly after this record, because
-   * their earlier records may be deleted.
+   * L8). The promised ballot and the commit index are written again directly after this record,
+   * because their earlier records may be deleted.
    *
    * @param throughSlot the last slot whose decree the log need not keep
    */
@@ -95,8 +97,9 @@ public sealed interface LogRecord {
   }
 
   /**
-   * A summary of all earlier records, which bounds what damaged ones may have contained (rule D6).
-   * The log creates these records itself; a node never appends one.
+   * The highest ballot and slots in all earlier records, which are upper bounds for the content of
+   * any earlier record that is damaged (rule D6). The log creates these records itself; a node
+   * never appends one.
    *
    * @param promised the highest ballot in any earlier record
    * @param votedThrough the highest slot in any earlier record. No higher slot had a vote or a

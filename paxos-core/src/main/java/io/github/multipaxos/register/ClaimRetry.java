@@ -12,8 +12,8 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Retries one call until it returns an answer or the timeout has passed. Only for idempotent calls,
- * such as a {@link Claim}.
+ * Retries a call until it succeeds or the timeout has passed. Only for idempotent calls, such as a
+ * {@link Claim}.
  *
  * <p>The final exception covers all attempts together: if any of them may have been applied, the
  * outcome is unknown, even if the last attempt was certainly not applied.

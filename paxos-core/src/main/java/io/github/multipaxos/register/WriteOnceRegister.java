@@ -254,7 +254,7 @@ public final class WriteOnceRegister<V> implements AutoCloseable {
      * transport belong to one node. It does not wait for a leader or for other members.
      *
      * @throws IOException if the log cannot be opened, or if the node cannot listen on its address;
-     *     the message says which and what to do
+     *     the message names the cause and the fix
      * @throws IllegalArgumentException if a required setting is missing, or if settings contradict
      *     each other
      */

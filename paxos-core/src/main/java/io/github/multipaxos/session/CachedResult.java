@@ -14,7 +14,9 @@ import org.jspecify.annotations.Nullable;
  */
 record CachedResult(long number, @Nullable Bytes bytes, long checksum) {
 
-  /** Records only that the command was applied. */
+  /**
+   * The entry for a command that was applied, but whose result was evicted or too large to cache.
+   */
   static final CachedResult DROPPED = new CachedResult(0, null, 0);
 
   static CachedResult of(long number, Bytes bytes) {

@@ -24,8 +24,8 @@ final class ResultCache {
   }
 
   /**
-   * Stores the result of a sequence in its session, and drops older results if the cache is full. A
-   * result that is too large is not cached.
+   * Stores the result of the command with this sequence number in its session, and drops older
+   * results if the cache is full. A result that is too large is not cached.
    */
   void put(SessionState session, long sequence, Bytes result) {
     if (result.size() > limits.maxResultBytes()) {

@@ -53,7 +53,7 @@ public sealed interface SessionCommand<C> {
    */
   record Exec<C>(SessionId session, long sequence, long acknowledgedThrough, C command)
       implements SessionCommand<C> {
-    /** Checks the bounds. */
+    /** Checks that {@code 0 <= acknowledgedThrough < sequence}. */
     public Exec {
       if (acknowledgedThrough < 0 || sequence <= acknowledgedThrough) {
         throw new IllegalArgumentException(

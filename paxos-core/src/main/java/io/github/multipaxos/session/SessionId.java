@@ -15,7 +15,7 @@ public record SessionId(long slot, int index) implements Comparable<SessionId> {
 
   private static final Pattern FORM = Pattern.compile("([0-9]{1,18})-([0-9]{1,9})");
 
-  /** Checks the bounds. */
+  /** Checks that the slot is at least 1 and the index is not negative. */
   public SessionId {
     if (slot < 1 || index < 0) {
       throw new IllegalArgumentException(

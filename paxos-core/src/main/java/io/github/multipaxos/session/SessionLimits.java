@@ -28,7 +28,10 @@ public record SessionLimits(
   private static final int MAX_IN_FLIGHT = 1 << 16;
   private static final long MAX_TTL_MILLIS = 3650L * 24 * 60 * 60 * 1000;
 
-  /** Checks the bounds. */
+  /**
+   * Checks that each limit is in its range, and that {@code maxBytes} is enough for at least one
+   * session.
+   */
   public SessionLimits {
     require(
         maxInFlightCommands >= 1 && maxInFlightCommands <= MAX_IN_FLIGHT,

@@ -63,7 +63,9 @@ final class SessionState {
     return results.headMap(acknowledgedThrough, true);
   }
 
-  /** Returns the cached result of a sequence, or null if it has not been applied. */
+  /**
+   * Returns the cached result for a sequence number, or null if that command has not been applied.
+   */
   @Nullable CachedResult result(long sequence) {
     return results.get(sequence);
   }

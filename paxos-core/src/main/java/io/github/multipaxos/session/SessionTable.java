@@ -137,7 +137,7 @@ final class SessionTable {
     return cache.bytes();
   }
 
-  /** Returns a cheap hash of the counters, which does not look at each session. */
+  /** Returns a cheap hash of the table's counters, without iterating over the sessions. */
   long countersDigest() {
     return new HashMixer()
         .add(lastSlot)

@@ -8,8 +8,9 @@
  * about sessions.
  *
  * <p>Nothing here reads a clock, starts a thread or iterates in hash order, and no streams are used
- * except those of snapshots. Time is the replicated clock. Read {@code SessionMachine} first, then
- * {@link io.github.multipaxos.session.SessionCommand} and {@link
+ * except those of snapshots. Sessions expire by the replicated clock, which is the same on all
+ * replicas. Read {@code SessionMachine} first, then {@link
+ * io.github.multipaxos.session.SessionCommand} and {@link
  * io.github.multipaxos.session.SessionReply}.
  *
  * @since 0.1.0

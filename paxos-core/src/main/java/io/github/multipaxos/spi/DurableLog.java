@@ -28,10 +28,10 @@ public interface DurableLog extends AutoCloseable {
    * node.
    *
    * <p><b>Damage.</b> Where durable records are damaged or missing, {@code replay} receives a
-   * {@link LogRecord.Lost} in their place. After it, and before any record of a later append, it
-   * also receives a {@link LogRecord.Reached} with the highest ballot and slot that the lost
-   * records could have contained (rules D5 and D6). If the log cannot determine these, it must not
-   * open.
+   * {@link LogRecord.Lost} in their place. After the {@code Lost} record, and before any record of
+   * a later append, {@code replay} also receives a {@link LogRecord.Reached} with the highest
+   * ballot and slot that the lost records could have contained (rules D5 and D6). If the log cannot
+   * determine these, it must not open.
    *
    * <p><b>Durability.</b> On return every replayed record is durable: records found only in the
    * page cache of the operating system have been synced again (rule D3). The tail of a write that a
@@ -219,7 +219,7 @@ public interface DurableLog extends AutoCloseable {
      * Called by any thread, and repeated periodically while the shortage lasts.
      *
      * <p>The node rejects new commands from its own clients and transfers leadership to another
-     * node (rule E6) until {@link #shortageEnded}. The log keeps trying.
+     * node (rule E6) until {@link #shortageEnded}. Meanwhile the log keeps retrying the allocation.
      *
      * @param reason a sentence that names the file and says what went wrong
      */

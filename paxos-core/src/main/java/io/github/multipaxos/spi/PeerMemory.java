@@ -16,7 +16,7 @@ import java.util.Optional;
  */
 public interface PeerMemory {
 
-  /** Returns the latest entry for a peer. */
+  /** Returns the identity last stored for a peer; empty if the peer has never connected. */
   Optional<KnownPeer> of(NodeId peer);
 
   /**
@@ -28,7 +28,10 @@ public interface PeerMemory {
    */
   void put(KnownPeer recorded, Runnable whenDurable);
 
-  /** Returns whether this node's data directory is durably admitted to voting (rule N4). */
+  /**
+   * Returns whether it is durably recorded that this node may vote with its data directory (rule
+   * N4).
+   */
   boolean isAdmitted();
 
   /**

@@ -142,7 +142,7 @@ public interface Transport extends AutoCloseable {
     }
 
     /**
-     * Returns the first members of the cluster; empty if this node joined later. Nodes that were
+     * Returns the initial members of the cluster; empty if this node joined later. Nodes that were
      * first started with different members refuse each other (rule N5); see {@link
      * io.github.multipaxos.model.Epoch#agreesWith}. Called by any thread.
      */
@@ -151,9 +151,9 @@ public interface Transport extends AutoCloseable {
     }
 
     /**
-     * Returns the incarnations of the voters' data directories, where known. A network transport
-     * sends them to each peer when it connects, and refuses a peer whose directories conflict with
-     * those that this node knows (rule N9). Called by any thread.
+     * Returns the random ids (incarnations) of the voters' data directories, where known. A network
+     * transport sends them to each peer when it connects, and refuses a peer whose directories
+     * conflict with those that this node knows (rule N9). Called by any thread.
      */
     default VoterDirectories directories() {
       return VoterDirectories.NONE;

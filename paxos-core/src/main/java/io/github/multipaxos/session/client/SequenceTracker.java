@@ -2,7 +2,10 @@ package io.github.multipaxos.session.client;
 
 import java.util.TreeSet;
 
-/** Assigns sequences to the commands of a session and tracks which are in flight. Thread-safe. */
+/**
+ * Assigns sequence numbers to the commands of a session and tracks which are in flight.
+ * Thread-safe.
+ */
 final class SequenceTracker {
 
   private final TreeSet<Long> incomplete = new TreeSet<>();
@@ -17,12 +20,12 @@ final class SequenceTracker {
     return next++;
   }
 
-  /** Marks a sequence as completed: its command will not be retried. */
+  /** Marks a sequence number as completed: its command will not be retried. */
   synchronized void complete(long sequence) {
     incomplete.remove(sequence);
   }
 
-  /** Returns the highest sequence up to which every command is completed. */
+  /** Returns the highest sequence number up to which every command is completed. */
   synchronized long completedThrough() {
     return incomplete.isEmpty() ? next - 1 : incomplete.first() - 1;
   }

@@ -214,12 +214,12 @@ public final class Session<C, R> {
     return id;
   }
 
-  /** Returns the sequence of the next command. */
+  /** Returns the sequence number of the next command. */
   public long nextSequence() {
     return sequences.next();
   }
 
-  /** Returns the highest sequence up to which every command is completed. */
+  /** Returns the highest sequence number up to which every command is completed. */
   public long completedThrough() {
     return sequences.completedThrough();
   }

@@ -55,8 +55,9 @@ final class AppendPath {
   }
 
   /**
-   * Rejects further appends, stops the scheduler, and writes the waiting appends and a fence.
-   * Returns false if records could not be written because there is no segment for them.
+   * Rejects further appends, stops the scheduler, and writes the waiting appends and a final
+   * durability marker (fence). Returns false if records could not be written because there is no
+   * segment for them.
    */
   boolean finish() {
     queue.close();

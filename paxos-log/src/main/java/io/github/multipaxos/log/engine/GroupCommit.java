@@ -187,7 +187,10 @@ final class GroupCommit implements LogScheduler.Work {
     }
   }
 
-  /** Syncs everything and writes a fence, unless the log already ends with one. */
+  /**
+   * Syncs everything and writes a fence (a marker that all earlier data is durable), unless the log
+   * already ends with one.
+   */
   void fence() {
     if (hasFailed || isFenced || isStalled()) {
       return;
@@ -201,7 +204,10 @@ final class GroupCommit implements LogScheduler.Work {
     }
   }
 
-  /** Writes a fence, even if the log already ends with one. */
+  /**
+   * Writes a fence (a marker that all earlier data is durable), even if the log already ends with
+   * one.
+   */
   void writeFence() throws IOException {
     writer.sync(); // before the fence, which states that everything before it is durable
     encoder.clear();

@@ -39,7 +39,8 @@ final class LogCompactor {
   }
 
   /**
-   * Deletes the segments before {@code firstSegment}, which remain if a compaction was interrupted.
+   * Deletes the segments before {@code firstSegment}, which remain if a log compaction was
+   * interrupted.
    */
   static void deleteLeftovers(long firstSegment, StorageDirectory directory) throws IOException {
     List<Long> removed = before(firstSegment, directory);
@@ -56,8 +57,8 @@ final class LogCompactor {
    *
    * <p>The identity file is updated first. If the process crashes after that, the remaining
    * segments are deleted when the log is next opened. Removed segments are kept for reuse, or
-   * deleted. The reserve is limited to one segment more than this compaction removes, so that the
-   * directory does not grow beyond the peak size of the log.
+   * deleted. The pool of reusable files is capped at the number of segments that this compaction
+   * removes plus one, so that the directory does not grow beyond the peak size of the log.
    *
    * @throws ShortageException if some files could not be deleted; the next compaction deletes them
    */

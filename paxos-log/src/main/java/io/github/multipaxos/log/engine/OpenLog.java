@@ -35,9 +35,9 @@ import java.util.function.LongSupplier;
 public final class OpenLog implements Closeable {
 
   /**
-   * How long the log must be idle before it writes a fence. This is longer than the delay after
-   * which a node records its chosen prefix, so that one fence follows both the last vote and that
-   * record.
+   * How long the log must be idle before it writes a fence, the marker that all earlier data is
+   * durable. This is longer than the delay after which an idle node persists its commit index, so
+   * that a single fence covers both the last vote and the commit index.
    */
   static final Duration IDLE = Duration.ofSeconds(1);
 

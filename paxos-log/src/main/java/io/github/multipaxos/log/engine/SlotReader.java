@@ -168,8 +168,8 @@ final class SlotReader<T> {
   }
 
   /**
-   * Opens a segment file. If it exists but cannot be opened, this is reported as a shortage, not as
-   * damage: the process may have run out of file descriptors.
+   * Opens a segment file. If it exists but cannot be opened, this is reported as a transient
+   * resource shortage, not as damage: the process may have run out of file descriptors.
    */
   private StorageFile open(String name, String path) throws IOException {
     try {
@@ -200,7 +200,10 @@ final class SlotReader<T> {
     return found;
   }
 
-  /** Collects the slots of a frame. Later records of a slot replace earlier ones. */
+  /**
+   * Decodes the records of a frame into {@code found}, by slot. Later records of a slot replace
+   * earlier ones.
+   */
   private void collect(ByteBuffer payload, int count, Map<Long, T> found) throws IOException {
     payload.position(HighWaterMark.BYTES);
     for (int i = 0; i < count; i++) {

@@ -55,15 +55,15 @@ public final class DataDirectoryFiles {
 
   /**
    * Returns whether the file is ignored when checking that the directory for a new log is empty.
-   * Mounted volumes and desktops create hidden files.
+   * Hidden files are ignored, because volume mounts and file managers create them.
    */
   private static boolean isIgnored(String name) {
     return name.startsWith(".") || SYSTEM_FILES.contains(name);
   }
 
   /**
-   * Checks that a new log is not created among the remains of another one: a directory whose
-   * identity file is lost has lost promises and votes.
+   * Checks that a directory without an identity file contains no other log files. Creating a new
+   * log there would silently discard the node's earlier promises and votes.
    */
   public static void refuseRemains(StorageDirectory directory, List<String> names)
       throws IOException {

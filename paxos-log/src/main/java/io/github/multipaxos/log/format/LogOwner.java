@@ -13,7 +13,10 @@ import java.util.zip.CRC32C;
  */
 public record LogOwner(ClusterId cluster, NodeId node, long incarnation) {
 
-  /** Returns a checksum of the cluster's name, which represents the name in other checksums. */
+  /**
+   * Returns a checksum of the cluster's name, which is mixed into the log's other checksums in
+   * place of the name.
+   */
   public int clusterDigest() {
     CRC32C crc = new CRC32C();
     crc.update(cluster.name().getBytes(StandardCharsets.US_ASCII));

@@ -20,9 +20,10 @@ import java.util.List;
  * Encodes the records of one batch, which are synced together, into frames. Reuses its buffer for
  * the next batch. Used by one thread at a time.
  *
- * <p>First, records are added. When the position of the batch in the log is known, the batch is
- * {@linkplain #seal sealed} for that position. A frame ends when it is as long as an extent of the
- * {@link SlotIndex}, so reading a slot never reads more than one extent or one oversized record.
+ * <p>The caller first adds the records. When the position of the batch in the log is known, the
+ * batch is {@linkplain #seal sealed} for that position. A frame ends when it is as long as an
+ * extent of the {@link SlotIndex}, so reading a slot never reads more than one extent or one
+ * oversized record.
  */
 public final class BatchEncoder {
 
@@ -134,9 +135,9 @@ public final class BatchEncoder {
   }
 
   /**
-   * Turns the batch into a fence: two frames without records, which contain the durable watermark
-   * and the highest ballot and slots so far. The frames are in different blocks, so one damaged
-   * block cannot destroy the latest promise.
+   * Turns the batch into a fence: two frames without records, which contain the position up to
+   * which the log is synced and the highest ballot and slots so far. The frames are in different
+   * blocks, so one damaged block cannot erase the highest promised ballot.
    */
   public void addFence() {
     beginFrame();
@@ -156,8 +157,8 @@ public final class BatchEncoder {
   }
 
   /**
-   * Starts a frame with the high-water mark of everything before it, which bounds the loss if
-   * earlier records are damaged (rule D6).
+   * Starts a frame with the highest ballot and slots of all earlier records, which tell recovery
+   * what may be lost if those records are damaged (rule D6).
    */
   private void beginFrame() {
     endFrame();
@@ -169,8 +170,8 @@ public final class BatchEncoder {
   }
 
   /**
-   * Completes the current frame: saves the words that sector stamps will replace, and pads the
-   * frame to a whole block.
+   * Completes the current frame: saves the first eight bytes of each sector, which the sector's
+   * stamp will overwrite, and pads the frame to a whole block.
    */
   private void endFrame() {
     if (frames.isEmpty()) {
@@ -218,8 +219,8 @@ public final class BatchEncoder {
   }
 
   /**
-   * Writes stamps, checksums and headers for the given position, and returns the bytes to write
-   * there.
+   * Writes the sector stamps, checksums and headers for the given position, and returns the bytes
+   * to write there.
    *
    * @param at the position at which the batch will be written
    * @param sequence the sequence number of its first frame

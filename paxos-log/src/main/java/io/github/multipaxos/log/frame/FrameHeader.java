@@ -8,7 +8,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The header of a frame. A frame contains records that were synced together. The first sector of a
- * frame begins with a {@linkplain SectorStamps#stamp stamp}, like all sectors.
+ * frame begins with a {@linkplain SectorStamps#stamp stamp}, like all sectors: eight bytes that
+ * identify the segment and offset for which the sector was written.
  *
  * @param version the format version of the frame
  * @param recordVersion the format version of its records

@@ -117,7 +117,9 @@ public final class LogFrameReader {
         window, require(offset, LogFormat.SECTOR_BYTES), stamps, offset);
   }
 
-  /** Loads bytes of the file into the window if necessary, and returns their position in it. */
+  /**
+   * Loads bytes of the file into the read buffer if necessary, and returns their position in it.
+   */
   private int require(long offset, int bytes) throws IOException {
     long into = offset - windowStart;
     if (into < 0 || into + bytes > window.limit()) {

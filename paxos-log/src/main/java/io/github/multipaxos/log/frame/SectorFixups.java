@@ -20,7 +20,10 @@ final class SectorFixups {
 
   private SectorFixups() {}
 
-  /** Returns the length of a frame with its header and fixups. */
+  /**
+   * Returns the length of a frame with its header and fixups (the bytes that sector stamps
+   * displace).
+   */
   static int frameBytes(int payloadBytes) {
     int words = fixupCount(payloadBytes);
     if (words == 0) {
@@ -46,8 +49,8 @@ final class SectorFixups {
   }
 
   /**
-   * Copies the words that stamps will replace to the end of the payload of the frame at {@code
-   * start}.
+   * Copies the first eight bytes of each sector, which its stamp will overwrite, to the end of the
+   * payload of the frame at {@code start}.
    */
   static void save(ByteBuffer buffer, int start, int payloadBytes) {
     int at = firstFixup(payloadBytes);
@@ -75,8 +78,8 @@ final class SectorFixups {
   }
 
   /**
-   * Copies the payload of the frame at {@code start} to {@code to}, and restores the replaced
-   * words.
+   * Copies the payload of the frame at {@code start} to {@code to}, and restores the bytes that the
+   * sector stamps overwrote.
    */
   static void restore(ByteBuffer from, int start, int payloadBytes, ByteBuffer to) {
     to.put(0, from, start + FrameHeader.BYTES, payloadBytes);

@@ -5,9 +5,10 @@ import java.nio.ByteBuffer;
 import java.util.zip.CRC32C;
 
 /**
- * Computes the sector stamps and checksums of one segment. They are correct only for data that was
- * written at the same offset of this segment. Data from other offsets, from other logs, and from a
- * previous use of a recycled file is therefore detected. Used by one thread at a time.
+ * Computes the sector stamps and checksums of one segment. A stamp is an eight-byte marker at the
+ * start of a sector. Stamps and checksums are valid only for data that was written at the same
+ * offset of this segment. Data from other offsets, from other logs, and from a previous use of a
+ * recycled file is therefore detected. Used by one thread at a time.
  */
 final class SectorStamps {
 
@@ -52,7 +53,10 @@ final class SectorStamps {
     crc.update(salt.array());
   }
 
-  /** Returns the stamp of the sector at {@code offset} of this segment. */
+  /**
+   * Returns the eight-byte marker (stamp) that identifies the sector at {@code offset} of this
+   * segment.
+   */
   long stamp(long offset) {
     return stamp(segment, key, offset);
   }

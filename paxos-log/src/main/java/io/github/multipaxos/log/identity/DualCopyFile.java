@@ -205,7 +205,7 @@ public final class DualCopyFile<C extends DualCopyFile.Copy> implements Closeabl
   /**
    * Rewrites the content that was read when the file was opened, to make sure that it is durable
    * (rule D3). The newer copy may never have been synced. The older copy has been synced, so it is
-   * overwritten last.
+   * overwritten last, and a crash in between leaves one durable copy.
    */
   void rewrite() throws IOException {
     if (!isOneDamaged) {

@@ -35,8 +35,8 @@ public record IdentityCopy(
   static final int MAX_VOTERS = 127;
 
   /**
-   * The maximum number of 8-byte words after the header: the processes, the number of the epoch,
-   * and its voters.
+   * The maximum number of 8-byte words after the header: the process ids of the boot history, the
+   * number of the epoch, and its voters.
    */
   private static final int MAX_WORDS = Boots.MAX_PROCESSES + 1 + MAX_VOTERS;
 

@@ -146,8 +146,9 @@ public final class IdentityFile implements Closeable {
   /**
    * Increments the boot count durably, and records the process number of this boot (rule N1).
    *
-   * <p>The process sends no message before both copies contain its boot. If it crashes before that,
-   * no other node has seen this boot count, so the next process may use it again or skip it.
+   * <p>The process sends no message before both copies of the identity contain the new boot count.
+   * If it crashes before that, no other node has seen this boot count, so the next process may use
+   * it again or skip it.
    */
   public synchronized void increaseBoot(long process, long lastSegment) throws IOException {
     copies.write(copies.newest().withBoot(process, lastSegment));

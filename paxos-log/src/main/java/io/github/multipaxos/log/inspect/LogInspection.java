@@ -148,8 +148,8 @@ public final class LogInspection {
   }
 
   /**
-   * Inspects one segment. Returns the sequence number of the first frame of the next one, or {@link
-   * SegmentInspection#UNKNOWN}.
+   * Inspects one segment. Returns the sequence number of the first frame of the next segment, or
+   * {@link SegmentInspection#UNKNOWN}.
    */
   private long walk(long number, @Nullable LogOwner owner, long sequence, LogVisitor visitor)
       throws IOException {

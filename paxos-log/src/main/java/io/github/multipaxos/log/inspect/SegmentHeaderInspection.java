@@ -23,8 +23,8 @@ final class SegmentHeaderInspection {
   }
 
   /**
-   * The header with which the frames are read. Its segment length is capped at the size of the
-   * file, which may have been truncated.
+   * The segment header that the inspection uses to locate and verify frames. Its segment length is
+   * capped at the size of the file, which may have been truncated.
    *
    * @param header the header of the segment, or a header with assumed values if the stored header
    *     is damaged

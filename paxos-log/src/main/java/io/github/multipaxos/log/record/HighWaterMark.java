@@ -19,7 +19,7 @@ public final class HighWaterMark {
 
   private Reached reached = Reached.NOTHING;
 
-  /** Advances the mark to cover a record. */
+  /** Raises the highest ballot and slots to those of {@code record}, where they are lower. */
   public void add(LogRecord record) {
     reached = reached.with(record);
   }

@@ -33,7 +33,7 @@ final class RecordReplay {
     this.index = index;
   }
 
-  /** Starts the next intact frame, with the high-water mark at its head. */
+  /** Starts replaying an intact frame, given the highest ballot and slots recorded at its start. */
   void startFrame(Reached startFrame) {
     mark.add(startFrame);
     if (!unbounded.isEmpty()) {
@@ -81,7 +81,7 @@ final class RecordReplay {
   }
 
   /**
-   * Returns the high-water mark of all replayed records, which is the initial mark for new appends.
+   * Returns the highest ballot and slots of all replayed records, from which new appends continue.
    */
   HighWaterMark mark() {
     return mark;

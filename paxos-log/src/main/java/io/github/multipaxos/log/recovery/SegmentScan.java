@@ -141,8 +141,8 @@ final class SegmentScan {
   }
 
   /**
-   * Records that the second half of a fence is damaged. A fence contains no records, so nothing is
-   * lost.
+   * Records that the second frame of a fence (a two-frame durability marker) is damaged. A fence
+   * contains no records, so nothing is lost.
    */
   void ignoreDamagedFence(DamagedLogException damage) {
     isDamaged = true;
@@ -172,9 +172,7 @@ final class SegmentScan {
     return end;
   }
 
-  /**
-   * Returns the highest durable watermark in the intact frames: everything before it was synced.
-   */
+  /** Returns the highest offset that any intact frame header reports as synced. */
   long durableEnd() {
     return durableEnd;
   }

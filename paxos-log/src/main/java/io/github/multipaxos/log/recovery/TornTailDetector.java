@@ -21,7 +21,8 @@ import org.jspecify.annotations.Nullable;
  * <ul>
  *   <li>The header of the next segment records the end offset of this segment. Everything before
  *       that end was durable.
- *   <li>If the watermark of a later frame lies beyond a position, the position was durable.
+ *   <li>Each frame header records how far the log was synced when the frame was written (its
+ *       watermark), which proves that all earlier positions were durable.
  *   <li>If a sector of a batch has not been written since this segment was allocated, the batch was
  *       never synced. Such a sector still contains zeros or data of an earlier segment.
  *   <li>A disk writes a sector completely or not at all. A sector that contains neither its old
@@ -56,8 +57,8 @@ public final class TornTailDetector {
     /** A crash interrupted the last write. It was never acknowledged. */
     TORN_WRITE,
     /**
-     * The second half of a fence is damaged, and nothing was written after it. It contained no
-     * records, so nothing is lost (rule D6).
+     * The second frame of a fence (a two-frame durability marker) is damaged, and nothing was
+     * written after it. It contained no records, so nothing is lost (rule D6).
      */
     DAMAGED_FENCE,
     /** The data was durable, or may have been durable. */
@@ -68,13 +69,16 @@ public final class TornTailDetector {
    * The result of comparing the end of the frames with the end offset in the next segment's header.
    */
   public enum EndCheck {
-    /** The frames end at the stated offset, or no intact header states the end. */
+    /**
+     * The frames end at the offset recorded in the next segment's header, or there is no such
+     * header.
+     */
     AS_STATED,
     /** The last frames are missing. */
     FRAMES_MISSING,
     /**
-     * The frames end at another offset, or there are more of them than stated: one of the two
-     * segments is wrong.
+     * The end offset or the number of the frames contradicts the next segment's header, so one of
+     * the two segments is wrong.
      */
     CONTRADICTED
   }
@@ -139,9 +143,10 @@ public final class TornTailDetector {
   }
 
   /**
-   * Returns whether {@code at} is right after the first half of a fence, in the last block that was
-   * written. The data at {@code at} can then only be the second half of this fence, or the first
-   * half of a later fence if the power failed in between. Neither contains records.
+   * Returns whether {@code at} directly follows the first frame of a fence (a two-frame durability
+   * marker), and is in the last block that was written. The data at {@code at} can then only be the
+   * second frame of this fence, or the first frame of a later fence if the power failed in between.
+   * In both cases, damage at {@code at} loses no records.
    */
   private boolean isEndOfFence(SegmentOffset at) {
     int blockBytes = segment.header().blockBytes();

@@ -28,7 +28,7 @@ final class AllocationBackoff {
   /**
    * Records a failed attempt and returns the delay before the next one. Reports the first failure,
    * and every failure once the delay has reached its maximum, because the node may have become the
-   * leader meanwhile (rule E6).
+   * leader meanwhile, and must then transfer leadership (rule E6).
    */
   Duration onFailed(String reason) {
     if (!isActive()) {

@@ -27,8 +27,8 @@ import org.slf4j.Logger;
  * metadata.
  *
  * <p>If there is no such segment, a file of zeros is prepared in the background, so that neither
- * the time to write it nor a full disk delays an append. After a failure (a shortage) the allocator
- * retries until it succeeds, and the log waits.
+ * the time to write it nor a full disk delays an append. If that fails, for instance because the
+ * disk is full, the allocator retries until it succeeds, and the log waits.
  */
 public final class SegmentAllocator {
 
@@ -56,7 +56,7 @@ public final class SegmentAllocator {
   private record Reserve(String name, StorageFile file, long bytes) {}
 
   /**
-   * Creates an allocator without reserves.
+   * Creates an allocator with no spare segment files.
    *
    * @param segmentBytes the usual length of a segment
    * @param threads runs the preparation of reserves
@@ -76,8 +76,8 @@ public final class SegmentAllocator {
   }
 
   /**
-   * Prepares a reserve if there is none. Reports a failure as a shortage, and retries until it
-   * succeeds. The log keeps its records in memory meanwhile.
+   * Preallocates a spare segment file (a reserve) if there is none. Reports a failure as a
+   * shortage, and retries until it succeeds. The log keeps its records in memory meanwhile.
    */
   public void fillReserve() {
     if (!backoff.isActive()) { // otherwise the next attempt is already scheduled
@@ -145,8 +145,8 @@ public final class SegmentAllocator {
   }
 
   /**
-   * Ends the preparation unless a caller waits for a segment. A later caller starts a new
-   * preparation.
+   * Ends the background preallocation, unless the log is waiting for a segment. A later request
+   * starts it again.
    */
   private boolean endUnlessAwaited() {
     lock.lock();
@@ -272,13 +272,13 @@ public final class SegmentAllocator {
   }
 
   /**
-   * Creates a segment durably, from the oldest reserve of the right length, or from a new file if
-   * there is none.
+   * Creates a segment durably, from the oldest spare file of the right length, or from a new file
+   * if there is none.
    *
    * <p>The header is durable before the file gets its name, and the name before anything else is
-   * written to the file. All other content of the file was therefore written under an earlier
-   * segment number. The file stays open throughout, so that no new file descriptor is needed if
-   * there is a reserve.
+   * written to the file. Any stale data in a recycled file therefore carries an earlier segment
+   * number, and cannot be mistaken for new data. The file stays open throughout, so that no new
+   * file descriptor is needed if there is a spare file.
    *
    * @throws ShortageException if there is no reserve and none can be created now; {@link
    *     #fillReserve} retries until there is one
@@ -313,8 +313,8 @@ public final class SegmentAllocator {
   }
 
   /**
-   * Returns the oldest reserve with the given length, and waits for one that is being prepared;
-   * null if there is none.
+   * Returns the oldest spare segment file with the given length, and waits for one that is being
+   * prepared; null if there is none.
    */
   private @Nullable Reserve poll(long bytes) throws ShortageException {
     lock.lock();
@@ -352,7 +352,7 @@ public final class SegmentAllocator {
     }
   }
 
-  /** Stops the preparation of segments, and deletes the reserves. */
+  /** Stops the preparation of segments, and deletes the spare files. */
   public void close() throws IOException {
     filler.close();
     lock.lock();

@@ -4,9 +4,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Maps slots to the extents of the log that may contain them. An extent of 64 KiB takes about 200
- * bytes of memory, however many slots it contains. The log's thread fills the index; any thread may
- * search it.
+ * Maps slots to the byte ranges (extents) of the log that may contain them. An extent of 64 KiB
+ * takes about 200 bytes of memory, however many slots it contains. The log's thread fills the
+ * index; any thread may search it.
  */
 public final class SlotIndex {
 
@@ -50,9 +50,10 @@ public final class SlotIndex {
   }
 
   /**
-   * Keeps a segment that records a fetched snapshot as long as the slot of the snapshot is needed
-   * (rule L7). If the snapshot is lost, only this record shows that earlier votes in the log may
-   * never have been chosen. The segment need not contain a decree of the slot.
+   * Protects a segment with an {@code Installed} record (of a snapshot from a peer) from compaction
+   * as long as the slot of the snapshot is needed (rule L7). If the snapshot is lost, only this
+   * record shows that earlier votes in the log may never have been chosen. The segment is protected
+   * even if it contains no decree for {@code slot}.
    */
   public synchronized void keepInstalled(long segment, long slot) {
     slotsOf(segment).all.add(slot);
@@ -100,7 +101,7 @@ public final class SlotIndex {
     return segments.get(segments.size() - 1);
   }
 
-  /** Returns the extents that may contain any of the slots, newest first. */
+  /** Returns the byte ranges of the log that may contain any of the slots, newest first. */
   public synchronized List<Candidate> find(long firstSlot, long throughSlot) {
     List<Candidate> found = new ArrayList<>();
     for (int i = segments.size() - 1; i >= 0; i--) {
@@ -109,7 +110,7 @@ public final class SlotIndex {
     return found;
   }
 
-  /** Returns the total length of the extents that may contain any of the slots. */
+  /** Returns the total length of the byte ranges of the log that may contain any of the slots. */
   public synchronized long bytes(long firstSlot, long throughSlot) {
     long bytes = 0;
     for (SegmentSlots segment : segments) {

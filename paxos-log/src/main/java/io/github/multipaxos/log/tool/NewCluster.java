@@ -56,14 +56,14 @@ record NewCluster(ClusterId cluster, NodeId node, Path target) {
     return Map.of("directory", target.toString(), "cluster", cluster.name(), "node", node.value());
   }
 
-  /** The history with which the new cluster begins. */
+  /** The source of the snapshot and log entries with which the new cluster begins. */
   interface HistorySource {
     /** Writes the history to a new log. The records need not be durable on return. */
     HistoryEnd writeTo(OpenLog log) throws IOException;
   }
 
   /**
-   * The end of a history.
+   * The last slot and the configuration of the data that was copied into the new cluster.
    *
    * @param slot the last slot
    * @param members the configuration in effect after that slot
@@ -160,7 +160,10 @@ record NewCluster(ClusterId cluster, NodeId node, Path target) {
     }
   }
 
-  /** Syncs a file or a directory. */
+  /**
+   * Returns the lines of {@link #ORIGIN} that state when, by whom and as which node the directory
+   * was created.
+   */
   private String author() {
     return TextFormat.field("created at", Instant.now().truncatedTo(ChronoUnit.SECONDS).toString())
         + TextFormat.field("by", System.getProperty("user.name") + " on " + host())

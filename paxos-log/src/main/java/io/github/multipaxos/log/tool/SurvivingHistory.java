@@ -87,8 +87,8 @@ final class SurvivingHistory {
   }
 
   /**
-   * Returns the highest-ballot vote in each slot above the chosen prefix. Votes of earlier epochs
-   * are void.
+   * Returns the highest-ballot vote in each slot above the chosen prefix. Votes cast before the
+   * last configuration change are ignored, because they can no longer be chosen.
    */
   private SortedMap<Long, Vote> votes() {
     SortedMap<Long, Vote> votes = new TreeMap<>();
@@ -137,7 +137,10 @@ final class SurvivingHistory {
     }
   }
 
-  /** Returns whether a later vote shows that a stop sign was not chosen (rule M4). */
+  /**
+   * Returns whether a later vote shows that a configuration change (stop sign) was not chosen (rule
+   * M4).
+   */
   private static boolean isVoid(Vote sign, SortedMap<Long, Vote> later) {
     return later.values().stream().anyMatch(vote -> vote.ballot().isAbove(sign.ballot()));
   }

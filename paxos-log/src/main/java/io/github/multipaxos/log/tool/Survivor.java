@@ -195,8 +195,8 @@ final class Survivor implements LogVisitor {
   }
 
   /**
-   * Returns a node id under which the two know different data directories, if that separates them
-   * (rules N3 and N9).
+   * Returns a node id for which the two survivors have recorded different data directories, if the
+   * mismatch shows that they do not belong to the same cluster (rules N3 and N9).
    */
   Optional<NodeId> conflictWith(Survivor other) {
     SortedMap<NodeId, Long> known = other.incarnations();
@@ -213,7 +213,10 @@ final class Survivor implements LogVisitor {
     return incarnations;
   }
 
-  /** Returns whether the other node would refuse this directory, or any peer has (rule N3). */
+  /**
+   * Returns whether {@code other} would reject this data directory as outdated, or a peer has
+   * already rejected it (rule N3).
+   */
   boolean isRefusedBy(Survivor other) {
     KnownPeer recorded = other.peers.get(identity().node());
     return isRejected

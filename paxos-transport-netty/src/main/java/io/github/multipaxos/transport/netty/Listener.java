@@ -44,8 +44,8 @@ final class Listener implements Connection.Handler {
 
   /**
    * Registers a connection that was just accepted. If too many connections have not completed their
-   * handshake, the oldest of them is closed. A real node completes its handshake long before that,
-   * even while other clients flood this node with connections.
+   * handshake, the oldest of them is closed. A real node completes its handshake long before its
+   * connection becomes the oldest, even while other clients flood this node with connections.
    */
   Connection register(Connection accepted) {
     if (unidentified.size() >= MAX_UNIDENTIFIED) {

@@ -37,7 +37,10 @@ public record NettyOptions(
 
   private static final Duration MAX_SPIN = Duration.ofMillis(100);
 
-  /** Checks each value, and that the values are consistent. */
+  /**
+   * Checks that each size and timeout is in its range, and that they are consistent with each
+   * other.
+   */
   public NettyOptions {
     require(
         maxFrameBytes >= 1 << 16 && maxFrameBytes <= 1 << 30,

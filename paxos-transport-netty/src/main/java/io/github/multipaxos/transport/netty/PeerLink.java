@@ -103,14 +103,14 @@ final class PeerLink {
 
   /**
    * Reports that the peer has permanently rejected this node's data directory or release. Called
-   * only for a connection that this node opened, because its address comes from the operator. On an
-   * accepted connection, the sender could be any program.
+   * only for a connection that this node opened, because only there is the peer's address one that
+   * the operator has configured. On an accepted connection, the sender could be any program.
    */
   void rejected(String detail) {
     receiver.rejected(node, detail);
   }
 
-  /** Removes a closed connection, if it is one of the two. */
+  /** Removes a closed connection, if it is the current inbound or outbound connection. */
   void closed(Connection connection, CloseReason reason) {
     if (connection == dialled) {
       dialled = null;
@@ -189,8 +189,8 @@ final class PeerLink {
   }
 
   /**
-   * Reports the peer as connected once both connections are open, and as disconnected once one of
-   * them is missing.
+   * Reports the peer as connected once both the inbound and the outbound connection are open, and
+   * as disconnected once one of them is missing.
    */
   private void update(Connection changed, String reason) {
     boolean both = dialled != null && accepted != null;

@@ -39,8 +39,8 @@ final class ReadGate {
   }
 
   /**
-   * Returns the number of resumes so far, to be passed to {@link #pause}. Must be called before the
-   * message is passed to the node.
+   * Returns the number of {@link #resume} calls so far, to be passed to {@link #pause}. Must be
+   * called before the message is passed to the node.
    */
   long mark() {
     return resumes.get();

@@ -36,7 +36,7 @@ final class RenewalTimer {
   }
 
   /**
-   * Returns a random time between 25% and 75% of the renewal window. The window is the last third
+   * Returns a random time between 25% and 75% of the renewal period. This period is the last third
    * of the certificate's lifetime, excluding any part that has already passed.
    */
   private Instant time(TlsSession session, Instant now) {

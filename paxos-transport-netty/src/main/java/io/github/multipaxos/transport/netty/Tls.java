@@ -22,7 +22,7 @@ public record Tls(
 
   private static final Duration RELOAD = Duration.ofSeconds(10);
 
-  /** Checks the reload interval. */
+  /** Checks that the reload interval is at least a millisecond. */
   public Tls {
     if (reload.toMillis() < 1) {
       throw new IllegalArgumentException("reload must be at least a millisecond, was " + reload);

@@ -12,7 +12,7 @@ import java.util.TreeSet;
 
 /**
  * Checks that a peer belongs to this node's cluster, and not to another one with the same name.
- * Compares the first members (rule N5) and the data directories of the voters (rule N9).
+ * Compares the initial members (rule N5) and the data directories of the voters (rule N9).
  */
 final class ClusterCheck {
 

@@ -18,13 +18,16 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One node's part in the handshake of one connection. The node that opens the connection sends its
- * {@link #opening}. Each node passes the first frame that it receives to {@link #receive}, and acts
- * on the outcome. Both nodes run the same checks on each other.
+ * One node's part in the handshake of one connection. The node that opens the connection sends the
+ * first frame, see {@link #opening}. Each node passes the first frame that it receives to {@link
+ * #receive}, and acts on the outcome. Both nodes run the same checks on each other.
  */
 public final class Handshake {
 
-  /** The largest frame body in a handshake. A hello with a full boot history fits. */
+  /**
+   * The largest frame body in a handshake. It is large enough for a {@link Hello} with the longest
+   * possible boot history.
+   */
   public static final int MAX_BODY_BYTES = 8192;
 
   private final Local local;
@@ -141,9 +144,10 @@ public final class Handshake {
 
   /**
    * Handles a refusal by the peer. If the peer rejects this node's data directory as a copy, this
-   * is recorded durably (rule N3). Otherwise the copy could be reopened until its boot count
-   * reaches the boot count that the peer has recorded, and the peer would accept it. A refusal on a
-   * connection that this node accepted is not recorded, because any program may have sent it.
+   * is recorded durably (rule N3). Otherwise the node could be restarted on the copy until its boot
+   * count reaches the boot count that the peer has recorded, and the peer would accept it. A
+   * refusal on a connection that this node accepted is not recorded, because any program may have
+   * sent it.
    */
   public void refusedByPeer(Refusal refusal) {
     if (target != null && refusal.reason().isCopy()) {

@@ -51,7 +51,7 @@ public record Hello(
   /** The first field of every hello; "MultiPax" in ASCII. */
   public static final long MAGIC = 0x4d756c7469506178L;
 
-  /** Copies the lists. */
+  /** Takes unmodifiable copies of the lists. */
   public Hello {
     members = List.copyOf(members);
     earlierProcesses = List.copyOf(earlierProcesses);
