@@ -23,6 +23,7 @@ final class SendQueue {
   private long queuedBytes;
   private boolean open;
   private int version;
+  private boolean hasDroppedNewerDecree;
   private long dropped;
   private long reported;
 
@@ -36,7 +37,11 @@ final class SendQueue {
    * peer's protocol version does not support this message.
    */
   synchronized boolean offer(SharedFrame message) {
-    if (!open || message.version() > version) {
+    if (!open) {
+      return false;
+    }
+    if (message.version() > version) {
+      hasDroppedNewerDecree |= message.isBulk();
       return false;
     }
     long limit = message.isBulk() ? maxBulkBytes : maxBytes;
@@ -80,6 +85,13 @@ final class SendQueue {
     queuedBytes = 0;
     open = false;
     return all;
+  }
+
+  /** Returns whether a decree was dropped since the last call because the peer cannot decode it. */
+  synchronized boolean takeDroppedNewerDecree() {
+    boolean hasDropped = hasDroppedNewerDecree;
+    hasDroppedNewerDecree = false;
+    return hasDropped;
   }
 
   /** Returns how many messages have been dropped because the queue was full. */

@@ -137,4 +137,17 @@ class SendQueueTest {
     assertThat(queue.takeDropped()).isZero();
     assertThat(queue.dropped()).isEqualTo(2);
   }
+
+  @Test
+  void reportsADecreeThatThePeerCannotDecode() {
+    ClusterConfiguration upgraded =
+        ClusterConfiguration.first(List.of(NodeId.of(1))).upgraded(new Versions(2, 1));
+    Decree sign = new Decree.StopSign(upgraded, NodeId.of(1));
+    queue.open(ProtocolVersion.OLDEST);
+
+    assertThat(queue.offer(new SharedFrame(new Message.Accept(Ballot.NONE, 1, sign, 0)))).isFalse();
+
+    assertThat(queue.takeDroppedNewerDecree()).isTrue();
+    assertThat(queue.takeDroppedNewerDecree()).isFalse();
+  }
 }
