@@ -61,7 +61,7 @@ final class Stopwatch implements DurableLog.SyncListener {
     for (NodeTimings receiver : receivers) {
       try {
         call.accept(receiver);
-      } catch (RuntimeException e) {
+      } catch (Throwable e) { // also an Error, such as a missing class of a metrics library
         receivers.remove(receiver);
         LOG.warn("a NodeTimings receiver threw and was removed; fix it and add it again", e);
       }

@@ -51,7 +51,9 @@ public final class NodeMetrics implements AutoCloseable {
     if (registry.find("paxos.live").tags(tags).meter() != null) {
       // Micrometer would keep the earlier gauges, which describe a node that may be closed.
       throw new IllegalStateException(
-          "the registry already has the metrics of " + tags + "; close the NodeMetrics that the earlier bind(…) returned");
+          "the registry already has the metrics of "
+              + tags
+              + "; close the NodeMetrics that the earlier bind(…) returned");
     }
     this.durations = new DurationMetrics(registry, tags);
   }
@@ -230,8 +232,8 @@ public final class NodeMetrics implements AutoCloseable {
   @Override
   public synchronized void close() {
     if (isClosed) {
- return; // the same names may belong to a restarted node by now
-}
+      return; // the same names may belong to a restarted node by now
+    }
     isClosed = true;
     meters.forEach(registry::remove);
     durations.meters().forEach(registry::remove);

@@ -1,7 +1,7 @@
 package io.github.multipaxos.operations;
 
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.github.multipaxos.Codec;
@@ -233,7 +233,7 @@ class NodeMetricsTest {
           .config()
           .onMeterAdded(
               meter -> {
-                throw new IllegalStateException("too many meters");
+                throw new NoClassDefFoundError("an exporter");
               });
 
       assertThat(cluster.node(1).read(Consistency.LOCAL, () -> Math.floorDiv(1, 0)))
@@ -251,7 +251,8 @@ class NodeMetricsTest {
       cluster.kill(1);
       cluster.restart(1);
 
-      assertThatThrownBy(() -> NodeMetrics.bind(cluster.node(1), registry)).hasMessageContaining("close the NodeMetrics");
+      assertThatThrownBy(() -> NodeMetrics.bind(cluster.node(1), registry))
+          .hasMessageContaining("close the NodeMetrics");
       earlier.close();
       NodeMetrics.bind(cluster.node(1), registry);
       earlier.close();
