@@ -29,7 +29,6 @@ final class CatchUp {
 
   private final int retransmitTicks;
   private final int probeTicks;
-  private boolean isMember;
   private long targetSlot;
   private NodeId source = NodeId.NOBODY;
 
@@ -66,7 +65,7 @@ final class CatchUp {
   void begin(Membership membership) {
     peers.clear();
     peers.addAll(membership.all());
-    isMember = peers.remove(self);
+    peers.remove(self);
     lacking.clear();
     source = peers.contains(source) ? source : NodeId.NOBODY;
   }
@@ -85,11 +84,11 @@ final class CatchUp {
 
   /**
    * Handles a peer's fetch, which proves that the peer has all slots before the requested ones. A
-   * joining node may know no running member, and without a leader it receives only such requests,
-   * although the next leader may need its vote.
+   * node that joins, or has missed a membership change, may know no running member. Witnesses and
+   * learners never campaign, so their fetches may be the only messages that it receives (rule M2).
    */
   void onFetch(NodeId peer, long firstSlot, long chosenThrough) {
-    if (!isMember && !peers.contains(peer) && firstSlot - 1 > chosenThrough) {
+    if (!peers.contains(peer) && firstSlot - 1 > chosenThrough) {
       peers.add(peer);
       onPrefixNeeded(peer, chosenThrough + 1);
     }

@@ -13,12 +13,10 @@ import io.github.multipaxos.message.Message;
 import io.github.multipaxos.message.SnapshotPart;
 import io.github.multipaxos.message.SnapshotRequest;
 import io.github.multipaxos.model.Bytes;
-import io.github.multipaxos.model.Membership;
 import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.model.PartialSnapshot;
 import io.github.multipaxos.model.SnapshotId;
 import java.util.List;
-import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 /** Rules L5 and L9. */
@@ -269,12 +267,8 @@ class CatchUpTest {
   }
 
   @Test
-  void fetchesFromAnUnknownPeerThatIsAheadOnlyWhileItIsNoMember() {
+  void fetchesFromAnUnknownPeerThatIsAhead() {
     NodeId unknown = NodeId.of(7);
-    catchUp.onFetch(unknown, 9, 0);
-    assertThat(pursue(0, 10)).isEmpty();
-
-    catchUp.begin(Membership.majorityOf(Set.of()));
     catchUp.onFetch(unknown, 1, 0);
     assertThat(pursue(0, 20)).isEmpty();
 

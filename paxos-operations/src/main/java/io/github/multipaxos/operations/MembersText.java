@@ -95,6 +95,8 @@ final class MembersText {
         + preview.unreachable()
         + (preview.spareFailures() < 0
             ? "; the change would be refused, because the cluster could not serve"
-            : "; the cluster would survive " + preview.spareFailures() + " more failures, provided that all new members start");
+            : "; the cluster would survive "
+                + preview.spareFailures()
+                + " more failures, provided that all new members start");
   }
 }

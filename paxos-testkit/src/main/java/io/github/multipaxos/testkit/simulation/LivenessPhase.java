@@ -73,6 +73,11 @@ final class LivenessPhase<C, R> {
   void run(Runner runner) {
     if (world.faults().has(Fault.MEMBERSHIP_CHANGE)) {
       finishChanges(runner);
+      if (random.chance(0.5)) { // so that the core has to elect a leader
+        world.nodes().forEach(node -> node.crash(true));
+      } else if (random.chance(0.5) && !members.changeWithoutOneVoter(runner)) {
+        finishChanges(runner);
+      }
     }
     chooseCore();
     long electionNanos = world.config().electionTimeout().toNanos();
@@ -103,8 +108,7 @@ final class LivenessPhase<C, R> {
 
   /**
    * Ends all faults until the members do not change any more, because a change may need all members
-   * of two epochs. Every change must be completed or rejected. After that, the nodes may lose power
-   * before the core is chosen, so that it has to elect a leader.
+   * of two epochs. Every change must be completed or rejected.
    */
   private void finishChanges(Runner runner) {
     world.linkFaults().disableFaults(world.nodes().stream().map(SimulatedNode::id).toList());
@@ -113,17 +117,8 @@ final class LivenessPhase<C, R> {
     do { // a request that was delayed may begin another change
       epoch = world.epochs().latest().epoch();
       runner.run(DELAYED_NANOS);
-      runner.until(CHANGE_NANOS, this::areMembersFinal, this::describeChange);
+      runner.until(CHANGE_NANOS, members::areFinal, this::describeChange);
     } while (epoch != world.epochs().latest().epoch());
-    if (random.chance(0.5)) {
-      world.nodes().forEach(node -> node.crash(true));
-    }
-  }
-
-  private boolean areMembersFinal() {
-    return members.pending().isEmpty()
-        && !world.epochs().latest().isChanging()
-        && world.global().chosenThrough() >= world.epochs().firstSlot();
   }
 
   /**

@@ -32,6 +32,9 @@ final class MembershipChanger<C, R> {
   /** The probability that a machine breaks down permanently before a change, if one may. */
   private static final double BREAKDOWN = 0.1;
 
+  /** Enough time for a membership change without faults. */
+  private static final long CHANGE_NANOS = 10_000_000_000L;
+
   private final World<C, R> world;
   private final RandomSource random;
   private final boolean mayRot;
@@ -58,12 +61,39 @@ final class MembershipChanger<C, R> {
 
   /** Asks a random node for other members than those that it knows. */
   void change() {
-    discardFormerMembers();
+    discardFormerMembers(DISCARDED);
     if (random.chance(BREAKDOWN)) {
       breakDown(random.pick(world.nodes()));
     }
     SimulatedNode<C, R> node = random.pick(world.nodes());
     node.process().ifPresent(process -> change(node.id(), process));
+  }
+
+  /**
+   * Stops a voter, changes the members without it, and removes the machines of all former members.
+   * The voter must later find the new members. Returns false if the change has not ended.
+   */
+  boolean changeWithoutOneVoter(LivenessPhase.Runner runner) {
+    ClusterConfiguration before = world.epochs().latest();
+    List<SimulatedNode<C, R>> voters =
+        world.nodes().stream().filter(it -> before.isVoter(it.id())).toList();
+    random.pick(voters).crash(true);
+    SimulatedNode<C, R> caller = random.pick(voters);
+    caller.process().ifPresent(process -> change(caller.id(), process));
+    runner.run(CHANGE_NANOS);
+    if (!areFinal() || world.epochs().latest().equals(before)) {
+      return false;
+    }
+    world.coverage().mark("voter missed a membership change");
+    discardFormerMembers(1);
+    return true;
+  }
+
+  /** Returns whether no change is pending, and a quorum of the members holds the log. */
+  boolean areFinal() {
+    return pending().isEmpty()
+        && !world.epochs().latest().isChanging()
+        && world.global().chosenThrough() >= world.epochs().firstSlot();
   }
 
   /** Returns the nodes that still have to answer a request. */
@@ -76,7 +106,7 @@ final class MembershipChanger<C, R> {
    * Removes machines of former members. That is allowed as soon as a quorum of the present members
    * holds everything that was chosen before.
    */
-  private void discardFormerMembers() {
+  private void discardFormerMembers(double share) {
     ClusterConfiguration members = world.epochs().latest();
     if (world.global().chosenThrough() < world.epochs().firstSlot()) {
       return;
@@ -84,7 +114,7 @@ final class MembershipChanger<C, R> {
     for (SimulatedNode<C, R> node : List.copyOf(world.nodes())) {
       boolean isFormer =
           node.id().value() <= members.lastId() && !members.members().containsKey(node.id());
-      if (isFormer && random.chance(DISCARDED)) {
+      if (isFormer && random.chance(share)) {
         world.trace().add(node.id(), "machine removed");
         world.coverage().mark("machine removed");
         world.machines().remove(node);

@@ -169,4 +169,20 @@ class WitnessTest {
 
     write(3, 10);
   }
+
+  @Test
+  void formsAQuorumWithAVoterThatHasMissedItsAddition() throws Exception {
+    cluster.join(3);
+    change(cluster.node(1).changeMembers(to -> to.add(3, cluster.addressOf(3))));
+    cluster.kill(2);
+    write(1, 3);
+    cluster.joinWitness(4);
+    change(cluster.node(1).changeMembers(to -> to.remove(3).addWitness(4, cluster.addressOf(4))));
+    cluster.kill(3);
+    cluster.kill(1);
+
+    cluster.restart(2);
+
+    write(2, 3);
+  }
 }
