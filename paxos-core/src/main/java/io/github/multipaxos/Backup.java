@@ -173,8 +173,8 @@ public record Backup(
   }
 
   /**
-   * Verifies a file as {@link #verify(Path)} does, and copies the content to a stream while it is
-   * read. Do not use the copy if this throws an exception.
+   * Verifies a file as {@link #verify(Path)} does, and copies the state that follows the header to
+   * {@code content}. Do not use the copy if this throws an exception.
    */
   public static Backup verify(Path file, OutputStream content) throws IOException {
     try (InputStream in = new BufferedInputStream(Files.newInputStream(file), BUFFER_BYTES)) {

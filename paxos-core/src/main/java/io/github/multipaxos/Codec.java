@@ -15,12 +15,13 @@ import java.util.function.Function;
  */
 public interface Codec<T> {
 
-  /** Encodes a command. The caller must not modify the returned array afterwards. */
+  /** Encodes a command. The node does not copy the returned array, so do not modify or reuse it. */
   byte[] encode(T command);
 
   /**
    * Decodes a command from the remaining bytes of a read-only buffer. An exception stops the node,
-   * as an exception in {@link StateMachine#apply} does, because every replica has the same bytes.
+   * as an exception in {@link StateMachine#apply} does. Every replica decodes the same bytes, so
+   * all of them stop.
    */
   T decode(ByteBuffer bytes);
 

@@ -92,7 +92,8 @@ public final class MembershipEdit {
    * leads. It must have been started with {@link PaxosNode#witness}. If the id is that of a voter,
    * this voter becomes a witness; restart it with {@link PaxosNode#witness} after the change.
    *
-   * @param id an id higher than that of any current or former member, or that of another member
+   * @param id an id higher than that of any current or former member, or that of a current member,
+   *     which becomes a witness
    * @param address the {@code host:port} at which the other members reach it
    */
   public MembershipEdit addWitness(int id, String address) {
@@ -123,7 +124,7 @@ public final class MembershipEdit {
   }
 
   /**
-   * Removes a member, whether it is running or not. Its id is never used again.
+   * Removes a member, whether it is running or not. Its id cannot be reused.
    *
    * @throws IllegalArgumentException if there is no such member
    */
@@ -144,8 +145,8 @@ public final class MembershipEdit {
    * @param oldId the member to remove
    * @param newId an id higher than that of any current or former member
    * @param address the {@code host:port} at which the other members reach the new one
-   * @throws IllegalArgumentException if there is no member {@code oldId}, or if {@code newId} is
-   *     the same id or that of a voter
+   * @throws IllegalArgumentException if there is no member {@code oldId}, or if {@code newId}
+   *     equals {@code oldId} or already belongs to a voter
    */
   public MembershipEdit replace(int oldId, int newId, String address) {
     if (oldId == newId) {
@@ -190,8 +191,8 @@ public final class MembershipEdit {
   }
 
   /**
-   * Sets the priority of a voter; the default is 0. Leadership is transferred to the voter with the
-   * highest priority once that voter has been up to date for some time.
+   * Sets the leadership priority of a voter; the default is 0. Leadership is transferred to the
+   * voter with the highest priority once that voter has been up to date for some time.
    *
    * @param id the voter, which must not be a witness
    * @param priority 0 to {@link VoterSettings#MAX_PRIORITY}
@@ -217,14 +218,15 @@ public final class MembershipEdit {
   /**
    * Sets the quorum sizes, in votes. Their sum must exceed the total number of votes. With a small
    * accept quorum, writes are faster and continue with fewer running voters, but more voters must
-   * be up to replace a failed leader. Without this call, both quorums are majorities.
+   * be up to replace a failed leader. Both quorums are majorities by default; custom sizes remain
+   * in effect until they are set again or reset by {@link #majorityQuorums}.
    *
    * <p>An acknowledged command is on the disks of an accept quorum, and perhaps on no other. With
    * {@code accept} = 1, a command may be stored on a single disk. If the only disk with a command
    * is lost, the latest commands are lost too, and the other members cannot elect a leader.
    *
-   * @param prepare how many votes a new leader needs
-   * @param accept how many votes a command needs
+   * @param prepare the size of the phase 1 quorum, which elects a leader
+   * @param accept the size of the phase 2 quorum, which commits a command
    */
   public MembershipEdit quorums(int prepare, int accept) {
     int most = VoterSettings.MAX_WEIGHT * ClusterConfiguration.MAX_MEMBERS;
@@ -243,10 +245,10 @@ public final class MembershipEdit {
   }
 
   /**
-   * Upgrades the cluster to the newest versions that the release and the state machine of the
-   * requesting node support, without waiting for {@link PaxosConfig#upgradeDelay}. All members must
-   * be running and support these versions too, so the same change cannot add members. Afterwards no
-   * member can be rolled back to an older release.
+   * Upgrades the cluster to the newest feature level and command version that the requesting node
+   * supports, without waiting for {@link PaxosConfig#upgradeDelay}. All members must be running and
+   * support these versions too, so the same change cannot add members. Afterwards no member can be
+   * rolled back to an older release.
    */
   public MembershipEdit upgrade() {
     isUpgrade = true;

@@ -22,7 +22,9 @@ import java.util.function.Consumer;
 public record MembershipPreview(
     ClusterConfiguration members, SortedSet<NodeId> unreachable, int spareFailures) {
 
-  /** Calculates the result of a change from the status of a member. */
+  /**
+   * Predicts the result of a change from the members and connections that {@code status} reports.
+   */
   public static MembershipPreview of(NodeStatus status, Consumer<MembershipEdit> change) {
     SortedMap<NodeId, ConfiguredMember> present = status.members().members();
     WantedMembers wanted = MembershipEdit.wanted(status.members(), change);

@@ -4,14 +4,14 @@ package io.github.multipaxos;
  * A position in the replicated log together with the replicated clock. Equal on all replicas for
  * the same command.
  *
- * @param slot the slot that was applied last, counted from 1; the commands of one batch share a
- *     slot
+ * @param slot the slot of the command being applied or, in a query, the last applied slot. Slots
+ *     start at 1; the commands of one batch share a slot
  * @param timeMillis the replicated clock, in milliseconds since the Unix epoch. It follows the wall
- *     clocks of a majority of the nodes and never goes back. Under a stable leader, it advances at
- *     no less than 99 % of the rate of real time. The clock advances only when commands are
- *     applied.
- * @param commandVersion the version of commands that all replicas support, from 1; see {@link
- *     StateMachine#newestCommandVersion}
+ *     clocks of a majority of the nodes and never goes back. It is updated only when commands are
+ *     applied. Under a stable leader, it advances by at least 99 % of the real time that has
+ *     elapsed.
+ * @param commandVersion the cluster's active command version at this slot, starting at 1; see
+ *     {@link StateMachine#newestCommandVersion}
  */
 public record Moment(long slot, long timeMillis, int commandVersion) {
   /** Creates a moment with command version 1. */

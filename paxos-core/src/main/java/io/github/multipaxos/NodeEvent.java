@@ -19,11 +19,10 @@ public sealed interface NodeEvent {
   record RoleChanged(Role role, Ballot ballot) implements NodeEvent {}
 
   /**
-   * The leader that this node knows changed: there is a new one, possibly this node, or the old one
-   * was lost.
+   * This node learnt of a new leader, possibly itself, or lost its leader.
    *
    * @param leader the leader; empty if none is known
-   * @param ballot the leader's ballot, or the last known ballot if no leader is known
+   * @param ballot the leader's ballot, or the highest promised ballot if no leader is known
    */
   record LeaderChanged(Optional<NodeId> leader, Ballot ballot) implements NodeEvent {}
 

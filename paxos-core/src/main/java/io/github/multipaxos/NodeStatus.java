@@ -16,7 +16,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * A snapshot of the state of a node, for health checks and metrics.
+ * A point-in-time view of a node, for health checks and metrics.
  *
  * <p>Slot numbers are as of the last step of the protocol thread. {@code appliedSlot} may be lower
  * than {@code chosenSlot}, but never higher.
@@ -26,8 +26,9 @@ import java.util.TreeSet;
  * @param leader the leader that this node knows, possibly itself; empty if none is known
  * @param ballot the leader's ballot, or the highest ballot promised while no leader is known
  * @param chosenSlot the commit index: every slot up to this one is known to be chosen; 0 for none
- * @param knownSlot the last slot that is known to be chosen, even if this node still has to fetch
- *     its decree; up to 0.1 seconds old. A node that is up to date has applied this slot
+ * @param knownSlot the highest commit index that this node knows of in the cluster, even if it has
+ *     yet to fetch the decrees; refreshed every five ticks (0.1 seconds by default). A node that is
+ *     up to date has applied this slot
  * @param appliedSlot the last slot applied to the state machine; 0 for none
  * @param snapshotSlot the slot of the newest snapshot on this node; 0 for none
  * @param transfer the snapshot that this node is downloading from a peer; empty if there is none
@@ -36,10 +37,11 @@ import java.util.TreeSet;
  * @param members the members of the cluster, as far as this node knows, including those that are
  *     joining or leaving. If this node is not among them, it was removed, or has not been added yet
  * @param peers what this node knows about each other member
- * @param supported the versions that each member supports, including this node; empty if this node
- *     does not lead. For a member that does not answer, the versions that the cluster uses
- * @param awaited the members that have not yet confirmed this node's data directory. The node does
- *     not vote or lead until the set is empty
+ * @param supported the newest feature level and command version that each member supports,
+ *     including this node; empty if this node does not lead. A member that does not respond is
+ *     listed with the cluster's active versions
+ * @param awaited the members that have not yet confirmed that they know no earlier data directory
+ *     under this node's id. The node does not vote or lead until the set is empty
  * @param sinceIteration the time since the node last processed events. A healthy node does this at
  *     least once per tick; a long time means that the disk or a callback blocks the protocol thread
  * @param shortage why the node rejects new commands, for instance because its disk is full; empty

@@ -28,8 +28,8 @@ public interface NodeTimings {
   void read(long nanos, @Nullable Throwable failure);
 
   /**
-   * Called when the log begins to write appended records, which may have waited for the sync of
-   * earlier records.
+   * Reports how long appended records were queued before the log began to write them, typically
+   * behind an earlier sync. Called once they are durable.
    *
    * @param nanos the time from the append to the start of the write
    */
@@ -45,7 +45,8 @@ public interface NodeTimings {
   void synced(long nanos, long bytes);
 
   /**
-   * Called for a sample of the applied slots; for nearly all while the state machine keeps up.
+   * Reports how long a chosen slot waited to be applied. One slot is sampled at a time, which
+   * covers nearly all slots while the state machine keeps up.
    *
    * @param nanos how long the slot was queued, after this node had learnt that it was chosen
    */

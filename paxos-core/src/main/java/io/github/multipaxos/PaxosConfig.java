@@ -7,7 +7,8 @@ import java.time.Duration;
  * #defaults()} suits a local network; {@code docs/configuration.md} explains when to change which
  * setting.
  *
- * @param tick the resolution of all protocol timers; the other intervals are rounded to whole ticks
+ * @param tick the resolution of all protocol timers; the other intervals are rounded up to whole
+ *     ticks
  * @param heartbeat how often an idle leader sends heartbeats
  * @param electionTimeout the minimum time without messages from a leader after which a follower
  *     campaigns. The actual time is random, up to twice as long
@@ -36,9 +37,10 @@ import java.time.Duration;
  *     contacting a quorum. Zero, the default, disables leases. Must be the same on every node
  * @param clockDrift the maximum error of any node's clock rate while leases are used: 0.01 allows a
  *     clock to gain or lose one second in 100. Must be the same on every node
- * @param upgradeDelay for how long all members must have supported a newer version before the
- *     cluster uses it; no member can be rolled back to an older release afterwards. Zero disables
- *     automatic upgrades; an operator then calls {@link MembershipEdit#upgrade}
+ * @param upgradeDelay for how long all members must have supported a newer feature level or command
+ *     version before the cluster activates it; no member can be rolled back to an older release
+ *     afterwards. Zero disables automatic upgrades; an operator then calls {@link
+ *     MembershipEdit#upgrade}
  */
 public record PaxosConfig(
     Duration tick,
@@ -341,8 +343,9 @@ public record PaxosConfig(
     }
 
     /**
-     * Sets the delay of upgrades; default 5 minutes; zero disables automatic upgrades. Higher: more
-     * time to roll back to the previous release. Lower: new features are available sooner.
+     * Sets how long the cluster waits before it activates versions that all members support;
+     * default 5 minutes; zero disables automatic upgrades. Higher: more time to roll back to the
+     * previous release. Lower: new features are available sooner.
      */
     public Builder upgradeDelay(Duration upgradeDelay) {
       this.upgradeDelay = upgradeDelay;

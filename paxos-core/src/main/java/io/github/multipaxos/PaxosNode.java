@@ -33,8 +33,8 @@ import org.jspecify.annotations.Nullable;
  * Chain the next step with {@code thenCompose}, and run longer work with the {@code …Async} methods
  * and an executor.
  *
- * <p>The state machine and queries must not propose or read through the node, because every replica
- * runs them, and runs them again when it replays its log. Such calls are rejected.
+ * <p>The state machine and queries must not propose or read through the node, and such calls are
+ * rejected: every replica would repeat a call from {@code apply}, also on log replay.
  *
  * @param <C> the command type
  * @param <R> the result type
@@ -92,8 +92,8 @@ public final class PaxosNode<C, R> implements AutoCloseable {
    * <p>The future fails with a {@link RejectedException} if the command was certainly not applied,
    * and with an {@link OutcomeUnknownException} if it may have been applied or may still be
    * applied. It fails with no other exception, and at the latest about 0.1 seconds after the
-   * timeout. This method throws codec exceptions directly. The library retries until the timeout,
-   * across leader changes, and applies the command at most once.
+   * timeout. A codec exception is thrown directly by this method. The library retries until the
+   * timeout, across leader changes, and applies the command at most once.
    *
    * @param command the command; encoded before this method returns
    * @param timeout how long to wait for the result
@@ -126,7 +126,7 @@ public final class PaxosNode<C, R> implements AutoCloseable {
    * twice; only the last result is used.
    *
    * @param consistency how up to date the state must be
-   * @param query receives the position up to which this node has applied the log
+   * @param query reads the state; receives the last applied slot and the replicated clock
    * @param timeout how long to wait for the result
    */
   public <T> CompletableFuture<T> read(
@@ -150,10 +150,10 @@ public final class PaxosNode<C, R> implements AutoCloseable {
    * Changes the members of the cluster. Works on every member. For example, {@code
    * node.changeMembers(to -> to.replace(3, 4, "host-d:7001"))} replaces member 3 with member 4.
    *
-   * <p>The future completes when the new voters hold everything that was chosen, so that removed
-   * members may be shut down. It does not wait for learners. New voters first catch up, which takes
-   * as long as sending them a snapshot; {@link #status} shows the progress. The cluster stays
-   * available, except for about two round trips when the voters change.
+   * <p>The future completes when a quorum of the new configuration has all chosen decrees, so that
+   * removed members may be shut down. It does not wait for learners. New voters first catch up,
+   * which takes as long as sending them a snapshot; {@link #status} shows the progress. The cluster
+   * stays available, except for about two round trips when the voters change.
    *
    * <p>The future fails with a {@link RejectedException} if nothing was changed: because too few of
    * the new voters answer and have caught up, because another change came first, or because this
@@ -184,9 +184,9 @@ public final class PaxosNode<C, R> implements AutoCloseable {
 
   /**
    * Takes a snapshot of this node's state machine now, whether one is due or not. The future
-   * completes with the slot of the snapshot once it is durable. The log before the snapshot is
-   * compacted afterwards. The future fails with a {@link RejectedException} if the snapshot could
-   * not be written; the node continues.
+   * completes with the slot of the snapshot once it is durable. The log is then compacted up to the
+   * previous snapshot. The future fails with a {@link RejectedException} if the snapshot could not
+   * be written; the node continues.
    */
   public CompletableFuture<Long> snapshot() {
     return node.snapshot();
@@ -220,8 +220,8 @@ public final class PaxosNode<C, R> implements AutoCloseable {
   }
 
   /**
-   * Returns the version of commands that all replicas support, as far as this node knows. Commands
-   * of this version can be proposed; see {@link StateMachine#newestCommandVersion}. Never blocks.
+   * Returns the cluster's active command version, as far as this node knows. Commands of this
+   * version can be proposed; see {@link StateMachine#newestCommandVersion}. Never blocks.
    */
   public int commandVersion() {
     return node.members().versions().commands();
@@ -313,7 +313,7 @@ public final class PaxosNode<C, R> implements AutoCloseable {
     }
 
     /**
-     * Starts the node as a new member of an existing cluster, in place of {@code self} and {@code
+     * Makes the node join an existing cluster; call this instead of {@code self} and {@code
      * members}. The members connect to it when {@link PaxosNode#changeMembers} adds it with this id
      * and address ({@code host:port}). Restart it with the same call.
      */
@@ -322,8 +322,8 @@ public final class PaxosNode<C, R> implements AutoCloseable {
     }
 
     /**
-     * Like {@link #joinsAs}, with {@code self} and {@code members} that list this node and some of
-     * the current members. The node connects to them at once, but votes only after it was added.
+     * Like {@link #joinsAs}, but also needs {@code self} and {@code members}, listing this node and
+     * some current members. The node connects to them at once, but votes only once it is added.
      */
     public Builder<C, R> joins() {
       this.isJoining = true;

@@ -24,8 +24,8 @@ public record PeerStatus(
     Traffic traffic) {
 
   /**
-   * Returns whether one of the two nodes refuses the connection. If so, the member is running, and
-   * an operator must correct the configuration.
+   * Returns whether either this node or the member refuses the connection. If so, the member is
+   * running, and an operator must correct the configuration.
    */
   public boolean isRefused() {
     return problem.filter(ConnectionProblem::isRefusal).isPresent();

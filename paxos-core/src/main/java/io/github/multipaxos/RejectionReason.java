@@ -7,7 +7,8 @@ public enum RejectionReason {
   /** The encoded command is larger than {@link PaxosConfig#maxCommandBytes()}. */
   TOO_LARGE,
   /**
-   * The operation timed out before the command was sent, for instance because there is no leader.
+   * A command timed out before a leader took it, or a read or leadership transfer timed out, for
+   * instance because there is no leader.
    */
   DEADLINE,
   /**
@@ -23,15 +24,15 @@ public enum RejectionReason {
   NO_QUORUM,
   /** The node is a witness, which has no state machine. Use another member. */
   WITNESS,
-  /** The members were not changed; the message says why. */
+  /** The membership change was refused; the message says why. */
   MEMBERS_UNCHANGED,
   /** The node was removed from the cluster. Use one of the members. */
   REMOVED,
   /** The session has expired. Open a new one. */
   NO_SESSION,
   /**
-   * The call came from inside the state machine or a query, which run on every replica. Let the
-   * caller of {@code propose} act on the result instead.
+   * The call came from inside the state machine or a query, which must not propose or read through
+   * the node. Let the caller of {@code propose} act on the result instead.
    */
   INSIDE_STATE_MACHINE,
   /** The node is closing, is closed, or has stopped after a failure. */

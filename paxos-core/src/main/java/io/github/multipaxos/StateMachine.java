@@ -57,8 +57,8 @@ public interface StateMachine<C, R> {
    * <p>Called after every {@value StateHash#EVERY_SLOTS} applied slots, so it must be cheap: update
    * the hash incrementally in {@code apply}, for instance as the sum of the hashes of all entries.
    *
-   * <p>You can add a digest in a later release without further steps. To change an existing one,
-   * see {@link #digestVersion}.
+   * <p>Adding a digest in a later release needs no new {@link #digestVersion}; changing an existing
+   * digest does.
    */
   default long digest() {
     return NO_DIGEST;
@@ -82,12 +82,13 @@ public interface StateMachine<C, R> {
    *
    * <p>Increase this version in a release that adds a command or a field, or changes the effect of
    * an existing command. {@link PaxosNode#commandVersion} and {@link Moment#commandVersion} return
-   * the version that all members support. As long as they return the old version, propose no new
-   * commands, apply the existing commands as before, and write snapshots that the previous release
-   * can restore: a node that still runs the previous release, or is rolled back to it, may have to
-   * restore them. To choose the format of a snapshot, remember the {@code commandVersion} of the
-   * last call of {@code apply}. This allows a rolling upgrade without downtime, during which each
-   * node can be rolled back to the previous release.
+   * the cluster's active version, which is raised only after all members support the new one. As
+   * long as they return the old version, do not propose commands of the new version, apply the
+   * existing commands as before, and write snapshots that the previous release can restore: a node
+   * that still runs the previous release, or is rolled back to it, may have to restore them. To
+   * choose the format of a snapshot, remember the {@code commandVersion} of the last call of {@code
+   * apply}. This allows a rolling upgrade without downtime, during which each node can be rolled
+   * back to the previous release.
    */
   default int newestCommandVersion() {
     return 1;
@@ -119,7 +120,7 @@ public interface StateMachine<C, R> {
   }
 
   /**
-   * Replaces the whole state by the state in a snapshot. Called when the node starts, on the
+   * Replaces the whole state with the state in a snapshot. Called when the node starts, on the
    * starting thread and before any command is applied; and on the apply thread, when this replica
    * catches up from a peer's snapshot. The checksum of the snapshot has been verified.
    *

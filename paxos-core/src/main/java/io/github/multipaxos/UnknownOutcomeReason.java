@@ -4,7 +4,10 @@ package io.github.multipaxos;
 public enum UnknownOutcomeReason {
   /** The operation timed out after the command had been proposed or forwarded to the leader. */
   DEADLINE,
-  /** The leader that had received the command was replaced, and the new leader is overloaded. */
+  /**
+   * The leader that had received the command was replaced, and the new leader rejected the retry
+   * because it is overloaded. The first attempt may still be chosen.
+   */
   LEADER_CHANGED,
   /**
    * The command was applied, but its result is not available: this node caught up from a snapshot,

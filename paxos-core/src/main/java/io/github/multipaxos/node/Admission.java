@@ -9,8 +9,9 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Limits the number and total size of the client operations that this node has in flight. Rejects
- * before anything has been sent, so a rejected command is guaranteed not to be applied.
+ * Applies back-pressure to clients: limits the number and total size of the client operations that
+ * this node has in flight. Rejects before anything has been sent, so a rejected command is
+ * guaranteed not to be applied.
  */
 final class Admission {
 

@@ -25,7 +25,7 @@ final class AppliedResults {
    * Creates the result hash of a state machine that has applied nothing yet.
    *
    * @param hashing the version of the library's result hashing
-   * @param application the version of the application's results
+   * @param application the state machine's {@code digestVersion()}
    */
   AppliedResults(int hashing, int application) {
     this.version = (long) hashing << 32 | Integer.toUnsignedLong(application);

@@ -88,8 +88,8 @@ final class Applier<C, R> implements ReplicatedState.Outcomes<R> {
   }
 
   /**
-   * Queues newly chosen decrees, and the reads that may run once they are applied. Does not wake
-   * the apply thread. Called by the protocol thread.
+   * Queues newly chosen decrees, followed by the reads that wait for them. Does not wake the apply
+   * thread. Called by the protocol thread.
    */
   void submit(List<ChosenDecree> chosen, List<Long> dueReads, List<LeasedRead> leasedReads) {
     for (ChosenDecree one : chosen) {
@@ -275,8 +275,8 @@ final class Applier<C, R> implements ReplicatedState.Outcomes<R> {
   }
 
   /**
-   * Reads a batch of durable decrees that are not in the queue from the log, and applies them (rule
-   * D4).
+   * Reads the next batch of durable decrees from the log, because the queue lacks them, and applies
+   * it (rule D4).
    */
   private boolean applyFromLog(long throughSlot) throws IOException, StateMachineFailure {
     long first = state.slot() + 1;

@@ -21,7 +21,10 @@ public final class BackupContent {
     this.application = application;
   }
 
-  /** Reads everything except the application's state, which {@link #writeTo} copies. */
+  /**
+   * Reads the library's own state. The application's state stays in the stream until {@link
+   * #writeTo} copies it.
+   */
   public static BackupContent readFrom(InputStream in) throws IOException {
     return new BackupContent(Checkpoint.readFrom(new DataInputStream(in)), in);
   }

@@ -30,7 +30,7 @@ final class BrokenLinks {
   }
 
   /**
-   * Updates the routes, and reports the links that have changed.
+   * Reports the links that have broken or recovered, given the current routes.
    *
    * @param hops the number of links on the path to each member that can be reached
    * @param broken receives each member whose link is now reported as broken

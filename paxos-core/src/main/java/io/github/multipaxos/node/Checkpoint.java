@@ -16,7 +16,7 @@ import java.io.IOException;
  * @param timeMillis the replicated clock
  * @param hash the rolling hash over every decree applied
  * @param prefixes the values of that hash after earlier slots
- * @param results the hash over the latest results
+ * @param results the hash over the results of recently applied commands
  * @param applied which commands have been applied
  * @param application the application's state
  */

@@ -40,8 +40,8 @@ final class ClientOperations<C, R> {
 
   /**
    * The error message for a proposal or read made from inside the state machine or a query. Such
-   * calls are rejected because every replica would make them, and would repeat them when it replays
-   * its log.
+   * calls are rejected because every replica would repeat a call from {@code apply}, also on log
+   * replay.
    */
   static final String PROPOSED_INSIDE =
       "propose() or read() was called from inside the state machine or a query. Every replica runs"

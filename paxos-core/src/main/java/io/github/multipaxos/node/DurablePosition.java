@@ -6,8 +6,8 @@ import io.github.multipaxos.record.LogRecord.Reached;
 import java.util.List;
 
 /**
- * Tracks the position up to which this node's log is durable. The transport reports it to the peers
- * (rule N8).
+ * Tracks the highest ballot and slot that are durable in this node's log. The transport reports
+ * them to the peers, which use them to detect a stale copy of the data directory (rule N8).
  */
 final class DurablePosition {
 

@@ -10,13 +10,13 @@ import java.util.function.Consumer;
  *
  * @param failStop stops the node
  * @param reader runs tasks that wait for the disk and serve requests from peers
- * @param writer runs slow tasks: writes snapshots, and deletes the log and the snapshots that they
- *     replace
+ * @param writer runs slow tasks: writes snapshots, and deletes the log segments and older snapshots
+ *     that they supersede
  * @param events receives the events of the node, on several threads
  * @param observer is called after each step, on the protocol thread
- * @param appliesInline returns whether the current iteration of the protocol thread also applies
- *     the decrees that were chosen in it, as long as this is fast, and wakes the apply thread for
- *     the others. If false, the caller runs the applier
+ * @param appliesInline returns whether the protocol thread passes newly chosen decrees to {@link
+ *     InlineApply}, which applies them or wakes the apply thread. If false, they stay queued until
+ *     the simulator runs the applier
  */
 record Environment(
     FailStop failStop,

@@ -108,7 +108,9 @@ final class EpochTracker {
     return configuration;
   }
 
-  /** Returns the newest versions that this node supports. Called by any thread. */
+  /**
+   * Returns this node's newest supported feature level and command version. Called by any thread.
+   */
   Versions supported() {
     return supported;
   }
@@ -162,9 +164,8 @@ final class EpochTracker {
 
   /**
    * Returns whether this node must stop after {@code peer} has permanently rejected it. A voter
-   * ignores a rejection by a non-voting peer, unless its own data directory was found to be a copy:
-   * a new member may have recorded this node's id while it was connected to another cluster (rule
-   * N9).
+   * ignores a rejection by a non-voter, which may have seen this node's id in another cluster (rule
+   * N9). It still stops if its own data directory was found to be a copy.
    */
   boolean mustStopFor(NodeId peer) {
     ClusterConfiguration now = configuration;
@@ -290,8 +291,8 @@ final class EpochTracker {
   }
 
   /**
-   * Requests a membership change. The future completes when the new members hold everything that
-   * was chosen; see {@code PaxosNode} for how it fails.
+   * Requests a membership change. The future completes when a quorum of the new configuration has
+   * all chosen decrees; see {@code PaxosNode} for how it fails.
    *
    * @param change returns the target members, given the current ones
    * @throws IllegalArgumentException if the target members are invalid
@@ -345,7 +346,10 @@ final class EpochTracker {
         });
   }
 
-  /** Adds the addresses of the current members: new members also connect to those that leave. */
+  /**
+   * Fills in the missing addresses of all current members, because new members must also connect to
+   * leaving members.
+   */
   private ClusterConfiguration withAddresses(ClusterConfiguration now) {
     SortedMap<NodeId, ConfiguredMember> members = new TreeMap<>(now.members());
     members.replaceAll(this::withAddress);

@@ -12,7 +12,7 @@ import org.slf4j.Logger;
 
 /**
  * Calls the listeners on a dedicated thread, so that a listener that blocks does not hold up the
- * protocol. At most 1,024 events are queued; after that the oldest are dropped.
+ * protocol. At most 1,024 events are queued; beyond that limit the oldest are dropped.
  */
 final class EventPublisher implements Runnable {
 

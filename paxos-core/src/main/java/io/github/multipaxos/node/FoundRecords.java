@@ -8,7 +8,7 @@ import java.util.function.Consumer;
  * Collects the records that the log contains when it is opened.
  *
  * @param state the state of the protocol core, restored from the records
- * @param position how far the log is durable
+ * @param position the highest durable ballot and slot
  * @param damage counts the damaged and missing records
  */
 record FoundRecords(RecoveredState state, DurablePosition position, LogDamage damage)

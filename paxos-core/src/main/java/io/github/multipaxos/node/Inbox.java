@@ -47,7 +47,7 @@ final class Inbox {
    * Creates an empty inbox.
    *
    * @param maxPeerBytes the limit for messages from peers, in bytes
-   * @param resumePeers called by the consumer thread when peers may send again
+   * @param resumePeers called by the consumer thread when the transport may resume reading
    */
   Inbox(long maxPeerBytes, Runnable resumePeers) {
     this.maxPeerBytes = maxPeerBytes;

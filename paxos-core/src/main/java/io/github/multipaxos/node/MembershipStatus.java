@@ -7,7 +7,7 @@ import io.github.multipaxos.model.NodeId;
  * The membership status of this node. Operations that need a leader fail on a node that is not a
  * member.
  *
- * @param isRemoved whether the node cannot become a member any more
+ * @param isRemoved whether the node was removed, or has an id that is too low ever to be added
  * @param problem why the node is not a member, and what the caller of an operation should do; empty
  *     if it is a member
  */

@@ -32,8 +32,8 @@ import org.jspecify.annotations.Nullable;
  * @param <R> the result type
  * @param cluster the id of the cluster
  * @param self the id of this node
- * @param members all members, including this node. After the first epoch, only the addresses in
- *     this list are used
+ * @param members all members, including this node. After the first configuration change, only the
+ *     addresses in this list are used
  * @param isJoining whether this node joins an existing cluster, rather than being one of its
  *     initial members
  * @param machine the application's state machine
@@ -100,7 +100,7 @@ public record NodeSettings<C, R>(
         Versions.NEWEST_LEVEL);
   }
 
-  /** Returns the newest versions that this node supports. */
+  /** Returns the newest feature level and command version that this node supports. */
   Versions supported() {
     return Versions.supported(level, machine.newestCommandVersion());
   }
@@ -157,8 +157,8 @@ public record NodeSettings<C, R>(
   }
 
   /**
-   * Checks that this node supports the versions that the cluster uses, according to the node's log
-   * and snapshots.
+   * Checks that this node supports the cluster's active feature level and command version,
+   * according to the node's log and snapshots.
    *
    * @throws IOException if it does not, because it runs an older release than before
    */

@@ -187,7 +187,7 @@ final class NodeThreads {
 
   /**
    * Shuts the node down, beginning with the components that create work. The transport is closed
-   * before the log, so that the node sends nothing more when closing the log blocks.
+   * before the log, so that the node stops sending even if closing the log blocks.
    */
   private void shutDown() {
     parts

@@ -77,8 +77,8 @@ final class PendingMembershipChange {
    * or repeats the request.
    *
    * @param members the current members
-   * @param isServing whether a decree of this epoch is chosen, so that a majority of its voters
-   *     holds everything that was chosen before
+   * @param isServing whether a decree has been chosen in the current epoch, which implies that a
+   *     quorum of its voters has all decrees of earlier epochs
    * @param now the ballot of the leader; {@link Ballot#NONE} if none is known
    * @param tick the current tick
    */

@@ -18,7 +18,7 @@ class PendingOperation<T> {
   private final EndListener listener;
   private long number;
 
-  /** Is called when an operation ends, before the callbacks of its future run. */
+  /** Called when an operation ends, before the callbacks of its future run. */
   interface EndListener {
     void onEnd(long beganNanos, @Nullable Throwable failure);
   }

@@ -168,8 +168,8 @@ final class ProtocolThread {
 
   /**
    * Returns the number of ticks since the last iteration of the loop; at most 1 unless the protocol
-   * thread is blocked. An iteration that was skipped because the log cannot write also counts.
-   * Called by any thread.
+   * thread is blocked. An iteration that was skipped because the log cannot write counts as an
+   * iteration. Called by any thread.
    */
   long ticksSinceIteration() {
     return Math.max(0, ticks.now() - lastTick.get());

@@ -136,8 +136,8 @@ final class ReadBacks {
   }
 
   /**
-   * Reads a range of slots, or only its first slot if that fails, so that a damaged record does not
-   * prevent the peer from getting those before it.
+   * Reads a range of slots. If that fails, reads only the first slot, so that the peer still gets
+   * the records that precede a damaged one.
    */
   private static <T> List<T> read(long firstSlot, long throughSlot, RangeReader<T> log)
       throws IOException {

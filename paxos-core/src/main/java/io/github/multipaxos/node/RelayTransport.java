@@ -38,8 +38,8 @@ final class RelayTransport extends ForwardingTransport {
   private final int electionTicks;
 
   /**
-   * The durably recorded process id of each member. Relayed messages are accepted only if they
-   * carry this id.
+   * The durably recorded process id of each member: a random number drawn at each start. Relayed
+   * messages are accepted only if they carry this id.
    */
   private final Map<NodeId, Long> processes = new ConcurrentHashMap<>();
 
@@ -214,7 +214,7 @@ final class RelayTransport extends ForwardingTransport {
     /**
      * Records the process id of a member that identified itself through a relay (rule K3). Ignores
      * the introduction if this node has a direct link with the member: a restart would have broken
-     * that link, so a different process with the same id must be running on a copy of the data
+     * that link, so a different process with the same node id must be running on a copy of the data
      * directory. The copy is rejected when it connects directly.
      */
     private void onIntroduction(Identity presented) {

@@ -110,8 +110,8 @@ final class ReplicatedState<C, R> {
   }
 
   /**
-   * Checks that this node supports the versions that the cluster uses in the next epoch. The node
-   * may run an older release than before, or may have been down when the cluster was upgraded.
+   * Checks that this node supports the feature level and command version of the next epoch. The
+   * node may run an older release than before, or may have been down when the cluster was upgraded.
    */
   private void requireSupport(ClusterConfiguration next) throws StateMachineFailure {
     Optional<String> problem = supported.whyTooOld(self, next.versions());
@@ -198,7 +198,7 @@ final class ReplicatedState<C, R> {
     return isWitness;
   }
 
-  /** Returns whether a command has been applied. */
+  /** Returns whether a command has been applied, or is too old to be applied. */
   boolean hasApplied(CommandId id) {
     return applied.contains(id);
   }

@@ -34,9 +34,8 @@ final class Routes {
   /**
    * The route to a member.
    *
-   * @param via the neighbour that receives the messages; the member itself if there is a link with
-   *     it
-   * @param hops the number of links on the route, from 1
+   * @param via the next hop; the member itself if there is a direct link
+   * @param hops the number of links on the route; 1 for a direct link
    */
   record Route(NodeId via, int hops) {
     boolean isDirect() {
@@ -49,7 +48,7 @@ final class Routes {
     private volatile long lastContactTick = NEVER;
     private volatile Reachability advertised = Reachability.NONE;
 
-    /** The report on which the routes are based; null if the member was silent. */
+    /** The report on which the routes are based; null if the link has timed out or was lost. */
     private @Nullable Reachability used;
   }
 
@@ -79,7 +78,7 @@ final class Routes {
     }
   }
 
-  /** Stores the report of a member about the members that it reaches. */
+  /** Stores a member's route advertisement. */
   void onAdvertisement(NodeId from, Reachability advertised) {
     Neighbour neighbour = neighbours.get(from);
     if (neighbour != null) {

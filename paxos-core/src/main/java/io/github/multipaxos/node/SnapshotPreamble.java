@@ -29,7 +29,7 @@ public final class SnapshotPreamble {
   }
 
   /**
-   * Reads the members from the header of a snapshot.
+   * Reads the cluster configuration from the header of a snapshot.
    *
    * @throws IOException if the format version is not supported, or if the header is damaged
    */

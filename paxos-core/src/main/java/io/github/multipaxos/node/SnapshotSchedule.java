@@ -47,8 +47,8 @@ final class SnapshotSchedule {
   /**
    * Creates a schedule.
    *
-   * @param everyBytes how much space in the log the slots applied since the last snapshot may take;
-   *     0 for no limit
+   * @param everyBytes the log growth, in bytes, that triggers a snapshot; 0 to take snapshots only
+   *     on request
    * @param storedBytes {@link io.github.multipaxos.spi.DurableLog#storedBytes}
    * @param lastSlot the slot of the last snapshot; 0 if there is none
    */

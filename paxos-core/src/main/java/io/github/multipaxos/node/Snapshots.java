@@ -40,8 +40,8 @@ import org.slf4j.Logger;
  * the protocol thread.
  *
  * <p>Two snapshots are kept, along with the log after the older one. If the newest one is damaged,
- * the node falls back to the older one (rule L8). A snapshot that a peer is fetching is kept for
- * longer.
+ * the node falls back to the older one (rule L8). A snapshot that a peer is fetching is kept in
+ * addition.
  */
 final class Snapshots {
 
@@ -50,9 +50,9 @@ final class Snapshots {
   private static final int BUFFER_BYTES = 64 << 10;
 
   /**
-   * The minimum time for which a snapshot is kept for a peer that has stopped requesting parts.
-   * After a longer transfer, the snapshot is kept for as long as the transfer had been running: the
-   * peer may be restarting, and will need the rest of the same snapshot.
+   * The minimum time for which a snapshot is kept for a peer that has stopped requesting parts. If
+   * the transfer had been running for longer than this, its duration is used instead: the peer may
+   * be restarting, and will need the rest of the same snapshot.
    */
   private static final long MIN_PIN_NANOS = 10_000_000_000L;
 
@@ -220,9 +220,9 @@ final class Snapshots {
   }
 
   /**
-   * Deletes older snapshots and compacts the log of a witness, using a downloaded snapshot that
-   * covers only slots that are already committed on the witness. Stops the node instead if the log
-   * hash in the snapshot does not match the local log.
+   * Makes a downloaded snapshot the newest one of this witness, so that old snapshots and log
+   * segments can be deleted. It is not restored, because the witness has already committed its
+   * slots. Stops the node instead if the snapshot's log hash does not match the local log.
    */
   void adopt(SnapshotId snapshot, HistoryCheck history, LongSupplier appliedThrough) {
     run(
@@ -274,7 +274,7 @@ final class Snapshots {
     return compactThrough;
   }
 
-  /** Starts a snapshot task of the protocol on an executor. */
+  /** Sends or stores a part of a snapshot, on the reader thread. */
   void perform(StorageTask task) {
     if (task instanceof StorageTask.SendPart part) {
       run(reader, () -> sendPart(part), "", null);

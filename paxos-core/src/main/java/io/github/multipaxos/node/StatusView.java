@@ -168,7 +168,10 @@ final class StatusView {
     return progress;
   }
 
-  /** Returns the versions that each member supports; empty if this node does not lead. */
+  /**
+   * Returns the newest feature level and command version that each member supports; empty if this
+   * node does not lead.
+   */
   SortedMap<NodeId, Versions> supported() {
     return view().role() == Role.LEADER ? progress.supported() : Collections.emptySortedMap();
   }

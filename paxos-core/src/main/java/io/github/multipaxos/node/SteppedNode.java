@@ -21,8 +21,8 @@ import java.util.function.Function;
  * each of them runs only when the simulator calls the corresponding method. All methods are called
  * by one thread.
  *
- * <p>An unexpected exception, which is caused by neither the disk nor the state machine, stops a
- * {@link ThreadedNode}. This class propagates it instead, so that the simulator detects the bug.
+ * <p>An unexpected exception (one caused by neither the disk nor the state machine) stops a {@link
+ * ThreadedNode}. This class propagates it instead, so that the simulator detects the bug.
  *
  * @param <C> the command type
  * @param <R> the result type

@@ -3,7 +3,7 @@ package io.github.multipaxos.node;
 import io.github.multipaxos.protocol.Event;
 import java.time.Duration;
 
-/** Converts times of the monotonic clock, and durations, to ticks. */
+/** Converts monotonic clock readings and durations to ticks. */
 final class Ticks {
 
   private final TimeSource time;

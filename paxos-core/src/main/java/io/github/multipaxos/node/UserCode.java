@@ -5,9 +5,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Tracks when application code runs on a thread of this node: the state machine, a query, or a
- * callback of a future. Such code must not wait for the node. Afterwards the interrupt flag of the
- * thread is cleared, because an interrupt would close the files of the log, and the context class
- * loader is restored.
+ * callback of a future. Such code must not wait for the node. When that code returns, the interrupt
+ * flag of the thread is cleared, because an interrupt would close the files of the log, and the
+ * context class loader is restored.
  */
 final class UserCode {
 
@@ -68,8 +68,8 @@ final class UserCode {
   }
 
   /**
-   * Returns whether the calling thread is inside the state machine or a query, and records the
-   * first such call.
+   * Returns whether the calling thread is inside the state machine or a query, where proposals and
+   * reads are forbidden. Records the stack trace of the first violation.
    */
   boolean proposesInside() {
     boolean isInside = stateMachine.isCurrent() || queries.isCurrent();

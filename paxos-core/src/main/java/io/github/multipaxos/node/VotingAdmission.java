@@ -68,7 +68,7 @@ final class VotingAdmission {
     }
   }
 
-  /** Returns whether the node may vote as soon as it starts. */
+  /** Returns whether the node already had the right to vote when it started. */
   boolean isAdmitted() {
     return isAdmitted;
   }

@@ -4,8 +4,7 @@
  * <ul>
  *   <li>The protocol thread takes events from the inbox, calls the protocol core and carries out
  *       the effects. It is the transport's event loop, if the transport shares one. While the disk
- *       and the state machine are fast, it also does the work of the log's thread and of the apply
- *       thread.
+ *       and the state machine are fast, it also syncs the log and applies commands inline.
  *   <li>The apply thread runs the application's state machine and queries, and completes the
  *       callers' futures.
  *   <li>The reader thread reads old decrees, votes and parts of snapshots from the disk for peers,
@@ -23,7 +22,7 @@
  *
  * <p>The log and the transport have threads of their own. The transport's threads put messages into
  * the inbox. The log's thread sends the messages that must wait for a sync (vows), such as promises
- * and vote confirmations.
+ * and accepted messages.
  *
  * <p>Read {@link io.github.multipaxos.node.NodeLoop} first, and then {@link
  * io.github.multipaxos.protocol.EffectDispatcher}, which defines the order of effects and ensures

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * <p>The final exception covers all attempts together: if any of them may have been applied, the
  * outcome is unknown, even if the last attempt was certainly not applied.
  *
- * @param <A> the type of the answer
+ * @param <A> the result type of one attempt, before decoding
  * @param <V> the type of the value returned to the caller
  */
 final class ClaimRetry<A, V> {

@@ -80,8 +80,8 @@ public final class WriteOnceRegister<V> implements AutoCloseable {
   }
 
   /**
-   * Decides a key with the default timeout, {@link PaxosConfig#operationTimeout()}; see {@link
-   * #decide(String, Object, Duration)}.
+   * Proposes a value for a key with the default timeout, {@link PaxosConfig#operationTimeout()};
+   * see {@link #decide(String, Object, Duration)}.
    */
   public CompletableFuture<V> decide(String key, V value) {
     return decide(key, value, config.operationTimeout());

@@ -7,8 +7,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * The cached result of a command that was applied. Immutable.
  *
- * @param number the position in the order in which results were cached, from 1; 0 if the result has
- *     been dropped
+ * @param number the insertion number across all sessions, starting at 1, which determines the
+ *     eviction order; 0 if the result has been dropped
  * @param bytes the encoded result, or null if it has been dropped
  * @param checksum the CRC-32C of the bytes, for digests
  */

@@ -4,7 +4,7 @@ import io.github.multipaxos.model.Bytes;
 import java.util.TreeMap;
 
 /**
- * Caches the results of all sessions within a limit of bytes, and drops the oldest results first,
+ * Caches the results of all sessions up to a size limit, and evicts the oldest results first,
  * because the clients have most likely received them. The session still remembers that the command
  * was applied.
  */
@@ -15,7 +15,7 @@ final class ResultCache {
   private long lastNumber;
   private long bytes;
 
-  /** The session and sequence of a cached result. */
+  /** The session, sequence number and size of a cached result. */
   private record CacheEntry(SessionState session, long sequence, int bytes) {}
 
   ResultCache(SessionLimits limits, long lastNumber) {

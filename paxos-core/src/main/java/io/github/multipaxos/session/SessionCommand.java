@@ -38,17 +38,18 @@ public sealed interface SessionCommand<C> {
   }
 
   /**
-   * Applies a command exactly once, no matter how often it is proposed with the same sequence.
+   * Applies a command exactly once, no matter how often it is proposed with the same sequence
+   * number.
    *
    * <p>The reply is {@link SessionReply.Applied} with the original result, also for a retry; {@link
    * SessionReply.ResultDropped} if that result is no longer stored; or {@link
-   * SessionReply.Rejected} if this command was not applied.
+   * SessionReply.Rejected} if this attempt did not apply the command.
    *
    * @param session the id of the session
-   * @param sequence the client's number for the command, from 1. A sequence must never be used for
-   *     a second command: that command would be treated as a retry and ignored
-   * @param acknowledgedThrough the client has all results up to this sequence and never retries
-   *     those commands; 0 for none. Must be lower than {@code sequence}
+   * @param sequence the command's sequence number in the session, starting at 1. A number must
+   *     never be used for a second command: that command would be treated as a retry and ignored
+   * @param acknowledgedThrough the sequence number up to which the client needs no more results and
+   *     never retries a command; 0 for none. Must be lower than {@code sequence}
    * @param command the application's command
    */
   record Exec<C>(SessionId session, long sequence, long acknowledgedThrough, C command)

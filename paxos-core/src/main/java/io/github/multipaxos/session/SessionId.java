@@ -9,7 +9,7 @@ import java.util.regex.Pattern;
  * restarts.
  *
  * @param slot the slot of the command that opened the session; at least 1
- * @param index the index among the sessions opened in that slot, from 0
+ * @param index the index among the sessions opened in that slot, starting at 0
  */
 public record SessionId(long slot, int index) implements Comparable<SessionId> {
 

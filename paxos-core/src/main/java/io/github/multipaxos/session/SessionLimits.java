@@ -10,9 +10,9 @@ package io.github.multipaxos.session;
  *     results: when it is full, the oldest results are dropped
  * @param maxResultBytes the size of the largest result that is stored for retries. For a larger
  *     result, the session remembers only that the command was applied
- * @param maxInFlightCommands the maximum difference between a sequence and the client's
- *     acknowledged sequence, and therefore the maximum number of commands of one session in flight.
- *     A higher value takes more memory for each session
+ * @param maxInFlightCommands the maximum number of commands in flight per session: a sequence
+ *     number may exceed the last acknowledged one by at most this much. A higher value takes more
+ *     memory for each session
  * @param maxTtlMillis the longest time to live of an idle session. A higher value tolerates longer
  *     absences of a client, but abandoned sessions take memory for longer
  */

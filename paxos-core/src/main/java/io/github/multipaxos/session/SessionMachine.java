@@ -26,9 +26,9 @@ import java.io.InputStream;
  * }</pre>
  *
  * <p>The sessions with their results are part of the replicated state: they change only with the
- * log, are included in every snapshot, and stay within {@link SessionLimits}. A session expires by
- * the replicated clock. Commands of an expired session are rejected and never applied, because it
- * is no longer known whether they have been applied before.
+ * log, are included in every snapshot, and stay within {@link SessionLimits}. Session expiry is
+ * measured with the replicated clock. Commands of an expired session are rejected and never
+ * applied, because it is no longer known whether they have been applied before.
  *
  * @param <C> the application's command type
  * @param <R> the application's result type, which a {@link Codec} serializes

@@ -8,14 +8,14 @@ package io.github.multipaxos.session;
 public sealed interface SessionReply<R> {
 
   /**
-   * The command was applied, either now or when it was first proposed.
+   * The command was applied, either by this attempt or by an earlier one.
    *
    * @param result the original result of the application
    */
   record Applied<R>(R result) implements SessionReply<R> {}
 
   /**
-   * The command was applied when it was first proposed, but its result is no longer stored: it was
+   * The command was applied by an earlier attempt, but its result is no longer stored: it was
    * larger than the limit, or was dropped to make room for later results. The command was not
    * applied again.
    */
@@ -26,8 +26,8 @@ public sealed interface SessionReply<R> {
    *
    * @param session the id of the session
    * @param ttlMillis the time to live after each command, in milliseconds
-   * @param maxInFlightCommands the maximum difference between a sequence and the client's
-   *     acknowledged sequence
+   * @param maxInFlightCommands the session's in-flight limit: a sequence number may exceed the last
+   *     acknowledged one by at most this much
    */
   record Opened<R>(SessionId session, long ttlMillis, int maxInFlightCommands)
       implements SessionReply<R> {}
@@ -39,8 +39,8 @@ public sealed interface SessionReply<R> {
   record Closed<R>() implements SessionReply<R> {}
 
   /**
-   * The command was not applied by this attempt. An earlier attempt with the same sequence may have
-   * been applied.
+   * The command was not applied by this attempt. An earlier attempt with the same sequence number
+   * may have been applied.
    *
    * @param reason why the command was rejected
    */
@@ -50,10 +50,10 @@ public sealed interface SessionReply<R> {
   enum RejectionCause {
     /** The session does not exist: it has expired, was closed, or was never opened. */
     EXPIRED,
-    /** The client has acknowledged this sequence, so its result is no longer stored. */
+    /** The client has acknowledged this sequence number, so its result is no longer stored. */
     ALREADY_ACKNOWLEDGED,
     /**
-     * The sequence exceeds the acknowledged one by more than {@link
+     * The sequence number exceeds the last acknowledged one by more than {@link
      * SessionLimits#maxInFlightCommands}.
      */
     TOO_MANY_IN_FLIGHT,

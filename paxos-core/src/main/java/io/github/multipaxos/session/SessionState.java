@@ -47,16 +47,16 @@ final class SessionState {
   }
 
   /**
-   * Returns the highest sequence that the client has acknowledged. The client never retries a
-   * command with this or a lower sequence.
+   * Returns the highest sequence number that the client has acknowledged. The client never retries
+   * a command with this or a lower number.
    */
   long acknowledgedThrough() {
     return acknowledgedThrough;
   }
 
   /**
-   * Raises the acknowledged sequence, unless it is higher already. Returns the results that are no
-   * longer needed, as a view of the map.
+   * Raises the acknowledged sequence number, unless it is higher already. Returns the results that
+   * are no longer needed, as a live view that the caller must clear.
    */
   SortedMap<Long, CachedResult> acknowledge(long throughSequence) {
     acknowledgedThrough = Math.max(acknowledgedThrough, throughSequence);
@@ -64,7 +64,8 @@ final class SessionState {
   }
 
   /**
-   * Returns the cached result for a sequence number, or null if that command has not been applied.
+   * Returns the cached result for a sequence number, or null if that command has not been applied
+   * or has already been acknowledged.
    */
   @Nullable CachedResult result(long sequence) {
     return results.get(sequence);
@@ -74,7 +75,7 @@ final class SessionState {
     results.put(sequence, result);
   }
 
-  /** Returns the cached results by sequence, all above the acknowledged one. */
+  /** Returns the unacknowledged results, by sequence number. */
   SortedMap<Long, CachedResult> results() {
     return results;
   }

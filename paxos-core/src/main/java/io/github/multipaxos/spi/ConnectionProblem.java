@@ -21,8 +21,8 @@ public record ConnectionProblem(Kind kind, String reason) {
   }
 
   /**
-   * Returns whether one of the two nodes refuses the connection, which implies that the peer is
-   * running.
+   * Returns whether either this node or the peer refuses the connection, which implies that the
+   * peer is running.
    */
   public boolean isRefusal() {
     return kind != Kind.UNREACHABLE;

@@ -43,11 +43,13 @@ public interface DurableLog extends AutoCloseable {
    * many as {@link io.github.multipaxos.model.Boots} keeps (rule N1).
    *
    * <p><b>Voters.</b> A new log durably records the voters before this method returns. An existing
-   * log refuses to open with voters other than the recorded ones (rule N6).
+   * log refuses to open with voters other than the recorded ones (rule N6). This check applies only
+   * in the first epoch; after a configuration change, the records define the voters.
    *
    * @param cluster the cluster that the log must belong to
    * @param node the node that the log must belong to
-   * @param voters the ids of all voting members, including this node
+   * @param voters the ids of the cluster's initial voters, including this node; empty if this node
+   *     joins an existing cluster
    * @param replay receives the records; an exception that it throws cancels the call
    * @param listener is notified of failures after opening
    * @throws IOException if the log cannot be opened, belongs to another cluster or node, has
@@ -127,8 +129,8 @@ public interface DurableLog extends AutoCloseable {
   /**
    * Reads votes of consecutive slots, beginning with {@code firstSlot}: for each slot the vote of
    * the latest {@link LogRecord.Voted}, even if a later {@link LogRecord.Learnt} exists. The other
-   * rules of {@link #read} apply. The node reads votes that it does not hold in memory, above the
-   * slots that it knows to be chosen (rule A9).
+   * rules of {@link #read} apply. The node calls this to answer a prepare, for votes above its
+   * commit index that it no longer holds in memory (rule A9).
    *
    * @throws ShortageException if the log cannot be read at the moment; the caller retries
    * @throws IOException if a record cannot be read or fails its checksum; the message names the
@@ -138,20 +140,21 @@ public interface DurableLog extends AutoCloseable {
 
   /**
    * Returns how many bytes of storage the records of these slots take, including padding and all
-   * other data written between them. The node takes a snapshot when the sum reaches {@link
-   * io.github.multipaxos.PaxosConfig#snapshotBytes()}, so an estimate must not be too low. A log
-   * without storage overhead may return 0, because the node counts the bytes of the decrees itself.
+   * other data written between them. The node takes a snapshot when the size of the slots since its
+   * last snapshot reaches {@link io.github.multipaxos.PaxosConfig#snapshotBytes()}, so an estimate
+   * must not be too low. A log without storage overhead may return 0, because the node counts the
+   * bytes of the decrees itself.
    *
-   * <p>Called by any thread, rarely at first, and once for every 16 applied slots when the limit is
-   * near. Must not wait for the disk. A slot is expected to take at most 32 KiB in addition to its
-   * decree.
+   * <p>Called by any thread: rarely just after a snapshot, and up to once per 16 applied slots as
+   * the next snapshot approaches. Must not wait for the disk. A slot is expected to take at most 32
+   * KiB in addition to its decree.
    */
   long storedBytes(long firstSlot, long throughSlot);
 
   /**
    * Allows the log to delete its records of all slots up to {@code throughSlot} (rule L8). Called
-   * by any thread, after {@link LogRecord.Compacted} of that slot is durable together with the
-   * promise and the chosen prefix; blocks on disk I/O.
+   * by any thread, after {@link LogRecord.Compacted} of that slot is durable together with new
+   * records of the promised ballot and the commit index; blocks on disk I/O.
    *
    * <p>The log decides how much it deletes, and when. It must not delete a record of a higher slot,
    * nor that {@code Compacted} record or any record after it, and the records that it replays must

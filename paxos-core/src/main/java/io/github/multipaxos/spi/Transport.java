@@ -48,8 +48,8 @@ public interface Transport extends AutoCloseable {
    * node. The transport connects to new members and to new addresses. Connections that a former
    * member has opened stay usable in both directions until it closes them, so that the former
    * member can still learn that it was removed. A node that is not a member yet may connect in the
-   * same way. A network transport disconnects peers that do not support the {@linkplain
-   * Receiver#used versions} that the cluster uses now. Returns at once; called by one thread.
+   * same way. A network transport disconnects peers that do not support the cluster's {@linkplain
+   * Receiver#used active feature level and command version}. Returns at once; called by one thread.
    *
    * @param members all members with their addresses, including this node if it is one
    */
@@ -80,10 +80,11 @@ public interface Transport extends AutoCloseable {
    * has spare capacity. The node then runs its protocol on that thread, so that messages need no
    * thread switch. Called after {@link #start}.
    *
-   * <p>Tasks run one at a time, between sending and receiving. A task submitted on the event loop
-   * itself while it receives runs after all messages read together have been received. A task may
-   * take as long as a disk sync, or longer if the disk hangs; no message is sent or received in
-   * that time. After {@link #close} the executor rejects new tasks, and periodic tasks end.
+   * <p>Tasks run one at a time, between sending and receiving. A task submitted from within {@link
+   * Receiver#receive} runs only after all messages of the same socket read have been delivered. A
+   * task may take as long as a disk sync, or longer if the disk hangs; no message is sent or
+   * received in that time. After {@link #close} the executor rejects new tasks, and periodic tasks
+   * end.
    */
   default Optional<ScheduledExecutorService> eventLoop() {
     return Optional.empty();
@@ -133,9 +134,9 @@ public interface Transport extends AutoCloseable {
     boolean receive(NodeId from, Message message);
 
     /**
-     * Returns the position up to which this node's log is durable (rule N8). A network transport
-     * reports it to its peers periodically, and stores the positions reported by them in its {@link
-     * PeerMemory}. Called by any thread.
+     * Returns the highest ballot and slot that are durable in this node's log (rule N8). A network
+     * transport reports this position to its peers periodically, and stores the positions reported
+     * by them in its {@link PeerMemory}. Called by any thread.
      */
     default LogPosition position() {
       return LogPosition.NONE;
@@ -160,16 +161,16 @@ public interface Transport extends AutoCloseable {
     }
 
     /**
-     * Returns the newest versions that this node supports. A network transport sends them to each
-     * peer when it connects. Called by any thread.
+     * Returns the newest feature level and command version that this node supports. A network
+     * transport sends them to each peer when it connects. Called by any thread.
      */
     default Versions supported() {
       return new Versions(Versions.NEWEST_LEVEL, 1);
     }
 
     /**
-     * Returns the versions that the cluster uses, as far as this node knows (rule M11). A network
-     * transport refuses peers that do not support them. Called by any thread.
+     * Returns the cluster's active feature level and command version, as far as this node knows
+     * (rule M11). A network transport refuses peers that do not support them. Called by any thread.
      */
     default Versions used() {
       return Versions.FIRST;
@@ -200,12 +201,13 @@ public interface Transport extends AutoCloseable {
 
     /**
      * Handles a permanent rejection: {@code peer} knows a different or a newer data directory under
-     * this node's id (rule N3), or this node does not support the versions that the cluster uses
-     * (rule M11). The node stops. If the directory is a copy or an older version, the transport has
-     * already called {@link PeerMemory#reject}.
+     * this node's id (rule N3), or this node does not support the cluster's active feature level or
+     * command version (rule M11). The node stops, except that a voter may ignore a rejection by a
+     * non-voter. If the directory is a copy or an older version, the transport has already called
+     * {@link PeerMemory#reject}.
      *
-     * <p>Not called if this node knows another data directory under the id of the peer, because
-     * such a peer may belong to another cluster (rule N7).
+     * <p>Not called if this node has recorded a different data directory for the peer than the one
+     * that the peer presents, because such a peer may belong to another cluster (rule N7).
      *
      * @param detail a sentence from the peer that says what happened and what to do
      */

@@ -94,15 +94,17 @@ public final class Session<C, R> {
   }
 
   /**
-   * Resumes a session after a restart of the client, or in another process. Pass the commands that
-   * were in flight to {@link #exec} first, in the order of their sequences: a command that has been
-   * applied returns its original result.
+   * Resumes a session after a restart of the client, or in another process. Before any new command,
+   * resubmit the earlier ones to {@link #exec} in their original order, starting at {@code
+   * firstSequence} and skipping none: a command that has been applied returns its original result.
    *
    * @param cluster sends the commands to the cluster
    * @param id the id of the session
-   * @param firstSequence the lowest sequence without a result; the next command gets this sequence
+   * @param firstSequence the sequence number for the next call of {@link #exec}: that of the oldest
+   *     command whose result the client has not received, or the next unused number if there is
+   *     none
    * @param timeout the timeout for each command
-   * @throws IllegalArgumentException if the sequence is lower than 1
+   * @throws IllegalArgumentException if {@code firstSequence} is lower than 1
    */
   public static <C, R> Session<C, R> resume(
       ClusterClient<C, R> cluster, SessionId id, long firstSequence, Duration timeout) {
@@ -127,7 +129,7 @@ public final class Session<C, R> {
    * <p>The future fails with a {@link RejectedException} if the command was certainly not applied
    * and never will be, and with an {@link OutcomeUnknownException} if it may have been applied. In
    * both cases the session stops retrying: if you pass the command to this method again, it gets a
-   * new sequence and is not deduplicated.
+   * new sequence number and is not deduplicated.
    */
   public CompletableFuture<R> exec(C command) {
     long sequence = sequences.take();
@@ -219,7 +221,7 @@ public final class Session<C, R> {
     return sequences.next();
   }
 
-  /** Returns the highest sequence number up to which every command is completed. */
+  /** Returns the highest sequence number up to which every command has succeeded or failed. */
   public long completedThrough() {
     return sequences.completedThrough();
   }

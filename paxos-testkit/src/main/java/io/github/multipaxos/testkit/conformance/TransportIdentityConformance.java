@@ -186,7 +186,7 @@ public interface TransportIdentityConformance extends TransportFixture {
     return ofRejected.isRejected();
   }
 
-  /** "Not called if this node knows another data directory under the id of the peer." */
+  /** "Not called if this node has recorded a different data directory for the peer." */
   @Test
   default void ignoresTheRejectionOfAnUnknownPeer() throws Exception {
     Members members = newMembers(3);
