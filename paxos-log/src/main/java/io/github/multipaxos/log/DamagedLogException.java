@@ -5,9 +5,9 @@ import io.github.multipaxos.log.format.Advice;
 import java.io.IOException;
 
 /**
- * Thrown when durable data of the log is missing, has a wrong checksum, or cannot be read. In the
- * last case, the exception of the operating system is the cause. The log has not been changed, and
- * no record with a wrong checksum has been returned.
+ * Thrown when durable data of the log is missing, has a wrong checksum, or cannot be read. After a
+ * read error, {@link #getCause} returns the underlying I/O exception. The log has not been changed,
+ * and no record with a wrong checksum has been returned.
  */
 public final class DamagedLogException extends IOException {
 

@@ -29,8 +29,8 @@ import org.jspecify.annotations.Nullable;
  * the application's log. A directory belongs to one node of one cluster, and only one process can
  * open it at a time.
  *
- * <p>One thread appends; any thread may read. The callbacks run on a thread of the log, or within
- * {@link #appendNow}.
+ * <p>One thread appends; any thread may read. The {@code whenDurable} callbacks run on the log's
+ * writer thread, or on the caller's thread within {@link #appendNow}.
  */
 public final class FileLog implements DurableLog {
 
@@ -61,7 +61,8 @@ public final class FileLog implements DurableLog {
    *
    * @param scheduler runs the writes and background tasks of this log; must not be shared with
    *     another log
-   * @param randomNumbers the source of random numbers for new directories and for each opening
+   * @param randomNumbers generates the random ids of a new data directory (its incarnation) and of
+   *     each boot
    */
   public static FileLog in(
       StorageDirectory directory,

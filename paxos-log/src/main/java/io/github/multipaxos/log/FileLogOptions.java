@@ -8,9 +8,9 @@ import io.github.multipaxos.log.format.LogFormat;
  * @param segmentBytes the length of a segment file. The disk space is allocated in advance. With
  *     larger segments, the log rolls over to a new file less often, and uses more disk space. At
  *     least 8 blocks, at most 1 GiB, a multiple of {@code blockBytes}
- * @param blockBytes the size of a block. The data of each sync begins at a multiple of this, so
- *     that a durable block is never overwritten. Must be at least the physical sector size of the
- *     disk; larger blocks waste space when syncs are small. A power of two from 512 to 65,536
+ * @param blockBytes the size of a block. Each synced batch starts at a block boundary, so that a
+ *     durable block is never overwritten. Must be at least the physical sector size of the disk;
+ *     larger blocks waste space when batches are small. A power of two from 512 to 65,536
  * @param durability when an append counts as durable
  * @param unwrittenBytes how many bytes may wait to be written before {@link FileLog#append} blocks
  *     its caller (back-pressure). A larger value tolerates longer disk stalls, and uses more memory

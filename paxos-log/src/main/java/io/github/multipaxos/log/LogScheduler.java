@@ -51,8 +51,9 @@ public interface LogScheduler {
   default void pause(Duration duration) {}
 
   /**
-   * Runs writes until none is pending, and then stops. Returns when neither a write nor a task is
-   * running. Appends that are still pending after that are written by the log itself.
+   * Stops the scheduler, and returns when neither a write nor a task is running. The scheduler need
+   * not drain the pending appends: after this call, the log writes any remaining ones on the thread
+   * that closes it.
    */
   void stop();
 

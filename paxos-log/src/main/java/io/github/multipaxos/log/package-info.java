@@ -3,7 +3,7 @@
  *
  * <p>Applications use {@link io.github.multipaxos.log.FileLog} and {@link
  * io.github.multipaxos.log.FileLogOptions}. Everything else is in internal packages. Each package
- * may use only those above it:
+ * may depend only on those listed before it:
  *
  * <dl>
  *   <dt>{@code file}
@@ -32,10 +32,10 @@
  *   <dd>command line tools to inspect a log, and to recover or restore a cluster
  * </dl>
  *
- * <p>Three rules hold throughout. Durable records are never truncated or changed. A block of a file
- * that contains durable bytes is never overwritten with other bytes. After a failed write or sync,
- * the log stops, because the content of the disk is unknown. The page {@code docs/storage.md}
- * describes the file formats.
+ * <p>Three rules hold throughout. Durable records are never truncated or changed; only compaction
+ * removes them. A block that contains durable records is never overwritten with different bytes
+ * while its segment is part of the log. After a failed write or sync, the log stops, because the
+ * content of the disk is unknown. The page {@code docs/storage.md} describes the file formats.
  *
  * <p>Read {@code engine.LogOpening} first, which connects all parts, then {@code
  * engine.GroupCommit}, the path of every append.

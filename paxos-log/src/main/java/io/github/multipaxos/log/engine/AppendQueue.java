@@ -76,7 +76,9 @@ final class AppendQueue {
     return taken;
   }
 
-  /** Frees the capacity that durable appends have used, and wakes blocked callers. */
+  /**
+   * Returns the bytes of appends that have become durable to the budget, and wakes blocked callers.
+   */
   synchronized void release(long bytes) {
     heldBytes -= bytes;
     notifyAll();

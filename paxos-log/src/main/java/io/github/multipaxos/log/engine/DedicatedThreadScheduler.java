@@ -21,9 +21,9 @@ import org.jspecify.annotations.Nullable;
 final class DedicatedThreadScheduler implements LogScheduler {
 
   /**
-   * The time limit for a write on the calling thread; a slower write suspends inline writes for a
-   * while. The limit is far below the heartbeat interval, because an inline write can delay
-   * heartbeats.
+   * The duration above which an inline write (a write on the calling thread) counts as slow. Slow
+   * writes suspend inline writing for a while. The threshold is far below the heartbeat interval,
+   * because an inline write can delay heartbeats.
    */
   private static final long SLOW_WRITE_NANOS = 5_000_000;
 
@@ -174,10 +174,7 @@ final class DedicatedThreadScheduler implements LogScheduler {
         });
   }
 
-  /**
-   * Waits for {@code delay}. Returns true as soon as the scheduler stops, and false after the
-   * delay.
-   */
+  /** Waits up to {@code delay} for the scheduler to stop, and returns whether it has stopped. */
   private boolean stopsWithin(Duration delay) {
     try {
       return stopped.await(delay.toNanos(), TimeUnit.NANOSECONDS);

@@ -21,9 +21,9 @@ import org.slf4j.Logger;
  * Makes appends durable by group commit: takes all waiting appends, writes them together, syncs
  * once, and then runs their callbacks in order (rule D1).
  *
- * <p>After a failed write or sync it writes nothing more (rule D2). If no segment is available,
- * because the disk is full for instance (a shortage), it keeps the appends that it has taken from
- * the queue, and writes them later.
+ * <p>After a failed write or sync it writes nothing more (rule D2). If the next segment cannot be
+ * created, for instance because the disk is full, it keeps the appends that it has taken from the
+ * queue, and writes them later.
  */
 final class GroupCommit implements LogScheduler.Work {
 

@@ -55,12 +55,14 @@ final class LogCompactor {
   /**
    * Removes the segments that are not needed for slots above {@code throughSlot} (rule L8).
    *
-   * <p>The identity file is updated first. If the process crashes after that, the remaining
-   * segments are deleted when the log is next opened. Removed segments are kept for reuse, or
-   * deleted. The pool of reusable files is capped at the number of segments that this compaction
-   * removes plus one, so that the directory does not grow beyond the peak size of the log.
+   * <p>The identity file is updated first. If the process crashes after that, the obsolete segments
+   * that are left over are deleted when the log is next opened. Removed segments are kept for
+   * reuse, or deleted. The pool of reusable files is capped at the number of segments that this
+   * compaction removes plus one, so that the directory does not grow beyond the peak size of the
+   * log.
    *
-   * @throws ShortageException if some files could not be deleted; the next compaction deletes them
+   * @throws ShortageException if some files could not be deleted; the next compaction that removes
+   *     a segment retries them
    */
   void compact(long throughSlot) throws IOException {
     long first = index.firstNeeded(throughSlot);

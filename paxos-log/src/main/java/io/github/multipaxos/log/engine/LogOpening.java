@@ -76,8 +76,8 @@ final class LogOpening {
   }
 
   /**
-   * Locks the directory, deletes unfinished files, and returns the file names found before the
-   * deletion.
+   * Locks the directory, deletes leftover temporary files, and returns the file names found before
+   * the deletion.
    */
   private List<String> acquireDirectory() throws IOException {
     directory.create();
@@ -95,8 +95,8 @@ final class LogOpening {
 
   /**
    * Opens the peers file, and creates it if it is missing. A directory created by an earlier
-   * release has no peers file; the node then does not vote until its peers have confirmed the
-   * directory again.
+   * release has no peers file; the node then does not vote until every other member has confirmed
+   * again that this is the data directory that it knows for the node (rule N4).
    */
   private PeersFile openPeers(IdentityFile identity) throws IOException {
     if (!directory.list().contains(LogFormat.PEERS)) {

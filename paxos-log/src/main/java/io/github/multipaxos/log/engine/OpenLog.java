@@ -78,7 +78,8 @@ public final class OpenLog implements Closeable {
    * @param directory the directory of the log
    * @param options the settings
    * @param scheduler runs the writes and background tasks of the log
-   * @param randomNumbers the source of random numbers for new directories and for each opening
+   * @param randomNumbers generates the random ids of a new data directory (its incarnation) and of
+   *     each boot
    */
   public record Setup(
       StorageDirectory directory,
@@ -99,8 +100,8 @@ public final class OpenLog implements Closeable {
      * Opens the log, and creates it if the directory is empty. The parameters are those of {@link
      * io.github.multipaxos.spi.DurableLog#open}.
      *
-     * @throws io.github.multipaxos.log.DamagedLogException if durable data is damaged, and it is
-     *     unknown what is lost
+     * @throws io.github.multipaxos.log.DamagedLogException if durable data is damaged, and there is
+     *     no upper bound on the ballots and slots of the lost records
      * @throws IOException if the directory belongs to another node, is in use or cannot be read
      */
     public OpenLog open(
@@ -124,7 +125,7 @@ public final class OpenLog implements Closeable {
     return identity.firstEpoch();
   }
 
-  /** Returns the store that records the data directory of each known peer. */
+  /** Returns the store that records the identity of each known peer's data directory. */
   public PeerMemory peers() {
     return peers;
   }
@@ -177,7 +178,7 @@ public final class OpenLog implements Closeable {
   }
 
   /**
-   * Writes the waiting appends, and releases the directory.
+   * Writes the pending appends, closes the files, and unlocks the directory.
    *
    * @throws IOException if some appends could not be written, or if a file could not be closed
    */

@@ -35,8 +35,8 @@ final class SegmentWriter implements Closeable {
    * Creates a writer that appends to a recovered log.
    *
    * @param found the recovered log; everything in it is durable
-   * @param requestReserve called when an eighth of the segment is full, to prepare the next segment
-   *     in time
+   * @param requestReserve starts preallocating the next segment; called when the current one is an
+   *     eighth full, and when an allocation fails for lack of resources
    */
   SegmentWriter(
       IdentityFile identity,

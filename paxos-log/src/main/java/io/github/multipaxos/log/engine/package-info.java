@@ -2,8 +2,8 @@
  * The open log: opens and closes its components, writes appends, reads slots, and removes old
  * segments.
  *
- * <p>One thread at a time writes; it owns the encoder, the writer and the end of the log. Appends
- * reach it through {@code AppendQueue}.
+ * <p>One thread at a time writes; it has exclusive use of the {@code BatchEncoder} and the {@code
+ * SegmentWriter}. Appends reach it through {@code AppendQueue}.
  *
  * <p>Read {@code LogOpening} first, which creates and connects the components, then {@code
  * GroupCommit}.

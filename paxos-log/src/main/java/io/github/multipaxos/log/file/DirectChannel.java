@@ -19,12 +19,12 @@ import org.slf4j.Logger;
 
 /**
  * Writes whole blocks of an existing file with direct I/O ({@code O_DIRECT}), which bypasses the
- * page cache. If requested, each write is durable when it returns ({@code O_DSYNC}). This takes one
- * system call instead of two, and half the CPU time of a write and a sync, because the kernel
- * neither copies the data to the cache nor searches the cache for dirty pages.
+ * page cache. If requested, each write is durable when it returns ({@code O_DSYNC}). A durable
+ * write takes one system call instead of two, and half the CPU time of a write and a sync, because
+ * the kernel neither copies the data to the cache nor searches the cache for dirty pages.
  *
- * <p>Works on Linux only. It is not used on other systems, where such a write guarantees less than
- * a sync.
+ * <p>Used on Linux only, because on other systems an {@code O_DSYNC} write guarantees less than a
+ * sync.
  */
 final class DirectChannel implements Closeable {
 

@@ -7,11 +7,12 @@ import java.nio.file.attribute.BasicFileAttributes;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The path by which a file was opened, and the identity of the file. The path may refer to another
- * file when it is opened again.
+ * The path by which a file was opened, and the identity of the file. Used to detect that the file
+ * was renamed or replaced before the path was opened a second time.
  *
  * @param path the path
- * @param key the identity of the file in its file system; null if the system provides none
+ * @param key the identity of the file in its file system, such as device and inode number; null if
+ *     the system provides none
  */
 record FileKey(Path path, @Nullable Object key) {
 

@@ -7,7 +7,9 @@ import java.util.List;
 /** A flat directory of files. Names are plain file names, never paths. */
 public interface StorageDirectory {
 
-  /** Returns the path of a file for messages. The file need not exist. */
+  /**
+   * Returns the path of a file, for use in log lines and error messages. The file need not exist.
+   */
   String pathOf(String name);
 
   /** Creates the directory and its parents durably, if they do not exist. */
@@ -16,7 +18,9 @@ public interface StorageDirectory {
   /** Returns the names of all files, in ascending order. */
   List<String> list() throws IOException;
 
-  /** Creates an empty file and opens it. Its name is durable only after {@link #force}. */
+  /**
+   * Creates an empty file and opens it. Its directory entry is durable only after {@link #force}.
+   */
   StorageFile createFile(String name) throws IOException;
 
   /** Opens an existing file for reading and writing. */

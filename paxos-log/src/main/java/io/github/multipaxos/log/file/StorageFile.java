@@ -34,8 +34,8 @@ public interface StorageFile extends Closeable {
 
   /**
    * Extends the file to {@code bytes} by writing zeros, so that the file is not sparse. The zeros
-   * are durable after the next {@link #force}. Most of them may be written to the disk before that,
-   * so that this sync is short.
+   * are durable after the next {@link #force}. An implementation may flush them earlier, to keep
+   * that sync short.
    */
   void allocate(long bytes) throws IOException;
 

@@ -25,7 +25,10 @@ public final class DataDirectoryFiles {
 
   private DataDirectoryFiles() {}
 
-  /** Returns whether the file was left unfinished by an earlier process and must be deleted. */
+  /**
+   * Returns whether this is a temporary file of the log. Leftover temporary files are deleted when
+   * the log is opened.
+   */
   public static boolean isUnfinished(String name) {
     return UNFINISHED.matcher(name).matches();
   }

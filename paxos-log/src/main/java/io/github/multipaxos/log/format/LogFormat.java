@@ -21,18 +21,18 @@ public final class LogFormat {
   /** The name of the identity file, which identifies the node that owns the log. */
   public static final String IDENTITY = "identity";
 
-  /** The name of the peers file, which records the data directory of each known peer. */
+  /** The name of the peers file, which records the identity of each known peer's data directory. */
   public static final String PEERS = "peers";
 
-  /** The suffix of unfinished files, which are deleted when the log is opened. */
+  /** The suffix of temporary files, which are deleted when the log is opened. */
   public static final String UNFINISHED = ".tmp";
 
   /** The suffix of a snapshot that is being fetched. The transfer is resumed after a restart. */
   public static final String PARTIAL = ".part";
 
   /**
-   * Matches snapshot names. 19 digits are enough for every slot, but some numbers of 19 digits
-   * exceed the range of slots.
+   * Matches snapshot names. Every slot fits into 19 digits, but a matching number may still
+   * overflow a {@code long}.
    */
   private static final Pattern SNAPSHOT = Pattern.compile("snapshot-([0-9]{19})\\.bin");
 
@@ -74,7 +74,7 @@ public final class LogFormat {
     to.put((byte) name.length).put(name);
   }
 
-  /** Reads a cluster's name. The caller must have verified its checksum. */
+  /** Reads a cluster's name. The caller must have verified the checksum of the enclosing header. */
   public static ClusterId getCluster(ByteBuffer from) {
     byte[] name = new byte[from.get()];
     from.get(name);

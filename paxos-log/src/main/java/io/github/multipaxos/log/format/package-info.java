@@ -1,6 +1,7 @@
 /**
- * Definitions shared by all files of a log: their names, the sector size, the owner that is part of
- * every checksum, and the messages about unsupported or missing files.
+ * Definitions shared by all files of a log: their names, the sector size, the identity of the
+ * owning node, which is mixed into frame checksums, and the error messages about unsupported or
+ * missing files.
  *
  * <p>Read {@link io.github.multipaxos.log.format.LogFormat} first.
  */

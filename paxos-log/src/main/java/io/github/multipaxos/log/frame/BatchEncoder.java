@@ -21,9 +21,9 @@ import java.util.List;
  * the next batch. Used by one thread at a time.
  *
  * <p>The caller first adds the records. When the position of the batch in the log is known, the
- * batch is {@linkplain #seal sealed} for that position. A frame ends when it is as long as an
- * extent of the {@link SlotIndex}, so reading a slot never reads more than one extent or one
- * oversized record.
+ * batch is {@linkplain #seal sealed}: its headers and checksums, which depend on that position, are
+ * filled in. A frame is at most {@link SlotIndex#EXTENT_BYTES} long, unless a single record is
+ * longer. This bounds the amount of data that must be read to retrieve one record.
  */
 public final class BatchEncoder {
 
@@ -47,7 +47,7 @@ public final class BatchEncoder {
   /**
    * Creates an encoder.
    *
-   * @param mark the high-water mark of the records already in the log
+   * @param mark the highest ballot and slots of the records already in the log
    */
   public BatchEncoder(LogOwner owner, int blockBytes, HighWaterMark mark) {
     this.owner = owner;
@@ -157,8 +157,9 @@ public final class BatchEncoder {
   }
 
   /**
-   * Starts a frame with the highest ballot and slots of all earlier records, which tell recovery
-   * what may be lost if those records are damaged (rule D6).
+   * Starts a frame, and writes the {@link HighWaterMark} of all earlier records at its beginning.
+   * If those records are damaged later, the mark gives recovery an upper bound on the lost ballots
+   * and slots (rule D6).
    */
   private void beginFrame() {
     endFrame();

@@ -13,10 +13,11 @@ import org.jspecify.annotations.Nullable;
  *
  * @param version the format version of the frame
  * @param recordVersion the format version of its records
- * @param group reserved for a log that several groups share; always 0
- * @param payloadBytes the length of the payload: the high-water mark and the records
- * @param recordCount the number of records; 0 in a fence
- * @param sequence the number of the frame in the log, from 1
+ * @param group reserved for sharing one log among several Paxos groups; always 0
+ * @param payloadBytes the length of the payload: the {@link
+ *     io.github.multipaxos.log.record.HighWaterMark} and the records
+ * @param recordCount the number of records; 0 in a fence (a durability marker)
+ * @param sequence the frame's sequence number in the log, starting at 1
  * @param watermark everything before this position was durable when the frame was written
  * @param payloadChecksum the checksum of everything after the header
  */

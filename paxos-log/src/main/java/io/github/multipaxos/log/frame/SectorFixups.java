@@ -4,9 +4,9 @@ import io.github.multipaxos.log.format.LogFormat;
 import java.nio.ByteBuffer;
 
 /**
- * Replaces the first eight bytes of each sector of a frame with a stamp, and stores the replaced
- * words (fixups) after the payload. {@link #restore} puts them back. NTFS uses the same technique
- * to detect torn multi-sector writes.
+ * Replaces the first eight bytes of each sector of a frame with a {@linkplain SectorStamps stamp},
+ * and stores the replaced words (fixups) after the payload. {@link #restore} puts them back. NTFS
+ * uses the same technique to detect torn multi-sector writes.
  *
  * <p>The fixups begin at the next multiple of eight after the payload. If they extend into another
  * sector, they continue after its stamp. A frame of one sector needs no fixups, because its header

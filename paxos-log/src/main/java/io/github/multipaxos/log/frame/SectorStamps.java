@@ -66,8 +66,8 @@ final class SectorStamps {
   }
 
   /**
-   * Returns the part of the stamps that depends on the segment, in the upper 32 bits. The lower 32
-   * bits are free for the offset.
+   * Returns the per-segment key from which stamps are hashed. It occupies the upper 32 bits; the
+   * sector's offset goes into the lower 32 bits.
    */
   private long keyOf(long number) {
     salt(number, 0);

@@ -32,7 +32,9 @@ public final class DualCopyFile<C extends DualCopyFile.Copy> implements Closeabl
 
   /** One copy of the content. */
   public interface Copy {
-    /** Returns the number of changes so far. The copy with the higher number is current. */
+    /**
+     * Returns a counter that increases with each update. The copy with the higher value is current.
+     */
     long generation();
 
     /** Returns the encoded copy. @throws IOException if it is longer than the space for a copy */
@@ -45,7 +47,7 @@ public final class DualCopyFile<C extends DualCopyFile.Copy> implements Closeabl
     /**
      * Reads a copy from the open file.
      *
-     * @throws IOException if the disk cannot read the copy, or if another release wrote it
+     * @throws IOException if the disk cannot read the copy, or if its format is unsupported
      */
     @Nullable C read(String path, StorageFile file, int number) throws IOException;
   }
@@ -54,9 +56,9 @@ public final class DualCopyFile<C extends DualCopyFile.Copy> implements Closeabl
    * The layout of a kind of file.
    *
    * @param name the file name
-   * @param content a description of the content, for messages
-   * @param distanceBytes the distance between the beginnings of the copies
-   * @param reservedBytes the space allocated for each copy when the file is created
+   * @param content a description of the content, for error messages
+   * @param distanceBytes the file offset of the second copy; the first is at offset 0
+   * @param reservedBytes the space preallocated for each copy when the file is created; 0 for none
    * @param remedy what the operator should do if both copies are damaged
    * @param reader reads a copy
    */
@@ -205,7 +207,8 @@ public final class DualCopyFile<C extends DualCopyFile.Copy> implements Closeabl
   /**
    * Rewrites the content that was read when the file was opened, to make sure that it is durable
    * (rule D3). The newer copy may never have been synced. The older copy has been synced, so it is
-   * overwritten last, and a crash in between leaves one durable copy.
+   * overwritten only after the newer one has been rewritten and synced. A crash at any point
+   * therefore leaves one durable copy.
    */
   void rewrite() throws IOException {
     if (!isOneDamaged) {
@@ -215,8 +218,8 @@ public final class DualCopyFile<C extends DualCopyFile.Copy> implements Closeabl
   }
 
   /**
-   * Writes the older copy without a sync. A power cut may revert or damage it. The other copy then
-   * still has the content of the last {@link #write(Copy)}.
+   * Overwrites one of the two copies, always the same one, without a sync. A power cut may revert
+   * or damage it. The other copy then still has the content of the last {@link #write(Copy)}.
    */
   void writeUnsynced(C copy) throws IOException {
     try {

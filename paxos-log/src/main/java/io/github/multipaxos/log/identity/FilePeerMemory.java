@@ -9,8 +9,8 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
- * Records the data directory of each known peer in a {@link PeersFile}. Thread-safe. The log's own
- * thread writes the file between its batches, so that no caller waits for the disk.
+ * Records the identity of each known peer's data directory in a {@link PeersFile}. Thread-safe. The
+ * log's own thread writes the file between its batches, so that no caller waits for the disk.
  */
 public final class FilePeerMemory implements PeerMemory {
 
@@ -89,8 +89,9 @@ public final class FilePeerMemory implements PeerMemory {
   }
 
   /**
-   * Writes {@code copy} without a sync (rule N8). Only the position of a peer's log has changed,
-   * and losing that is harmless, so no caller has to wait for the disk.
+   * Writes {@code copy} without a sync (rule N8). Used when only a peer's reported log position has
+   * changed. Losing that update only makes the detection of outdated data directories less precise,
+   * so appends need not wait for a sync.
    */
   private void writeUnsynced(PeersCopy copy, Runnable whenWritten) {
     logThread.accept(

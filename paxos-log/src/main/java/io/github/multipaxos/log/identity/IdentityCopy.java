@@ -19,9 +19,10 @@ import org.jspecify.annotations.Nullable;
  * One of the two copies in the identity file.
  *
  * @param owner the node and data directory to which the log belongs
- * @param epoch the epoch of the log, with its voting members
- * @param generation the number of changes so far; the copy with the higher number is current
- * @param boots how often the log was opened, and by which processes
+ * @param epoch the initial configuration: the epoch and the voters with which the log was created
+ * @param generation a counter that increases with each update; the copy with the higher value is
+ *     current
+ * @param boots the boot count, and the random ids of the latest boots
  * @param firstSegment the oldest segment that must exist
  * @param lastSegment the newest segment that must exist; 0 before the first one is created
  */
@@ -35,7 +36,7 @@ public record IdentityCopy(
   static final int MAX_VOTERS = 127;
 
   /**
-   * The maximum number of 8-byte words after the header: the process ids of the boot history, the
+   * The maximum number of 8-byte words after the header: the random ids of the latest boots, the
    * number of the epoch, and its voters.
    */
   private static final int MAX_WORDS = Boots.MAX_PROCESSES + 1 + MAX_VOTERS;

@@ -15,8 +15,8 @@ import java.util.Set;
 import java.util.function.LongSupplier;
 
 /**
- * Stores the node to which the log belongs, the boot history, and the range of segments that must
- * exist. Thread-safe.
+ * Stores the identity of the node that owns the log, the boot history, and the range of segments
+ * that must exist. Thread-safe.
  */
 public final class IdentityFile implements Closeable {
 
@@ -101,7 +101,8 @@ public final class IdentityFile implements Closeable {
 
   /**
    * Checks that the log was opened with the voters that it was created with (rule N6). Called only
-   * if the log is still in the first epoch. In later epochs, the log itself contains the voters.
+   * before the first configuration change. After it, the voters come from the replicated
+   * configuration.
    */
   public void requireVoters() throws IOException {
     if (voterMismatch.isPresent()) {
@@ -114,7 +115,7 @@ public final class IdentityFile implements Closeable {
     return copies.newest().owner();
   }
 
-  /** Returns the identity of the node, with all boots so far. */
+  /** Returns the identity of the node, including its boot history. */
   public synchronized Identity identity() {
     IdentityCopy newest = copies.newest();
     LogOwner owner = newest.owner();
@@ -144,7 +145,8 @@ public final class IdentityFile implements Closeable {
   }
 
   /**
-   * Increments the boot count durably, and records the process number of this boot (rule N1).
+   * Increments the boot count durably, and records {@code process}, the random id of this boot
+   * (rule N1).
    *
    * <p>The process sends no message before both copies of the identity contain the new boot count.
    * If it crashes before that, no other node has seen this boot count, so the next process may use

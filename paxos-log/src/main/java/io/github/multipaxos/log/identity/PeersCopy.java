@@ -17,11 +17,13 @@ import org.jspecify.annotations.Nullable;
 /**
  * One of the two copies in the peers file.
  *
- * @param incarnation the incarnation of the data directory to which the file belongs
- * @param generation the number of changes so far; the copy with the higher number is current
- * @param isAdmitted whether every other member has confirmed this data directory
+ * @param incarnation the random id of the data directory to which the file belongs
+ * @param generation a counter that increases with each update; the copy with the higher value is
+ *     current
+ * @param isAdmitted whether every other member has confirmed that it recorded this data directory,
+ *     so that the node may vote (rule N4)
  * @param isRejected whether a peer has permanently rejected this data directory
- * @param knownPeers the data directories of the peers
+ * @param knownPeers the recorded identity of each peer's data directory
  */
 public record PeersCopy(
     long incarnation,

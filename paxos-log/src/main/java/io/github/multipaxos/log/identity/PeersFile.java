@@ -7,8 +7,8 @@ import java.io.Closeable;
 import java.io.IOException;
 
 /**
- * Stores the data directory known for each peer id, and whether the peers have confirmed this
- * node's own directory.
+ * Stores the identity of each peer's data directory, to detect a peer that has lost its data. Also
+ * stores whether the peers have confirmed or rejected this node's own directory.
  */
 public final class PeersFile implements Closeable {
 

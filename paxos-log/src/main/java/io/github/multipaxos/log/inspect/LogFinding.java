@@ -41,7 +41,7 @@ public record LogFinding(
 
   /** The kind of problem. */
   public enum Kind {
-    /** Durable data is corrupt, missing or unreadable. */
+    /** Durable data is corrupt or missing, or reading it causes an I/O error. */
     DAMAGED,
     /**
      * The data is intact, but was written by another release in a format that this release cannot

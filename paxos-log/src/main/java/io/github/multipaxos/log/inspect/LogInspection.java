@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Reads a log that may be damaged or in use: its identity, segments, frames and records. It neither
  * writes, locks nor repairs anything. It continues after damage where possible. It uses 1 MiB of
- * memory, or the size of the largest frame.
+ * memory, or the size of the largest frame if that is more.
  */
 public final class LogInspection {
 

@@ -6,8 +6,8 @@ import io.github.multipaxos.model.Identity;
 import io.github.multipaxos.record.LogRecord;
 
 /**
- * Receives the content of a log from a {@link LogInspection}, in the order of the files. Findings
- * are reported at their position in this order.
+ * Receives the content of a log from a {@link LogInspection}, in log order. Problems (findings) are
+ * reported between the records, at the point where they occur.
  */
 public interface LogVisitor {
 

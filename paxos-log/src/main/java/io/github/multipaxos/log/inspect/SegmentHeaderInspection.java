@@ -28,7 +28,7 @@ final class SegmentHeaderInspection {
    *
    * @param header the header of the segment, or a header with assumed values if the stored header
    *     is damaged
-   * @param isOwn whether the header was read from the segment
+   * @param isOwn true if the header was read from the file, false if its values are assumed
    * @param cut the finding to report after the frames if the file is too short; else null
    */
   record UsableHeader(SegmentHeader header, boolean isOwn, @Nullable LogFinding cut) {}

@@ -9,8 +9,8 @@ import io.github.multipaxos.model.SnapshotId;
  * @param snapshot the id of the snapshot; {@link SnapshotId#NONE} if the header is not intact
  * @param bytes how many bytes follow the header
  * @param isFetched whether the snapshot is still being fetched from a peer
- * @param isIntact whether the content is correct. True for an incomplete transfer, because the
- *     checksum covers only the complete snapshot
+ * @param isIntact whether no damage was found. The content of an incomplete transfer is not
+ *     verified, because the checksum covers only the complete snapshot
  */
 public record SnapshotFileInfo(
     String file, SnapshotId snapshot, long bytes, boolean isFetched, boolean isIntact) {}

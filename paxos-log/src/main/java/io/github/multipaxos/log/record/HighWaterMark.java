@@ -8,9 +8,10 @@ import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 
 /**
- * Tracks the highest ballot and the highest slots of all records so far. Each frame begins with
- * these values. If earlier records are damaged, these values are an upper bound on the ballots and
- * slots that the damaged records can have contained (rule D6).
+ * Tracks three maxima over all records so far: the highest ballot, the highest slot, and the slot
+ * up to which the log was compacted. Unlike Kafka's high-water mark, this is not a commit index.
+ * Each frame begins with these values. If earlier records are damaged, these values are an upper
+ * bound on the ballots and slots that the damaged records can have contained (rule D6).
  */
 public final class HighWaterMark {
 
@@ -19,7 +20,7 @@ public final class HighWaterMark {
 
   private Reached reached = Reached.NOTHING;
 
-  /** Raises the highest ballot and slots to those of {@code record}, where they are lower. */
+  /** Updates the maxima with the ballot and slot of {@code record}. */
   public void add(LogRecord record) {
     reached = reached.with(record);
   }

@@ -3,8 +3,8 @@ package io.github.multipaxos.log.record;
 import java.io.IOException;
 
 /**
- * Thrown when intact bytes cannot be decoded. Since their checksum is correct, another release
- * wrote them.
+ * Thrown when intact bytes cannot be decoded. Since their checksum is correct, they were probably
+ * written by another release.
  */
 public final class MalformedRecordException extends IOException {
 

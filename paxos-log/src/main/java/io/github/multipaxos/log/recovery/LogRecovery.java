@@ -68,8 +68,8 @@ public final class LogRecovery {
   /**
    * Recovers the log. Called once.
    *
-   * @throws DamagedLogException if records are lost and it is unknown which ballots and slots they
-   *     had
+   * @throws DamagedLogException if records are lost and no later intact frame gives an upper bound
+   *     on their ballots and slots
    * @throws IOException if the last segment is missing
    */
   public RecoveredLog recover() throws IOException {
@@ -160,8 +160,8 @@ public final class LogRecovery {
    * this segment. Every frame before that end was durable, so a frame that is not intact is lost
    * (rule D5).
    *
-   * @param next the header of the next segment; null if it is damaged. In this case, everything
-   *     after the last intact frame of this segment is lost too
+   * @param next the header of the next segment; null if it is damaged. In this case, the end of
+   *     this segment is unknown, and any records after its last intact frame count as lost too
    */
   private void replaySealed(long number, @Nullable SegmentHeader next) throws IOException {
     Segment sealed;

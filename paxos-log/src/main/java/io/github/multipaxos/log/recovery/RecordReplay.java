@@ -14,8 +14,8 @@ import org.slf4j.Logger;
 
 /**
  * Passes the recovered records to the node, and reports where records were lost (rules D5 and D6).
- * The high-water mark at the beginning of a frame is passed on only after a loss, because it is an
- * upper bound on the ballots and slots that the lost records can have contained.
+ * After a loss, it also passes on the {@link HighWaterMark} of the next intact frame, which is an
+ * upper bound on the ballots and slots of the lost records.
  */
 final class RecordReplay {
 
@@ -71,8 +71,8 @@ final class RecordReplay {
   /**
    * Ends the replay.
    *
-   * @throws DamagedLogException if no intact frame follows the last loss, so that it is unknown
-   *     which ballots and slots were lost
+   * @throws DamagedLogException if no intact frame follows the last loss, so that there is no upper
+   *     bound on the lost ballots and slots
    */
   void finish() throws DamagedLogException {
     if (!unbounded.isEmpty()) {
@@ -81,7 +81,8 @@ final class RecordReplay {
   }
 
   /**
-   * Returns the highest ballot and slots of all replayed records, from which new appends continue.
+   * Returns the highest ballot and slots of all replayed records. New appends keep updating this
+   * mark.
    */
   HighWaterMark mark() {
     return mark;

@@ -11,8 +11,8 @@ import io.github.multipaxos.log.segment.SlotIndex;
  * @param segment the last segment, open
  * @param end the offset at which the next frame begins
  * @param nextSequence the sequence number of the next frame
- * @param index the slots of all segments
- * @param mark the high-water mark of all records
+ * @param index maps slots to their locations in the segments
+ * @param mark the highest ballot and slots of all records
  */
 public record RecoveredLog(
     Segment segment, long end, long nextSequence, SlotIndex index, HighWaterMark mark) {}

@@ -172,7 +172,7 @@ final class SegmentScan {
     return end;
   }
 
-  /** Returns the highest offset that any intact frame header reports as synced. */
+  /** Returns the highest offset that the header of any replayed frame reports as synced. */
   long durableEnd() {
     return durableEnd;
   }

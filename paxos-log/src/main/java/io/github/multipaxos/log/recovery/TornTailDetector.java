@@ -22,9 +22,10 @@ import org.jspecify.annotations.Nullable;
  *   <li>The header of the next segment records the end offset of this segment. Everything before
  *       that end was durable.
  *   <li>Each frame header records how far the log was synced when the frame was written (its
- *       watermark), which proves that all earlier positions were durable.
+ *       watermark), which proves that everything before the watermark was durable.
  *   <li>If a sector of a batch has not been written since this segment was allocated, the batch was
- *       never synced. Such a sector still contains zeros or data of an earlier segment.
+ *       never synced, unless one of the first two facts proves otherwise. An unwritten sector still
+ *       contains zeros or data of an earlier segment.
  *   <li>A disk writes a sector completely or not at all. A sector that contains neither its old
  *       content nor the written data is therefore damaged.
  * </ul>
@@ -61,7 +62,7 @@ public final class TornTailDetector {
      * written after it. It contained no records, so nothing is lost (rule D6).
      */
     DAMAGED_FENCE,
-    /** The data was durable, or may have been durable. */
+    /** Data that was, or may have been, durable is corrupt or missing. Its records are lost. */
     DAMAGED
   }
 
@@ -98,7 +99,10 @@ public final class TornTailDetector {
     return next == null ? bytes : Math.min(bytes, next.previousEnd());
   }
 
-  /** Decides whether a damaged frame is a torn write, the end of the log, or a loss of records. */
+  /**
+   * Decides whether a position without an intact frame is the end of the log, a torn write, or
+   * damage.
+   */
   public Diagnosis classify(ScannedFrame bad) {
     boolean isIncomplete =
         bad.condition() == Integrity.UNWRITTEN || bad.condition() == Integrity.INCOMPLETE;
@@ -110,8 +114,9 @@ public final class TornTailDetector {
 
   /**
    * Returns the offset at which reading continues after a damaged frame: the end of the frame if
-   * its header is intact, and otherwise the next intact header. Frames begin at block boundaries,
-   * so they can be found. The result is at least {@link #limit} if there are no more frames.
+   * its header is intact, and otherwise the next intact header. Only block boundaries are searched,
+   * because every frame begins at one. The result is at least {@link #limit} if there are no more
+   * frames.
    */
   public long resumeAfter(ScannedFrame bad) {
     int blockBytes = segment.header().blockBytes();
@@ -170,12 +175,18 @@ public final class TornTailDetector {
     return proof != null && proof.watermark().compareTo(at) > 0;
   }
 
-  /** Returns the end of the data that was written at {@code at} or after it. */
+  /**
+   * Returns the offset at which the segment's written data ends; the offset of {@code at} if
+   * nothing was written from there on.
+   */
   public long writtenEnd(SegmentOffset at) {
     return next != null ? limit() : Math.max(at.offset(), tailFrom(at).writtenEnd());
   }
 
-  /** Returns the evidence that a frame was damaged later and not torn by a crash, for messages. */
+  /**
+   * Returns the evidence that a frame was damaged later and not torn by a crash, as text for error
+   * messages.
+   */
   public String evidence(ScannedFrame bad) {
     if (next != null) {
       return next.previousEndStatement();

@@ -3,8 +3,8 @@
  * a torn write at the end.
  *
  * <p>{@link io.github.multipaxos.log.recovery.TornTailDetector} alone decides whether a position
- * without an intact frame is the end of the log, a torn write or damage. Durable bytes are never
- * changed: the last batch is written again with the same bytes.
+ * without an intact frame is the end of the log, a torn write or damage. Recovery rewrites the last
+ * batch to make sure that it is durable, but never changes its bytes.
  *
  * <p>Read {@link io.github.multipaxos.log.recovery.LogRecovery} first.
  */

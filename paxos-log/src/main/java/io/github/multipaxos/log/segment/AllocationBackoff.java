@@ -4,9 +4,9 @@ import io.github.multipaxos.spi.DurableLog.FailureListener;
 import java.time.Duration;
 
 /**
- * Computes the delay between attempts to prepare a segment, and reports when a shortage, such as a
- * full disk, begins and ends. One thread at a time calls {@link #onFailed} and {@link #onPrepared};
- * any thread may call {@link #isActive}.
+ * Computes the delay between attempts to preallocate a segment, and reports when a shortage, such
+ * as a full disk, begins and ends. One thread at a time calls {@link #onFailed} and {@link
+ * #onPrepared}; any thread may call {@link #isActive}.
  */
 final class AllocationBackoff {
 
@@ -26,9 +26,10 @@ final class AllocationBackoff {
   }
 
   /**
-   * Records a failed attempt and returns the delay before the next one. Reports the first failure,
-   * and every failure once the delay has reached its maximum, because the node may have become the
-   * leader meanwhile, and must then transfer leadership (rule E6).
+   * Records a failed attempt and returns the delay before the next one. Reports the first failure
+   * to the listener, and every failure once the delay has reached its maximum. The report is
+   * repeated because the node may have become leader since the first one, and a leader that cannot
+   * extend its log must transfer leadership (rule E6).
    */
   Duration onFailed(String reason) {
     if (!isActive()) {

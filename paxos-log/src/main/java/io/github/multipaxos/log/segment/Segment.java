@@ -9,7 +9,7 @@ import java.io.IOException;
  *
  * @param header the segment header
  * @param file the open file
- * @param path the path of the file, for messages
+ * @param path the path of the file, for log lines and error messages
  */
 public record Segment(SegmentHeader header, StorageFile file, String path) implements Closeable {
 

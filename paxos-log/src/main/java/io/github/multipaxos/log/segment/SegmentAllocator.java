@@ -26,9 +26,10 @@ import org.slf4j.Logger;
  * being zeroed: their space is already allocated, so that a later sync flushes data and no
  * metadata.
  *
- * <p>If there is no such segment, a file of zeros is prepared in the background, so that neither
- * the time to write it nor a full disk delays an append. If that fails, for instance because the
- * disk is full, the allocator retries until it succeeds, and the log waits.
+ * <p>If there is no segment to reuse, a zero-filled file is preallocated in the background, so that
+ * appends do not wait for it and a full disk is noticed early. If that fails, for instance because
+ * the disk is full, the allocator retries until it succeeds, and appends stall once the current
+ * segment is full.
  */
 public final class SegmentAllocator {
 
@@ -59,8 +60,9 @@ public final class SegmentAllocator {
    * Creates an allocator with no spare segment files.
    *
    * @param segmentBytes the usual length of a segment
-   * @param threads runs the preparation of reserves
-   * @param listener is notified of shortages
+   * @param threads runs the background preallocation of spare files
+   * @param listener is notified when preallocation fails, for instance on a full disk, and when it
+   *     works again
    */
   public SegmentAllocator(
       StorageDirectory directory,
@@ -76,8 +78,9 @@ public final class SegmentAllocator {
   }
 
   /**
-   * Preallocates a spare segment file (a reserve) if there is none. Reports a failure as a
-   * shortage, and retries until it succeeds. The log keeps its records in memory meanwhile.
+   * Preallocates a spare segment file (a reserve) if there is none. Reports a failure to the
+   * listener, and retries until it succeeds. If the current segment fills up before then, appended
+   * records wait in memory.
    */
   public void fillReserve() {
     if (!backoff.isActive()) { // otherwise the next attempt is already scheduled
@@ -145,8 +148,8 @@ public final class SegmentAllocator {
   }
 
   /**
-   * Ends the background preallocation, unless the log is waiting for a segment. A later request
-   * starts it again.
+   * Ends the background preallocation, unless the log is still waiting for a segment. Returns
+   * whether it has ended; {@link #fillReserve} starts it again.
    */
   private boolean endUnlessAwaited() {
     lock.lock();
@@ -275,10 +278,10 @@ public final class SegmentAllocator {
    * Creates a segment durably, from the oldest spare file of the right length, or from a new file
    * if there is none.
    *
-   * <p>The header is durable before the file gets its name, and the name before anything else is
-   * written to the file. Any stale data in a recycled file therefore carries an earlier segment
-   * number, and cannot be mistaken for new data. The file stays open throughout, so that no new
-   * file descriptor is needed if there is a spare file.
+   * <p>The header is durable before the file is renamed, and the rename is durable before anything
+   * else is written to the file. Any stale data in a recycled file therefore carries an earlier
+   * segment number, and cannot be mistaken for new data. The file stays open throughout, so that no
+   * new file descriptor is needed if there is a spare file.
    *
    * @throws ShortageException if there is no reserve and none can be created now; {@link
    *     #fillReserve} retries until there is one

@@ -11,10 +11,10 @@ import java.util.zip.CRC32C;
 
 /**
  * The header of a segment file. The file gets its final name only after its header and all its
- * space are durable, so a segment with a final name is always complete.
+ * space are durable, so a file with a segment name always has a header and its full length.
  *
  * @param owner the node and data directory to which the log belongs
- * @param segment the segment number, from 1
+ * @param segment the segment number, starting at 1
  * @param segmentBytes the length of the segment
  * @param blockBytes the size of a block; frames begin at multiples of this size
  * @param previousEnd the offset at which the previous segment ends: everything before it is
@@ -62,7 +62,8 @@ public record SegmentHeader(
 
   /**
    * Reads the header of a segment, and checks that it belongs to the expected segment and log, and
-   * that the file is complete. A file may be longer than its segment; the rest is never read.
+   * that the file is not truncated. The file may be longer than the header states; the rest is
+   * never read.
    */
   public static SegmentHeader read(StorageFile file, String path, LogOwner owner, long segment)
       throws IOException {

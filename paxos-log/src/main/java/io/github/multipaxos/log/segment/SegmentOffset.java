@@ -3,7 +3,7 @@ package io.github.multipaxos.log.segment;
 /**
  * A position in the log.
  *
- * @param segment the segment number, from 1
+ * @param segment the segment number, starting at 1
  * @param offset the offset in the file of the segment
  */
 public record SegmentOffset(long segment, long offset) implements Comparable<SegmentOffset> {

@@ -32,7 +32,7 @@ public final class SlotIndex {
    */
   public record Candidate(Extent extent, SlotRanges slots) {}
 
-  /** Adds a frame at the end of the log. */
+  /** Indexes a frame that was appended to the log. */
   public synchronized void add(SegmentOffset at, int bytes, SlotRanges slots) {
     if (segments.isEmpty() || last().segment != at.segment()) {
       segments.add(new SegmentSlots(at.segment()));
@@ -51,9 +51,9 @@ public final class SlotIndex {
 
   /**
    * Protects a segment with an {@code Installed} record (of a snapshot from a peer) from compaction
-   * as long as the slot of the snapshot is needed (rule L7). If the snapshot is lost, only this
-   * record shows that earlier votes in the log may never have been chosen. The segment is protected
-   * even if it contains no decree for {@code slot}.
+   * until the log is compacted through the snapshot's slot (rule L7). If the snapshot is lost, only
+   * this record shows that earlier votes in the log may never have been chosen. The segment is
+   * protected even if it contains no decree for {@code slot}.
    */
   public synchronized void keepInstalled(long segment, long slot) {
     slotsOf(segment).all.add(slot);
@@ -70,7 +70,11 @@ public final class SlotIndex {
     return segments.get(at);
   }
 
-  /** Protects a segment and all later ones from compaction, regardless of their slots. */
+  /**
+   * Protects a segment and all later ones from compaction, regardless of their slots. Replaces the
+   * previous boundary. Called for the segment with the latest {@code Compacted} record, which must
+   * stay in the log.
+   */
   public synchronized void keepFrom(long segment) {
     keptFrom = segment;
   }

@@ -13,7 +13,7 @@ public final class SlotRanges {
       new long[2 * MAX_RANGES + 2]; // first and last slot of each range, ascending
   private int count;
 
-  /** Returns whether the set contains a slot. May be true for a slot that was never added. */
+  /** Returns whether the set contains {@code slot}. May be true for a slot that was never added. */
   public boolean contains(long slot) {
     return overlaps(slot, slot);
   }

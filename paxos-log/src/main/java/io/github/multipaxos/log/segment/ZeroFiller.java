@@ -8,9 +8,8 @@ import java.time.Duration;
 import java.util.concurrent.CancellationException;
 
 /**
- * Creates zero-filled files for new segments. Writes in small chunks, and pauses between them as
- * long as the file will be ready before the log needs it, to minimize the effect on the log's sync
- * latency.
+ * Creates zero-filled files for new segments. Writes in small chunks, and pauses between them while
+ * it is ahead of schedule, to minimize the effect on the log's sync latency.
  */
 final class ZeroFiller {
 

@@ -113,8 +113,8 @@ public final class FileSnapshotStore implements SnapshotStore {
   }
 
   /**
-   * Opens an existing file. A failure is reported as a transient resource shortage, not as damage:
-   * the process may have run out of file descriptors.
+   * Opens a snapshot file. If it exists but cannot be opened, this is reported as a transient
+   * resource shortage, not as damage: the process may have run out of file descriptors.
    */
   private StorageFile openFile(String name) throws IOException {
     try {

@@ -42,7 +42,8 @@ public final class FileCommands {
   }
 
   /**
-   * Adds the subcommands. Call this after all others have been added.
+   * Adds {@code recover}, {@code restore} and {@code log}, and installs the error handlers. Add all
+   * other subcommands first, because the handlers apply only to those already added.
    *
    * @param json writes maps, lists, strings, numbers and booleans as JSON
    */

@@ -10,8 +10,8 @@ import java.util.Map;
  * A finding, with the slots of the nearest decrees before and after it.
  *
  * @param finding the finding
- * @param slotBefore the slot of the last record before it; 0 if there is none
- * @param slotAfter the slot of the next record after it; 0 if there is none
+ * @param slotBefore the slot of the last decree before it; 0 if there is none
+ * @param slotAfter the slot of the next decree after it; 0 if there is none
  */
 record LocatedFinding(LogFinding finding, long slotBefore, long slotAfter) {
 

@@ -12,8 +12,9 @@ import java.util.regex.Pattern;
  * take the lock would also show whether it is held, but could keep a node from starting at that
  * moment.
  *
- * @param isKnown whether this system has such a list
- * @param process the id of the process that holds the lock, as it appears in the list
+ * @param isKnown whether the state of the lock could be determined from {@code /proc/locks}
+ * @param process the id of the process that holds the lock, as it appears in the list; empty if
+ *     there is none or it is unknown
  */
 record LockHolder(boolean isKnown, Optional<String> process) {
 

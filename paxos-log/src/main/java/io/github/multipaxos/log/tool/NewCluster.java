@@ -83,7 +83,7 @@ record NewCluster(ClusterId cluster, NodeId node, Path target) {
   }
 
   /**
-   * Writes the directory.
+   * Creates the data directory, and writes the history to it.
    *
    * @param origin the text that follows the date and the user in the file {@link #ORIGIN}
    * @param warnings receives periodic warnings while the disk is full
@@ -142,7 +142,7 @@ record NewCluster(ClusterId cluster, NodeId node, Path target) {
     }
   }
 
-  /** Returns the records that begin an epoch in which this node is the only voter. */
+  /** Returns the records of a configuration change that makes this node the only voter. */
   private List<LogRecord> beginning(HistoryEnd end, long incarnation) {
     List<LogRecord> records = new ArrayList<>();
     ClusterConfiguration next = end.members().recovered(end.nextEpoch(), node, incarnation);

@@ -9,9 +9,9 @@ import java.util.List;
 import java.util.regex.Pattern;
 
 /**
- * The descriptions of earlier recoveries of a cluster, from the data directories of its surviving
- * members. No earlier name of the cluster may be used again, because old members that still use
- * that name could then connect.
+ * The reports ({@code origin.txt}) of a cluster's earlier disaster recoveries, read from the data
+ * directories of its surviving members. Each recovery renames the cluster. No earlier name may be
+ * used again, because old members that still use that name could then connect.
  */
 final class PastRecoveries {
 
@@ -19,10 +19,7 @@ final class PastRecoveries {
 
   private final List<String> records = new ArrayList<>();
 
-  /**
-   * Reads the descriptions in these directories. @throws IOException if a description cannot be
-   * read
-   */
+  /** Reads the reports in these directories. @throws IOException if a report cannot be read */
   static PastRecoveries in(List<Path> directories) throws IOException {
     PastRecoveries past = new PastRecoveries();
     for (Path directory : directories) {
@@ -34,17 +31,14 @@ final class PastRecoveries {
     return past;
   }
 
-  /**
-   * Returns whether the cluster has used the given name before, according to the recovery
-   * descriptions.
-   */
+  /** Returns whether the cluster has used the given name before, according to the reports. */
   boolean haveUsed(ClusterId name) {
     return records.stream()
         .flatMap(record -> NAME.matcher(record).results())
         .anyMatch(found -> found.group(1).equals(name.toString()));
   }
 
-  /** Returns all descriptions, to be included in the next one. */
+  /** Returns the text of all earlier reports, to be appended to the new one. */
   String text() {
     StringBuilder text = new StringBuilder();
     records.forEach(record -> text.append("\nearlier recovery\n").append(record));

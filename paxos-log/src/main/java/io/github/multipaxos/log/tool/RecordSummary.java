@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  * @param slot the slot of the record; null if it has none
  * @param ballot the ballot of the record; null if it has none
  * @param decree the decree of the record; null if it has none
- * @param more further text
+ * @param more the raw text of a record of an unrecognized kind; otherwise empty
  */
 record RecordSummary(
     String kind,

@@ -29,9 +29,9 @@ import java.util.zip.CheckedInputStream;
  * every slot of an earlier attempt to restore the backup, because no cluster chooses a million
  * slots per second for long. Values that clients derive from slots are therefore never used twice:
  * a session id of the old cluster is never assigned to another client, and fencing tokens only
- * increase. If the clock is behind the slots in the backup, the clock of one of the machines is
- * wrong. The slots then continue so far above the backup that the old cluster cannot have reached
- * them.
+ * increase. If the current time is not above the backup's slot, this machine's clock is wrong, or
+ * the clock at an earlier restore was. Slot numbers then start {@link #SLOTS_TO_SKIP} above the
+ * backup's slot, which the old cluster cannot have reached.
  *
  * @param file the backup, which was verified
  * @param slot the slot of the first snapshot

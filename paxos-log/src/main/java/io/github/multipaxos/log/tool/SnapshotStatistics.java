@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/** Collects the snapshots of a log for output. */
+/** Summarizes the snapshot files that an inspection finds, as text or JSON. */
 final class SnapshotStatistics implements LogVisitor {
 
   private final List<SnapshotFileInfo> complete = new ArrayList<>();
@@ -21,7 +21,10 @@ final class SnapshotStatistics implements LogVisitor {
     (found.isFetched() ? partial : complete).add(found);
   }
 
-  /** Returns the part of the summary about snapshots; empty if there are none. */
+  /**
+   * Returns the snapshot counts for the summary line of {@code log verify}; empty if no snapshot is
+   * intact or being fetched.
+   */
   String summary() {
     long intact = complete.stream().filter(SnapshotFileInfo::isIntact).count();
     return (intact == 0 ? "" : ", " + TextFormat.count(intact, "snapshot"))

@@ -20,8 +20,9 @@ import java.util.stream.Stream;
 
 /**
  * The history with which a cluster continues after it has permanently lost its quorum: the longest
- * chosen prefix of all survivors, and above it the decrees that a new leader would propose again if
- * the survivors were a quorum (rules P3 and M4). It is unknown which of these decrees were chosen.
+ * chosen prefix of any surviving member, and above it the decrees that a new leader would propose
+ * again if the survivors were a quorum (rules P3 and M4). The decrees above the prefix may or may
+ * not have been chosen.
  */
 final class SurvivingHistory {
 
@@ -87,8 +88,8 @@ final class SurvivingHistory {
   }
 
   /**
-   * Returns the highest-ballot vote in each slot above the chosen prefix. Votes cast before the
-   * last configuration change are ignored, because they can no longer be chosen.
+   * Returns the highest-ballot vote in each slot above the chosen prefix. Votes with a ballot of an
+   * earlier epoch (configuration) are ignored, because they can no longer be chosen.
    */
   private SortedMap<Long, Vote> votes() {
     SortedMap<Long, Vote> votes = new TreeMap<>();
@@ -138,8 +139,8 @@ final class SurvivingHistory {
   }
 
   /**
-   * Returns whether a later vote shows that a configuration change (stop sign) was not chosen (rule
-   * M4).
+   * Returns whether a higher-ballot vote in a later slot shows that a configuration change (stop
+   * sign) was not chosen (rule M4).
    */
   private static boolean isVoid(Vote sign, SortedMap<Long, Vote> later) {
     return later.values().stream().anyMatch(vote -> vote.ballot().isAbove(sign.ballot()));
@@ -154,7 +155,7 @@ final class SurvivingHistory {
     return base;
   }
 
-  /** Returns the decrees above the longest chosen prefix, without gaps. */
+  /** Returns the decrees above the longest chosen prefix, with no-ops in the gaps. */
   SortedMap<Long, Decree> adopted() {
     return adopted;
   }
@@ -191,7 +192,7 @@ final class SurvivingHistory {
         .allMatch(it -> it.canServe(nodes));
   }
 
-  /** Returns the voters whose directories are missing. */
+  /** Returns the voters that are not among the survivors. */
   SortedSet<NodeId> missing() {
     SortedSet<NodeId> missing = new TreeSet<>(members.membership().voters());
     survivors.forEach(it -> missing.remove(it.identity().node()));

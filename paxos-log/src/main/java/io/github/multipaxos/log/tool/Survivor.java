@@ -52,8 +52,8 @@ final class Survivor implements LogVisitor {
   /**
    * Reads a data directory.
    *
-   * @throws IOException if it is in use, or if damage makes it unknown which promises and votes the
-   *     node had made
+   * @throws IOException if it is in use, or if it is so damaged or incomplete that the node's
+   *     promises, votes and decrees cannot be reconstructed
    */
   static Survivor in(Path directory) throws IOException {
     if (!Files.isDirectory(directory)) {
@@ -182,12 +182,15 @@ final class Survivor implements LogVisitor {
     return Objects.requireNonNull(identity);
   }
 
-  /** Returns the state of the replica when the node stopped. */
+  /**
+   * Returns the protocol state replayed from the directory: the promise, the votes and the commit
+   * index.
+   */
   RecoveredState state() {
     return state;
   }
 
-  /** Returns the members of the last epoch that the node had reached. */
+  /** Returns the latest configuration that the node knew to be chosen. */
   ClusterConfiguration members() {
     return state
         .configuration()

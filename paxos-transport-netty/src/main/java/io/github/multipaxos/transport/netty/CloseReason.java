@@ -21,13 +21,13 @@ record CloseReason(Kind kind, String detail) {
     /** The peer refused this node. */
     REFUSED_BY_PEER,
     /**
-     * The peer rejected this node permanently, because this node's data directory has lost promises
-     * or its release is too old.
+     * The peer rejected this node permanently, because this node's data directory is outdated or
+     * was replaced, and may lack promises and votes, or because this node's release is too old.
      */
     DIRECTORY_REJECTED,
     /**
-     * The peer refused this node, because this node has recorded a different data directory for the
-     * peer's id.
+     * The peer refused the connection, because its data directory is not the one that this node
+     * expects for its id. It may belong to another cluster.
      */
     STRANGER,
     /** The handshake took too long. */

@@ -46,13 +46,13 @@ final class Connection extends ChannelInboundHandlerAdapter {
     /** Handles a successful handshake. From now on frames can be sent and are received. */
     void admitted(Connection connection, Peer peer);
 
-    /** Handles a frame from an admitted peer. */
+    /** Handles a frame that arrives after the handshake. */
     void received(Connection connection, Frame frame) throws MalformedFrameException;
 
-    /** Called when the socket to an admitted peer can take more data again. */
+    /** Called when the socket becomes writable again, but only after the handshake. */
     void writable(Connection connection);
 
-    /** Handles the end of a connection. Called once for each connection that was established. */
+    /** Called once when an established TCP connection closes, even if its handshake failed. */
     void closed(Connection connection, CloseReason reason);
 
     /** Handles an {@link Error} on the connection, such as an {@link OutOfMemoryError}. */
@@ -192,8 +192,8 @@ final class Connection extends ChannelInboundHandlerAdapter {
   }
 
   /**
-   * Checks the peer's certificate after the TLS handshake, and then begins the handshake of this
-   * protocol.
+   * Checks the peer's certificate after the TLS handshake, and then begins the transport's own
+   * {@link Handshake}.
    */
   private void authenticate(TlsSession session) {
     tls = session;

@@ -66,7 +66,7 @@ final class Connections {
    * Connects to {@code member}. Resolves its host name for each attempt, because the address may
    * have changed. If the name has several addresses, the attempts use them in turn.
    *
-   * @param attempt the number of the attempt to connect to this member
+   * @param attempt counts the attempts to connect to this member; selects the address to try
    * @param whenFailed receives the cause, on the event loop, if no connection is established.
    *     Otherwise the handler is called
    */

@@ -18,9 +18,9 @@ import org.slf4j.Logger;
 
 /**
  * Keeps a connection to one peer open, and sends the messages of the peer's {@link SendQueue} on
- * it. While there is no connection, it retries with exponential backoff. To renew an encrypted
- * connection, it opens a second connection, and uses it as soon as the peer has read everything
- * that was sent on the first. Therefore no message is lost or reordered.
+ * it. While there is no connection, it retries with exponential backoff. To renew a TLS connection
+ * before its certificates expire, it opens a second connection, and uses it as soon as the peer has
+ * read everything that was sent on the first. Therefore no message is lost or reordered.
  *
  * <p>All methods are called by the event loop.
  */
@@ -87,9 +87,9 @@ final class Dialler implements Connection.Handler {
   }
 
   /**
-   * Sets the peer's advertised address. Every second attempt uses this address, because the
-   * configured address may be outdated. The handshake verifies the identity of the node that
-   * answers.
+   * Sets the address that the peer advertised in its handshake. Connection attempts alternate
+   * between it and the configured address, which may be outdated. The handshake verifies the
+   * identity of the node that answers.
    */
   void setAdvertisedAddress(Member address) {
     advertised = address.equals(member) ? null : address;
@@ -160,8 +160,8 @@ final class Dialler implements Connection.Handler {
   }
 
   /**
-   * Returns whether a second connection is being opened, or is waiting until the first connection
-   * has ended.
+   * Returns whether a renewal is in progress: the replacement connection is being opened, or is
+   * waiting for the old one to close.
    */
   boolean isRenewing() {
     return renewing;

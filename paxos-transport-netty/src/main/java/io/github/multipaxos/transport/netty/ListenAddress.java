@@ -8,9 +8,9 @@ import java.net.UnknownHostException;
 import java.util.Optional;
 
 /**
- * Chooses the address that a node listens on. Peers connect to the address in the member list. It
- * need not be an address of the node's own machine: it may be translated (NAT), and Debian resolves
- * a machine's own name to a loopback address.
+ * Chooses the address that a node listens on. Peers connect to the address in the member list. The
+ * node cannot simply bind to that address: it may be translated (NAT), and Debian resolves a
+ * machine's own name to a loopback address.
  */
 final class ListenAddress {
 
@@ -38,8 +38,9 @@ final class ListenAddress {
   }
 
   /**
-   * Returns whether peers connect to a loopback address. Does not resolve names, because this
-   * machine may resolve its own name to a different address than its peers do.
+   * Returns whether {@code host} is {@code localhost} or a literal loopback address. Does not
+   * resolve names, because this machine may resolve its own name to a different address than its
+   * peers do.
    */
   private static boolean isLoopback(String host) {
     byte[] literal = NetUtil.createByteArrayFromIpAddressString(host);

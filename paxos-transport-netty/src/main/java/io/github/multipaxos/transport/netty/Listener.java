@@ -14,16 +14,16 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Handles the connections that this node accepts, and passes the messages of admitted peers to the
- * node. The number of connections without a completed handshake is limited.
+ * Handles the connections that this node accepts, and passes their messages to the node once the
+ * handshake has succeeded. The number of connections without a completed handshake is limited.
  *
  * <p>All methods are called by the event loop.
  */
 final class Listener implements Connection.Handler {
 
   /**
-   * The maximum number of connections without a completed handshake. A cluster needs fewer, and 64
-   * use little memory.
+   * The maximum number of connections without a completed handshake. The limit is more than a
+   * cluster needs, but low enough to keep memory use small.
    */
   static final int MAX_UNIDENTIFIED = 64;
 
@@ -183,7 +183,7 @@ final class Listener implements Connection.Handler {
     };
   }
 
-  /** Closes the connections without a completed handshake, and admits no more peers. */
+  /** Closes the connections without a completed handshake, and refuses new ones. */
   void close() {
     closed = true;
     Set.copyOf(unidentified).forEach(c -> c.close(CloseReason.Kind.CLOSED, "this node closes"));

@@ -8,7 +8,7 @@ import java.util.Optional;
  * The settings of a transport. Immutable, and checked at creation. The defaults suit a local
  * network.
  *
- * @param maxFrameBytes the size of the largest message that is sent or received
+ * @param maxFrameBytes the maximum size of a message, sent or received
  * @param outboundBytes how many bytes of messages may be queued for one peer
  * @param connectTimeout how long a connection attempt may take
  * @param handshakeTimeout how long a new connection may take to complete its handshake
@@ -89,9 +89,10 @@ public record NettyOptions(
   }
 
   /**
-   * Returns these settings for a network that only trusted machines can reach. Without TLS, a node
-   * listens only on loopback addresses unless this is set: anyone who can reach its port can read
-   * and change the state of the cluster.
+   * Returns these settings with plain-text connections from other machines allowed. Use it only on
+   * a network that only trusted machines can reach. Without TLS, a node listens only on loopback
+   * addresses unless this is set, because anyone who can reach its port can read and change the
+   * state of the cluster.
    */
   public NettyOptions onTrustedNetwork() {
     return with(tls, true);
@@ -137,9 +138,9 @@ public record NettyOptions(
     private Builder() {}
 
     /**
-     * Sets the size of the largest message. 16 MiB by default. A higher value allows larger
-     * commands. A lower value saves memory: each peer can make this node allocate a few times this
-     * size. Must exceed the largest command, and be the same on all nodes.
+     * Sets the maximum size of a message. 16 MiB by default. A higher value allows larger commands.
+     * A lower value saves memory: each peer can make this node allocate a few times this size. Must
+     * exceed the largest command, and be the same on all nodes.
      */
     public Builder maxFrameBytes(int maxFrameBytes) {
       this.maxFrameBytes = maxFrameBytes;

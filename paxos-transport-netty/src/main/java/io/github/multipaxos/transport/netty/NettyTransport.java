@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>With {@link NettyOptions#withTls}, connections are encrypted and both ends are authenticated.
  * Without it, anyone who can reach the port can act as a member, so a node then listens only on
- * loopback addresses, unless {@link NettyOptions#onTrustedNetwork} says that this is safe.
+ * loopback addresses, unless {@link NettyOptions#onTrustedNetwork} declares the network trusted.
  */
 public final class NettyTransport implements Transport {
 

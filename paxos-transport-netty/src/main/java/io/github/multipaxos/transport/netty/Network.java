@@ -115,8 +115,9 @@ final class Network {
   }
 
   /**
-   * Returns whether a process of that node is connected and alive. Connections of a dead process
-   * may stay open, but a live process sends at least one frame in every keep-alive interval.
+   * Returns whether the node is connected and has sent anything in the last three keep-alive
+   * intervals. Connections of a dead process may stay open, but a live process sends at least one
+   * frame in every keep-alive interval.
    */
   private boolean isActive(NodeId node) {
     PeerState peer = peers.get(node);

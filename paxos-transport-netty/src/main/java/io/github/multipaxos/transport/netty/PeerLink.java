@@ -48,7 +48,8 @@ final class PeerLink {
   }
 
   /**
-   * Adds the connection that this node opened. The peer has durably recorded this node's identity.
+   * Registers the outbound connection after its handshake, and tells the node that the peer has
+   * durably recorded this node's identity, as the completed handshake proves.
    */
   void dialled(Connection connection, Peer peer) {
     receiver.confirmed(node);
@@ -68,9 +69,9 @@ final class PeerLink {
   }
 
   /**
-   * Adds a connection that the peer opened. An earlier connection of the peer must be dead, even if
-   * neither side has noticed it. The only exception is an encrypted connection of the same process,
-   * which the peer is renewing.
+   * Adds a connection that the peer opened. Closes any earlier inbound connection, because a peer
+   * reconnects only after it has lost that one. The only exception is an encrypted connection of
+   * the same process, which the peer is renewing.
    *
    * @return the earlier connection if it stays open, or null
    */
@@ -103,8 +104,8 @@ final class PeerLink {
 
   /**
    * Reports that the peer has permanently rejected this node's data directory or release. Called
-   * only for a connection that this node opened, because only there is the peer's address one that
-   * the operator has configured. On an accepted connection, the sender could be any program.
+   * only for a connection that this node opened, because this node chose the address of the other
+   * end. On an accepted connection, the sender could be any program.
    */
   void rejected(String detail) {
     receiver.rejected(node, detail);
@@ -162,10 +163,10 @@ final class PeerLink {
   }
 
   /**
-   * Closes the connections of a peer that does not support the versions that the cluster now uses
-   * (rule M11). When the peer connects again, it is refused and learns the reason. Otherwise it
-   * would stay connected, would never receive the messages that its protocol version does not
-   * support, and would wait for them forever.
+   * Closes the connections of a peer that does not support the cluster's active feature level and
+   * command version (rule M11). When the peer connects again, it is refused and learns the reason.
+   * Otherwise it would stay connected, would never receive the messages that its protocol version
+   * does not support, and would wait for them forever.
    */
   void requireSupport(Versions used) {
     for (Connection connection : Arrays.asList(dialled, accepted)) {

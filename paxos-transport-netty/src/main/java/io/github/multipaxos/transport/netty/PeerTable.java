@@ -35,7 +35,7 @@ final class PeerTable {
   private Set<NodeId> members = Set.of();
 
   /**
-   * Creates a table of members.
+   * Creates a table with an entry for each other member.
    *
    * @param factory creates the state for a peer, without connecting to it
    */

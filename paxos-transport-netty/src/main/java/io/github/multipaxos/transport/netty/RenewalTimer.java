@@ -6,10 +6,11 @@ import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides when the connection to one peer is renewed, so that both nodes authenticate again. A
- * connection could otherwise outlive its certificates. Each connection is renewed once in the last
- * third of its certificate's lifetime, when the next certificate is usually installed already. The
- * exact time is random, so that a cluster does not renew all connections at the same time.
+ * Decides when the connection to one peer is renewed (replaced by a new TLS connection), so that
+ * both nodes authenticate again. A connection could otherwise outlive its certificates. Each
+ * connection is renewed once in the last third of the lifetime of whichever of its two certificates
+ * expires first, when the next certificate is usually installed already. The exact time is random,
+ * so that a cluster does not renew all connections at the same time.
  */
 final class RenewalTimer {
 

@@ -8,8 +8,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A bounded FIFO queue of the messages to be sent to one peer. If the queue is full, new messages
- * are dropped. Part of the capacity is reserved for messages without commands, so that heartbeats
- * and acknowledgements still fit when a slow peer has a backlog.
+ * are dropped. Part of the capacity is reserved for small control messages, so that heartbeats and
+ * acknowledgements still fit when a slow peer has a backlog.
  *
  * <p>Any thread may call {@link #offer}; all other methods are called by the event loop.
  */
@@ -87,7 +87,10 @@ final class SendQueue {
     return all;
   }
 
-  /** Returns whether a decree was dropped since the last call because the peer cannot decode it. */
+  /**
+   * Returns whether a decree was dropped since the last call because the peer's protocol version is
+   * too old for it.
+   */
   synchronized boolean takeDroppedNewerDecree() {
     boolean hasDropped = hasDroppedNewerDecree;
     hasDroppedNewerDecree = false;

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A message in the send queues of one or more peers, which share its encoded form. The message is
- * encoded when the first queue takes it.
+ * encoded once, when it is first sent to a peer.
  *
  * <p>References are counted. A thread that adds the message to a queue calls {@link #retain}. The
  * event loop later calls either {@link #take} or {@link #release} for this queue. The last of these

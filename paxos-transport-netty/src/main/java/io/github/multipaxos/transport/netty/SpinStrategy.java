@@ -7,12 +7,12 @@ import java.util.function.LongSupplier;
 
 /**
  * Makes an event loop poll for work for some time before it sleeps. While messages arrive
- * frequently, waking the thread would take longer than most waits. After each empty poll, the
- * thread yields the CPU to other threads.
+ * frequently, waking the thread would usually take longer than polling until the next one. After
+ * each empty poll, the thread yields the CPU to other threads.
  *
- * <p>If polling finds no work, the loop skips polling the next time it has no work. After each
- * further unsuccessful attempt, the number of times that it skips polling doubles, up to {@link
- * #MAX_SKIPPED}. An idle loop therefore hardly spins.
+ * <p>Polling backs off exponentially: after a polling period without work, the loop sleeps without
+ * polling the next time it is idle, after another one the next two times, and so on, up to {@link
+ * #MAX_SKIPPED} times. An idle loop therefore hardly spins.
  */
 final class SpinStrategy implements SelectStrategy {
 

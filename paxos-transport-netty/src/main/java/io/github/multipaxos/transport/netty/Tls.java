@@ -34,8 +34,9 @@ public record Tls(
    * 10 seconds after that. New files are used for new connections once the key, the certificate and
    * the CA certificates match.
    *
-   * @param certificateChain the certificate of this node, followed by intermediate certificates. It
-   *     contains the URI {@code paxos://CLUSTER/NODE}, or the host of this node in the member list
+   * @param certificateChain the certificate of this node, followed by intermediate certificates.
+   *     Its subject alternative names must include the URI {@code paxos://CLUSTER/NODE}, or the
+   *     host of this node in the member list
    * @param privateKey the key of the certificate, in PKCS #8 format without a password
    * @param authorities the certificates of the CAs that issue member certificates
    */

@@ -29,7 +29,10 @@ final class TlsSockets implements AutoCloseable {
   private static final Logger LOG = AsyncLogger.of(TlsSockets.class);
   private static final String PROTOCOL = "TLSv1.3";
 
-  /** The number of threads: one may be waiting for a slow file, while the other runs handshakes. */
+  /**
+   * The number of threads: one may be blocked reading a certificate file, while the other runs
+   * handshakes.
+   */
   private static final int THREADS = 2;
 
   private final RotatingCredentials credentials;

@@ -12,7 +12,8 @@ import java.util.TreeSet;
 
 /**
  * Checks that a peer belongs to this node's cluster, and not to another one with the same name.
- * Compares the initial members (rule N5) and the data directories of the voters (rule N9).
+ * Compares the initial members (rule N5) and the random ids of the voters' data directories (rule
+ * N9).
  */
 final class ClusterCheck {
 

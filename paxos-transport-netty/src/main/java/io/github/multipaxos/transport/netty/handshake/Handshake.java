@@ -136,18 +136,18 @@ public final class Handshake {
 
   /**
    * Records the identity of {@code peer}, and runs {@code then} when the record is durable (rule
-   * N2). Nothing may be sent to the peer before that.
+   * N2). This node must not answer the peer's hello or send it messages before that.
    */
   public void persistIdentity(Peer peer, Runnable then) {
     known.persist(peer, then);
   }
 
   /**
-   * Handles a refusal by the peer. If the peer rejects this node's data directory as a copy, this
-   * is recorded durably (rule N3). Otherwise the node could be restarted on the copy until its boot
-   * count reaches the boot count that the peer has recorded, and the peer would accept it. A
-   * refusal on a connection that this node accepted is not recorded, because any program may have
-   * sent it.
+   * Handles a refusal by the peer. If the peer rejects this node's data directory as an outdated or
+   * cloned copy, this is recorded durably (rule N3). Otherwise the node could be restarted on the
+   * copy until its boot count reaches the boot count that the peer has recorded, and the peer would
+   * accept it. A refusal on a connection that this node accepted is not recorded, because any
+   * program may have sent it.
    */
   public void refusedByPeer(Refusal refusal) {
     if (target != null && refusal.reason().isCopy()) {
@@ -160,7 +160,10 @@ public final class Handshake {
     return new Frame.Alive(known.position());
   }
 
-  /** Handles a keep-alive frame of {@code peer}, which contains the position of its log. */
+  /**
+   * Handles a keep-alive frame of {@code peer}, which reports the highest durable ballot and slot
+   * in its log.
+   */
   public void receiveAlive(Peer peer, Frame.Alive alive) {
     known.recordPosition(peer, alive.reached());
   }
@@ -318,8 +321,8 @@ public final class Handshake {
   }
 
   /**
-   * Returns the message for a peer that has recorded a different data directory under this node's
-   * id (rule N7).
+   * Returns the refusal text for a peer that has recorded a different data directory under this
+   * node's id (rule N7).
    */
   private String otherDirectory(Hello hello) {
     String caller = "node " + Integer.toUnsignedString(hello.from());

@@ -12,14 +12,14 @@ public sealed interface HandshakeResult {
    * recorded} the identity of the peer.
    *
    * @param peer the peer
-   * @param reply the frame to send first, if any
+   * @param reply this node's hello on an inbound connection; empty on an outbound one
    */
   record Established(Peer peer, Optional<Frame> reply) implements HandshakeResult {}
 
   /**
    * This node refuses the peer.
    *
-   * @param peer the node that the peer claims to be, for the log
+   * @param peer the node that the peer claims to be, for log lines
    * @param refusal the refusal to send before the connection is closed
    */
   record RefusedLocally(String peer, Refusal refusal) implements HandshakeResult {}

@@ -14,8 +14,9 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
- * Compares the identity of a peer with the durable entry for its node id, and refuses a peer whose
- * data directory lacks promises that the node has made (rule N3).
+ * Compares the identity of a peer with the one recorded for its node id. Refuses a peer whose data
+ * directory was replaced, rolled back or cloned, because that peer may have forgotten its promises
+ * and votes (rule N3).
  *
  * <p>A refusal is sent only on the connection on which the refused identity was received. A late
  * hello from an earlier process of a healthy node therefore does not affect the current process.
@@ -31,12 +32,12 @@ public final class KnownPeers {
   private final Supplier<LogPosition> position;
 
   /**
-   * Creates an instance that uses the durable entries in {@code memory}.
+   * Creates an instance that uses the peer identities in {@code memory}.
    *
    * @param self this node
-   * @param memory the durable entries about peers
-   * @param isActive returns whether a connection with that node exists and has received something
-   *     recently
+   * @param memory the durable store of peer identities
+   * @param isActive returns whether a connection with a given node exists and has received
+   *     something recently
    * @param callbackExecutor runs the completion callbacks of disk writes on the thread that uses
    *     this object
    * @param position returns the position up to which this node's log is durable
@@ -54,7 +55,10 @@ public final class KnownPeers {
     this.position = position;
   }
 
-  /** Returns the incarnation of the data directory known under that id; 0 if none is known. */
+  /**
+   * Returns the incarnation (random id) of the data directory recorded for {@code node}; 0 if none
+   * is known.
+   */
   long incarnationOf(NodeId node) {
     return memory.of(node).map(KnownPeer::incarnation).orElse(0L);
   }
@@ -91,7 +95,7 @@ public final class KnownPeers {
   }
 
   /**
-   * Returns the refusal of a peer while another process is connected under its id. The refusal is
+   * Returns the refusal for a peer whose id is in use by another connected process. The refusal is
    * not permanent: the old connection of a node that was restarted may still look alive.
    */
   private static Refusal duplicate(NodeId node) {

@@ -15,11 +15,12 @@ import java.util.function.Supplier;
  * The identity and settings that this node uses in every handshake.
  *
  * @param identity the identity of this node
- * @param firstMembers returns the first members of the cluster; see {@link
+ * @param firstMembers returns the initial members of the cluster; see {@link
  *     io.github.multipaxos.spi.Transport.Receiver#firstMembers}
- * @param directories returns the data directories of the voters
- * @param supported the newest versions that this node supports
- * @param used returns the versions that the cluster uses, which every peer must support
+ * @param directories returns the random ids of the voters' data directories
+ * @param supported the highest feature level and command version that this node supports
+ * @param used returns the cluster's active feature level and command version, which every peer must
+ *     support
  * @param address the advertised {@code host:port} of this node
  * @param maxFrameBytes the largest frame body that this node accepts
  * @param names returns whether a certificate belongs to a node; empty if this node does not use TLS
@@ -35,8 +36,8 @@ public record Local(
     Optional<BiPredicate<X509Certificate, NodeId>> names) {
 
   /**
-   * Returns the newest protocol version that this node supports, which depends on its release. In a
-   * simulation, a node may imitate an earlier release.
+   * Returns the newest wire protocol version that this node supports. It is capped at the node's
+   * feature level, so that a simulated node can imitate an earlier release.
    */
   int version() {
     return Math.min(ProtocolVersion.NEWEST, supported.level());

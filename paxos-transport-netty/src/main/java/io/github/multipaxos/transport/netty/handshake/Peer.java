@@ -7,11 +7,11 @@ import io.github.multipaxos.model.Versions;
 /**
  * A peer whose handshake succeeded.
  *
- * @param identity the member, its data directory and the boot history of that directory
- * @param version the protocol version that the connection uses
+ * @param identity the peer's node id, and the random id and boot history of its data directory
+ * @param version the wire protocol version that the connection uses
  * @param maxFrameBytes the largest frame body that both nodes accept
  * @param address the advertised {@code host:port} of the peer; empty if it sends none
- * @param supported the newest versions that the peer supports
+ * @param supported the highest feature level and command version that the peer supports
  */
 public record Peer(
     Identity identity, int version, int maxFrameBytes, String address, Versions supported) {

@@ -14,7 +14,7 @@ import javax.net.ssl.SSLException;
  * Encrypts a connection, and limits the memory and CPU time that an unknown peer can use before it
  * has completed the TLS handshake. Without these limits, Netty would buffer all data that arrives
  * during an expensive step of the handshake, would run such steps even for closed connections, and
- * would keep the connections open until then.
+ * would keep the connections open until those steps had finished.
  */
 public final class BoundedSslHandler extends SslHandler {
 

@@ -27,7 +27,7 @@ public final class CertificateNames {
   private CertificateNames() {}
 
   /**
-   * Returns whether the certificate belongs to a node: if it contains names such as {@code
+   * Returns whether the certificate belongs to a node: if it contains URIs of the form {@code
    * paxos://CLUSTER/NODE}, one of them must be that of the node. Otherwise it must contain the host
    * of the node in the member list, as a DNS name without wildcards or as an IP address.
    */

@@ -44,7 +44,8 @@ public final class RotatingCredentials {
   /**
    * Reads the files for the first time. A certificate that seems to belong to another node is used,
    * with a warning: peers may know this node under a name that the node itself does not know. When
-   * the files are reloaded, such a certificate never replaces one that belongs to this node.
+   * the files are reloaded, another node's certificate never replaces one that belongs to this
+   * node.
    *
    * @param isOwn returns whether a certificate belongs to this node
    * @throws InvalidCredentialsException if the contents cannot be used

@@ -16,7 +16,7 @@ public final class EncodedFrame {
   private final int[] lengths;
   private final int bodyBytes;
 
-  /** The fields of the frame. */
+  /** Emits the fields of the frame to a sink. */
   private interface Content {
     void encode(FieldSink out);
   }

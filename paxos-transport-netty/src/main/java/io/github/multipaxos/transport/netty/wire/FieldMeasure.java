@@ -27,8 +27,8 @@ final class FieldMeasure implements FieldSink {
   }
 
   /**
-   * Returns the lengths of all submessages, in the order in which they begin. The array may be
-   * longer.
+   * Returns the lengths of all submessages, in the order in which they begin. The array may have
+   * unused entries at the end.
    */
   int[] lengths() {
     return lengths;

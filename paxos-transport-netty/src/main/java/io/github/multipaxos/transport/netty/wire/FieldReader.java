@@ -6,8 +6,8 @@ import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 
 /**
- * Reads the fields of a message. The fields must be in the order of the schema; repeated, unknown
- * and additional fields are errors. If the next field in the input is not the requested one, the
+ * Reads the fields of a message. The fields must be in the order of the schema; duplicate, unknown
+ * and out-of-order fields are errors. If the next field in the input is not the requested one, the
  * requested field was omitted, and its value is 0 or empty. Allocates memory only for the returned
  * values.
  */
@@ -41,7 +41,10 @@ class FieldReader {
     return (int) (tag >>> 3);
   }
 
-  /** Begins to read the submessage whose tag was read. Returns the argument for {@link #leave}. */
+  /**
+   * Begins to read the submessage whose tag was read. Returns the end offset of the enclosing
+   * message, to be passed to {@link #leave}.
+   */
   int enter() throws MalformedFrameException {
     int end = end();
     countSubmessages(1);
@@ -51,7 +54,8 @@ class FieldReader {
   }
 
   /**
-   * Enters a submessage, which must be the next field. Returns the argument for {@link #leave}.
+   * Enters a submessage, which must be the next field. Returns the end offset of the enclosing
+   * message, to be passed to {@link #leave}.
    *
    * @param name a description of the submessage, for the error message
    */

@@ -24,7 +24,7 @@ interface FieldSink {
   /** Adds a {@code bytes} or {@code string} field. */
   void bytes(int field, Bytes value);
 
-  /** Begins a submessage. Returns the argument for the matching call of {@link #end}. */
+  /** Begins a submessage. Returns a handle to pass to the matching call of {@link #end}. */
   int begin(int field);
 
   /** Ends a submessage. */

@@ -3,7 +3,7 @@ package io.github.multipaxos.transport.netty.wire;
 import io.github.multipaxos.message.Message;
 import io.github.multipaxos.model.LogPosition;
 
-/** The content of a frame: information about the connection, or a message of the protocol. */
+/** The content of a frame: connection control (hello, refusal, keep-alive), or a Paxos message. */
 public sealed interface Frame permits Hello, Refusal, Frame.Alive, Frame.MessageFrame {
 
   /**
@@ -17,7 +17,7 @@ public sealed interface Frame permits Hello, Refusal, Frame.Alive, Frame.Message
   }
 
   /**
-   * A frame that contains a message of the protocol.
+   * A frame that contains a Paxos message.
    *
    * @param message the message
    */

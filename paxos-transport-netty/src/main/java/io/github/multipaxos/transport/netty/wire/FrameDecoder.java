@@ -25,7 +25,7 @@ public final class FrameDecoder {
   /**
    * Creates a decoder for bodies of up to {@code maxBodyBytes}. A body may contain at most one
    * submessage (command, decree, vote, ...) for every 16 bytes of this limit, but 64 are always
-   * allowed. The reason is that an empty submessage takes two bytes on the wire and fifty in
+   * allowed. This bounds memory use: an empty submessage takes two bytes on the wire and fifty in
    * memory.
    */
   public FrameDecoder(int maxBodyBytes) {

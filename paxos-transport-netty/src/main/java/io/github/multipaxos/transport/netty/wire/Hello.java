@@ -14,20 +14,20 @@ import java.util.List;
  * @param cluster the cluster to which both nodes must belong
  * @param from the sender
  * @param to the node to which the sender wants to connect
- * @param incarnation the incarnation of the sender's data directory
+ * @param incarnation the random id of the sender's data directory
  * @param boot the boot count of the sender's data directory
- * @param process a random number, drawn when the sender's process opened that directory
+ * @param process the random id of this boot, drawn when the sender's process opened that directory
  * @param maxFrameBytes the largest frame body that the sender accepts
- * @param members the ids of the first members of the cluster; empty if the sender joined later
- * @param earlierProcesses the process numbers of the earlier boots, the latest first, as many as
- *     the sender has stored
- * @param knownIncarnation the incarnation of the data directory that the sender knows under the id
- *     {@code to}; 0 if it knows none
- * @param opened the last position of the sender's log when it was opened
+ * @param members the ids of the initial members of the cluster; empty if the sender joined later
+ * @param earlierProcesses the {@code process} values of earlier boots, newest first, as many as the
+ *     sender has stored
+ * @param knownIncarnation the incarnation that the sender has recorded for node {@code to}; 0 if it
+ *     has none
+ * @param opened the highest ballot and slot in the sender's log at startup
  * @param address {@code host:port}, the address on which the sender listens; empty if it is not
  *     known
- * @param supported the newest versions that the sender supports
- * @param directories the data directories of the voters that the sender knows
+ * @param supported the highest feature level and command version that the sender supports
+ * @param directories the incarnations that the sender has recorded for the voters
  */
 public record Hello(
     int version,

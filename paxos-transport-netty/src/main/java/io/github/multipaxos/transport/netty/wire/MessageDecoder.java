@@ -27,9 +27,9 @@ import java.util.SortedMap;
 
 /**
  * Decodes messages, with one method for each kind, in the order of the schema. Fields must be read
- * in the order of the schema. Java evaluates arguments from left to right, so a constructor call
- * can read its arguments if it has the same order; otherwise the values are read into variables
- * first.
+ * in the order of the schema. Java evaluates arguments from left to right, so fields are read
+ * directly in a constructor call if its parameters are in schema order; otherwise the values are
+ * read into variables first.
  */
 final class MessageDecoder {
 

@@ -23,7 +23,8 @@ public final class ProtocolVersion {
   public static final int OLDEST = 1;
 
   /**
-   * The version that added {@link SupportedVersions} and the configurations of upgraded clusters.
+   * The version that added {@link SupportedVersions} and configurations with a feature level or
+   * command version above 1.
    */
   private static final int UPGRADES = 2;
 

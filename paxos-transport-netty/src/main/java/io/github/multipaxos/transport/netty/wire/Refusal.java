@@ -25,24 +25,24 @@ public record Refusal(Reason reason, String detail) implements Frame {
     /** Both nodes have the same id. */
     OWN_ID(Wire.Refusal.Code.OWN_ID_VALUE),
     /**
-     * The node's data directory is not the one that the other node knows: it was lost and created
-     * again, or belongs to another node.
+     * The refused node's data directory is not the one that the refusing node has recorded: it was
+     * lost and created again, or belongs to another node.
      */
     OTHER_INCARNATION(Wire.Refusal.Code.OTHER_INCARNATION_VALUE),
     /**
-     * The node's data directory is older than the state that the other node has recorded: an old
-     * copy was restored.
+     * The refused node's data directory is older than the state that the refusing node has
+     * recorded: an old copy was restored.
      */
     LOWER_BOOT(Wire.Refusal.Code.LOWER_BOOT_VALUE),
-    /** Another process with that id is connected. */
+    /** Another process is already connected with the refused node's id. */
     DUPLICATE_ID(Wire.Refusal.Code.DUPLICATE_ID_VALUE),
-    /** The two nodes were started with different members. */
+    /** The two nodes were first started with different member lists. */
     OTHER_MEMBERS(Wire.Refusal.Code.OTHER_MEMBERS_VALUE),
-    /** The node's data directory is a copy of one that another process has opened. */
+    /** The refused node's data directory is a copy of one that another process has opened. */
     COPIED_DIRECTORY(Wire.Refusal.Code.COPIED_DIRECTORY_VALUE),
     /**
-     * The node's data directory diverged from the state that the other node has recorded: it is an
-     * old copy that was opened again.
+     * The refused node's data directory diverged from the state that the refusing node has
+     * recorded: it is an old copy that was opened again.
      */
     DIVERGED_DIRECTORY(Wire.Refusal.Code.DIVERGED_DIRECTORY_VALUE),
     /**
@@ -51,15 +51,15 @@ public record Refusal(Reason reason, String detail) implements Frame {
      */
     STRANGER(Wire.Refusal.Code.STRANGER_VALUE),
     /**
-     * At startup, the node's log ended before the position that its peer has recorded: the data
-     * directory is a copy that was made while the node was running.
+     * At startup, the refused node's log ended before the position that its peer has recorded: the
+     * data directory is a copy that was made while the node was running.
      */
     SHORTER_LOG(Wire.Refusal.Code.SHORTER_LOG_VALUE),
-    /** The certificate of the node does not name the node that it claims to be. */
+    /** The refused node's certificate has expired, or does not match its node id. */
     WRONG_CERTIFICATE(Wire.Refusal.Code.WRONG_CERTIFICATE_VALUE),
     /** One of the nodes uses TLS, and the other does not. */
     ENCRYPTION_DIFFERS(Wire.Refusal.Code.ENCRYPTION_DIFFERS_VALUE),
-    /** The node does not support the versions that the cluster has used since it was upgraded. */
+    /** The refused node does not support the cluster's active feature level or command version. */
     TOO_OLD(Wire.Refusal.Code.TOO_OLD_VALUE);
 
     private final int number;
@@ -84,9 +84,9 @@ public record Refusal(Reason reason, String detail) implements Frame {
     }
 
     /**
-     * Returns whether the refusal is permanent, so that the refused node stops. Its data directory
-     * lacks promises that the node has made, and a retry does not restore them (rule N3), or its
-     * release is too old (rule M11).
+     * Returns whether the refusal is permanent, so that the refused node stops. A retry cannot
+     * help: either its data directory may lack promises that it has made (rule N3), or its release
+     * is too old (rule M11).
      */
     public boolean isPermanent() {
       return switch (this) {
@@ -103,9 +103,9 @@ public record Refusal(Reason reason, String detail) implements Frame {
 
     /**
      * Returns whether the refused data directory is a copy or an older version of the directory
-     * that the other node knows. Such a refusal must be recorded, because the directory could be
-     * accepted later, when its boot count reaches the recorded boot count. A new directory is never
-     * accepted, because its incarnation differs.
+     * that the other node knows. The refused node must persist this refusal: otherwise repeated
+     * restarts could raise its boot count until the peer accepts it. That is unnecessary for a
+     * recreated directory, whose incarnation never matches.
      */
     public boolean isCopy() {
       return isPermanent() && this != OTHER_INCARNATION && this != TOO_OLD;

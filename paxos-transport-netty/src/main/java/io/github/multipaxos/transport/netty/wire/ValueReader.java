@@ -60,7 +60,10 @@ final class ValueReader extends FieldReader {
     return (int) value;
   }
 
-  /** Reads the versions that a node supports. An omitted version is 1. */
+  /**
+   * Reads a feature level and a command version from the fields with these numbers. An omitted
+   * value is 1.
+   */
   Versions versions(int level, int commands) throws MalformedFrameException {
     return new Versions(
         Math.max(1, uint31(level, "level")), Math.max(1, uint31(commands, "command version")));

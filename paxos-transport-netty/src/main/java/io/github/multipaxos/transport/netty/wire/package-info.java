@@ -3,9 +3,9 @@
  * decoder; tests compare them with the classes that protobuf generates.
  *
  * <p>Any input results in a frame or in a {@link
- * io.github.multipaxos.transport.netty.wire.MalformedFrameException}, and memory is limited to a
- * stated multiple of the largest frame. This package does not depend on Netty, so the simulator
- * runs the same code.
+ * io.github.multipaxos.transport.netty.wire.MalformedFrameException}, and decoding uses at most a
+ * fixed multiple of the maximum frame size in memory. This package does not depend on Netty, so the
+ * simulator runs the same code.
  *
  * <p>Read {@link io.github.multipaxos.transport.netty.wire.Frame} first, then {@link
  * io.github.multipaxos.transport.netty.wire.FrameReader}.
