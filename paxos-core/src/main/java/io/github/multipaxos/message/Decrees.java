@@ -13,7 +13,8 @@ import java.util.List;
  * @param firstRetained the first slot whose decree the sender still has. Lower slots are available
  *     only in a snapshot (rule L9)
  * @param prefix the sender's hash of all decrees before {@code firstSlot}. If the sender does not
- *     know that hash, the hash up to an earlier slot (rule L13)
+ *     know that hash, it sends the hash of a shorter prefix. The receiver compares it with its own
+ *     to detect diverged logs (rule L13)
  */
 public record Decrees(
     long firstSlot, List<Decree> decrees, long chosenThrough, long firstRetained, PrefixHash prefix)

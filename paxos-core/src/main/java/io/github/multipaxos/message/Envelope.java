@@ -5,7 +5,7 @@ import io.github.multipaxos.model.NodeId;
 /**
  * A message with its receiver.
  *
- * @param <M> the type of message, so that a list of vows cannot contain other messages
+ * @param <M> the type of message, so that the compiler can restrict a list to {@link Message.Vow}s
  * @param to the receiver, possibly the sender itself
  * @param message the message
  */

@@ -22,9 +22,9 @@ public sealed interface Message {
   }
 
   /**
-   * A message that may be sent only after the log records behind it are synced to disk, such as the
-   * confirmation of a vote (rule D1). It is a separate type so that an attempt to send one before
-   * the sync can be detected.
+   * A message that may be sent only after the log records that it depends on are synced to disk,
+   * such as the confirmation of a vote (rule D1). It is a separate type so that an attempt to send
+   * one before the sync can be detected.
    */
   sealed interface Vow extends Message permits Prepare, Promise, Accepted {}
 
@@ -42,7 +42,7 @@ public sealed interface Message {
   sealed interface CatchUpMessage extends Message
       permits Fetch, Decrees, SnapshotRequest, SnapshotPart {}
 
-  /** A message about the members of the cluster (rule M8). */
+  /** A message about a membership change or a cluster upgrade (rules M8 and M11). */
   sealed interface MembershipMessage extends Message
       permits MembershipRequest, MembershipRefused, SupportedVersions {}
 
@@ -51,8 +51,8 @@ public sealed interface Message {
    * E1).
    *
    * @param ballot the ballot that the sender would prepare
-   * @param attempt the number of the sender's attempt, so that it can ignore late responses to
-   *     earlier ones
+   * @param attempt the sequence number of this pre-vote, so that the sender can ignore late
+   *     responses to its earlier pre-votes
    */
   record PreVoteRequest(Ballot ballot, long attempt) implements Message {}
 
@@ -60,7 +60,7 @@ public sealed interface Message {
    * Response to a {@link PreVoteRequest}. Granting a pre-vote does not bind the sender.
    *
    * @param ballot the ballot of the request
-   * @param attempt the attempt of the request
+   * @param attempt the pre-vote's sequence number, copied from the request
    * @param granted whether the sender would promise the ballot: it is high enough, and the sender
    *     has not received messages from a healthy leader for some time (rule E2)
    * @param promised the ballot that the sender has promised
@@ -76,8 +76,9 @@ public sealed interface Message {
    * ballot after a restart (rule P1).
    *
    * @param ballot the ballot, owned by the sender
-   * @param firstSlot the first slot above the sender's commit index, or the start of the next page
-   *     requested. The promise covers this slot and all later ones
+   * @param firstSlot the first slot above the sender's commit index, or, if the {@link Promise}
+   *     spans several messages, the first slot not reported yet. The promise covers this slot and
+   *     all later ones
    * @param released the ballot of the leader that transferred its leadership to the sender, and no
    *     longer holds a lease in that ballot (rule R7); {@link Ballot#NONE} if there was no
    *     leadership transfer
@@ -102,15 +103,15 @@ public sealed interface Message {
    * @param firstSlot the first slot that this page covers
    * @param throughSlot the last slot that this page covers; {@link Long#MAX_VALUE} for the last
    *     page
-   * @param chosenThrough the sender's commit index. The candidate proposes nothing in these slots,
-   *     but fetches their decrees (rule P5)
+   * @param chosenThrough the sender's commit index. The candidate proposes nothing up to this slot,
+   *     and fetches the decrees that it lacks instead (rule P5)
    * @param firstRetained the first slot whose decree the sender still has
    * @param faultyThrough the last slot for which the sender may have lost its vote; 0 if it has
    *     lost no records. A slot from {@code chosenThrough + 1} to this one without a vote in {@code
    *     votes} is faulty: the sender may have voted in it, so this promise does not count for it
    *     (rule A8)
-   * @param votes the sender's latest votes in these slots above {@code chosenThrough}, in slot
-   *     order. A slot without a vote is absent
+   * @param votes the sender's latest votes in this page's slots above {@code chosenThrough}, in
+   *     slot order. A slot without a vote is absent
    * @param clockMillis the sender's wall clock, in milliseconds since the Unix epoch (rule T1)
    */
   record Promise(
@@ -152,7 +153,7 @@ public sealed interface Message {
    * Vow}. The leader's own vote counts only when it is durable, like any other vote.
    *
    * @param ballot the leader's ballot
-   * @param slot the slot, from 1
+   * @param slot the slot (log index), starting at 1
    * @param decree the only decree that is proposed for this slot in this ballot (rule P6)
    * @param chosenThrough the leader's commit index, as in {@link Chosen}
    */
@@ -194,10 +195,10 @@ public sealed interface Message {
    * confirms leadership for linearizable reads (rule R2).
    *
    * @param ballot the leader's ballot
-   * @param round the number of the heartbeat round in this ballot, from 1
+   * @param round the number of the heartbeat round in this ballot, starting at 1
    * @param barrierSlot the slot of the leader's first no-op. Lower slots may have been chosen in
-   *     earlier ballots, so the leader knows the whole chosen prefix only when this slot is chosen
-   *     (rule C4)
+   *     earlier ballots, so the leader's commit index is up to date only once it has reached this
+   *     slot (rule C4)
    * @param chosenThrough the leader's commit index, as in {@link Chosen}
    * @param agreed the state hash on which a majority of the replicas agrees (rule L10)
    */
@@ -214,7 +215,7 @@ public sealed interface Message {
    * Acknowledges a {@link Heartbeat}: the sender has promised no ballot higher than {@code ballot}.
    *
    * @param ballot the ballot of the heartbeat
-   * @param round the latest round received in that ballot
+   * @param round the round number of the acknowledged heartbeat
    * @param chosenThrough the sender's commit index
    * @param guardMillis the lease that the sender grants, in milliseconds of the sender's clock: for
    *     this time the sender promises no higher ballot to any other node (rule R5); 0 without

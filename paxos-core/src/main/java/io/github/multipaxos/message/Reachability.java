@@ -14,7 +14,8 @@ import java.util.TreeSet;
  *
  * @param receivesFrom the members from which the sender has recently received a message. A receiver
  *     that is not among them knows that its own messages do not arrive
- * @param hops the number of links on the path to each member that the sender can reach, from 1
+ * @param hops the number of links on the path to each member that the sender can reach; 1 for a
+ *     direct link
  */
 public record Reachability(SortedSet<NodeId> receivesFrom, SortedMap<NodeId, Integer> hops)
     implements Message.Routing {

@@ -4,11 +4,11 @@ package io.github.multipaxos.message;
  * Response to a {@link ReadIndexRequest}: the reads that wait for the request may run once {@code
  * slot} is applied.
  *
- * @param boot the boot count of the request
- * @param requestId the number of the request
- * @param slot the leader's commit index when the request arrived, confirmed since then by a quorum
- *     or by a lease
- * @param mayLease whether the request allowed a lease to confirm it
+ * @param boot the requester's boot count, copied from the request
+ * @param requestId the sequence number, copied from the request
+ * @param slot the read index: the leader's commit index at or after the arrival of the request. A
+ *     quorum or a lease has confirmed that the sender still led after that arrival
+ * @param mayLease whether the request allowed the leader to rely on its lease
  */
 public record ReadIndexResponse(long boot, long requestId, long slot, boolean mayLease)
     implements Message.Client {

@@ -25,7 +25,7 @@ public record Refused(Ballot ballot, List<CommandId> ids, Cause reason) implemen
   }
 
   /**
-   * Why commands were rejected, and whether an earlier copy of them may still be proposed (rule
+   * Why commands were rejected, and whether an earlier transmission may have been proposed (rule
    * C3).
    */
   public enum Cause {

@@ -12,7 +12,7 @@ import java.util.OptionalLong;
  * <p>Every peer receives the history, so its size is limited: the processes of the last {@value
  * #MAX_PROCESSES} boots are remembered.
  *
- * @param boot how many times the directory has been opened
+ * @param boot the boot count, which is incremented each time the directory is opened
  * @param processes the random ids of the processes that opened it, the latest first; at most
  *     {@value #MAX_PROCESSES}
  */

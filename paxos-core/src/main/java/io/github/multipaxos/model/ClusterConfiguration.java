@@ -20,14 +20,15 @@ import java.util.function.ToLongFunction;
  * epochs. In the first epoch of the change, the new voters are {@link Kind#JOINING}. The second
  * epoch (see {@link #completed}) begins when the new voters have caught up.
  *
- * @param epoch the number of the epoch, from 0
- * @param lastId the highest id that a member has ever had. No id is used twice, because votes under
- *     it would be mistaken for those of the earlier member
+ * @param epoch the epoch number, starting at 0
+ * @param lastId the highest id that a member has ever had. Ids are never reused, because the votes
+ *     of a new member could not be distinguished from those of a former member with the same id
  * @param members the members, by id
  * @param quorums the quorum sizes that apply while no member is joining or leaving. During such a
  *     change, a majority of the current voters' total weight is a quorum
- * @param request the request that led to this configuration; {@link #NO_REQUEST} for the first one
- * @param versions the versions that the cluster uses; all members support them
+ * @param request the id of the latest membership request that took effect; {@link #NO_REQUEST} if
+ *     there is none
+ * @param versions the cluster's active feature level and command version, which all members support
  */
 public record ClusterConfiguration(
     long epoch,
@@ -53,7 +54,7 @@ public record ClusterConfiguration(
   public static final ClusterConfiguration UNKNOWN =
       new ClusterConfiguration(0, 0, SortedMaps.empty(), NO_REQUEST);
 
-  /** Creates a configuration in which a majority of the votes is a quorum. */
+  /** Creates a configuration in which a majority of the voters' total weight is a quorum. */
   public ClusterConfiguration(
       long epoch, int lastId, SortedMap<NodeId, ConfiguredMember> members, CommandId request) {
     this(epoch, lastId, members, majority(members), request);
@@ -105,7 +106,7 @@ public record ClusterConfiguration(
 
   /**
    * Returns majority quorums for the members that will vote when the change is complete: voters and
-   * joining members. If there are no such members, returns the quorums for a single vote.
+   * joining members. If there are no such members, returns the quorums for a total weight of 1.
    */
   public static Quorums majority(SortedMap<NodeId, ConfiguredMember> members) {
     int votes = 0;
@@ -161,8 +162,9 @@ public record ClusterConfiguration(
    *
    * @param wanted the members when the change is complete
    * @param by the id of the request
-   * @throws IllegalArgumentException if there would be no voter, if an id was used before by a
-   *     member that has left, or if a voter would become a learner while others join
+   * @throws IllegalArgumentException if there would be no voter, if only witnesses would vote, if a
+   *     new member's id is not above {@link #lastId}, or if a voter would become a learner while
+   *     others join
    */
   public ClusterConfiguration towards(WantedMembers wanted, CommandId by) {
     SortedMap<NodeId, ConfiguredMember> next = new TreeMap<>();
@@ -258,7 +260,8 @@ public record ClusterConfiguration(
    * Returns the configuration of the next epoch, in which joining members vote and leaving members
    * are gone.
    *
-   * @param incarnations returns the incarnation of a member's data directory; 0 if it is not known
+   * @param incarnations returns the id (incarnation) of a member's data directory; 0 if it is not
+   *     known
    */
   public ClusterConfiguration completed(ToLongFunction<NodeId> incarnations) {
     SortedMap<NodeId, ConfiguredMember> next = new TreeMap<>();
@@ -273,15 +276,18 @@ public record ClusterConfiguration(
     return new ClusterConfiguration(epoch + 1, lastId, next, quorums, request, versions);
   }
 
-  /** Returns the configuration of the next epoch with the same members and these versions. */
+  /**
+   * Returns the configuration of the next epoch with the same members and the given feature level
+   * and command version.
+   */
   public ClusterConfiguration upgraded(Versions to) {
     return new ClusterConfiguration(epoch + 1, lastId, members, quorums, request, to);
   }
 
   /**
-   * Returns a copy with these versions. Keeps the command version if {@code to} has {@link
-   * Versions#ANY_COMMANDS}, because a node without a state machine (a witness) has no command
-   * version of its own.
+   * Returns a copy with the given feature level and command version. Keeps the command version if
+   * {@code to} has {@link Versions#ANY_COMMANDS}, because a node without a state machine (a
+   * witness) has no command version of its own.
    */
   public ClusterConfiguration withVersions(Versions to) {
     boolean isAny = to.commands() == Versions.ANY_COMMANDS;
@@ -290,7 +296,8 @@ public record ClusterConfiguration(
   }
 
   /**
-   * Returns the members that block an upgrade, because other members support newer versions.
+   * Returns the members that block a cluster upgrade: those that lack a feature level or command
+   * version that another member supports.
    *
    * @param supported the versions that each member is known to support. A member without an entry
    *     counts as supporting only the versions that the cluster uses
@@ -314,7 +321,7 @@ public record ClusterConfiguration(
    *
    * @param next an epoch number higher than any that the cluster has used
    * @param node an id that no member has had before
-   * @param incarnation the incarnation of its data directory
+   * @param incarnation the id (incarnation) of the new member's data directory
    */
   public ClusterConfiguration recovered(long next, NodeId node, long incarnation) {
     SortedMap<NodeId, ConfiguredMember> only = new TreeMap<>();

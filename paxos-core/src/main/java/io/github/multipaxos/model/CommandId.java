@@ -1,13 +1,13 @@
 package io.github.multipaxos.model;
 
 /**
- * The unique id of a proposal. The node that created it waits until the command with this id is
- * applied.
+ * The unique id of a proposal. The originating node uses it to match the applied command to the
+ * waiting client.
  *
  * @param origin the node on which {@code propose} was called
  * @param boot the boot count of that node, which distinguishes its commands from those that it
  *     proposed before a restart
- * @param sequence the number of the proposal since that boot, from 1
+ * @param sequence the proposal's sequence number, which restarts at 1 with each boot
  */
 public record CommandId(NodeId origin, long boot, long sequence) {
 

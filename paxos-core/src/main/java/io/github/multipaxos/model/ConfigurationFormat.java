@@ -9,9 +9,10 @@ import java.util.TreeMap;
 
 /**
  * The encoded form of a {@link ClusterConfiguration}. Format 2 adds the quorum sizes and the
- * settings of each voter to format 1, and format 3 adds the versions of an upgraded cluster. A
- * configuration is written in the lowest format that has all its fields, so that earlier releases
- * can read it for as long as possible. Every configuration has exactly one encoded form.
+ * settings of each voter to format 1, and format 3 adds the feature level and command version of an
+ * upgraded cluster. A configuration is written in the lowest format that has all its fields, so
+ * that earlier releases can read it for as long as possible. Every configuration has exactly one
+ * encoded form.
  */
 final class ConfigurationFormat {
 

@@ -7,8 +7,9 @@ package io.github.multipaxos.model;
  * @param address {@code host:port}, to which the other members connect; empty if they know the
  *     address only from their own settings. An address in the settings of a node takes precedence
  *     over this one
- * @param incarnation the incarnation of the data directory with which the member votes; 0 for an
- *     initial member, whose directory the peers confirm in their handshakes (rule N4)
+ * @param incarnation the id of the data directory that the member must use in order to vote; 0 if
+ *     none is recorded, as for an initial member, whose directory the peers confirm in their
+ *     handshakes (rule N4)
  * @param settings the settings of a voter; {@link VoterSettings#DEFAULT} for a learner
  */
 public record ConfiguredMember(
@@ -21,7 +22,7 @@ public record ConfiguredMember(
   public enum Kind {
     /** Votes now, and remains a voter after any change in progress. */
     VOTER(true),
-    /** Learns and applies everything, but does not vote: a read replica. */
+    /** Applies all committed entries, but does not vote: a read replica. */
     LEARNER(false),
     /**
      * Does not vote yet. Becomes a voter by a second configuration change once it has caught up.

@@ -92,8 +92,8 @@ public sealed interface Decree permits Decree.CommandBatch, Decree.Noop, Decree.
 
   /**
    * A decree without commands. A new leader fills gaps in the log with no-ops. It also proposes a
-   * no-op before any command: when this no-op is chosen, the leader knows every decree that was
-   * chosen in lower ballots.
+   * no-op before any command: once the commit index reaches this no-op, the leader knows every
+   * decree that was chosen in lower ballots.
    */
   record Noop() implements Decree {
     /** The shared instance. */

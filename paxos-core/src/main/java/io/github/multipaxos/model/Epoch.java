@@ -33,8 +33,9 @@ public record Epoch(long number, SortedSet<NodeId> voters) {
    * directory. A node that joined later records no initial voters, and must have a higher id than
    * all of them.
    *
-   * @param self the id of the node
-   * @param others the voters that the directory of the peer records
+   * @param self the id of this node
+   * @param others the initial voters recorded in the peer's data directory; empty if it joined
+   *     later
    */
   public boolean agreesWith(NodeId self, SortedSet<NodeId> others) {
     return others.isEmpty()

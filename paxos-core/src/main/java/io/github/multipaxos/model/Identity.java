@@ -5,10 +5,11 @@ package io.github.multipaxos.model;
  *
  * @param cluster the cluster that the directory belongs to
  * @param node the member that the directory belongs to
- * @param incarnation a random number drawn when the directory was created. If a lost directory is
- *     created again, it has a different incarnation and lacks the promises of the first
+ * @param incarnation the id of the directory, generated at random when it was created. If a lost
+ *     directory is created again, it has a different incarnation and lacks the promises of the
+ *     first
  * @param boots the boot history of the directory. In a backup or a copy, the boot count is lower
- *     than peers have seen, or the processes differ
+ *     than peers have seen, or the process ids differ
  * @param opened the last position of the log when it was opened for this boot
  */
 public record Identity(
@@ -24,7 +25,7 @@ public record Identity(
     return new Identity(cluster, node, incarnation, boots, position);
   }
 
-  /** Returns how many times the directory has been opened, from 1. */
+  /** Returns the boot count of the data directory, starting at 1. */
   public long boot() {
     return boots.boot();
   }

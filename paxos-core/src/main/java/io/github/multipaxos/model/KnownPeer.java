@@ -8,7 +8,7 @@ import java.util.OptionalLong;
  * data.
  *
  * @param node the id of the peer
- * @param incarnation the incarnation of the peer's data directory
+ * @param incarnation the random id of the peer's data directory
  * @param boot the highest boot count seen from the peer
  * @param process the random id of the process that had this boot count
  * @param reached the highest durable log position that the peer has reported

@@ -17,7 +17,7 @@ import java.util.TreeSet;
  *     members yet; no set of nodes is a quorum then
  * @param quorums the quorum sizes
  * @param learners the members that learn what is chosen but do not vote
- * @param settings the settings of the voters that differ from {@link VoterSettings#DEFAULT}
+ * @param settings each voter's settings; no entry for a voter with {@link VoterSettings#DEFAULT}
  */
 public record Membership(
     SortedSet<NodeId> voters,
@@ -102,9 +102,9 @@ public record Membership(
   }
 
   /**
-   * Returns whether these nodes have more than half of the votes of all voters with a state
-   * machine. Two such majorities always have a node in common, whatever the quorum sizes are, so
-   * two different state hashes cannot both have a majority (rule L10).
+   * Returns whether these nodes have more than half of the total weight of the non-witness voters.
+   * Two such majorities always have a node in common, whatever the quorum sizes are, so two
+   * different state hashes cannot both have a majority (rule L10).
    */
   public boolean isMajorityOfStates(Set<NodeId> nodes) {
     SortedSet<NodeId> leaders = leaders();

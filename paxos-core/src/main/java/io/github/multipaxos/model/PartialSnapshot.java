@@ -3,8 +3,8 @@ package io.github.multipaxos.model;
 /**
  * A snapshot that a node has partly fetched from a peer.
  *
- * @param snapshot the whole snapshot
- * @param bytes the number of leading bytes that are stored
+ * @param snapshot the id of the snapshot being fetched
+ * @param bytes how many bytes are stored so far, which is the offset at which the download resumes
  */
 public record PartialSnapshot(SnapshotId snapshot, long bytes) {
 

@@ -1,13 +1,13 @@
 package io.github.multipaxos.model;
 
 /**
- * The quorum sizes, in votes. Paxos requires only that every prepare quorum shares a voter with
- * every accept quorum ("Flexible Paxos", Howard, Malkhi and Spiegelman, 2016).
+ * The quorum sizes, as sums of voter weights. Paxos requires only that every prepare quorum shares
+ * a voter with every accept quorum ("Flexible Paxos", Howard, Malkhi and Spiegelman, 2016).
  *
  * @param votes the total weight of all voters
  * @param prepare the total weight of the promises that a candidate needs to become the leader
- * @param accept how many votes in one ballot make a decree chosen, and how many must confirm that
- *     there is no leader in a higher ballot
+ * @param accept the total weight of the voters that must accept a decree in one ballot to choose
+ *     it, or acknowledge a heartbeat to confirm leadership
  */
 public record Quorums(int votes, int prepare, int accept) {
 

@@ -7,9 +7,9 @@ package io.github.multipaxos.model;
  * state machine is not deterministic.
  *
  * @param slot the slot; 0 in {@link #NONE}
- * @param basis identifies which of these parts the hash covers, the version of the state machine's
- *     digest, and the version of this library's result hashing. Hashes with different bases cannot
- *     be compared
+ * @param basis identifies how the hash was computed: the inputs that it covers, the version of the
+ *     state machine's digest, and the version of this library's result hashing. Hashes with
+ *     different bases cannot be compared
  * @param hash the hash
  */
 public record StateHash(long slot, long basis, long hash) {

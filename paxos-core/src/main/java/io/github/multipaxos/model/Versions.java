@@ -3,15 +3,16 @@ package io.github.multipaxos.model;
 import java.util.Optional;
 
 /**
- * The newest versions that a node supports, or the versions that the cluster uses. A cluster uses
- * only versions that all its members support, and never goes back to earlier ones. The {@link
+ * A library feature level and an application command version, for rolling upgrades: either the
+ * newest that a node supports, or those that are active in the cluster. A cluster uses only
+ * versions that all its members support, and never goes back to earlier ones. The {@link
  * ClusterConfiguration} contains the versions in use, so they are the same on every node at the
  * same slot.
  *
- * @param level the feature level of the library, from 1. New kinds of decrees, records and
+ * @param level the feature level of the library, starting at 1. New kinds of decrees, records and
  *     snapshots are written only once the cluster has reached the level that introduced them
- * @param commands the version of the application's commands, from 1; {@link #ANY_COMMANDS} on a
- *     node that has no state machine
+ * @param commands the version of the application's commands, starting at 1; {@link #ANY_COMMANDS}
+ *     on a node that has no state machine
  */
 public record Versions(int level, int commands) {
 
@@ -31,7 +32,7 @@ public record Versions(int level, int commands) {
 
   /**
    * Checks that both versions are at least 1, and that the command version is 1 at feature level 1,
-   * which has no others.
+   * which predates command versions.
    */
   public Versions {
     if (level < 1 || commands < 1) {
@@ -62,7 +63,7 @@ public record Versions(int level, int commands) {
     return level >= used.level && commands >= used.commands;
   }
 
-  /** Returns the newest versions that are supported by both. */
+  /** Returns the newest versions that both this and {@code other} support. */
   public Versions common(Versions other) {
     return new Versions(Math.min(level, other.level), Math.min(commands, other.commands));
   }
@@ -72,7 +73,7 @@ public record Versions(int level, int commands) {
    * do; empty if it can.
    *
    * @param node the node
-   * @param used the versions of the cluster
+   * @param used the cluster's active versions
    */
   public Optional<String> whyTooOld(NodeId node, Versions used) {
     if (level < used.level) {

@@ -28,7 +28,8 @@ public record VoterDirectories(SortedMap<NodeId, Long> incarnations) {
    * agree on at least one voter's directory. A single mismatch is not proof, because that voter may
    * have lost its disk and reconnected with a new directory.
    *
-   * @param known returns the incarnation that the other node knows under an id; 0 if none
+   * @param known returns the directory id that the other node has recorded for a voter; 0 if it has
+   *     none
    */
   public Optional<NodeId> conflictWith(ToLongFunction<NodeId> known) {
     Optional<NodeId> conflict = Optional.empty();

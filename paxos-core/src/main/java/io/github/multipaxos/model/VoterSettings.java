@@ -1,18 +1,18 @@
 package io.github.multipaxos.model;
 
 /**
- * The settings of a voter: whether it is a witness, its number of votes, and its priority as a
+ * The settings of a voter: whether it is a witness, its voting weight, and its priority as a
  * leader.
  *
  * @param isWitness whether the member only votes and keeps the log. A witness has no state machine,
  *     answers no reads, and never leads
  * @param weight how many votes the member has, 1 to {@link #MAX_WEIGHT}
  * @param priority leadership is transferred to the member with the highest priority when that
- *     member is ready; 0 to {@link #MAX_PRIORITY}
+ *     member is reachable and caught up; 0 to {@link #MAX_PRIORITY}
  */
 public record VoterSettings(boolean isWitness, int weight, int priority) {
 
-  /** The largest number of votes of one member. */
+  /** The highest voting weight of one member. */
   public static final int MAX_WEIGHT = 100;
 
   /** The highest priority. */

@@ -7,9 +7,9 @@ import java.util.SortedMap;
  * The target of a membership change: the members and their quorum sizes.
  *
  * @param members the members, each a voter or a learner
- * @param quorums the quorum sizes, in votes
- * @param isUpgrade whether the cluster is to be upgraded to the newest versions that the requesting
- *     node supports
+ * @param quorums the quorum sizes, as sums of voter weights
+ * @param isUpgrade whether the cluster is to be upgraded to the newest feature level and command
+ *     version that the requesting node supports
  */
 public record WantedMembers(
     SortedMap<NodeId, ConfiguredMember> members, Quorums quorums, boolean isUpgrade) {

@@ -215,7 +215,8 @@ final class Acceptor {
   /**
    * Votes for a decree unless a higher ballot has been promised (rule A2).
    *
-   * @param isChosen whether the slot is known to be chosen, in which case no vote is recorded
+   * @param isChosen whether the slot is known to be chosen, in which case the accept is
+   *     acknowledged without recording a vote
    */
   void onAccept(NodeId from, Accept accept, boolean isChosen) {
     Ballot ballot = accept.ballot();

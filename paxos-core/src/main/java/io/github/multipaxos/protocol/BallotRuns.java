@@ -89,7 +89,7 @@ final class BallotRuns {
   }
 
   /**
-   * Returns the lowest slot at or above this slot that has a ballot; {@link Long#MAX_VALUE} if
+   * Returns the lowest slot at or above {@code slot} that has a ballot; {@link Long#MAX_VALUE} if
    * there is none.
    */
   long firstFrom(long slot) {

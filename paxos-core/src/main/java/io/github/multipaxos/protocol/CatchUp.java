@@ -83,9 +83,10 @@ final class CatchUp {
   }
 
   /**
-   * Handles a peer's fetch, which proves that the peer has all slots before the requested ones. A
-   * node that joins, or has missed a membership change, may know no running member. Witnesses and
-   * learners never campaign, so their fetches may be the only messages that it receives (rule M2).
+   * Handles a peer's fetch, which proves that the peer has all slots before the requested ones. If
+   * the peer is unknown and ahead of this node, starts catching up from it. This is needed because
+   * a node that joins, or has missed a membership change, may know no running member, and fetches
+   * may be the only messages that it receives: witnesses and learners never campaign (rule M2).
    */
   void onFetch(NodeId peer, long firstSlot, long chosenThrough) {
     if (!peers.contains(peer) && firstSlot - 1 > chosenThrough) {
@@ -95,8 +96,8 @@ final class CatchUp {
   }
 
   /**
-   * Records a peer's commit index, and makes the peer the catch-up source if it is the highest so
-   * far.
+   * Records a peer's commit index, and makes the peer the catch-up source if that index is the
+   * highest so far.
    */
   void onPrefix(NodeId peer, long chosenThrough) {
     boolean isFurthest = chosenThrough > targetSlot;
@@ -109,7 +110,7 @@ final class CatchUp {
 
   /**
    * Records a peer's commit index like {@link #onPrefix}, and requests the missing decrees without
-   * a grace period, because this node cannot lead without them.
+   * a grace period, because this node needs them to lead or to reach a newer configuration.
    */
   void onPrefixNeeded(NodeId peer, long chosenThrough) {
     onPrefix(peer, chosenThrough);
@@ -150,7 +151,8 @@ final class CatchUp {
   }
 
   /**
-   * Switches to the next peer, because the log of this peer no longer contains the requested slot.
+   * Switches to the next peer, because the log of {@code peer} no longer contains the requested
+   * slot.
    */
   void onLacking(NodeId peer) {
     isInFlight = false;
@@ -163,7 +165,7 @@ final class CatchUp {
    * Requests the decrees that this node lacks above its commit index, or a snapshot if no peer's
    * log has them.
    *
-   * @param gapThrough the last slot of the first gap
+   * @param gapThrough the end of the first range of missing slots above the commit index
    */
   void requestMissing(long chosenThrough, long gapThrough, long tick) {
     snapshots.requestNextPart(tick);

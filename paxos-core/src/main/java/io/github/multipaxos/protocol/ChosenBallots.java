@@ -43,7 +43,8 @@ final class ChosenBallots {
   }
 
   /**
-   * Returns the last slot known to be chosen in a ballot lower than {@code ballot}; 0 if none is.
+   * Returns the last slot known to be chosen in a ballot lower than {@code ballot}; 0 if there is
+   * none, or if a commit in a higher ballot has been recorded.
    */
   long throughBelow(Ballot ballot) {
     if (ballot.isAbove(latest)) {

@@ -11,8 +11,8 @@ import java.util.List;
 
 /**
  * Handles the requests of clients, both those of this node and those that other nodes forward.
- * Routes each request to the leader, and ensures that it gets exactly one answer, before its
- * deadline (rules C1 and C5).
+ * Routes each request to the leader, and ensures that it gets exactly one answer, at the latest
+ * when its deadline expires (rules C1 and C5).
  */
 final class ClientRequests {
 
@@ -40,8 +40,8 @@ final class ClientRequests {
   }
 
   /**
-   * Queues a read. If leases are disabled, a read that allows a lease is handled as a linearizable
-   * read.
+   * Queues a read. If leases are disabled, a read that allows a lease is confirmed by a quorum
+   * instead.
    */
   void onRead(Event.ClientRead request, long tick) {
     if (request instanceof Event.StaleReadRequested stale) {
@@ -119,7 +119,7 @@ final class ClientRequests {
   /**
    * Proposes waiting commands in this leader's next slots, up to its in-flight limit.
    *
-   * @param clocks timestamps each batch
+   * @param clocks the source of each batch's timestamp
    */
   void propose(Leadership leadership, VoterClocks clocks, long chosenThrough, long tick) {
     while (leadership.hasRoom(chosenThrough)) {

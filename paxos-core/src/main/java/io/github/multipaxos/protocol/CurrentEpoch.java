@@ -73,7 +73,7 @@ final class CurrentEpoch {
    * Handles a message from an epoch that this node has not reached yet. Buffers a prepare until the
    * node reaches that epoch, so that the candidate need not send it again.
    *
-   * @param ballot the highest ballot that the message names
+   * @param ballot the ballot that the sender uses or reports as promised
    */
   void onEarly(Message message, Ballot ballot) {
     latest = latest.isBelow(ballot) ? ballot : latest;

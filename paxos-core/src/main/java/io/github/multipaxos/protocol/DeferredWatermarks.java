@@ -57,7 +57,7 @@ final class DeferredWatermarks {
 
   /**
    * Returns whether a follower needs the new commit index at once: to respond to one of its
-   * clients, or to learn that a new leader's first no-op is committed.
+   * clients, or to learn that a no-op or a configuration change is committed.
    */
   private boolean isAwaited(List<Effects.ChosenDecree> chosen) {
     for (Effects.ChosenDecree one : chosen) {

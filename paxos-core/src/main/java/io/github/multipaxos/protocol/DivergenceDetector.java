@@ -62,7 +62,10 @@ final class DivergenceDetector {
     onReported(self, hash);
   }
 
-  /** Records a node's hash. Stops this node if all voters have reported and no majority agrees. */
+  /**
+   * Records a node's hash. Stops this node if all non-witness voters have reported and no majority
+   * agrees.
+   */
   void onReported(NodeId from, StateHash hash) {
     if (hash.slot() <= agreed.slot() || !membership.mayLead(from)) {
       return;
@@ -149,7 +152,8 @@ final class DivergenceDetector {
   }
 
   /**
-   * Records the hash of a majority. Stops this node if its own hash for the same slot is different.
+   * Records the state hash on which a majority agrees. Stops this node if its own hash for the same
+   * slot is different.
    */
   void onAgreed(StateHash hash) {
     if (hash.slot() > agreed.slot()) {

@@ -17,20 +17,20 @@ import java.util.List;
  * @param messages messages that do not depend on a disk write and may be sent at once; none is for
  *     the node itself
  * @param records records that must be durable before the vows are sent
- * @param vows messages to send when the records are durable; one for the node itself is returned to
- *     it as an {@link Event.Received}
+ * @param vows messages to send when the records are durable. A message addressed to the node itself
+ *     is returned to it as an {@link Event.Received}
  * @param chosen newly chosen decrees, in slot order. There are gaps only where a snapshot was
  *     installed, or where the state machine reads decrees from the log ({@link StorageTask.Resume})
- * @param reads reads that may run when everything in {@code chosen}, of this step and of earlier
- *     ones, is applied
+ * @param reads the ids of the reads that may run when everything in {@code chosen}, of this step
+ *     and of earlier ones, is applied
  * @param leasedReads reads that may run under the same condition, but are valid only while the
  *     lease lasts
- * @param failedReads reads whose deadline has passed
+ * @param failedReads the ids of the reads that timed out, or failed because the node is closing
  * @param outcomes the outcomes of proposals that have failed: rejected or unknown
  * @param readBacks decrees to read from the log and send to a peer
  * @param voteReads votes to read from the log when all records so far are durable
  * @param storageTasks work on snapshots and on the log, to be started in this order
- * @param notices what happened, for operators, metrics and tests
+ * @param notices protocol events, for operators, metrics and tests
  */
 public record Effects(
     List<Envelope<Message>> messages,
@@ -57,7 +57,7 @@ public record Effects(
   /**
    * A read that a leader runs under its lease (rule R8).
    *
-   * @param read the read
+   * @param read the id of the read
    * @param endTick the tick at which the lease expires; if the query finishes in this tick or
    *     later, the read must be retried
    */

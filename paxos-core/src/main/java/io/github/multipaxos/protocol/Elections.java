@@ -111,9 +111,9 @@ final class Elections {
   }
 
   /**
-   * Steps down if a node has promised a higher ballot (rule P10). A deposed leader campaigns again
-   * soon, because no other node is likely to be campaigning; a candidate backs off, because it has
-   * a rival.
+   * Steps down if a nack reports that a peer has promised a higher ballot (rule P10). A deposed
+   * leader campaigns again soon, because no other node is likely to be campaigning; a candidate
+   * backs off, because it has a rival.
    */
   void onNack(Message.Nack nack) {
     boolean hasLed = proposer.leadership().isPresent();
@@ -139,8 +139,8 @@ final class Elections {
   }
 
   /**
-   * Steps down if this node leads and has installed a peer's snapshot, because the decrees in it
-   * were chosen in higher ballots (rule P12).
+   * Steps down if this node leads and has installed a peer's snapshot, because the decrees that
+   * this leader lacked must have been chosen in higher ballots (rule P12).
    */
   void onInstalled(long slot) {
     if (proposer.leadership().isPresent()) {
@@ -188,7 +188,7 @@ final class Elections {
     return true;
   }
 
-  /** Acknowledges a heartbeat, which also extends this node's support of the lease (rule R5). */
+  /** Acknowledges a heartbeat, which also renews the lease granted to the leader (rule R5). */
   void acknowledge(NodeId from, Message.Heartbeat heartbeat, long chosenThrough, StateHash state) {
     Ballot ballot = heartbeat.ballot();
     long guardMillis = guard.onLeader(ballot, clock.tick());

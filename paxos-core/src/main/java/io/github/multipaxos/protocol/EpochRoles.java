@@ -11,7 +11,7 @@ import io.github.multipaxos.model.NodeId;
  * ensures that no state of an earlier epoch affects the next. The promised ballot, the log and
  * pending client requests are not reset.
  *
- * @param clock the time
+ * @param clock the time of the latest tick, shared by all epochs
  * @param clocks the wall clocks of the voters
  * @param states the state hashes of the voters
  * @param proposer campaigns and leads

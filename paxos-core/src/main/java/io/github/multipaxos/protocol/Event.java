@@ -47,8 +47,8 @@ public sealed interface Event {
   /**
    * A client of this node proposes a command.
    *
-   * @param command the command; its id consists of this node, this boot and a sequence that was
-   *     never used before
+   * @param command the command; its id consists of this node's id, its boot count and an unused
+   *     sequence number
    * @param deadlineTick the tick in which the operation times out
    */
   record Proposed(Command command, long deadlineTick) implements Event {}
@@ -130,8 +130,8 @@ public sealed interface Event {
   record SnapshotTaken(long slot, long compactThrough) implements Event {}
 
   /**
-   * The log of a witness is due for compaction, which requires a newer snapshot from a peer (rule
-   * L14).
+   * The log of a witness is due for compaction, which requires a newer snapshot from a peer,
+   * because a witness has no state machine to take one from (rule L14).
    *
    * @param newestSlot the slot of the newest snapshot on this node; 0 if there is none
    */
@@ -145,7 +145,8 @@ public sealed interface Event {
    *     been verified and is durable
    * @param isFailed whether a disk error or checksum mismatch caused the whole snapshot to be
    *     discarded
-   * @param configuration the members after the snapshot's slot, if it is complete
+   * @param configuration the cluster configuration as of the snapshot's slot, once the snapshot is
+   *     complete
    */
   record PartStored(
       SnapshotId snapshot, long bytes, boolean isFailed, ClusterConfiguration configuration)
@@ -171,7 +172,7 @@ public sealed interface Event {
    * A peer has connected and identified itself.
    *
    * @param peer the peer
-   * @param incarnation the incarnation of its data directory
+   * @param incarnation the random id of the peer's data directory
    */
   record PeerIdentified(NodeId peer, long incarnation) implements Event {}
 

@@ -24,8 +24,8 @@ import org.jspecify.annotations.Nullable;
 final class ForwardedCommands {
 
   /**
-   * The maximum number of command ids in one message: if many very small commands wait, their ids
-   * would not fit into one message.
+   * The maximum number of command ids in one {@link Refused} message: if many very small commands
+   * wait, their ids would not fit into one message.
    */
   private static final int REFUSALS_PER_MESSAGE = 4096;
 

@@ -219,8 +219,8 @@ final class Leadership implements Proposing {
 
   /**
    * Announces to all members that the configuration change in {@code stopSlot} is committed, which
-   * ends this leadership. Sends a final heartbeat, because this leader will not be there to repeat
-   * the commit index later.
+   * ends this leadership. Sends a final heartbeat, because this node steps down next and cannot
+   * announce the commit index later.
    */
   void end(long stopSlot, long tick) {
     heartbeat(stopSlot, tick);

@@ -99,9 +99,9 @@ final class Learner {
    * which this node has voted in that leader's ballot, because an older vote may be for another
    * decree.
    *
-   * <p>Scans only the slots above the same leader's previous announcement, because every message
-   * carries a commit index and a lagging node may have very many uncommitted votes. Lower slots
-   * were handled by an earlier call, or by {@link #onVote}.
+   * <p>Scans only the slots above the same leader's previous announcement, because every accept and
+   * heartbeat carries a commit index and a lagging node may have very many uncommitted votes. Lower
+   * slots were handled by an earlier call, or by {@link #onVote}.
    *
    * @param votes this node's votes above the commit index
    */

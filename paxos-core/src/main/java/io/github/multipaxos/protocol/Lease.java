@@ -68,9 +68,10 @@ final class Lease {
   }
 
   /**
-   * Ends the lease permanently before a leadership transfer, because followers elect the transfer
-   * target without waiting for the lease to expire (rule R7). A delayed {@code TimeoutNow} may
-   * start that election at any later time, so this leader never takes a lease in this ballot again.
+   * Ends the lease permanently before a leadership transfer or a configuration change, because the
+   * next leader is then elected without waiting for the lease to expire (rules R7 and M7). A
+   * delayed {@code TimeoutNow} may start that election at any later time, so this leader never
+   * takes a lease in this ballot again.
    */
   void revoke() {
     isRevoked = true;

@@ -5,8 +5,8 @@ import io.github.multipaxos.model.NodeId;
 
 /**
  * Protects the lease of a leader whose heartbeat this node has acknowledged: for one lease
- * duration, this node helps to elect no other node, including itself (rule R5). The duration is
- * taken from this node's own configuration, not from the leader.
+ * duration, this node refuses all other candidates and does not campaign itself (rule R5). The
+ * duration is taken from this node's own configuration, not from the leader.
  */
 final class LeaseGuard {
 

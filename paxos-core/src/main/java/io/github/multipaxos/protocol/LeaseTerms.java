@@ -4,7 +4,7 @@ package io.github.multipaxos.protocol;
  * Defines how long leases last, in ticks of this node: rounded down for the leader that holds a
  * lease, and up for the followers, which refuse other candidates in the meantime (rules R4 and R5).
  *
- * @param millis the duration on which all nodes agree, in milliseconds; 0 if leases are off
+ * @param millis the configured lease duration, in milliseconds; 0 if leases are off
  * @param holdTicks how many ticks a leader holds a lease, counted from and including the tick in
  *     which it sent the acknowledged heartbeat
  * @param guardTicks how many ticks a follower refuses other candidates, counted from and including
@@ -18,8 +18,8 @@ public record LeaseTerms(long millis, int holdTicks, int guardTicks) {
   private static final long NANOS_PER_MILLI = 1_000_000;
 
   /**
-   * A pause between two ticks of more than the lease duration divided by this number invalidates
-   * the lease, because the clock may have jumped.
+   * Limits the time between two clock readings to {@code 1 / GAPS_PER_LEASE} of the lease duration.
+   * A longer pause invalidates the lease, because the clock may have jumped.
    */
   private static final int GAPS_PER_LEASE = 4;
 

@@ -37,13 +37,12 @@ public interface MachineNotice extends Notice {
   }
 
   /**
-   * The wall clock of a voter differs too much from the time that a quorum of clocks has reached
-   * (rule T3).
+   * The wall clock of a voter is too far ahead of or behind the clocks of a quorum (rule T3).
    *
    * @param node the voter
    * @param aheadMillis how far its clock is ahead, in milliseconds; negative if it is behind
-   * @param isAgainstQuorum whether the clocks of a quorum agree; otherwise this clock may be the
-   *     right one
+   * @param isAgainstQuorum whether the clocks of a quorum agree with each other. If not, this
+   *     voter's clock may be the correct one
    */
   record ClockDiffers(NodeId node, long aheadMillis, boolean isAgainstQuorum)
       implements MachineNotice {

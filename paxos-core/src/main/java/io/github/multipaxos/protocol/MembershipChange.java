@@ -32,7 +32,7 @@ final class MembershipChange {
   private boolean isWaitReported;
   private long behindTick;
 
-  /** A change that waits until enough voters of {@code next} are known to be ready. */
+  /** A change that waits until enough voters of {@code next} are reachable and caught up. */
   private record PendingChange(NodeId from, ClusterConfiguration next, long tick) {}
 
   MembershipChange(
@@ -98,7 +98,7 @@ final class MembershipChange {
   /**
    * Returns the configuration change (stop sign) to propose now, if any: for a pending request, to
    * promote joining members that have kept up with this leader for some time, or to upgrade the
-   * cluster's versions.
+   * cluster's feature level or command version.
    */
   Optional<StopSign> onTick(long tick) {
     if (isStopping) {

@@ -28,8 +28,8 @@ import org.jspecify.annotations.Nullable;
 final class MessageCheck {
 
   /**
-   * The largest distance between a leader's commit index and a slot that it proposes in. A leader
-   * proposes without gaps, so it would need this many decrees in memory to exceed the limit.
+   * How far the slot of an {@code Accept} may be above the commit index in the same message. A
+   * leader proposes without gaps, so it would need this many decrees in memory to exceed the limit.
    */
   static final long MAX_SLOT_JUMP = 1L << 32;
 
@@ -75,7 +75,10 @@ final class MessageCheck {
     return reported == null ? Ballot.NONE : reported;
   }
 
-  /** Returns the ballot of a message that only the owner of the ballot may send; otherwise null. */
+  /**
+   * Returns the ballot of a leader's or candidate's message, which must belong to the sender; null
+   * for other messages.
+   */
   private static @Nullable Ballot ballotOfSender(Message message) {
     if (message instanceof Accept accept) {
       return accept.ballot();

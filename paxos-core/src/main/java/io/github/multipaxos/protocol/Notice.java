@@ -40,7 +40,7 @@ public interface Notice {
    * may propose (rule P5).
    *
    * @param ballot the ballot
-   * @param through the last slot that it must learn
+   * @param through the last slot that the candidate must fetch
    */
   record AwaitsDecrees(Ballot ballot, long through) implements Notice {
     @Override
@@ -54,7 +54,7 @@ public interface Notice {
    * nodes have damaged logs there (rule A8). It waits for more promises.
    *
    * @param ballot the ballot
-   * @param slot the first such slot
+   * @param slot the first slot that cannot be recovered
    * @param faulty the nodes that may have voted in the slot and have lost the record
    */
   record AwaitsVotes(Ballot ballot, long slot, Set<NodeId> faulty) implements Notice {
@@ -68,8 +68,8 @@ public interface Notice {
    * The node has fetched the decrees that were missing from its log, and resumes applying the later
    * ones from the log (rule L11).
    *
-   * @param firstSlot the first slot that is taken from the log
-   * @param throughSlot the last slot that is taken from the log
+   * @param firstSlot the first slot replayed from the local log
+   * @param throughSlot the last slot replayed from the local log
    */
   record Resumes(long firstSlot, long throughSlot) implements Notice {
     @Override
@@ -138,7 +138,7 @@ public interface Notice {
    * (rule P3).
    *
    * @param slot the slot
-   * @param ballot the ballot of the vote
+   * @param ballot the highest ballot in which a promise reported a vote for this slot
    */
   record Adopts(long slot, Ballot ballot) implements Notice {
     @Override
@@ -169,7 +169,7 @@ public interface Notice {
   }
 
   /**
-   * The leader aborts a leadership transfer and continues to lead.
+   * The leader aborts or cannot start a leadership transfer, and continues to lead.
    *
    * @param ballot the ballot it leads in
    * @param target the node that did not become the leader; {@link NodeId#NOBODY} if no member was
@@ -216,7 +216,7 @@ public interface Notice {
    * The node refuses a candidate because another node may hold a lease (rule R5).
    *
    * @param candidate the node that asked for a promise
-   * @param ballot the ballot that it prepares
+   * @param ballot the candidate's ballot
    * @param guarded the ballot of the node that may hold the lease; {@link Ballot#NONE} if it is not
    *     known, after a restart
    */
@@ -228,9 +228,9 @@ public interface Notice {
   }
 
   /**
-   * The node has reached a new epoch.
+   * The node has switched to a newly committed configuration (epoch).
    *
-   * @param configuration the members
+   * @param configuration the new configuration
    * @param firstSlot the first slot of the new epoch
    */
   record EntersEpoch(ClusterConfiguration configuration, long firstSlot) implements Notice {

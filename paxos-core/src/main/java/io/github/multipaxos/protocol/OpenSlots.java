@@ -44,7 +44,7 @@ final class OpenSlots {
     this.maxSentBytes = maxSentBytes;
   }
 
-  /** A slot in flight: its decree, its voters in this ballot, and its retransmission timer. */
+  /** A slot in flight: its decree, the nodes that accepted it, and its retransmission timer. */
   private static final class OpenSlot {
     private final Decree decree;
     private final Set<NodeId> voters = new TreeSet<>();
@@ -66,7 +66,7 @@ final class OpenSlots {
   }
 
   /**
-   * A decree that must be sent again.
+   * A decree to send to one voter: a retransmission, or a delayed first transmission.
    *
    * @param to the voter that has not responded
    * @param slot the slot

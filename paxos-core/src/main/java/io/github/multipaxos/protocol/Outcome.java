@@ -1,6 +1,6 @@
 package io.github.multipaxos.protocol;
 
-/** The outcome of a proposal that ended without this node learning that it was chosen (rule C1). */
+/** The outcome of a failed proposal: either definitely rejected, or unknown (rule C1). */
 public sealed interface Outcome {
 
   /** Returns the sequence number of the proposal. */

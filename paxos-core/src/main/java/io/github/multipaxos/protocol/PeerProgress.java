@@ -8,7 +8,8 @@ import java.util.TreeSet;
 
 /**
  * Tracks the leader's view of each member: when it last responded, the latest heartbeat that it
- * acknowledged, and its commit index.
+ * acknowledged, and its commit index. All voters count as having responded when the leadership
+ * began.
  */
 final class PeerProgress {
 
@@ -142,9 +143,9 @@ final class PeerProgress {
   }
 
   /**
-   * Returns the voter that may lead and has the highest commit index, among those that are not
-   * absent and responded within the last {@code withinTicks} ticks; {@link NodeId#NOBODY} if there
-   * is none.
+   * Returns the peer with the highest commit index among those that may lead, are not in {@code
+   * absent}, and responded within the last {@code withinTicks} ticks; {@link NodeId#NOBODY} if
+   * there is none.
    */
   NodeId mostUpToDate(Set<NodeId> absent, long tick, int withinTicks) {
     Set<NodeId> candidates = membership.leaders();

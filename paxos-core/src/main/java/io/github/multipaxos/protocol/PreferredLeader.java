@@ -25,8 +25,8 @@ final class PreferredLeader {
   private static final int MAX_TIMEOUTS = 3 << 10;
 
   /**
-   * The delay before a transfer returns to its minimum after this many times the current delay has
-   * passed without a transfer.
+   * The time without a transfer after which the backoff is reset, as a multiple of the current
+   * backoff.
    */
   private static final int STABLE_WAITS = 4;
 

@@ -54,9 +54,9 @@ final class Preparation implements Proposing {
 
   /**
    * Returns the prepare for a voter whose promise is missing or incomplete: it requests the first
-   * range of slots that the voter has not reported yet (rule P2). Does not request votes in slots
-   * that any voter knows to be chosen: they are not needed (rule P5), and may not fit into the
-   * memory of this node.
+   * range of slots that the voter has not reported yet (rule P2). A request for a further page
+   * skips the slots that any voter has reported as chosen: their votes are not needed (rule P5),
+   * and may not fit into the memory of this node.
    */
   Prepare prepareFor(NodeId voter) {
     PromisePages promised = pages.get(voter);
@@ -113,7 +113,7 @@ final class Preparation implements Proposing {
    * Returns whether a prepare quorum has reported its votes for every uncommitted slot. A promise
    * does not count for a slot in which its sender may have lost a vote (rule A8).
    *
-   * @param prefix the candidate's own commit index, which may have grown meanwhile
+   * @param prefix the candidate's own commit index, which may have advanced since phase 1 began
    */
   boolean isPromised(long prefix) {
     return membership.isPrepareQuorum(promisers.all()) && firstUnknown(prefix) == 0;

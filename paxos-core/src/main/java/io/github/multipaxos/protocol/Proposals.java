@@ -101,7 +101,7 @@ final class Proposals {
     earliestDeadline = Math.min(earliestDeadline, deadlineTick);
   }
 
-  /** Returns the command that has waited longest for a leader or a slot, or null. */
+  /** Returns the next command to submit, or null: retries first, then new commands in order. */
   @Nullable Command peekWaiting() {
     if (!retries.isEmpty()) {
       return retries.get(retries.firstKey()).command;

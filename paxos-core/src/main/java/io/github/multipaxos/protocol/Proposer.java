@@ -63,7 +63,7 @@ final class Proposer {
     return state instanceof Leadership leadership ? Optional.of(leadership) : Optional.empty();
   }
 
-  /** Returns the ballot in which this node leads or campaigns; empty if it does neither. */
+  /** Returns the ballot in which this node leads or runs phase 1; otherwise empty. */
   Optional<Ballot> ballot() {
     if (state instanceof Leadership leadership) {
       return Optional.of(leadership.ballot());
@@ -177,8 +177,8 @@ final class Proposer {
   }
 
   /**
-   * Returns the candidate state if a quorum has promised, but this node must fetch committed
-   * entries before it can lead (rule P5).
+   * Returns the phase 1 state if a quorum has promised, but this node must fetch committed entries
+   * before it can lead (rule P5).
    */
   Optional<Preparation> candidateBehind(long chosenThrough) {
     if (state instanceof Preparation preparation

@@ -14,7 +14,8 @@ import io.github.multipaxos.model.NodeId;
  * @param timing the intervals and timeouts
  * @param limits the limits on proposals, messages and queues
  * @param seed the seed for random election timeouts; differs between nodes
- * @param upgrades the versions that the node supports, and when it upgrades the cluster
+ * @param upgrades the feature level and command version that the node supports, and the delay
+ *     before an automatic cluster upgrade
  */
 public record ProtocolConfig(
     NodeId self,

@@ -9,7 +9,7 @@ package io.github.multipaxos.protocol;
  * @param batchBytes the maximum size of the commands that share a slot or a message, in bytes,
  *     unless a single command is larger
  * @param backlogBytes how many bytes of forwarded commands may wait for a slot at the leader
- * @param transferBytesPerTick about how many bytes of snapshots are fetched per tick
+ * @param transferBytesPerTick the approximate rate limit for snapshot downloads, in bytes per tick
  */
 public record ProtocolLimits(
     int windowSlots,

@@ -51,8 +51,8 @@ public final class RecoveredState {
   /**
    * Creates an empty state.
    *
-   * @param maxVoteBytes the maximum memory for votes above the commit index with their decrees, in
-   *     bytes, now and while the protocol core runs. Further decrees are only in the log (rule A9)
+   * @param maxVoteBytes the maximum memory for uncommitted votes and their decrees, in bytes,
+   *     during and after recovery. Decrees that do not fit are kept only in the log (rule A9)
    */
   public RecoveredState(long maxVoteBytes) {
     this.votes = new Votes(maxVoteBytes);
@@ -139,8 +139,8 @@ public final class RecoveredState {
   }
 
   /**
-   * Handles the first intact summary record after damaged ones, which limits the ballots and slots
-   * that must be treated as lost (rule D6).
+   * Handles a summary record. The first intact summary after damaged records gives upper bounds for
+   * the ballots and slots that must be treated as lost (rule D6).
    */
   private void onReached(LogRecord.Reached reached) {
     raise(reached.promised());
@@ -191,8 +191,8 @@ public final class RecoveredState {
   }
 
   /**
-   * Records that the state machine was restored from the snapshot of this slot, with the members of
-   * the first epoch.
+   * Records that the state machine was restored from a snapshot at {@code slot} that was taken
+   * before any configuration change.
    */
   public void restored(long slot) {
     snapshotSlot = slot;
@@ -304,7 +304,7 @@ public final class RecoveredState {
     return snapshotSlot;
   }
 
-  /** Returns the first slot whose decree can be read from the log. */
+  /** Returns the first slot from which the log has every decree up to the commit index. */
   public long firstRetained() {
     return Math.max(firstRetained, gaps.lastThrough(chosenThrough()) + 1);
   }

@@ -11,8 +11,8 @@ import java.util.TreeMap;
  * @param knownThrough the last slot that the node knows to be chosen, even if it lacks the decree
  * @param behind if the node leads: each peer's lag, in slots, as of its last response. Does not
  *     contain peers that have not responded within the last election timeout
- * @param supported if the node leads: the versions that each member supports, including the node
- *     itself
+ * @param supported if the node leads: the feature level and command version that each member
+ *     supports, including the node itself
  */
 public record ReplicationProgress(
     long knownThrough, SortedMap<NodeId, Long> behind, SortedMap<NodeId, Versions> supported) {

@@ -198,8 +198,8 @@ final class RetainedLog {
   /**
    * Requests the decrees that are missing above the commit index, at the end of a step.
    *
-   * @param isLeaderKnown whether a leader is known. A leader announces its commit index, so no peer
-   *     has to be asked for it
+   * @param isLeaderKnown whether polling peers for their commit index is unnecessary, because a
+   *     leader announces it or this node is not a member
    */
   void requestMissing(boolean isLeaderKnown) {
     long prefix = learner.chosenThrough();

@@ -10,10 +10,9 @@ import org.jspecify.annotations.Nullable;
  * Maps sequence numbers to values, optimized for keys that are added in increasing order and
  * removed in about the same order.
  *
- * <p>The low bits of a sequence determine its index in an array, so consecutive sequences are
- * adjacent. If an old entry still occupies that index, the new one goes into an overflow map. An
- * entry in the array needs no allocation, which matters at hundreds of thousands of proposals per
- * second.
+ * <p>The low bits of a key determine its index in an array, so consecutive keys are adjacent. If an
+ * old entry still occupies that index, the new one goes into an overflow map. An entry in the array
+ * needs no allocation, which matters at hundreds of thousands of proposals per second.
  *
  * @param <V> the type of the values
  */
@@ -26,7 +25,7 @@ final class SequenceMap<V> {
   private final SortedMap<Long, V> overflow = new TreeMap<>();
   private int occupied;
 
-  /** Adds a value for a sequence that is not in the map yet. */
+  /** Adds a value for a sequence number that is not in the map yet. */
   void add(long sequence, V value) {
     if (occupied == values.length / 2) {
       grow();
@@ -57,7 +56,7 @@ final class SequenceMap<V> {
     return value;
   }
 
-  /** Returns a copy of the current values, lowest sequence first. */
+  /** Returns a copy of the current values, in ascending order of sequence number. */
   List<V> values() {
     SortedMap<Long, V> ordered = new TreeMap<>(overflow);
     for (int index = 0; index < values.length; index++) {

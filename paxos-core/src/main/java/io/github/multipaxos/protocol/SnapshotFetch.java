@@ -60,7 +60,7 @@ final class SnapshotFetch {
   /**
    * Creates an instance for a node that has just started.
    *
-   * @param fetched how much of a snapshot an earlier process has fetched
+   * @param fetched the progress of a download that the restart interrupted
    */
   SnapshotFetch(Outbox outbox, ProtocolConfig config, PartialSnapshot fetched) {
     this.outbox = outbox;
@@ -126,7 +126,7 @@ final class SnapshotFetch {
    * snapshot other than the requested one, the sender no longer has the requested snapshot. This
    * node then fetches the other snapshot, unless another peer may still have the requested one.
    *
-   * @param knownThrough snapshots up to this slot contain nothing that this node needs
+   * @param knownThrough the slot that a snapshot must exceed to be useful to this node
    */
   void onPart(NodeId from, SnapshotPart part, long knownThrough, long tick) {
     if (!from.equals(source) || isStoring) {

@@ -6,8 +6,8 @@ import io.github.multipaxos.model.SnapshotId;
 
 /**
  * A snapshot or log task that a step requests. It does not run on the protocol thread. The tasks of
- * a step must start in order: the state machine must restore a snapshot before it applies decrees
- * from the log after it (rule L7).
+ * a step must start in order: the state machine must restore a snapshot before it applies the log
+ * entries that follow the snapshot (rule L7).
  */
 public sealed interface StorageTask {
 

@@ -3,9 +3,9 @@ package io.github.multipaxos.protocol;
 import io.github.multipaxos.model.Versions;
 
 /**
- * The versions that this node supports, and when it upgrades the cluster if it leads (rule M11).
+ * This node's settings for rolling upgrades (rule M11).
  *
- * @param supported the newest versions that this node supports
+ * @param supported the newest feature level and command version that this node supports
  * @param delayTicks how long all members must have supported newer versions before the leader
  *     upgrades the cluster, in ticks; 0 disables automatic upgrades
  */

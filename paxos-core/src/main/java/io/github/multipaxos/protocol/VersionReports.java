@@ -7,9 +7,9 @@ import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.model.Versions;
 
 /**
- * Reports the versions that this node supports to the leader, as long as they are newer than those
- * that the cluster uses (rule M11). Repeats the report periodically, because it expires on the
- * leader: the node could have been restarted with an older release.
+ * Tells the leader which feature level and command version this node supports, as long as either is
+ * newer than the cluster's active one (rule M11). Repeats the report periodically, because it
+ * expires on the leader: the node could have been restarted with an older release.
  */
 final class VersionReports {
 
@@ -25,7 +25,7 @@ final class VersionReports {
     this.used = used;
   }
 
-  /** Handles a heartbeat of the current leader. */
+  /** Responds to the leader's heartbeat with a version report, if one is due. */
   void onHeartbeat(NodeId from, Heartbeat heartbeat, long tick) {
     boolean isDue =
         !heartbeat.ballot().equals(leader)

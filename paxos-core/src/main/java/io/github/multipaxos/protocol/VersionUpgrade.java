@@ -11,9 +11,9 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * Decides when the leader upgrades the cluster to newer versions: when all members have supported
- * them for some time (rule M11). A member that does not respond may be running an older release,
- * and therefore counts as supporting only the versions in use.
+ * Decides when the leader upgrades the cluster to a newer feature level or command version: when
+ * all members have supported it for the configured delay (rule M11). A member that does not respond
+ * may be running an older release, and therefore counts as supporting only the versions in use.
  */
 final class VersionUpgrade {
 

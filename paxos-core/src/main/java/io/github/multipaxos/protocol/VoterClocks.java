@@ -67,8 +67,8 @@ final class VoterClocks {
   }
 
   /**
-   * Appends a node's clock reading to {@code readings} once per vote of that node, and returns the
-   * new number of readings.
+   * Appends a node's clock reading to {@code readings} once per unit of its voting weight, and
+   * returns the new number of readings.
    */
   private int add(long millis, NodeId node, long[] readings, int count) {
     int end = count + config.membership().settings(node).weight();
@@ -101,8 +101,8 @@ final class VoterClocks {
   }
 
   /**
-   * Reports the voters whose wall clocks differ too much from that of a quorum, once for each
-   * occurrence (rule T3).
+   * Reports the voters whose wall clocks differ too much from {@link #quorumMillis} (rule T3). A
+   * voter is reported again only if its clock was within the tolerance in between.
    */
   void compare() {
     long quorumMillis = quorumMillis();

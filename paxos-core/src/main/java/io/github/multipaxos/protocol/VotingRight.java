@@ -15,11 +15,11 @@ import java.util.Optional;
  *
  * <p>A new data directory may replace a lost directory, in which the node had recorded promises and
  * votes. Until its peers have confirmed that there was no earlier directory, the node processes no
- * request to promise, vote, campaign or confirm a heartbeat. The node still takes the leader's
+ * request to promise, vote, campaign or acknowledge a heartbeat. The node still takes the leader's
  * identity and commit index from such messages.
  *
  * <p>A member that does not vote in the current epoch is restricted in the same way, except that it
- * confirms heartbeats, so that the leader knows how far it has caught up. Acknowledgements from
+ * acknowledges heartbeats, so that the leader knows how far it has caught up. Acknowledgements from
  * non-voting members never count towards a quorum.
  */
 final class VotingRight {

@@ -29,7 +29,7 @@ public sealed interface LogRecord {
    * A decree that this node has accepted for a slot. The record implies a promise of the vote's
    * ballot (rule A2), so no separate {@link Promised} is needed.
    *
-   * @param slot the slot, from 1
+   * @param slot the slot, starting at 1
    * @param vote the vote
    */
   record Voted(long slot, Vote vote) implements LogRecord {
@@ -43,7 +43,7 @@ public sealed interface LogRecord {
    * A chosen decree that this node fetched from a peer, or did not vote for in the ballot that
    * chose it (rule L4). It replaces any earlier vote in that slot.
    *
-   * @param slot the slot, from 1
+   * @param slot the slot, starting at 1
    * @param decree the chosen decree
    */
   record Learnt(long slot, Decree decree) implements LogRecord {
@@ -57,7 +57,8 @@ public sealed interface LogRecord {
    * The chosen prefix; Raft calls it the commit index. Every slot up to this one is chosen, and its
    * decree is in the latest {@link Voted} or {@link Learnt} of that slot before this record.
    * Without this record, a restarted node would have to obtain the commit index from its peers. The
-   * record is only an optimization, so it may be written late or not at all.
+   * record is required only before compaction and before the first promise of a new epoch (rules L8
+   * and M2); otherwise it may be written late or not at all.
    *
    * @param slot the last slot of the gap-free chosen prefix
    */
@@ -97,9 +98,9 @@ public sealed interface LogRecord {
   }
 
   /**
-   * The highest ballot and slots in all earlier records, which are upper bounds for the content of
-   * any earlier record that is damaged (rule D6). The log creates these records itself; a node
-   * never appends one.
+   * A summary of all earlier records: their highest ballot and slots. If an earlier record is
+   * damaged, these are upper bounds for the promises and votes that were lost (rule D6). The log
+   * creates these records itself; a node never appends one.
    *
    * @param promised the highest ballot in any earlier record
    * @param votedThrough the highest slot in any earlier record. No higher slot had a vote or a
