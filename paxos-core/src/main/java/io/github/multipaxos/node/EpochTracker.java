@@ -35,7 +35,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 
 /**
@@ -207,7 +206,13 @@ final class EpochTracker {
           next.versions().commands());
     }
     configuration = next;
-    requireStateMachine(next.members().get(self.node()));
+    if (next.isVoter(self.node())) { // other members check when the leader contacts them
+      missingStateMachine(next.epoch())
+          .ifPresent(
+              problem -> {
+                throw new SafetyViolation(problem);
+              });
+    }
     relays.begin(addresses(next), next.membership());
     statusView.enter(next);
     operations.accept(next);
@@ -221,13 +226,15 @@ final class EpochTracker {
   }
 
   /**
-   * Stops this node if it was started as a witness, but the configuration lists it as a member with
-   * a state machine. A newly added node does not vote yet at this point, so the cluster continues
-   * with the old members.
+   * Returns why this node must stop, if it was started as a witness, is in the given epoch, and
+   * needs a state machine there. A node that catches up may pass through such an epoch, which a
+   * later change has corrected. Called by any thread.
    */
-  private void requireStateMachine(@Nullable ConfiguredMember member) {
-    if (isWitness && member != null && !member.isWitness()) {
-      throw new SafetyViolation(
+  Optional<String> missingStateMachine(long epoch) {
+    ClusterConfiguration now = configuration;
+    ConfiguredMember member = now.members().get(self.node());
+    if (isWitness && now.epoch() == epoch && member != null && !member.isWitness()) {
+      return Optional.of(
           "node "
               + self.node()
               + " was started as a witness, without a state machine, but the cluster has it as a "
@@ -235,6 +242,7 @@ final class EpochTracker {
               + " member with one; start it with a state machine, or make it a witness with"
               + " changeMembers(to -> to.addWitness(…)) on another member");
     }
+    return Optional.empty();
   }
 
   /**

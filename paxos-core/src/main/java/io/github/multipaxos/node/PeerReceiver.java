@@ -8,6 +8,7 @@ import io.github.multipaxos.model.Versions;
 import io.github.multipaxos.model.VoterDirectories;
 import io.github.multipaxos.protocol.Event;
 import io.github.multipaxos.spi.Transport;
+import java.util.Optional;
 import java.util.SortedSet;
 
 /** Handles messages and events of the transport. */
@@ -40,6 +41,13 @@ final class PeerReceiver implements Transport.Receiver {
 
   @Override
   public boolean receive(NodeId from, Message message) {
+    if (message instanceof Message.Heartbeat heartbeat) {
+      Optional<String> problem = epochs.missingStateMachine(heartbeat.ballot().epoch());
+      if (problem.isPresent()) {
+        failStop.fail(problem.get());
+        return true; // without an acknowledgement, so that this node is not promoted
+      }
+    }
     return message instanceof Decrees decrees && !history.isContinuedBy(from, decrees)
         || inbox.putReceived(from, message);
   }

@@ -152,6 +152,16 @@ class WitnessTest {
         .hasValueSatisfying(
             reason -> assertThat(reason).contains("node 3 was started as a witness"));
     write(1, 5);
+
+    CompletableFuture<?> corrected =
+        cluster.node(1).changeMembers(to -> to.addWitness(3, cluster.addressOf(3)));
+    await()
+        .atMost(Duration.ofSeconds(60))
+        .until(() -> cluster.node(1).status().members().members().get(NodeId.of(3)).isWitness());
+    write(1, 1);
+    cluster.kill(3);
+    cluster.restart(3);
+    change(corrected);
   }
 
   @Test
