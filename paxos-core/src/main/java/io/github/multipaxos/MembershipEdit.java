@@ -8,6 +8,7 @@ import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.model.Quorums;
 import io.github.multipaxos.model.VoterSettings;
 import io.github.multipaxos.model.WantedMembers;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
@@ -28,6 +29,8 @@ public final class MembershipEdit {
   private final SortedMap<NodeId, ConfiguredMember> leaving = new TreeMap<>();
 
   /** The requested quorum sizes; null for majority quorums. */
+  private final Set<NodeId> joining;
+
   private @Nullable Quorums sizes;
 
   private boolean isUpgrade;
@@ -38,6 +41,7 @@ public final class MembershipEdit {
    */
   public MembershipEdit(ClusterConfiguration now) {
     this.members = new TreeMap<>();
+    this.joining = now.all(Kind.JOINING);
     this.sizes = now.quorums().isMajority() ? null : now.quorums();
     SortedMap<NodeId, ConfiguredMember> current = now.members();
     current.forEach(
@@ -129,6 +133,14 @@ public final class MembershipEdit {
    * @throws IllegalArgumentException if there is no such member
    */
   public MembershipEdit remove(int id) {
+    if (leaving.containsKey(NodeId.of(id)) && !members.containsKey(NodeId.of(id))) {
+      throw new IllegalArgumentException(
+          "node "
+              + id
+              + " is leaving already, when the new members "
+              + joining
+              + " have caught up; if one of these will never start, replace that one");
+    }
     if (members.remove(NodeId.of(id)) == null) {
       throw new IllegalArgumentException(
           "node " + id + " is not a member; the members are " + members.keySet());
@@ -164,6 +176,12 @@ public final class MembershipEdit {
               + newId
               + " is a voter already, so the cluster would shrink; name the id of the new node, or remove node "
               + oldId);
+    }
+    if (joining.contains(NodeId.of(newId))
+        && taken != null
+        && leaving.containsKey(NodeId.of(oldId))) {
+      members.put(NodeId.of(newId), taken.at(address)); // repeats the replacement in progress
+      return this;
     }
     ConfiguredMember old = members.get(NodeId.of(oldId));
     remove(oldId);

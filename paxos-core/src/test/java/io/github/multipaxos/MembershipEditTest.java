@@ -75,4 +75,14 @@ class MembershipEditTest {
     assertThatThrownBy(() -> edit.addLearner(4, "x:0")).hasMessageContaining("port 0");
     assertThatThrownBy(() -> edit.replace(1, 4, "a b:1")).hasMessageContaining("not a host name");
   }
+
+  @Test
+  void correctsTheAddressOfAReplacementInProgress() {
+    ClusterConfiguration waiting = next(now, new MembershipEdit(now).replace(1, 4, "typo:1"));
+
+    assertThat(next(waiting, new MembershipEdit(waiting).replace(1, 4, "host-d:1")).members())
+        .isEqualTo(next(now, new MembershipEdit(now).replace(1, 4, "host-d:1")).members());
+    assertThatThrownBy(() -> new MembershipEdit(waiting).replace(1, 5, "host-e:1"))
+        .hasMessageContaining("node 1 is leaving already, when the new members [4]");
+  }
 }
