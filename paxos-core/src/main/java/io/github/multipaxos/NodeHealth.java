@@ -103,7 +103,10 @@ public record NodeHealth(boolean isLive, boolean isReady, List<String> reasons) 
     List<NodeId> absent = startable(status.peers().keySet(), status);
     boolean isAlone = !absent.isEmpty() && !status.connected().containsValue(true);
     return "this node is not a member yet: "
-        + (isAlone ? "it cannot reach " + addresses(absent, status) : "add it on a member");
+        + (isAlone
+            ? "it cannot reach " + addresses(absent, status)
+            : "add it on a member. If it was added already, the status of that member says why"
+                + " the two do not connect");
   }
 
   private static String noQuorum(List<NodeId> unreachable, NodeStatus status) {

@@ -171,7 +171,7 @@ class NodeHealthTest {
     assertThat(sample.status().health().reasons().get(0)).contains("it was removed");
 
     sample.members = ClusterConfiguration.UNKNOWN;
-    assertThat(sample.status().health().reasons().get(0)).endsWith("yet: add it on a member");
+    assertThat(sample.status().health().reasons().get(0)).contains("yet: add it on a member");
 
     sample.connected = Set.of();
     assertThat(sample.status().health().reasons().get(0)).contains("cannot reach node 2 (host-2");

@@ -52,7 +52,9 @@ final class MembersText {
 
   /** Returns the kind of a member in one word. */
   static String kind(ConfiguredMember member) {
-    return member.isWitness() ? "witness" : member.kind().name().toLowerCase(Locale.ROOT);
+    return member.isWitness() && member.kind() == Kind.VOTER
+        ? "witness"
+        : member.kind().name().toLowerCase(Locale.ROOT);
   }
 
   /** Returns the versions that the cluster uses. */

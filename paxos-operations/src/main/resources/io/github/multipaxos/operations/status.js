@@ -95,7 +95,7 @@ function members(status) {
     const isLeader = member.node === status.leader;
     const node = element('td', [
       `${member.node}`, element('span', member.self ? 'this node' : member.address, 'address')]);
-    const kind = member.witness ? 'witness' : member.kind;
+    const kind = member.witness && member.kind === 'voter' ? 'witness' : member.kind;
     const role = element('td', isLeader ? 'leader' : kind, isLeader ? 'leader' : '');
     const connection = element('td', connectionOf(member), member.connected ? '' : 'down');
     const behind = element('td', member.behind === undefined ? '–' : number.format(member.behind),

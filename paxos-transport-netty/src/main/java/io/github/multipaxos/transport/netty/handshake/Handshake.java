@@ -310,13 +310,13 @@ public final class Handshake {
             + local.node()
             + ", but the connection was meant for node "
             + Integer.toUnsignedString(hello.to())
-            + "; check the addresses in the member list of node "
+            + "; check the ids and the addresses in the member list of node "
             + Integer.toUnsignedString(hello.from())
         : "the connection was meant for node "
             + target
             + ", but node "
             + Integer.toUnsignedString(hello.from())
-            + " answered; check the addresses in the member list of node "
+            + " answered; check the ids and the addresses in the member list of node "
             + local.node();
   }
 
@@ -336,6 +336,6 @@ public final class Handshake {
         + "); if this is another cluster with the same name, check the addresses in the member"
         + " lists, otherwise start node "
         + local.node()
-        + " with its own data directory";
+        + " with its own data directory. If that is lost, replace the member by one with a new id";
   }
 }
