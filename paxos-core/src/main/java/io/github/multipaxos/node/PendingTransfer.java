@@ -21,11 +21,15 @@ final class PendingTransfer {
    * Supersedes any pending transfer, whose future fails.
    */
   synchronized CompletableFuture<Void> await(NodeId target, Ballot since) {
-    fail(RejectionReason.OVERLOADED, "another leadership transfer was requested");
+    CompletableFuture<Void> superseded = future;
+    CompletableFuture<Void> next = new CompletableFuture<>();
     this.target = target;
     this.since = since;
-    future = new CompletableFuture<>();
-    return future;
+    future = next;
+    superseded.completeExceptionally(
+        new RejectedException(
+            RejectionReason.OVERLOADED, "another leadership transfer was requested"));
+    return next;
   }
 
   /**
@@ -39,13 +43,13 @@ final class PendingTransfer {
         && target != null) {
       NodeId leader = changed.leader().get();
       if (leader.equals(target)) {
+        target = null;
         future.complete(null);
       } else {
         fail(
             RejectionReason.NOT_LEADING,
             "node " + leader + " became leader instead of node " + target);
       }
-      target = null;
     }
   }
 
@@ -76,7 +80,7 @@ final class PendingTransfer {
 
   /** Fails the future, if a transfer is pending. */
   synchronized void fail(RejectionReason reason, String why) {
+    target = null; // first, because a callback may request the next transfer
     future.completeExceptionally(new RejectedException(reason, why));
-    target = null;
   }
 }

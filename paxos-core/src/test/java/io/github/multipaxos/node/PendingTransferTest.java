@@ -2,11 +2,13 @@ package io.github.multipaxos.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.multipaxos.NodeEvent;
 import io.github.multipaxos.RejectedException;
 import io.github.multipaxos.RejectionReason;
 import io.github.multipaxos.model.Ballot;
 import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.protocol.Notice;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
@@ -45,5 +47,16 @@ class PendingTransferTest {
     transfer.observe(new Notice.CannotBeReplaced(BALLOT, NodeId.of(3)));
 
     assertThat(future).isNotDone();
+  }
+
+  @Test
+  void tracksATransferThatACallbackRequests() {
+    CompletableFuture<Void> retried =
+        future.exceptionallyCompose(e -> transfer.await(TARGET, BALLOT));
+
+    transfer.observe(new Notice.KeepsLeading(BALLOT, TARGET));
+    transfer.observe(new NodeEvent.LeaderChanged(Optional.of(TARGET), new Ballot(2, TARGET)));
+
+    assertThat(retried).isCompleted();
   }
 }
