@@ -223,6 +223,7 @@ final class LogCommand implements Callable<Integer> {
     public Integer call() throws IOException {
       LogStatistics statistics = new LogStatistics();
       directory.walk(spec, statistics);
+      statistics.missingSnapshot().ifPresent(statistics::finding);
       PrintWriter out = spec.commandLine().getOut();
       json.print(out, statistics.data());
       json.printText(out, statistics.table());

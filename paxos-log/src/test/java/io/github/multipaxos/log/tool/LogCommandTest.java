@@ -195,6 +195,7 @@ class LogCommandTest {
         .contains("damaged: " + path("snapshot-0000000000000000003.bin"))
         .contains("no intact snapshot covers the slots up to 3")
         .contains("next: restore the snapshot files");
+    assertThat(look("stat")).isEqualTo(1);
   }
 
   @Test
