@@ -44,8 +44,8 @@ final class ClientOperations<C, R> {
    * replay.
    */
   static final String PROPOSED_INSIDE =
-      "propose() or read() was called from inside the state machine or a query. Every replica runs"
-          + " that code, and runs it again when it replays its log: use the state directly, or"
+      "propose() or read() was called from inside the state machine or a query. Every replica"
+          + " applies each command, and does so again when it replays its log: use the state directly, or"
           + " return a result and let the caller propose the next command";
 
   private static final Duration MAX_TIMEOUT = Duration.ofDays(365);

@@ -305,4 +305,12 @@ class OperationsServerTest {
           .contains("disk_total_bytes" + tags + (double) data.toFile().getTotalSpace());
     }
   }
+
+  @Test
+  void servesTheMetricsOfTheApplication() throws Exception {
+    try (OperationsServer server =
+        serve(OperationsOptions.onPort(0).withMetrics(() -> "orders 7\n"))) {
+      assertThat(get(server, "metrics").body()).isEqualTo("orders 7\n");
+    }
+  }
 }
