@@ -4,6 +4,7 @@ import io.github.multipaxos.model.KnownPeer;
 import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.spi.PeerMemory;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /**
  * Forwards every call to another {@link PeerMemory}. A subclass overrides the methods whose
@@ -27,6 +28,11 @@ public abstract class ForwardingPeerMemory implements PeerMemory {
   @Override
   public void put(KnownPeer recorded, Runnable whenDurable) {
     peers.put(recorded, whenDurable);
+  }
+
+  @Override
+  public void evict(Predicate<NodeId> isEvictable) {
+    peers.evict(isEvictable);
   }
 
   @Override

@@ -214,6 +214,8 @@ final class EpochTracker {
               });
     }
     relays.begin(addresses(next), next.membership());
+    // A first member with a new directory must never be confirmed again (rule N4).
+    peers.evict(it -> !firstMembers.contains(it) && MembershipStatus.of(it, next).isRemoved());
     statusView.enter(next);
     operations.accept(next);
     MembershipStatus memberStatus = MembershipStatus.of(self.node(), next);

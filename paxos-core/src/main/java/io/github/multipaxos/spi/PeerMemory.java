@@ -3,6 +3,7 @@ package io.github.multipaxos.spi;
 import io.github.multipaxos.model.KnownPeer;
 import io.github.multipaxos.model.NodeId;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /**
  * Durably stores the identity of each peer's data directory, and whether this node's own directory
@@ -27,6 +28,14 @@ public interface PeerMemory {
    * (rule N8), because proposals must not wait for it. A power failure may revert such a change.
    */
   void put(KnownPeer recorded, Runnable whenDurable);
+
+  /**
+   * Allows the store to delete the entries of former members, so that it does not grow with every
+   * membership change. Called whenever the node enters an epoch. The deletion need not be durable.
+   *
+   * @param isEvictable returns whether the entry of a peer may be deleted
+   */
+  default void evict(Predicate<NodeId> isEvictable) {}
 
   /**
    * Returns whether it is durably recorded that this node may vote with its data directory (rule

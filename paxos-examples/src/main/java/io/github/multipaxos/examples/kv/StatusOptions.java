@@ -21,7 +21,7 @@ final class StatusOptions {
       description =
           "Serve a status page for browsers on this port, with the probes /live and /ready, and"
               + " /metrics for Prometheus; 0 selects a free port. The command paxos expects 8081."
- + " Default: off.")
+              + " Default: off.")
   private @Nullable Integer port;
 
   @Option(

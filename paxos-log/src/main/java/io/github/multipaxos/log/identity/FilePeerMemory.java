@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 
 /**
  * Records the identity of each known peer's data directory in a {@link PeersFile}. Thread-safe. The
@@ -48,6 +49,11 @@ public final class FilePeerMemory implements PeerMemory {
     } else {
       write(latest, whenDurable);
     }
+  }
+
+  @Override
+  public synchronized void evict(Predicate<NodeId> isEvictable) {
+    latest = latest.evicting(isEvictable); // written with the next update
   }
 
   @Override

@@ -11,6 +11,7 @@ import java.nio.ByteBuffer;
 import java.util.Collections;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
@@ -59,6 +60,14 @@ public record PeersCopy(
     TreeMap<NodeId, KnownPeer> more = new TreeMap<>(knownPeers);
     more.put(peer.node(), peer);
     return new PeersCopy(incarnation, generation + 1, isAdmitted, isRejected, more);
+  }
+
+  /** Returns a copy without evictable peers, lowest ids first, until half of the file is free. */
+  PeersCopy evicting(Predicate<NodeId> isEvictable) {
+    TreeMap<NodeId, KnownPeer> fewer = new TreeMap<>(knownPeers);
+    int excess = Math.max(0, knownPeers.size() - MAX_PEERS / 2);
+    knownPeers.keySet().stream().filter(isEvictable).limit(excess).forEach(fewer::remove);
+    return new PeersCopy(incarnation, generation, isAdmitted, isRejected, fewer);
   }
 
   PeersCopy admitted() {
