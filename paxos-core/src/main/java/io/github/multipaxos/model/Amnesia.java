@@ -15,7 +15,10 @@ public enum Amnesia {
    * was restored.
    */
   OLDER_DIRECTORY,
-  /** The directory is a copy of one that another process has opened. */
+  /**
+   * The directory was copied and both copies were opened: a peer has recorded a different process
+   * with the same boot count.
+   */
   COPIED_DIRECTORY,
   /**
    * The directory diverged from the state that a peer has recorded: it is an old copy that has
@@ -37,8 +40,8 @@ public enum Amnesia {
    * Returns a message for the operator that says what happened and what to do.
    *
    * @param detectedBy the node that detected the problem
-   * @param recorded the entry that {@code detectedBy} has for the peer
-   * @param presented the identity that the peer has now
+   * @param recorded the data that {@code detectedBy} has recorded about the affected node
+   * @param presented the identity that the affected node presents now
    */
   public String explain(NodeId detectedBy, KnownPeer recorded, Identity presented) {
     String node = "node " + presented.node();

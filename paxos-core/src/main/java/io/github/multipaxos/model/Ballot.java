@@ -70,8 +70,8 @@ public record Ballot(long counter, NodeId node) implements Comparable<Ballot> {
   }
 
   /**
-   * Returns {@code attempt.node}, the format of logs, scenarios and messages. After the first
-   * epoch, it is prefixed with {@code epoch:}.
+   * Returns the attempt number and the node id as {@code attempt.node}, for example {@code 3.1}. If
+   * the epoch is not 0, the format is {@code epoch:attempt.node}.
    */
   @Override
   public String toString() {

@@ -41,7 +41,10 @@ public record Boots(long boot, List<Long> processes) {
     }
   }
 
-  /** Returns a boot history that contains only the process id of the latest node start. */
+  /**
+   * Returns a boot history with the given boot count and a single process id, that of the latest
+   * boot.
+   */
   public static Boots latest(long boot, long process) {
     return new Boots(boot, List.of(process));
   }

@@ -18,14 +18,14 @@ import java.util.function.ToLongFunction;
  *
  * <p>New voters must catch up before they vote. A change that adds voters therefore takes two
  * epochs. In the first epoch of the change, the new voters are {@link Kind#JOINING}. The second
- * epoch (see {@link #completed}) begins when the new voters have caught up.
+ * epoch of the change (see {@link #completed}) begins when the new voters have caught up.
  *
  * @param epoch the epoch number, starting at 0
  * @param lastId the highest id that a member has ever had. Ids are never reused, because the votes
  *     of a new member could not be distinguished from those of a former member with the same id
  * @param members the members, by id
- * @param quorums the quorum sizes that apply while no member is joining or leaving. During such a
- *     change, a majority of the current voters' total weight is a quorum
+ * @param quorums the quorum sizes that apply while no member is joining or leaving. While members
+ *     are joining or leaving, a quorum is a majority of the current voters' total weight
  * @param request the id of the latest membership request that took effect; {@link #NO_REQUEST} if
  *     there is none
  * @param versions the cluster's active feature level and command version, which all members support
@@ -50,7 +50,10 @@ public record ClusterConfiguration(
    */
   public static final CommandId NO_REQUEST = new CommandId(NodeId.NOBODY, 0, 0);
 
-  /** No configuration yet: the members with which the node was started apply. */
+  /**
+   * The placeholder for a configuration that is not known yet. Until it is known, a node uses the
+   * member list from its startup settings.
+   */
   public static final ClusterConfiguration UNKNOWN =
       new ClusterConfiguration(0, 0, SortedMaps.empty(), NO_REQUEST);
 
@@ -156,9 +159,9 @@ public record ClusterConfiguration(
   }
 
   /**
-   * Returns the configuration of the next epoch in a change to the requested membership. If the
-   * change adds voters, they are {@link Kind#JOINING} in that epoch, and voters that are to be
-   * removed are {@link Kind#LEAVING} until the new ones have caught up.
+   * Returns the configuration of the next epoch, which starts the change to the {@code wanted}
+   * members. If the change adds voters, they are {@link Kind#JOINING} in that epoch, and voters
+   * that are to be removed are {@link Kind#LEAVING} until the new ones have caught up.
    *
    * @param wanted the members when the change is complete
    * @param by the id of the request
@@ -211,8 +214,8 @@ public record ClusterConfiguration(
   /**
    * Returns the entry of a requested member in the next configuration: an existing voter remains a
    * voter, and a new voter starts as {@link Kind#JOINING}. An existing voter keeps its recorded
-   * data directory id (incarnation). An initial member has no recorded id yet, and gets the id in
-   * the request.
+   * data directory id (incarnation). If the configuration records no directory id for that voter,
+   * as for an initial member, the id is taken from {@code wanted}.
    */
   private ConfiguredMember nextEntry(NodeId node, ConfiguredMember wanted) {
     if (wanted.kind() != Kind.VOTER) {
@@ -285,9 +288,8 @@ public record ClusterConfiguration(
   }
 
   /**
-   * Returns a copy with the given feature level and command version. Keeps the command version if
-   * {@code to} has {@link Versions#ANY_COMMANDS}, because a node without a state machine (a
-   * witness) has no command version of its own.
+   * Returns a copy with the given feature level and command version. If {@code to} has {@link
+   * Versions#ANY_COMMANDS}, as on a witness, the copy keeps this configuration's command version.
    */
   public ClusterConfiguration withVersions(Versions to) {
     boolean isAny = to.commands() == Versions.ANY_COMMANDS;
@@ -329,7 +331,10 @@ public record ClusterConfiguration(
     return new ClusterConfiguration(next, node.value(), only, majority(only), NO_REQUEST, versions);
   }
 
-  /** Returns the encoded form, which logs, snapshots and messages share. */
+  /**
+   * Encodes this configuration in the binary format used in log records, snapshots and network
+   * messages.
+   */
   public Bytes toBytes() {
     return ConfigurationFormat.encode(this);
   }

@@ -3,8 +3,8 @@ package io.github.multipaxos.model;
 import java.util.regex.Pattern;
 
 /**
- * The name of a cluster. Nodes of different clusters do not connect to each other, and a log of one
- * cluster cannot be opened in another.
+ * The name of a cluster. Nodes with different cluster names do not connect to each other, and a
+ * node refuses to open a data directory that was created with another cluster name.
  *
  * @param name 1 to 64 letters, digits, dots, dashes or underscores
  */

@@ -9,8 +9,8 @@ package io.github.multipaxos.model;
 public record Command(CommandId id, Bytes payload) {
 
   /**
-   * The heap size of a command without its payload: four objects, an array header and an entry in a
-   * list.
+   * The approximate heap size of a command without its payload, in bytes: four objects, an array
+   * header and a list entry.
    */
   private static final int OVERHEAD_BYTES = 120;
 

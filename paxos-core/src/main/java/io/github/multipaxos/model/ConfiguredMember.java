@@ -18,17 +18,18 @@ public record ConfiguredMember(
   /** The longest address, in characters. */
   public static final int MAX_ADDRESS = 300;
 
-  /** Whether a member votes. */
+  /** The voting status of a member. */
   public enum Kind {
-    /** Votes now, and remains a voter after any change in progress. */
+    /** A member that votes now, and remains a voter after any change in progress. */
     VOTER(true),
-    /** Applies all committed entries, but does not vote: a read replica. */
+    /** A read replica, which applies all committed entries but does not vote. */
     LEARNER(false),
     /**
-     * Does not vote yet. Becomes a voter by a second configuration change once it has caught up.
+     * A future voter that is still catching up and does not vote yet. Once the member has caught
+     * up, a second configuration change makes it a voter.
      */
     JOINING(false),
-    /** Votes until the joining members have caught up, and then leaves the cluster. */
+    /** A voter that is being removed. It keeps voting until the joining members have caught up. */
     LEAVING(true);
 
     private final boolean votes;
@@ -90,7 +91,9 @@ public record ConfiguredMember(
     return new ConfiguredMember(kind, address, incarnation, other);
   }
 
-  /** Returns whether this member votes, now or later, but has no state machine. */
+  /**
+   * Returns whether this member is a witness: a current or future voter without a state machine.
+   */
   public boolean isWitness() {
     return settings.isWitness();
   }

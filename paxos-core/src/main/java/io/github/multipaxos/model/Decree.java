@@ -91,9 +91,9 @@ public sealed interface Decree permits Decree.CommandBatch, Decree.Noop, Decree.
   }
 
   /**
-   * A decree without commands. A new leader fills gaps in the log with no-ops. It also proposes a
-   * no-op before any command: once the commit index reaches this no-op, the leader knows every
-   * decree that was chosen in lower ballots.
+   * A decree without commands. A new leader fills gaps in the log with no-ops. A new leader also
+   * proposes a no-op before its first new command: once the commit index reaches this no-op, the
+   * leader knows every decree that was chosen in lower ballots.
    */
   record Noop() implements Decree {
     /** The shared instance. */
@@ -111,8 +111,8 @@ public sealed interface Decree permits Decree.CommandBatch, Decree.Noop, Decree.
    * Paxos" (Lamport, Malkhi and Zhou, 2008).
    *
    * @param next the configuration of the next epoch
-   * @param successor the member that campaigns at once in the next epoch, so that the cluster is
-   *     not without a leader for an election timeout
+   * @param successor the member that starts an election as soon as the next epoch begins, without
+   *     waiting for an election timeout
    */
   record StopSign(ClusterConfiguration next, NodeId successor) implements Decree {
     @Override

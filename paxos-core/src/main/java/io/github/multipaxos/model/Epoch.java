@@ -7,12 +7,12 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 
 /**
- * The set of voting members, with a number that counts its changes. Every data directory records
- * the voters with which it was created (rule N6). Quorums of two different sets of voters need not
- * intersect, so starting a node with different voters could commit two different entries in one
- * slot.
+ * The voters of one epoch (a period with unchanged membership), and the number of that epoch. Every
+ * data directory records the cluster's initial voters, as configured when the directory was created
+ * (rule N6). Quorums of two different sets of voters need not intersect, so starting a node with
+ * different voters could commit two different entries in one slot.
  *
- * @param number the number of changes since the cluster was created
+ * @param number the number of configuration changes since the cluster was created
  * @param voters the ids of the voting members; their addresses are not part of the epoch
  */
 public record Epoch(long number, SortedSet<NodeId> voters) {
@@ -29,9 +29,9 @@ public record Epoch(long number, SortedSet<NodeId> voters) {
 
   /**
    * Returns whether this node and a peer can belong to the same cluster, given the initial voters
-   * that each has recorded (rule N5). This object must be the first epoch in this node's data
-   * directory. A node that joined later records no initial voters, and must have a higher id than
-   * all of them.
+   * that each has recorded (rule N5). Call this method only on the initial epoch recorded in this
+   * node's data directory. A node that joined an existing cluster has recorded an empty set; its id
+   * must be higher than that of every initial voter that the peer has recorded.
    *
    * @param self the id of this node
    * @param others the initial voters recorded in the peer's data directory; empty if it joined

@@ -5,11 +5,11 @@ package io.github.multipaxos.model;
  *
  * @param cluster the cluster that the directory belongs to
  * @param node the member that the directory belongs to
- * @param incarnation the id of the directory, generated at random when it was created. If a lost
- *     directory is created again, it has a different incarnation and lacks the promises of the
- *     first
- * @param boots the boot history of the directory. In a backup or a copy, the boot count is lower
- *     than peers have seen, or the process ids differ
+ * @param incarnation the id of the directory, generated at random when it was created. A directory
+ *     that replaces a lost one gets a new id, so peers can detect that the node's earlier promises
+ *     are lost
+ * @param boots the boot history of the directory. Peers use it to detect a restored backup or a
+ *     copy, whose boot count or process ids conflict with those they have recorded
  * @param opened the last position of the log when it was opened for this boot
  */
 public record Identity(

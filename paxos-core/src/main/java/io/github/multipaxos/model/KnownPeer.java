@@ -31,7 +31,10 @@ public record KnownPeer(
     return new KnownPeer(node, incarnation, boot, process, position);
   }
 
-  /** Returns whether both entries describe the same process. */
+  /**
+   * Returns whether both entries describe the same run of a peer: node id, directory id, boot count
+   * and process id are all equal.
+   */
   public boolean isSameProcess(KnownPeer other) {
     return node.equals(other.node)
         && incarnation == other.incarnation
@@ -45,10 +48,11 @@ public record KnownPeer(
    * Returns empty if nothing is wrong.
    *
    * <p>Each start of a node increments the boot count in its data directory. If two processes
-   * present the same boot count, one of them runs on a copy of the directory. A copy with a higher
-   * boot count is detected because its boot history lacks the process id recorded in this entry.
-   * The history has a limited length: once the recorded boot has dropped out of it, the history
-   * cannot distinguish a copy from a healthy node that has restarted many times.
+   * present the same boot count, one of them runs on a copy of the directory. If a copy presents a
+   * higher boot count than this entry, it is detected because its boot history has a different
+   * process id for the recorded boot. The history has a limited length: once the recorded boot has
+   * dropped out of it, the history cannot distinguish a copy from a healthy node that has restarted
+   * many times.
    */
   public Optional<Amnesia> amnesiaOf(Identity presented) {
     if (presented.incarnation() != incarnation) {

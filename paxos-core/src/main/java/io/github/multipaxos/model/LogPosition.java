@@ -1,8 +1,9 @@
 package io.github.multipaxos.model;
 
 /**
- * The position up to which a node's log is durable. It never decreases. If a data directory has a
- * lower position than its node has reported, records are missing (rule N8).
+ * The position up to which a node's log is durable. A node's position never decreases unless the
+ * node loses data. If a data directory has a lower position than its node has reported, records are
+ * missing (rule N8).
  *
  * @param ballot the highest ballot in any record
  * @param slot the highest slot in any record

@@ -102,7 +102,7 @@ public final class Members {
     return Optional.ofNullable(byId.get(id));
   }
 
-  /** Returns a list that also contains this member. */
+  /** Returns a copy of this list with the given member added. */
   public Members with(Member member) {
     List<Member> more = new ArrayList<>(byId.values());
     more.add(member);
@@ -124,7 +124,7 @@ public final class Members {
     return byId.hashCode();
   }
 
-  /** Returns the format that {@link #parse} reads. */
+  /** Returns the members as text that {@link #parse} accepts. */
   @Override
   public String toString() {
     return byId.values().stream().map(Member::toString).collect(Collectors.joining(","));

@@ -25,7 +25,7 @@ public record Membership(
     SortedSet<NodeId> learners,
     SortedMap<NodeId, VoterSettings> settings) {
 
-  /** Creates a membership in which every member votes, with one vote. */
+  /** Creates a membership without learners, in which every voter has weight 1. */
   public Membership(SortedSet<NodeId> voters, Quorums quorums) {
     this(voters, quorums, SortedSets.empty(), SortedMaps.empty());
   }
@@ -81,14 +81,16 @@ public record Membership(
   }
 
   /**
-   * Returns whether promises of these nodes are enough to lead. Ignores nodes that are not voters.
+   * Returns whether the given nodes form a prepare (phase 1) quorum, whose promises elect a leader.
+   * Ignores nodes that are not voters.
    */
   public boolean isPrepareQuorum(Set<NodeId> nodes) {
     return votes(nodes) >= quorums.prepare();
   }
 
   /**
-   * Returns whether votes of these nodes make a decree chosen. Ignores nodes that are not voters.
+   * Returns whether the given nodes form an accept (phase 2) quorum, whose votes choose a decree.
+   * Ignores nodes that are not voters.
    */
   public boolean isAcceptQuorum(Set<NodeId> nodes) {
     return votes(nodes) >= quorums.accept();
@@ -125,8 +127,8 @@ public record Membership(
   }
 
   /**
-   * Returns how many of the running voters may fail, in the worst case, while the others
-   * {@linkplain #canServe can serve}; -1 if the running voters cannot serve now.
+   * Returns how many more voter failures the cluster is guaranteed to tolerate; -1 if the {@code
+   * running} nodes already {@linkplain #canServe cannot elect a leader and choose decrees}.
    */
   public int spareFailures(Set<NodeId> running) {
     List<NodeId> left = new ArrayList<>(running);

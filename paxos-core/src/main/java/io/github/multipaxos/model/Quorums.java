@@ -11,7 +11,10 @@ package io.github.multipaxos.model;
  */
 public record Quorums(int votes, int prepare, int accept) {
 
-  /** Checks that the sizes are possible and that the quorums intersect. */
+  /**
+   * Checks that each quorum size is between 1 and the total weight, and that every prepare quorum
+   * intersects every accept quorum.
+   */
   public Quorums {
     if (votes < 1 || prepare < 1 || accept < 1 || prepare > votes || accept > votes) {
       throw new IllegalArgumentException(

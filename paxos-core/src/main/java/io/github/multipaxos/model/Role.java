@@ -2,15 +2,15 @@ package io.github.multipaxos.model;
 
 /** The role of a node in leader election. */
 public enum Role {
-  /** Votes, and follows a leader or waits for one. */
+  /** The node follows a leader, or waits for one to be elected. */
   FOLLOWER,
-  /** Campaigns: asks the other nodes for pre-votes or promises. */
+  /** The node is trying to become the leader, and requests pre-votes or promises from its peers. */
   CANDIDATE,
-  /** Proposes, after a quorum has promised its ballot. */
+  /** The node has received promises for its ballot from a quorum, and proposes decrees. */
   LEADER,
   /**
-   * No longer participates, because the node was closed or has failed. Only {@code NodeStatus}
-   * shows this role.
+   * The node was closed or has failed, and no longer takes part in the protocol. Only {@code
+   * NodeStatus} shows this role.
    */
   STOPPED
 }

@@ -11,7 +11,8 @@ public final class SequenceSet {
   private final TreeMap<Long, Long> throughByFirst = new TreeMap<>();
 
   /**
-   * The highest range, to which most numbers are added. It is empty if its end is below its start.
+   * The start of the highest range, which is cached outside the map because most additions extend
+   * it. The range is empty if its end is below its start.
    */
   private long topFirst = 0;
 
@@ -21,7 +22,10 @@ public final class SequenceSet {
   /** Creates an empty set. */
   public SequenceSet() {}
 
-  /** Creates a set from ranges, each from its key to its value, inclusive. */
+  /**
+   * Creates a set from a map of ranges, in which each key is the first number of a range and each
+   * value is the last.
+   */
   public SequenceSet(SortedMap<Long, Long> ranges) {
     throughByFirst.putAll(ranges);
     loadTopRange();
@@ -91,7 +95,10 @@ public final class SequenceSet {
     return throughByFirst.size();
   }
 
-  /** Returns a view of the ranges in order, each from its key to its value, inclusive. */
+  /**
+   * Returns a sorted view of the ranges, which maps the first number of each range to its last
+   * number.
+   */
   public SortedMap<Long, Long> ranges() {
     flushTopRange();
     return SortedMaps.readOnly(throughByFirst);

@@ -1,10 +1,10 @@
 package io.github.multipaxos.model;
 
 /**
- * A hash of a replica's state at one slot: over the commands applied, their latest results, and the
- * digest of the state machine if it has one. If two replicas have different hashes for the same
- * slot, computed in the same way ({@code basis}), they have applied different commands, or their
- * state machine is not deterministic.
+ * A hash of a replica's state at one slot. It covers the applied commands, the results of recent
+ * commands, and the state machine's digest if there is one. If two replicas have different hashes
+ * for the same slot, computed in the same way ({@code basis}), they have applied different
+ * commands, or their state machine is not deterministic.
  *
  * @param slot the slot; 0 in {@link #NONE}
  * @param basis identifies how the hash was computed: the inputs that it covers, the version of the
@@ -20,7 +20,10 @@ public record StateHash(long slot, long basis, long hash) {
   /** The interval, in slots, at which every replica hashes its state. */
   public static final int EVERY_SLOTS = 64;
 
-  /** Returns whether the two hashes prove that the states differ. */
+  /**
+   * Returns whether the two hashes prove that replicas have diverged: they have the same slot and
+   * basis, but different values.
+   */
   public boolean contradicts(StateHash other) {
     return slot == other.slot && basis == other.basis && hash != other.hash;
   }

@@ -17,8 +17,8 @@ import java.util.Optional;
 public record Versions(int level, int commands) {
 
   /**
-   * The newest level that this release supports. Level 2 introduced command versions, and
-   * configurations that contain them.
+   * The newest level that this release supports. Level 2 added the application's command version to
+   * the cluster configuration.
    */
   public static final int NEWEST_LEVEL = 2;
 
@@ -69,8 +69,8 @@ public record Versions(int level, int commands) {
   }
 
   /**
-   * Returns why a node that supports these versions cannot be a member of a cluster, and what to
-   * do; empty if it can.
+   * Returns an error message with advice for the operator if a node with these versions does not
+   * support the cluster's active versions; otherwise returns empty.
    *
    * @param node the node
    * @param used the cluster's active versions

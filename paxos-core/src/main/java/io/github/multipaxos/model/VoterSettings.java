@@ -7,8 +7,8 @@ package io.github.multipaxos.model;
  * @param isWitness whether the member only votes and keeps the log. A witness has no state machine,
  *     answers no reads, and never leads
  * @param weight how many votes the member has, 1 to {@link #MAX_WEIGHT}
- * @param priority leadership is transferred to the member with the highest priority when that
- *     member is reachable and caught up; 0 to {@link #MAX_PRIORITY}
+ * @param priority the leader priority, 0 to {@link #MAX_PRIORITY}. Leadership is transferred to the
+ *     member with the highest priority when that member is reachable and caught up
  */
 public record VoterSettings(boolean isWitness, int weight, int priority) {
 

@@ -66,7 +66,8 @@ final class Admission {
   }
 
   /**
-   * Returns the exception that rejects every operation once the node is closed; null before that.
+   * Returns the exception with which to reject an operation if the node is closed, or null if it is
+   * still open.
    */
   @Nullable RejectedException refusal() {
     String why = closed;
@@ -74,8 +75,8 @@ final class Admission {
   }
 
   /**
-   * Handles the start of a resource shortage in the log, such as a full disk, or its end if {@code
-   * reason} is empty. During a shortage only reads are admitted.
+   * Records that the log is short of a resource, such as disk space. An empty {@code reason} means
+   * that the shortage has ended. During a shortage only reads are admitted.
    */
   void onShortage(Optional<String> reason) {
     shortage = reason.orElse(null);

@@ -11,8 +11,8 @@ import java.util.TreeMap;
 
 /**
  * Records which commands have been applied, so that a command that is chosen twice is applied only
- * once (rule C6). Part of the replicated state: it changes only with the log, and is in every
- * snapshot.
+ * once (rule C6). The set of applied commands is part of the replicated state: it is derived only
+ * from the log, and is stored in every snapshot.
  *
  * <p>Memory use is bounded. For each proposing node, only the commands since its latest restart are
  * tracked, as a limited number of ranges of sequence numbers. A command that is too old to be
@@ -59,7 +59,10 @@ final class AppliedCommands {
             || latest.boot == id.boot() && latest.sequences.contains(id.sequence()));
   }
 
-  /** Returns the highest id of a node whose commands were applied; 0 if there is none. */
+  /**
+   * Returns the highest node id among the nodes that proposed the applied commands; 0 if no command
+   * has been applied.
+   */
   int highestOrigin() {
     return byOrigin.isEmpty() ? 0 : byOrigin.lastKey().value();
   }

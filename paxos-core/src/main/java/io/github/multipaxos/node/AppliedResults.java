@@ -34,7 +34,8 @@ final class AppliedResults {
   /**
    * The hash at one slot, as it is stored in a snapshot.
    *
-   * @param version the version of the results and of their hashing
+   * @param version the library's hashing version and the state machine's digest version, packed
+   *     into one number
    * @param isComplete whether the hash covers all results of the span
    * @param hash the hash
    */
@@ -57,8 +58,8 @@ final class AppliedResults {
   }
 
   /**
-   * Returns the application's result version and the library's hashing version, packed into the low
-   * 62 bits.
+   * Returns the state machine's digest version and the library's hashing version, packed into the
+   * low 62 bits.
    */
   long version() {
     return version;
@@ -69,7 +70,7 @@ final class AppliedResults {
     return isComplete;
   }
 
-  /** Returns the hash, or 0 if results are missing. */
+  /** Returns the hash, or 0 if it does not cover every result since its last periodic reset. */
   long value() {
     return isComplete ? hash.value() : 0;
   }
@@ -78,7 +79,10 @@ final class AppliedResults {
     return new Mark(version, isComplete, hash.value());
   }
 
-  /** Restores the hash from a snapshot, and marks it incomplete if another version computed it. */
+  /**
+   * Restores the hash from a snapshot. If the stored hash was computed with a different {@link
+   * #version()}, it counts as incomplete until the next periodic reset.
+   */
   void reset(Mark mark) {
     isComplete = mark.isComplete() && mark.version() == version;
     hash.reset(mark.hash());

@@ -29,7 +29,7 @@ import org.slf4j.Logger;
  *
  * <p>The queue is only an optimization, because the log contains every chosen decree. A decree that
  * is not in the queue, because the node has just started or the queue was full, is read from the
- * log. A slow state machine therefore does not use up memory and does not delay other threads.
+ * log. A slow state machine therefore cannot make the queue grow without limit.
  *
  * <p>Has no thread of its own: {@link InlineApply} decides which thread calls {@link #runOnce}.
  *
@@ -156,7 +156,7 @@ final class Applier<C, R> implements ReplicatedState.Outcomes<R> {
     return requested;
   }
 
-  /** Fails pending and future snapshot requests, because the node is closing. */
+  /** Fails pending snapshot requests and all later ones, because the node is closing. */
   void failSnapshot(String why) {
     schedule.close(new RejectedException(RejectionReason.STOPPED, why));
   }
@@ -170,7 +170,7 @@ final class Applier<C, R> implements ReplicatedState.Outcomes<R> {
     parker.wake();
   }
 
-  /** Stops reading decrees from the log. Those in the queue may still be applied. */
+  /** Stops reading decrees from the log. Queued decrees may still be applied. */
   void close() {
     isClosed = true;
     parker.wake();
@@ -185,7 +185,7 @@ final class Applier<C, R> implements ReplicatedState.Outcomes<R> {
     parker.sleep(nanos, () -> isUpToDate() && !isClosed);
   }
 
-  /** Returns whether nothing is left to apply, to read or to restore. */
+  /** Returns whether all chosen decrees are applied, no read is queued and no snapshot is due. */
   boolean isUpToDate() {
     return queue.isEmpty() && state.slot() >= chosenThrough && !schedule.isDue();
   }
@@ -347,8 +347,8 @@ final class Applier<C, R> implements ReplicatedState.Outcomes<R> {
   }
 
   /**
-   * Restores the fetched snapshot (rule L7). It contains the effects of commands but not their
-   * results, so the callers of such commands get an {@link OutcomeUnknownException}.
+   * Restores the fetched snapshot (rule L7). A snapshot holds no command results, so pending
+   * proposals that it covers fail with an {@link OutcomeUnknownException}.
    */
   private void install() throws IOException, StateMachineFailure {
     SnapshotId snapshot = toInstall;

@@ -8,8 +8,9 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Holds decrees to apply, and reads to run between them, in order. Decrees are dropped while the
- * queue is full, because the {@link Applier} can read them from the log. Any thread may add items.
+ * Holds decrees to apply, and reads to run between them, in order. While the queue is full, new
+ * decrees are not queued; the {@link Applier} reads them from the log instead. Any thread may add
+ * items.
  */
 final class ApplyQueue {
 

@@ -22,8 +22,8 @@ public final class BackupContent {
   }
 
   /**
-   * Reads the library's own state. The application's state stays in the stream until {@link
-   * #writeTo} copies it.
+   * Reads the first part of a backup, which holds the library's metadata, such as the cluster
+   * configuration. The application's state stays in the stream until {@link #writeTo} copies it.
    */
   public static BackupContent readFrom(InputStream in) throws IOException {
     return new BackupContent(Checkpoint.readFrom(new DataInputStream(in)), in);
@@ -34,7 +34,10 @@ public final class BackupContent {
     return state.configuration();
   }
 
-  /** Returns the highest id of any node that was a member or has had a command applied. */
+  /**
+   * Returns the highest node id in the backup, among past and present members and the proposers of
+   * applied commands.
+   */
   public int highestId() {
     return Math.max(state.configuration().lastId(), state.applied().highestOrigin());
   }

@@ -67,8 +67,8 @@ record BackupTask<T>(
   }
 
   /**
-   * Returns the exception for a snapshot that no longer exists, because two later ones have
-   * replaced it, or that is damaged on disk.
+   * Returns the exception that fails the backup if its snapshot is corrupt, or has been deleted
+   * because two newer snapshots exist.
    */
   private RejectedException unavailable() {
     return new RejectedException(

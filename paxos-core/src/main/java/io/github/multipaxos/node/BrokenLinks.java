@@ -11,7 +11,8 @@ import java.util.function.Consumer;
 /**
  * Reports peers that have been reachable only through a relay for some time, which means that the
  * direct link is broken. After a member has stopped, stale route advertisements briefly make it
- * appear reachable through a relay. The reporting delay filters out such transient routes.
+ * appear reachable through a relay. A link is therefore reported only after a delay, so that these
+ * transient routes cause no false alarm.
  */
 final class BrokenLinks {
 

@@ -15,7 +15,7 @@ import java.io.IOException;
  * @param slot the last slot applied
  * @param timeMillis the replicated clock
  * @param hash the rolling hash over every decree applied
- * @param prefixes the values of that hash after earlier slots
+ * @param prefixes the values that the rolling hash had at earlier slots
  * @param results the hash over the results of recently applied commands
  * @param applied which commands have been applied
  * @param application the application's state

@@ -29,9 +29,9 @@ import java.util.function.LongConsumer;
 import java.util.function.Supplier;
 
 /**
- * Accepts proposals and reads from the threads of the application. Encodes and admits them, keeps
- * their futures, and completes each future with a result or with a {@link RejectedException} or
- * {@link OutcomeUnknownException} (rule C1).
+ * Accepts proposals and reads from the threads of the application. Encodes commands, applies the
+ * {@link Admission} limits, and completes the future of each operation with a result, a {@link
+ * RejectedException} or an {@link OutcomeUnknownException} (rule C1).
  *
  * @param <C> the command type
  * @param <R> the result type
@@ -40,8 +40,8 @@ final class ClientOperations<C, R> {
 
   /**
    * The error message for a proposal or read made from inside the state machine or a query. Such
-   * calls are rejected because every replica would repeat a call from {@code apply}, also on log
-   * replay.
+   * calls are rejected because {@code apply} runs on every replica and again on log replay, so the
+   * call would be repeated each time.
    */
   static final String PROPOSED_INSIDE =
       "propose() or read() was called from inside the state machine or a query. Every replica"
@@ -95,7 +95,10 @@ final class ClientOperations<C, R> {
     this.reads = new PendingOperations<>(admission);
   }
 
-  /** Sets the members of the current epoch. Called by the protocol thread, and before it starts. */
+  /**
+   * Sets the members of the current epoch. Called during node startup, and afterwards only by the
+   * protocol thread.
+   */
   void onMembers(ClusterConfiguration members) {
     memberStatus = MembershipStatus.of(self.node(), members);
   }
@@ -183,8 +186,9 @@ final class ClientOperations<C, R> {
   }
 
   /**
-   * Runs a query as soon as its consistency allows. A {@link Consistency#LOCAL} read bypasses the
-   * protocol thread: its id is passed directly to {@code local}.
+   * Submits a read, whose query runs once the local state is recent enough for the requested
+   * consistency level. A {@link Consistency#LOCAL} read bypasses the protocol thread: its id is
+   * passed directly to {@code local}.
    */
   <T> CompletableFuture<T> read(
       Consistency consistency, Function<Moment, T> query, Duration wanted, LongConsumer local) {
@@ -301,9 +305,9 @@ final class ClientOperations<C, R> {
   }
 
   /**
-   * Returns the troubleshooting advice for the message of a timeout. A new cluster needs all
-   * members, not just a majority, for its first election (rule N4), so in that case the advice
-   * lists the missing members.
+   * Returns the troubleshooting advice to include in the exception when an operation times out. A
+   * node with a new data directory may not vote until all other members have confirmed the
+   * directory (rule N4); until then, the advice lists the members that have not done so.
    */
   private String timeoutAdvice() {
     String problem = memberStatus.problem();

@@ -13,14 +13,17 @@ final class DurablePosition {
 
   private volatile Reached durable = Reached.NOTHING;
 
-  /** Advances the position over a record replayed at startup, which is already durable. */
+  /**
+   * Updates the position with the ballot and slot of a record replayed at startup, which is already
+   * durable.
+   */
   void found(LogRecord record) {
     durable = durable.with(record);
   }
 
   /**
-   * Adds records that have become durable. Called in the order in which they were appended, by one
-   * thread at a time.
+   * Updates the position with the ballots and slots of records that have become durable. Records
+   * must be passed in append order, by one thread at a time.
    */
   void onDurable(List<LogRecord> records) {
     Reached reached = durable;

@@ -9,14 +9,14 @@ import java.util.function.Consumer;
  * The components that differ between a {@link ThreadedNode} and a {@link SteppedNode}.
  *
  * @param failStop stops the node
- * @param reader runs tasks that wait for the disk and serve requests from peers
+ * @param reader runs blocking disk I/O, such as log reads for peers and snapshot transfers
  * @param writer runs slow tasks: writes snapshots, and deletes the log segments and older snapshots
  *     that they supersede
  * @param events receives the events of the node, on several threads
  * @param observer is called after each step, on the protocol thread
  * @param appliesInline returns whether the protocol thread passes newly chosen decrees to {@link
- *     InlineApply}, which applies them or wakes the apply thread. If false, they stay queued until
- *     the simulator runs the applier
+ *     InlineApply}, which applies them or wakes the apply thread. If it returns false, the decrees
+ *     stay queued until the simulator runs the applier
  */
 record Environment(
     FailStop failStop,

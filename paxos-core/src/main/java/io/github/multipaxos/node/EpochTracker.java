@@ -53,8 +53,8 @@ final class EpochTracker {
   private static final int LEADERLESS_TIMEOUTS = 60;
 
   /**
-   * A joining node includes in its handshake only the data directory ids of peers whose node id is
-   * below this limit, which bounds the size of the handshake.
+   * The exclusive upper bound on the node ids for which a joining node sends directory ids recorded
+   * in earlier handshakes. Limits the size of its handshake.
    */
   private static final int NAMED_IDS = 64;
 
@@ -164,7 +164,8 @@ final class EpochTracker {
   /**
    * Returns whether this node must stop after {@code peer} has permanently rejected it. A voter
    * ignores a rejection by a non-voter, which may have seen this node's id in another cluster (rule
-   * N9). It still stops if its own data directory was found to be a copy.
+   * N9). A node whose data directory was found to be a copy stops regardless of which peer rejected
+   * it.
    */
   boolean mustStopFor(NodeId peer) {
     ClusterConfiguration now = configuration;
@@ -228,9 +229,10 @@ final class EpochTracker {
   }
 
   /**
-   * Returns why this node must stop, if it was started as a witness, is in the given epoch, and
-   * needs a state machine there. A node that catches up may pass through such an epoch, which a
-   * later change has corrected. Called by any thread.
+   * Returns an error message if this node was started as a witness, but its current configuration
+   * requires it to have a state machine. Returns empty if {@code epoch} is not this node's current
+   * epoch, because a node that is catching up may still have an outdated configuration. Called by
+   * any thread.
    */
   Optional<String> missingStateMachine(long epoch) {
     ClusterConfiguration now = configuration;
@@ -266,8 +268,8 @@ final class EpochTracker {
   }
 
   /**
-   * Adds a member to the list. Removes any other member with the same address, which the new member
-   * must have replaced.
+   * Adds a member to the list. If the list has another member with the same address, that member is
+   * assumed to have been replaced and is removed.
    */
   private static void add(Member member, List<Member> members) {
     members.removeIf(it -> it.address().equalsIgnoreCase(member.address()));
@@ -301,8 +303,8 @@ final class EpochTracker {
   }
 
   /**
-   * Requests a membership change. The future completes when a quorum of the new configuration has
-   * all chosen decrees; see {@code PaxosNode} for how it fails.
+   * Requests a membership change. The future completes when the change is committed and a quorum of
+   * the new voters has all decrees of earlier epochs; {@code PaxosNode} documents the failures.
    *
    * @param change returns the target members, given the current ones
    * @throws IllegalArgumentException if the target members are invalid
@@ -367,7 +369,7 @@ final class EpochTracker {
         now.epoch(), now.lastId(), members, now.quorums(), now.request(), now.versions());
   }
 
-  /** Adds the address of a member to its entry, because new members may not know it. */
+  /** Fills in a member's missing address from this node's settings, for use by new members. */
   private ConfiguredMember withAddress(NodeId node, ConfiguredMember member) {
     Optional<Member> known = member.address().isEmpty() ? local.get(node) : Optional.empty();
     return known.map(it -> member.at(it.address())).orElse(member);
@@ -375,10 +377,10 @@ final class EpochTracker {
 
   /**
    * Adds the data directory id (incarnation) of an initial member to its entry in a membership
-   * request. An initial member may not vote until all peers have confirmed its directory (rule N4),
-   * and this change may remove a peer that has not done so; a directory id in the configuration
-   * replaces these confirmations. Only a node whose own directory is confirmed adds the id, because
-   * such a node has recorded the directory of every initial member that has voted.
+   * request. The id lets that member vote without the confirmation of all its peers (rule N4),
+   * which would never arrive if this change removes a peer that has not confirmed yet. Only a node
+   * whose own directory is confirmed adds the id, because such a node has recorded the directory of
+   * every initial member that has voted.
    */
   private ConfiguredMember withDirectory(NodeId node, ConfiguredMember member) {
     boolean isUnnamed = member.kind() == Kind.VOTER && member.incarnation() == 0;

@@ -48,7 +48,7 @@ final class EventPublisher implements Runnable {
     notifyAll();
   }
 
-  /** Publishes the last event and ends {@link #run} after it. */
+  /** Queues the final event; {@link #run} returns after delivering it. */
   synchronized void close(NodeEvent.Stopped last) {
     publish(last);
     isClosed = true;

@@ -26,8 +26,8 @@ final class FailStop {
   }
 
   /**
-   * Stops the node for an error thrown on one of its threads, even if there is no memory left to
-   * describe it.
+   * Stops the node because one of its threads threw an error. Uses a fixed reason if there is not
+   * enough memory to build the error message.
    */
   void onError(String thread, Throwable error) {
     try {
@@ -46,8 +46,9 @@ final class FailStop {
   }
 
   /**
-   * Returns whether an error thrown by the application's code affects the whole process. Any other
-   * error, such as a failed assertion, affects only the call that threw it.
+   * Returns whether an error thrown by application code is fatal to the process: any {@link
+   * VirtualMachineError} except a stack overflow. A non-fatal error, such as a failed assertion,
+   * affects only the call that threw it.
    */
   static boolean isFatal(Throwable error) {
     return error instanceof VirtualMachineError && !(error instanceof StackOverflowError);

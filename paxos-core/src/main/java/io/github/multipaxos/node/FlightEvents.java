@@ -18,8 +18,8 @@ import jdk.jfr.Threshold;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The events of a node in the JDK Flight Recorder; docs/operations.md lists them. Frequent events
- * have a threshold, so that only slow ones are recorded.
+ * The events of a node in the JDK Flight Recorder; docs/operations.md lists them. Frequent event
+ * types have a duration threshold, so that only slow operations are recorded.
  *
  * <p>These classes need the module {@code jdk.jfr}. Create events through {@link FlightRecording},
  * which also works without that module.
@@ -28,7 +28,10 @@ final class FlightEvents {
 
   private FlightEvents() {}
 
-  /** Begins an event. Returns null if it is not recorded. */
+  /**
+   * Starts timing a Flight Recorder event, and returns the event. Returns null if recording is
+   * disabled for this event type.
+   */
   private static <E extends Event> @Nullable E begun(E event) {
     if (!event.isEnabled()) {
       return null;
@@ -53,7 +56,7 @@ final class FlightEvents {
     }
   }
 
-  /** An operation of a client, from the call to the result. */
+  /** An event that times a client operation, from the call until its future completes. */
   abstract static class OperationEvent extends OfNode {
     @Label("Outcome")
     @Description("success, or why it failed")
@@ -63,7 +66,7 @@ final class FlightEvents {
       super(source);
     }
 
-    /** Ends the event when the operation has a result. */
+    /** Ends this event when {@code future} completes. */
     void endWith(CompletableFuture<?> future) {
       future.whenComplete((result, failure) -> end(failure));
     }

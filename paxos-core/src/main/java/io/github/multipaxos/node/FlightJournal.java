@@ -9,8 +9,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Records elections, leadership transfers and snapshot transfers in the JDK Flight Recorder. An
  * election is timed from the loss of a leader until the next leader is known, and a snapshot
- * transfer until the snapshot is installed or discarded. Called by the protocol thread, and before
- * it starts.
+ * transfer until the snapshot is installed or discarded. Called during node startup, and afterwards
+ * only by the protocol thread.
  */
 final class FlightJournal {
 

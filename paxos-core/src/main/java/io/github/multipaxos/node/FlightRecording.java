@@ -5,10 +5,10 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Begins the {@link FlightEvents} of a node. The methods return null if the event is not recorded,
- * or if the Java runtime has no Flight Recorder.
+ * Creates the {@link FlightEvents} of a node and starts timing them. The methods return null if
+ * recording is disabled for the event type, or if the Java runtime has no Flight Recorder.
  *
- * <p>An event costs a few nanoseconds while it is not recorded.
+ * <p>While recording is disabled, a call costs a few nanoseconds.
  */
 final class FlightRecording {
 

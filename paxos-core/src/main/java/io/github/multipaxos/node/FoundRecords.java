@@ -5,7 +5,7 @@ import io.github.multipaxos.record.LogRecord;
 import java.util.function.Consumer;
 
 /**
- * Collects the records that the log contains when it is opened.
+ * Rebuilds a node's state from the log records that are replayed at startup.
  *
  * @param state the state of the protocol core, restored from the records
  * @param position the highest durable ballot and slot

@@ -18,7 +18,7 @@ final class HistoryCheck {
   private final Supplier<PrefixHashes> own;
   private final FailStop failStop;
 
-  /** A peer's log hash for a slot that this node has not applied yet; compared once it has. */
+  /** A peer's log hash, kept for comparison until this node has applied the slot of that hash. */
   private final AtomicReference<PeerHash> deferred = new AtomicReference<>();
 
   private record PeerHash(NodeId peer, PrefixHash prefix) {}
@@ -30,9 +30,9 @@ final class HistoryCheck {
   }
 
   /**
-   * Returns whether the node may use this response to a fetch. Stops the node if the peer's history
-   * has diverged from its own. If the node has not yet applied the slot of the peer's hash, the
-   * comparison is deferred until it has.
+   * Checks the log hash in a peer's catch-up response, and returns whether this node may process
+   * the response. Stops the node if the peer's history has diverged from its own. If the node has
+   * not yet applied the slot of the peer's hash, the comparison is deferred until it has.
    */
   boolean isContinuedBy(NodeId peer, Decrees decrees) {
     PeerHash peerHash = new PeerHash(peer, decrees.prefix());
@@ -45,9 +45,9 @@ final class HistoryCheck {
 
   /**
    * Returns whether the peer no longer has the requested decrees, so that this node would have to
-   * fetch a snapshot. The snapshot would replace the local state and its hashes before they have
-   * been compared. This node therefore ignores such a response and retries the fetch, until it has
-   * applied enough of its own log to compare the hashes.
+   * fetch a snapshot. Installing a snapshot overwrites the local log hashes, so it must not happen
+   * while a comparison is still deferred. In that case, this node ignores the response and retries
+   * the fetch until it has applied enough of its own log to compare the hashes.
    */
   private static boolean refersToSnapshot(Decrees decrees) {
     return decrees.decrees().isEmpty() && decrees.firstRetained() > decrees.firstSlot();

@@ -9,9 +9,9 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Queues events for the protocol thread. Any thread adds events, and one thread takes them.
- * Messages from peers are limited in bytes: above the limit, the transport is asked to pause
- * (back-pressure). The node's own proposals have already been limited by {@link Admission}.
+ * Queues events for the protocol thread. Any thread adds events, and one thread takes them. If the
+ * total size of the queued messages from peers reaches a limit, the transport is asked to pause
+ * reading (back-pressure). The node's own proposals have already been limited by {@link Admission}.
  */
 final class Inbox {
 
@@ -30,7 +30,7 @@ final class Inbox {
   private volatile boolean isPaused;
 
   /**
-   * A node of the linked list of events. {@code next} points to the next older event while
+   * An element of the linked list of events. {@code next} points to the next older event while
    * producers share the list, and to the next newer event once the consumer has detached and
    * reversed the list.
    */
@@ -55,8 +55,8 @@ final class Inbox {
   }
 
   /**
-   * Sets the callback that runs after each added event, on the thread that adds it. Called before
-   * any event is added.
+   * Sets the callback that runs after each added event, on the thread that adds it. This method
+   * must be called before any event is added.
    */
   void setWakeup(Runnable wakeup) {
     this.wakeup = wakeup;
@@ -102,8 +102,8 @@ final class Inbox {
   }
 
   /**
-   * Adds a message from a peer. Returns false if the transport must pause reading, because the
-   * inbox is full.
+   * Adds a message from a peer. The message is always queued; a result of false means that the
+   * inbox is now full and the transport must pause reading.
    */
   boolean putReceived(NodeId from, Message message) {
     long bytes = peerBytes.addAndGet(message.bytes());

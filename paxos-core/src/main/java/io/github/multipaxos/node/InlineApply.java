@@ -5,16 +5,16 @@ import java.util.concurrent.locks.ReentrantLock;
 
 /**
  * Runs the {@link Applier} inline on the protocol thread as long as the state machine is fast, and
- * on the apply thread otherwise. Waking another thread takes longer than applying a few commands. A
- * lock ensures that only one of the two threads runs the applier at a time, and that it sees the
- * changes made by the other.
+ * on the apply thread otherwise. Applying inline reduces latency, because waking another thread
+ * takes longer than applying a few commands. A lock ensures that only one of the two threads runs
+ * the applier at a time, and that it sees the changes made by the other.
  */
 final class InlineApply {
 
   /**
-   * If applying on the protocol thread takes longer than this, the apply thread applies commands
-   * for a while. The limit is far below the heartbeat interval, and enough for several thousand
-   * commands.
+   * The time limit for applying commands on the protocol thread. If it is exceeded, the apply
+   * thread takes over temporarily. The limit is far below the heartbeat interval, and enough for
+   * several thousand commands.
    */
   private static final long LIMIT_NANOS = 2_000_000;
 
@@ -26,8 +26,8 @@ final class InlineApply {
   private final ReentrantLock applyLock = new ReentrantLock();
 
   /**
-   * Creates an instance that never applies inline if {@code applyApart} is set in the
-   * configuration.
+   * Creates an instance. If {@code applyApart} is set in the configuration, all commands are
+   * applied on the apply thread.
    */
   InlineApply(
       Applier<?, ?> applier, FailStop failStop, NodeSettings<?, ?> settings, Stopwatch stopwatch) {
@@ -49,9 +49,10 @@ final class InlineApply {
   }
 
   /**
-   * Runs the applier once on the calling thread, unless the node has failed. A failure is recorded
-   * before the lock is released. Otherwise the next thread to take the lock would continue with a
-   * state machine in an undefined state, and might write that state to a snapshot.
+   * Runs the applier once on the calling thread, unless the node has failed. If the applier throws,
+   * the node is marked as failed before the apply lock is released. Otherwise the next thread to
+   * take the lock would continue with a state machine in an undefined state, and might write that
+   * state to a snapshot.
    */
   private boolean runOnce(String thread) {
     if (failStop.hasFailed()) {

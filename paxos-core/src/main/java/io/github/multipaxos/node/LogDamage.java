@@ -8,7 +8,7 @@ final class LogDamage {
 
   private final AtomicLong found = new AtomicLong();
 
-  /** Inspects a record replayed at startup, and counts it if it is a marker for lost records. */
+  /** Increments the damage count if a record replayed at startup is a marker for lost records. */
   void onReplayed(LogRecord record) {
     if (record instanceof LogRecord.Lost) {
       found.incrementAndGet();

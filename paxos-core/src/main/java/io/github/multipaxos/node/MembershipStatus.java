@@ -7,7 +7,8 @@ import io.github.multipaxos.model.NodeId;
  * The membership status of this node. Operations that need a leader fail on a node that is not a
  * member.
  *
- * @param isRemoved whether the node was removed, or has an id that is too low ever to be added
+ * @param isRemoved whether the node is not a member and can never become one, because it was
+ *     removed or a higher id has already been assigned
  * @param problem why the node is not a member, and what the caller of an operation should do; empty
  *     if it is a member
  */

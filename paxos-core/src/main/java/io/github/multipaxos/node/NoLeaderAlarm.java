@@ -7,8 +7,8 @@ import java.util.Collection;
 import org.slf4j.Logger;
 
 /**
- * Warns when a node has known no leader for longer than an election or a restart takes, and again
- * every minute until it knows one.
+ * Logs a warning when a node has had no known leader for 15 seconds, which is longer than a normal
+ * election or restart. Repeats the warning every minute until a leader is known.
  */
 final class NoLeaderAlarm {
 
@@ -18,8 +18,9 @@ final class NoLeaderAlarm {
   private static final Logger LOG = AsyncLogger.of("io.github.multipaxos.node");
 
   /**
-   * If more time than this passes between two checks, the process was paused and could not receive
-   * heartbeats, so the leaderless timer restarts.
+   * The gap between two checks above which the process is assumed to have been paused. A paused
+   * process cannot receive heartbeats, so the time without a leader is then counted from zero
+   * again.
    */
   private static final Duration PAUSE = Duration.ofSeconds(2);
 

@@ -7,8 +7,9 @@ import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The future that callers of a node receive. Waiting for it on one of the node's own threads throws
- * an exception instead of deadlocking. This also applies to every future that is derived from it.
+ * The future that callers of a node receive. While the future is incomplete, calling {@code get} or
+ * {@code join} on one of the node's own threads throws an exception instead of deadlocking. Derived
+ * futures, such as the result of {@code thenApply}, have the same deadlock check.
  *
  * @param <T> the result type
  */
@@ -39,7 +40,10 @@ final class NodeFuture<T> extends CompletableFuture<T> {
     return new NodeFuture<>(userCode);
   }
 
-  /** Completes the future, then resets the thread state that its callbacks may have changed. */
+  /**
+   * Completes the future. On a node thread, then clears the interrupt flag and restores the context
+   * class loader, which callbacks may have changed.
+   */
   @Override
   public boolean complete(T value) {
     @Nullable ClassLoader before = UserCode.contextClassLoader();
@@ -48,7 +52,7 @@ final class NodeFuture<T> extends CompletableFuture<T> {
     return isCompleted;
   }
 
-  /** Fails the future, then resets the thread state that its callbacks may have changed. */
+  /** Fails the future, and cleans up the thread after the callbacks as {@link #complete} does. */
   @Override
   public boolean completeExceptionally(Throwable failure) {
     @Nullable ClassLoader before = UserCode.contextClassLoader();

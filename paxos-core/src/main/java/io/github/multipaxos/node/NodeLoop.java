@@ -36,9 +36,9 @@ final class NodeLoop {
   }
 
   /**
-   * Returns false while the log cannot write, for instance because the disk is full. The node then
-   * processes no events, because it could not persist votes or promises, and unwritten records
-   * would accumulate in memory.
+   * Returns whether the loop may run, which it may not while log writes are stalled, for instance
+   * by a full disk. During a stall the node processes no events, because it could not persist votes
+   * or promises, and unwritten records would accumulate in memory.
    */
   boolean canRun() {
     return !log.isStalled();

@@ -37,8 +37,8 @@ final class NodeParts<C, R> {
 
   /**
    * The memory budget for accepted but uncommitted entries, as a multiple of the leader's in-flight
-   * limit {@code windowBytes} (rule A9). An up-to-date follower needs twice that limit: for the
-   * entries in flight, and for earlier entries whose commit has not been announced to it yet.
+   * limit {@code windowBytes} (rule A9). An up-to-date follower needs two windows: one for the
+   * entries in flight, and one for earlier entries that it does not yet know to be committed.
    */
   private static final long VOTE_WINDOWS = 2;
 
@@ -68,7 +68,7 @@ final class NodeParts<C, R> {
    * is left open.
    *
    * @throws IOException if the log cannot be opened or the node cannot listen on its address
-   * @throws IllegalStateException if the state machine has been started before
+   * @throws IllegalStateException if the state machine was already used to start a node
    */
   static <C, R> NodeParts<C, R> open(NodeSettings<C, R> settings, Environment environment)
       throws IOException {

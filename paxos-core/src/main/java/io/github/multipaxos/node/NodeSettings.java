@@ -32,8 +32,8 @@ import org.jspecify.annotations.Nullable;
  * @param <R> the result type
  * @param cluster the id of the cluster
  * @param self the id of this node
- * @param members all members, including this node. After the first configuration change, only the
- *     addresses in this list are used
+ * @param members all members, including this node. After the first configuration change, the log
+ *     defines the membership, and this list only supplies addresses
  * @param isJoining whether this node joins an existing cluster, rather than being one of its
  *     initial members
  * @param machine the application's state machine
@@ -106,9 +106,9 @@ public record NodeSettings<C, R>(
   }
 
   /**
-   * Returns a required setting of the node builder.
+   * Checks that a required setting of the node builder is not null, and returns it.
    *
-   * @throws IllegalArgumentException if it is missing
+   * @throws IllegalArgumentException if {@code value} is null
    */
   public static <T> T required(@Nullable T value, String what) {
     if (value == null) {
@@ -119,8 +119,7 @@ public record NodeSettings<C, R>(
   }
 
   /**
-   * Returns the ids of the initial members of the cluster; empty if this node joins later, because
-   * it need not know them.
+   * Returns the ids of the cluster's initial members; empty if this node joins an existing cluster.
    */
   SortedSet<NodeId> firstVoters() {
     return isJoining ? Collections.emptySortedSet() : new TreeSet<>(members.ids());
@@ -160,7 +159,7 @@ public record NodeSettings<C, R>(
    * Checks that this node supports the cluster's active feature level and command version,
    * according to the node's log and snapshots.
    *
-   * @throws IOException if it does not, because it runs an older release than before
+   * @throws IOException if the node does not support them, for example after a downgrade
    */
   void requireSupport(Optional<ClusterConfiguration> recovered) throws IOException {
     Optional<String> problem = recovered.flatMap(it -> supported().whyTooOld(self, it.versions()));
@@ -171,15 +170,16 @@ public record NodeSettings<C, R>(
 
   /**
    * Returns the configuration of the first epoch; {@link ClusterConfiguration#UNKNOWN} if this node
-   * joins later.
+   * joins an existing cluster.
    */
   ClusterConfiguration firstConfiguration() {
     return isJoining ? ClusterConfiguration.UNKNOWN : ClusterConfiguration.first(members.ids());
   }
 
   /**
-   * Returns the members that this node contacts to catch up until it has read the current
-   * configuration from the log. Does not contain this node if it is joining, and may then be empty.
+   * Returns the membership from the startup settings, which this node uses until it learns a
+   * configuration from the log. A joining node is left out of the result, which may therefore be
+   * empty.
    */
   private Membership initialMembership() {
     SortedSet<NodeId> ids = new TreeSet<>(members.ids());

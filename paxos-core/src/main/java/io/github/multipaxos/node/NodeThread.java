@@ -1,8 +1,8 @@
 package io.github.multipaxos.node;
 
 /**
- * Marks one of the node's internal threads. Code on such a thread must not wait for a future of the
- * node, which could deadlock.
+ * An internal thread of a node. Code on such a thread must not wait for a future of the node, which
+ * could deadlock.
  */
 final class NodeThread extends Thread {
 

@@ -28,14 +28,14 @@ final class NodeThreads {
   private static final Duration THREAD_TIMEOUT = Duration.ofSeconds(5);
 
   /**
-   * How long a caller waits for the shutdown: longer than {@link #shutDown} takes if every thread
-   * is blocked.
+   * The maximum time that a caller waits for the shutdown. It is long enough for {@link #shutDown}
+   * to finish even if the wait for each thread times out.
    */
   private static final Duration SHUTDOWN_TIMEOUT = THREAD_TIMEOUT.multipliedBy(8);
 
   /**
-   * How long the shutdown waits until the last log lines are written: the process may end directly
-   * after it.
+   * The maximum time that the shutdown waits for the logger to flush its queued lines, which would
+   * be lost if the process exited right after the shutdown.
    */
   static final Duration LOG_FLUSH_TIMEOUT = Duration.ofSeconds(1);
 
@@ -109,8 +109,8 @@ final class NodeThreads {
   }
 
   /**
-   * Makes the thread a daemon thread, and stops the node if the thread terminates with an {@link
-   * Error}.
+   * Makes the thread a daemon thread, and installs a handler that stops the node on an uncaught
+   * {@link Error}.
    */
   private static Thread supervised(Thread thread, FailStop failStop, String threadRole) {
     thread.setUncaughtExceptionHandler((ended, e) -> onUncaught(failStop, threadRole, e));

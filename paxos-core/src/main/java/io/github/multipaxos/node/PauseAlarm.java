@@ -5,8 +5,8 @@ import java.util.Locale;
 import java.util.function.Consumer;
 
 /**
- * Reports long pauses of the whole process, such as garbage collection pauses. If only the protocol
- * thread was blocked, {@link UserCodeWatch} reports the cause.
+ * Reports long pauses of the whole process, such as garbage collection pauses. Stalls of the
+ * protocol thread alone are reported by {@link UserCodeWatch} instead.
  */
 final class PauseAlarm {
 
@@ -19,7 +19,7 @@ final class PauseAlarm {
   /**
    * Creates an alarm.
    *
-   * @param log receives the messages; must not block
+   * @param log receives the warnings; must not block
    */
   PauseAlarm(Consumer<String> log) {
     this.log = log;

@@ -11,7 +11,7 @@ import io.github.multipaxos.spi.Transport;
 import java.util.Optional;
 import java.util.SortedSet;
 
-/** Handles messages and events of the transport. */
+/** Handles the peer messages and connection events that the transport delivers. */
 final class PeerReceiver implements Transport.Receiver {
 
   private final Inbox inbox;

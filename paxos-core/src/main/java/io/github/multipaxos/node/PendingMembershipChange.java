@@ -15,13 +15,14 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tracks the pending membership change of a caller, if any. Resends the request until the members
- * have changed, because messages may be lost and leaders may be replaced; a repeated request has no
- * effect (rule M8).
+ * Tracks a membership change requested on this node until it completes or fails. Resends the
+ * request until the members have changed, because messages may be lost and leaders may be replaced;
+ * a repeated request has no effect (rule M8).
  *
  * <p>The change is reported as rejected only if it certainly has not taken effect and never will.
- * After a leader change, a refusal is reported as an unknown outcome instead: the old leader may
- * have proposed the change, and a later leader may still commit that proposal.
+ * If the leader has changed since the request and the new leader refuses it, the outcome is
+ * reported as unknown: the old leader may have proposed the change, and a later leader may still
+ * commit that proposal.
  */
 final class PendingMembershipChange {
 
@@ -53,7 +54,8 @@ final class PendingMembershipChange {
   }
 
   /**
-   * Requests a change. The request is rejected if another pending request is based on the same
+   * Submits a membership change, and returns a future for the resulting configuration. The request
+   * is rejected if an earlier request on this node is still pending and has not yet changed the
    * configuration. If an earlier change is still waiting for new members to catch up, the new
    * request supersedes it, and the future of the earlier change fails.
    */
@@ -120,7 +122,7 @@ final class PendingMembershipChange {
     }
   }
 
-  /** Fails the future if the leader refuses the request. */
+  /** Fails the pending change if the notice reports that the leader has refused it. */
   synchronized void observe(Notice notice) {
     if (notice instanceof Notice.ChangeRefused refused
         && request != null

@@ -24,7 +24,10 @@ import org.jspecify.annotations.Nullable;
  */
 final class PendingOperations<O extends PendingOperation<?>> {
 
-  /** The size of the array; a power of two. Operations that do not fit go into the overflow map. */
+  /**
+   * The size of the array; a power of two. An operation whose array index is occupied goes into the
+   * overflow map.
+   */
   private static final int TABLE_SIZE = 1 << 13;
 
   private final Admission admission;
@@ -90,8 +93,8 @@ final class PendingOperations<O extends PendingOperation<?>> {
   }
 
   /**
-   * Fails every operation whose deadline passed more than {@code graceNanos} ago. This happens only
-   * if the thread that should have completed the operation is blocked or slow.
+   * Fails every operation whose deadline passed more than {@code graceNanos} ago. An operation
+   * becomes overdue only if the thread that should have completed it is blocked or slow.
    */
   void failOverdue(long nowNanos, long graceNanos, Supplier<PaxosException> why) {
     forEach(
@@ -102,7 +105,7 @@ final class PendingOperations<O extends PendingOperation<?>> {
         });
   }
 
-  /** Fails the operations whose numbers match, and returns those numbers. */
+  /** Fails the operations whose numbers satisfy {@code which}, and returns those numbers. */
   List<Long> failIf(LongPredicate which, Supplier<PaxosException> why) {
     List<Long> failed = new ArrayList<>();
     forEach(

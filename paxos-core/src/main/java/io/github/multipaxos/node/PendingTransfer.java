@@ -9,7 +9,7 @@ import io.github.multipaxos.protocol.Notice;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
-/** Tracks the pending leadership transfer of a caller, if any. */
+/** Tracks a leadership transfer requested on this node until it completes or fails. */
 final class PendingTransfer {
 
   private @Nullable NodeId target;
@@ -33,8 +33,9 @@ final class PendingTransfer {
   }
 
   /**
-   * Completes or fails the future when a new leader is known. Ignores leader changes with a ballot
-   * at or below {@code since}, such as a late event for this node's own election.
+   * Ends the pending transfer if the event reports a new leader: successfully if that leader is the
+   * target, and with a failure otherwise. Ignores leader changes with a ballot at or below {@code
+   * since}, such as a late event for this node's own election.
    */
   synchronized void observe(NodeEvent event) {
     if (event instanceof NodeEvent.LeaderChanged changed
@@ -53,7 +54,7 @@ final class PendingTransfer {
     }
   }
 
-  /** Fails the future if the leader refuses or aborts the transfer. */
+  /** Fails the pending transfer if the notice reports that the leader has refused or aborted it. */
   synchronized void observe(Notice notice) {
     if (notice instanceof Notice.RefusesTransfer refused && refused.target().equals(target)) {
       fail(
