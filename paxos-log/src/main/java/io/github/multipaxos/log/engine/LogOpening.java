@@ -76,8 +76,8 @@ final class LogOpening {
   }
 
   /**
-   * Locks the directory, deletes leftover temporary files, and returns the file names found before
-   * the deletion.
+   * Locks the directory, deletes leftover temporary files, and returns the names of all files that
+   * the directory contained, including the deleted ones.
    */
   private List<String> acquireDirectory() throws IOException {
     directory.create();
@@ -95,8 +95,8 @@ final class LogOpening {
 
   /**
    * Opens the peers file, and creates it if it is missing. A directory created by an earlier
-   * release has no peers file; the node then does not vote until every other member has confirmed
-   * again that this is the data directory that it knows for the node (rule N4).
+   * release has no peers file. With a new file, the node does not vote until every other member has
+   * confirmed the identity of the node's data directory (rule N4).
    */
   private PeersFile openPeers(IdentityFile identity) throws IOException {
     if (!directory.list().contains(LogFormat.PEERS)) {
@@ -132,8 +132,8 @@ final class LogOpening {
   }
 
   /**
-   * Increments the boot count, and writes a fence, which states that all recovered records are
-   * durable.
+   * Increments the boot count, writes a fence (a marker that all recovered records are durable),
+   * and returns the component that handles appends.
    */
   private AppendPath openAppends(
       IdentityFile identity, SegmentAllocator allocator, RecoveredLog found) throws IOException {

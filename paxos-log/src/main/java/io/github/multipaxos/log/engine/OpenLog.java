@@ -37,7 +37,7 @@ public final class OpenLog implements Closeable {
   /**
    * How long the log must be idle before it writes a fence, the marker that all earlier data is
    * durable. This is longer than the delay after which an idle node persists its commit index, so
-   * that a single fence covers both the last vote and the commit index.
+   * that a single fence covers both the last vote record and the commit index record.
    */
   static final Duration IDLE = Duration.ofSeconds(1);
 
@@ -78,8 +78,8 @@ public final class OpenLog implements Closeable {
    * @param directory the directory of the log
    * @param options the settings
    * @param scheduler runs the writes and background tasks of the log
-   * @param randomNumbers generates the random ids of a new data directory (its incarnation) and of
-   *     each boot
+   * @param randomNumbers generates the random id of a new data directory (its incarnation) and the
+   *     random id of each boot
    */
   public record Setup(
       StorageDirectory directory,
@@ -100,8 +100,8 @@ public final class OpenLog implements Closeable {
      * Opens the log, and creates it if the directory is empty. The parameters are those of {@link
      * io.github.multipaxos.spi.DurableLog#open}.
      *
-     * @throws io.github.multipaxos.log.DamagedLogException if durable data is damaged, and there is
-     *     no upper bound on the ballots and slots of the lost records
+     * @throws io.github.multipaxos.log.DamagedLogException if durable data is damaged, and no later
+     *     intact frame gives an upper bound on the ballots and slots of the lost records
      * @throws IOException if the directory belongs to another node, is in use or cannot be read
      */
     public OpenLog open(
@@ -120,7 +120,7 @@ public final class OpenLog implements Closeable {
     return identity.identity();
   }
 
-  /** Returns the voters with which the log was created. */
+  /** Returns the epoch and the voters with which the log was created. */
   public Epoch firstEpoch() {
     return identity.firstEpoch();
   }
@@ -150,7 +150,10 @@ public final class OpenLog implements Closeable {
     appends.appendNow(records, whenDurable);
   }
 
-  /** Returns whether records are waiting for a segment that cannot be created yet. */
+  /**
+   * Returns whether appends are stalled because the next segment file cannot be created, for
+   * instance on a full disk.
+   */
   public boolean isStalled() {
     return appends.isStalled();
   }
@@ -165,12 +168,15 @@ public final class OpenLog implements Closeable {
     return slots.votes(firstSlot, throughSlot, maxBytes);
   }
 
-  /** Returns how many bytes of the log have to be read for these slots. */
+  /** Returns how many bytes must be read from the log to retrieve the given range of slots. */
   public long storedBytes(long firstSlot, long throughSlot) {
     return slots.bytes(firstSlot, throughSlot);
   }
 
-  /** Removes the segments that are not needed for slots above {@code throughSlot}. */
+  /**
+   * Removes old segments, but keeps every segment that is needed for a slot above {@code
+   * throughSlot}.
+   */
   public synchronized void compact(long throughSlot) throws IOException {
     if (!isReleased) { // otherwise the directory may already belong to another process
       compactor.compact(throughSlot);

@@ -125,7 +125,7 @@ final class SlotReader<T> {
     return found;
   }
 
-  /** Returns the content of the newest record of a slot; null if there is none. */
+  /** Returns the decree or vote in the slot's newest record; null if the slot has no record. */
   private @Nullable T latest(long slot, List<Candidate> newestFirst) throws IOException {
     for (Candidate candidate : newestFirst) {
       if (candidate.slots().contains(slot)) {

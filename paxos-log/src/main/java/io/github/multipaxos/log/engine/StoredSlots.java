@@ -43,7 +43,7 @@ final class StoredSlots {
     }
   }
 
-  /** Returns how many bytes of the log have to be read for these slots. */
+  /** Returns how many bytes must be read from the log to retrieve the given range of slots. */
   long bytes(long firstSlot, long throughSlot) {
     return index.bytes(firstSlot, throughSlot);
   }

@@ -1,5 +1,5 @@
 /**
- * The open log: opens and closes its components, writes appends, reads slots, and removes old
+ * Runs the log: opens and closes its components, writes appends, reads slots, and removes old
  * segments.
  *
  * <p>One thread at a time writes; it has exclusive use of the {@code BatchEncoder} and the {@code

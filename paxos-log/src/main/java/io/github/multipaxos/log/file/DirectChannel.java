@@ -19,12 +19,13 @@ import org.slf4j.Logger;
 
 /**
  * Writes whole blocks of an existing file with direct I/O ({@code O_DIRECT}), which bypasses the
- * page cache. If requested, each write is durable when it returns ({@code O_DSYNC}). A durable
- * write takes one system call instead of two, and half the CPU time of a write and a sync, because
- * the kernel neither copies the data to the cache nor searches the cache for dirty pages.
+ * page cache. If requested, each write is durable when it returns ({@code O_DSYNC}). Compared with
+ * a buffered write followed by a sync, a durable direct write takes one system call instead of two.
+ * It also takes half the CPU time, because the kernel neither copies the data to the cache nor
+ * searches the cache for dirty pages.
  *
- * <p>Used on Linux only, because on other systems an {@code O_DSYNC} write guarantees less than a
- * sync.
+ * <p>Used on Linux only, because on other systems an {@code O_DSYNC} write gives a weaker
+ * durability guarantee than a sync.
  */
 final class DirectChannel implements Closeable {
 
@@ -57,7 +58,7 @@ final class DirectChannel implements Closeable {
 
   /**
    * Opens the file a second time, for direct I/O. Returns null if the file system does not support
-   * that, or if the path now refers to another file.
+   * direct I/O, or if the path now refers to another file.
    *
    * @param isDurable whether each write must be durable when it returns
    */

@@ -28,7 +28,8 @@ final class DirectIo implements Closeable {
   }
 
   /**
-   * Writes the bytes. Returns false, and writes nothing, if direct I/O is not possible for them.
+   * Tries to write the bytes with direct I/O. Returns false, and writes nothing, if direct I/O is
+   * unavailable or the bytes are not block-aligned.
    */
   boolean write(ByteBuffer source, long offset) throws IOException {
     if (!isOpened) {

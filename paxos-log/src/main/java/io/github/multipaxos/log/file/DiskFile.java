@@ -83,7 +83,10 @@ final class DiskFile implements StorageFile {
     }
   }
 
-  /** Adds the file's path to an operating system error, whose message lacks it. */
+  /**
+   * Adds the file's path to the message of an I/O error, because the operating system omits the
+   * path.
+   */
   private IOException withPath(IOException e) {
     if (e.getClass() != IOException.class) {
       return e; // such as ClosedChannelException

@@ -7,8 +7,8 @@ import java.nio.file.attribute.BasicFileAttributes;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The path by which a file was opened, and the identity of the file. Used to detect that the file
- * was renamed or replaced before the path was opened a second time.
+ * The path by which a file was opened, and the identity of the file. When the path is opened again,
+ * the identity shows whether the path still refers to the same file.
  *
  * @param path the path
  * @param key the identity of the file in its file system, such as device and inode number; null if

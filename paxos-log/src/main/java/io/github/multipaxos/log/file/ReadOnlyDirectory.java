@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * A directory on disk that can only be read. All methods that would change it throw {@link
+ * A read-only view of a directory on disk. All methods that would change it throw {@link
  * UnsupportedOperationException}, and so does {@link #lock}: an inspection must neither wait for
  * the node that owns the log nor keep it from starting.
  */

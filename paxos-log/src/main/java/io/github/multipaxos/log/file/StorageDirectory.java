@@ -36,7 +36,7 @@ public interface StorageDirectory {
   void force() throws IOException;
 
   /**
-   * Locks the directory until the result is closed or the process ends.
+   * Locks the directory until the returned handle is closed or the process ends.
    *
    * @param name the name of the lock file, whose content does not matter
    * @throws IOException if the directory is in use, by this process or another one

@@ -24,8 +24,8 @@ public interface StorageFile extends Closeable {
 
   /**
    * Writes all remaining bytes of {@code source}, from {@code offset} on, and makes them durable.
-   * Earlier writes need not become durable. After a failure any part of the bytes may have been
-   * written.
+   * This call does not guarantee that earlier writes become durable. After a failure any part of
+   * the bytes may have been written.
    */
   default void writeDurably(ByteBuffer source, long offset) throws IOException {
     write(source, offset);

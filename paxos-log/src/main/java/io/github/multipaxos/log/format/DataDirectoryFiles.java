@@ -19,7 +19,7 @@ public final class DataDirectoryFiles {
 
   private static final Pattern PARTIAL = Pattern.compile("snapshot-[0-9]{19}\\.bin\\.part");
 
-  /** Names that operating systems create in the root of a file system. */
+  /** The names of directories that operating systems create in the root of a file system. */
   private static final Set<String> SYSTEM_FILES =
       Set.of("lost+found", "System Volume Information", "$RECYCLE.BIN");
 
@@ -65,8 +65,8 @@ public final class DataDirectoryFiles {
   }
 
   /**
-   * Checks that a directory without an identity file contains no other log files. Creating a new
-   * log there would silently discard the node's earlier promises and votes.
+   * Throws if the directory contains files of an earlier log. Called when the identity file is
+   * missing. Creating a new log there would silently discard the node's earlier promises and votes.
    */
   public static void refuseRemains(StorageDirectory directory, List<String> names)
       throws IOException {
@@ -85,8 +85,8 @@ public final class DataDirectoryFiles {
   }
 
   /**
-   * Checks that a new log is not created among files of other programs, since the path is then
-   * probably a mistake. A directory that already has a log may contain any other files.
+   * Throws if the directory for a new log contains unrelated files, because the configured path is
+   * then probably wrong. A directory that already has a log may contain any other files.
    */
   public static void refuseForeignFiles(StorageDirectory directory) throws IOException {
     List<String> names = directory.list();

@@ -31,8 +31,8 @@ public final class LogFormat {
   public static final String PARTIAL = ".part";
 
   /**
-   * Matches snapshot names. Every slot fits into 19 digits, but a matching number may still
-   * overflow a {@code long}.
+   * Matches snapshot names. The slot number in a name has 19 digits, which is enough for every
+   * {@code long} but also allows numbers above {@link Long#MAX_VALUE}.
    */
   private static final Pattern SNAPSHOT = Pattern.compile("snapshot-([0-9]{19})\\.bin");
 

@@ -6,9 +6,9 @@ import java.nio.charset.StandardCharsets;
 import java.util.zip.CRC32C;
 
 /**
- * The node and data directory to which a log belongs. It is mixed into every frame checksum, so
- * that a block of another log, or of an earlier log on the same disk, is never mistaken for a block
- * of this log.
+ * The node and data directory to which a log belongs. This identity is mixed into every frame
+ * checksum, so that a block of another log, or of an earlier log on the same disk, is never
+ * mistaken for a block of this log.
  *
  * @param incarnation a random number drawn when the data directory was created
  */

@@ -1,7 +1,6 @@
 /**
- * Definitions shared by all files of a log: their names, the sector size, the identity of the
- * owning node, which is mixed into frame checksums, and the error messages about unsupported or
- * missing files.
+ * Definitions shared by all files of a log: file names, the sector size, the identity of the owning
+ * node, and error messages about unsupported or missing files.
  *
  * <p>Read {@link io.github.multipaxos.log.format.LogFormat} first.
  */

@@ -17,8 +17,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Encodes the records of one batch, which are synced together, into frames. Reuses its buffer for
- * the next batch. Used by one thread at a time.
+ * Encodes a batch of records into frames. The records of a batch are synced together. Reuses its
+ * buffer for the next batch. Used by one thread at a time.
  *
  * <p>The caller first adds the records. When the position of the batch in the log is known, the
  * batch is {@linkplain #seal sealed}: its headers and checksums, which depend on that position, are
@@ -47,7 +47,7 @@ public final class BatchEncoder {
   /**
    * Creates an encoder.
    *
-   * @param mark the highest ballot and slots of the records already in the log
+   * @param mark the high-water mark of the records already in the log
    */
   public BatchEncoder(LogOwner owner, int blockBytes, HighWaterMark mark) {
     this.owner = owner;
@@ -135,9 +135,10 @@ public final class BatchEncoder {
   }
 
   /**
-   * Turns the batch into a fence: two frames without records, which contain the position up to
-   * which the log is synced and the highest ballot and slots so far. The frames are in different
-   * blocks, so one damaged block cannot erase the highest promised ballot.
+   * Turns the batch into a fence, the marker that all earlier data is durable. A fence consists of
+   * two frames without records. Each contains the log's synced position and the {@link
+   * HighWaterMark}. The frames are in different blocks, so the highest promised ballot survives
+   * damage to one block.
    */
   public void addFence() {
     beginFrame();
@@ -199,7 +200,9 @@ public final class BatchEncoder {
     return buffer.position();
   }
 
-  /** Grows the buffer for {@code bytes} more bytes and the padding that may follow them. */
+  /**
+   * Grows the buffer if necessary, so that it has room for {@code bytes} more bytes plus padding.
+   */
   private void ensureCapacity(long bytes) {
     long needed = buffer.position() + bytes + blockBytes;
     if (needed <= buffer.capacity()) {

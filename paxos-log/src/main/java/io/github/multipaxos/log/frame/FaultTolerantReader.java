@@ -34,8 +34,8 @@ public final class FaultTolerantReader {
   }
 
   /**
-   * Reads the frame that begins at {@code offset}. If the disk cannot read it, the condition is
-   * {@link Integrity#UNREADABLE}, and {@link #lastError} has the reason.
+   * Reads the frame that begins at {@code offset}. If the disk cannot read it, the returned frame's
+   * condition is {@link Integrity#UNREADABLE}, and {@link #lastError} has the reason.
    */
   public ScannedFrame frame(long offset) {
     ScannedFrame frame = read(() -> reader.read(offset));

@@ -39,8 +39,8 @@ public record FrameHeader(
   private static final int CHECKSUM_AT = 60;
 
   /**
-   * Writes the header at {@code start} of the buffer, with stamp and checksum for {@code offset} of
-   * the segment.
+   * Writes the header at {@code start} of the buffer. The sector stamp and the checksum are
+   * computed for {@code offset}, the frame's position in the segment.
    */
   void write(ByteBuffer to, int start, SectorStamps stamps, long offset) {
     ByteBuffer header = to.slice(start, BYTES);
@@ -53,8 +53,8 @@ public record FrameHeader(
   }
 
   /**
-   * Reads the header at {@code start} of the buffer. Returns null if there is no intact header that
-   * was written for {@code offset} of the segment.
+   * Reads the header at {@code start} of the buffer. Returns null if the header is missing or
+   * damaged, or was written for a position other than {@code offset} of this segment.
    */
   static @Nullable FrameHeader read(ByteBuffer from, int start, SectorStamps stamps, long offset) {
     ByteBuffer header = from.slice(start, BYTES);

@@ -51,7 +51,7 @@ public final class LogFrameReader {
    *
    * @param at the position of the frame
    * @param condition the condition of the frame
-   * @param header the header of the frame; null if it is not intact
+   * @param header the header of the frame; null if the header itself is not intact
    */
   public record ScannedFrame(SegmentOffset at, Integrity condition, @Nullable FrameHeader header) {}
 
@@ -93,7 +93,9 @@ public final class LogFrameReader {
         : Integrity.PAYLOAD_DAMAGED;
   }
 
-  /** Returns the payload of an intact frame. The buffer is valid until the next call. */
+  /**
+   * Returns the payload of an intact frame. The buffer is valid until the next call to this reader.
+   */
   public ByteBuffer payload(ScannedFrame frame) throws IOException {
     FrameHeader header = frame.header();
     if (header == null) {

@@ -5,12 +5,12 @@ import java.nio.ByteBuffer;
 
 /**
  * Replaces the first eight bytes of each sector of a frame with a {@linkplain SectorStamps stamp},
- * and stores the replaced words (fixups) after the payload. {@link #restore} puts them back. NTFS
+ * and stores the replaced bytes (fixups) after the payload. {@link #restore} puts them back. NTFS
  * uses the same technique to detect torn multi-sector writes.
  *
  * <p>The fixups begin at the next multiple of eight after the payload. If they extend into another
- * sector, they continue after its stamp. A frame of one sector needs no fixups, because its header
- * contains the stamp.
+ * sector, they continue after that sector's stamp. A frame of one sector needs no fixups, because
+ * its header contains the stamp.
  */
 final class SectorFixups {
 
@@ -49,8 +49,8 @@ final class SectorFixups {
   }
 
   /**
-   * Copies the first eight bytes of each sector, which its stamp will overwrite, to the end of the
-   * payload of the frame at {@code start}.
+   * Saves the bytes that the sector stamps will overwrite in the frame at {@code start}. They are
+   * stored after the frame's payload.
    */
   static void save(ByteBuffer buffer, int start, int payloadBytes) {
     int at = firstFixup(payloadBytes);

@@ -6,9 +6,9 @@ import java.util.zip.CRC32C;
 
 /**
  * Computes the sector stamps and checksums of one segment. A stamp is an eight-byte marker at the
- * start of a sector. Stamps and checksums are valid only for data that was written at the same
- * offset of this segment. Data from other offsets, from other logs, and from a previous use of a
- * recycled file is therefore detected. Used by one thread at a time.
+ * start of a sector. Stamps and checksums depend on the segment and the offset, so they match only
+ * at the position for which the data was written. Data from other offsets, from other logs, and
+ * from a previous use of a recycled file is therefore detected. Used by one thread at a time.
  */
 final class SectorStamps {
 
@@ -66,8 +66,8 @@ final class SectorStamps {
   }
 
   /**
-   * Returns the per-segment key from which stamps are hashed. It occupies the upper 32 bits; the
-   * sector's offset goes into the lower 32 bits.
+   * Returns the segment's part of the 64-bit value that is hashed to produce a stamp. This part
+   * occupies the upper 32 bits, and the sector's offset occupies the lower 32 bits.
    */
   private long keyOf(long number) {
     salt(number, 0);

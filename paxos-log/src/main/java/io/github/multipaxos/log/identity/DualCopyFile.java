@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 
 /**
- * A small file with two copies of its content. The copies are written one after the other, so at
+ * A small file that stores its content twice. The copies are written one after the other, so at
  * least one of them is intact at any moment.
  *
  * @param <C> the type of a copy
@@ -191,8 +191,8 @@ public final class DualCopyFile<C extends DualCopyFile.Copy> implements Closeabl
   }
 
   /**
-   * Writes and syncs both copies, the older one first. If one copy is damaged later, nothing is
-   * lost.
+   * Writes and syncs both copies, the older one first. Both then have the new content, so later
+   * damage to one of them loses nothing.
    */
   void write(C copy) throws IOException {
     try {
@@ -206,9 +206,9 @@ public final class DualCopyFile<C extends DualCopyFile.Copy> implements Closeabl
 
   /**
    * Rewrites the content that was read when the file was opened, to make sure that it is durable
-   * (rule D3). The newer copy may never have been synced. The older copy has been synced, so it is
-   * overwritten only after the newer one has been rewritten and synced. A crash at any point
-   * therefore leaves one durable copy.
+   * (rule D3). The previous process may have crashed before it synced the newer copy, so that only
+   * the older copy is durable. This method therefore rewrites and syncs the newer copy before it
+   * overwrites the older one. A crash at any point therefore leaves one durable copy.
    */
   void rewrite() throws IOException {
     if (!isOneDamaged) {

@@ -82,7 +82,7 @@ public final class FilePeerMemory implements PeerMemory {
 
   /**
    * Writes {@code copy} on the log's thread. Tasks run in order, and the write is skipped if this
-   * generation or a later one is already durable.
+   * update or a newer one is already durable.
    */
   private void write(PeersCopy copy, Runnable whenDurable) {
     logThread.accept(
@@ -97,7 +97,7 @@ public final class FilePeerMemory implements PeerMemory {
   /**
    * Writes {@code copy} without a sync (rule N8). Used when only a peer's reported log position has
    * changed. Losing that update only makes the detection of outdated data directories less precise,
-   * so appends need not wait for a sync.
+   * which does not justify delaying appends with a sync.
    */
   private void writeUnsynced(PeersCopy copy, Runnable whenWritten) {
     logThread.accept(

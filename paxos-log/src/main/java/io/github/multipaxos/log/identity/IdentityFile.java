@@ -64,8 +64,8 @@ public final class IdentityFile implements Closeable {
   }
 
   /**
-   * Opens the file and checks that it belongs to the given node. {@link #requireVoters} checks the
-   * voters.
+   * Opens the file and checks that it belongs to the given node. Does not fail if the voters differ
+   * from the stored ones; {@link #requireVoters} reports that.
    */
   public static IdentityFile open(
       StorageDirectory directory, ClusterId cluster, NodeId node, Set<NodeId> voters)
@@ -101,8 +101,8 @@ public final class IdentityFile implements Closeable {
 
   /**
    * Checks that the log was opened with the voters that it was created with (rule N6). Called only
-   * before the first configuration change. After it, the voters come from the replicated
-   * configuration.
+   * if the log contains no ballot of a later epoch, because after a configuration change the voters
+   * come from the replicated configuration.
    */
   public void requireVoters() throws IOException {
     if (voterMismatch.isPresent()) {
@@ -122,7 +122,7 @@ public final class IdentityFile implements Closeable {
     return new Identity(owner.cluster(), owner.node(), owner.incarnation(), newest.boots());
   }
 
-  /** Returns the voters with which the log was created. */
+  /** Returns the epoch and the voters with which the log was created. */
   public synchronized Epoch firstEpoch() {
     return copies.newest().epoch();
   }
@@ -148,9 +148,9 @@ public final class IdentityFile implements Closeable {
    * Increments the boot count durably, and records {@code process}, the random id of this boot
    * (rule N1).
    *
-   * <p>The process sends no message before both copies of the identity contain the new boot count.
-   * If it crashes before that, no other node has seen this boot count, so the next process may use
-   * it again or skip it.
+   * <p>The process sends nothing to its peers until both copies of the identity contain the new
+   * boot count. If it crashes before that, no other node has seen this boot count, so the next
+   * process may use it again or skip it.
    */
   public synchronized void increaseBoot(long process, long lastSegment) throws IOException {
     copies.write(copies.newest().withBoot(process, lastSegment));

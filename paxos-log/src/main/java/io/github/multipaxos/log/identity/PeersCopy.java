@@ -46,7 +46,7 @@ public record PeersCopy(
   private static final int CHECKSUM_BYTES = 4;
   private static final int MAX_PEERS = (MAX_BYTES - HEADER_BYTES - CHECKSUM_BYTES) / PEER_BYTES;
 
-  /** Takes an unmodifiable copy of the peers. */
+  /** Makes an unmodifiable copy of {@code knownPeers}. */
   public PeersCopy {
     knownPeers = Collections.unmodifiableSortedMap(new TreeMap<>(knownPeers));
   }
@@ -62,7 +62,11 @@ public record PeersCopy(
     return new PeersCopy(incarnation, generation + 1, isAdmitted, isRejected, more);
   }
 
-  /** Returns a copy without evictable peers, lowest ids first, until half of the file is free. */
+  /**
+   * Returns this content with peers evicted to make room. Removes peers that match {@code
+   * isEvictable}, lowest id first, until at most half of {@code MAX_PEERS} remain or no peer
+   * matches.
+   */
   PeersCopy evicting(Predicate<NodeId> isEvictable) {
     TreeMap<NodeId, KnownPeer> fewer = new TreeMap<>(knownPeers);
     int excess = Math.max(0, knownPeers.size() - MAX_PEERS / 2);

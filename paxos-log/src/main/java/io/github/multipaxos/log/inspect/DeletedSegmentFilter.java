@@ -8,9 +8,9 @@ import java.io.IOException;
 /**
  * Suppresses findings about a segment that the running log deletes during the inspection.
  *
- * <p>The log renames a segment file before it reuses the file. If the name no longer exists, the
- * inspection was reading a file that is being overwritten, so apparent damage in it is ignored, and
- * so is the rest of the file.
+ * <p>The log renames a segment file before it reuses the file. If the segment's name has
+ * disappeared, the log may be overwriting the file. The filter then drops the finding and ends the
+ * inspection of this segment.
  */
 final class DeletedSegmentFilter implements LogVisitor {
 

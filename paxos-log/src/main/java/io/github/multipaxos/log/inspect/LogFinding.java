@@ -48,7 +48,10 @@ public record LogFinding(
      * read.
      */
     UNREADABLE,
-    /** A crash interrupted the last write, which was never acknowledged. Harmless. */
+    /**
+     * A crash interrupted the last write. This is harmless, because the write was never
+     * acknowledged.
+     */
     TORN_TAIL
   }
 

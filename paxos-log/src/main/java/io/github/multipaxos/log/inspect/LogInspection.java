@@ -23,9 +23,9 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads a log that may be damaged or in use: its identity, segments, frames and records. It neither
- * writes, locks nor repairs anything. It continues after damage where possible. It uses 1 MiB of
- * memory, or the size of the largest frame if that is more.
+ * Reads a log that may be damaged or in use: its identity, segments, frames and records. The
+ * inspection does not modify or lock the log. It continues after damage where possible. It uses 1
+ * MiB of memory, or the size of the largest frame if that is more.
  */
 public final class LogInspection {
 
@@ -40,8 +40,8 @@ public final class LogInspection {
   /**
    * Returns an inspection of the log in {@code directory}.
    *
-   * @param inUse whether a node may be writing to the log. Apparent damage at its end is then read
-   *     again before it is reported
+   * @param inUse whether a node may be writing to the log. If true, a frame at the end of the log
+   *     that appears damaged is read again before it is reported
    */
   public static LogInspection of(StorageDirectory directory, boolean inUse) {
     return new LogInspection(directory, inUse);
@@ -132,7 +132,10 @@ public final class LogInspection {
     reportMissing(expected, lastKnown, Advice.RESTORE, visitor);
   }
 
-  /** Reports missing segments. A node can repair its log only if the last segment exists. */
+  /**
+   * Reports the segments from {@code first} to {@code through} as missing. The advice is a
+   * parameter because a node can recover from missing segments only if its last segment exists.
+   */
   private void reportMissing(long first, long through, String advice, LogVisitor visitor) {
     if (first > through) {
       return;
@@ -188,7 +191,10 @@ public final class LogInspection {
     return null;
   }
 
-  /** Returns the header of a segment; null if it is damaged or belongs to another log. */
+  /**
+   * Returns the header of a segment; null if it is missing or damaged, or belongs to another
+   * segment or log.
+   */
   private @Nullable SegmentHeader headerOf(long number, @Nullable LogOwner owner) {
     String name = LogFormat.segmentName(number);
     try (StorageFile file = directory.openFile(name)) {

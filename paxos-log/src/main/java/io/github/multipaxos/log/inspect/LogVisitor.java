@@ -15,8 +15,8 @@ public interface LogVisitor {
    * Called once, before any segment, with the node to which the log belongs. Not called if no
    * intact file identifies the node.
    *
-   * @param identity the identity. If the identity file is lost, it comes from the header of a
-   *     segment, and its boot count is 0
+   * @param identity the identity. If the identity file is lost, the values come from a segment
+   *     header, and the boot count is 0
    */
   default void identity(Identity identity) {}
 

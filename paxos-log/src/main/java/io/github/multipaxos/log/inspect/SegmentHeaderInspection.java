@@ -29,7 +29,8 @@ final class SegmentHeaderInspection {
    * @param header the header of the segment, or a header with assumed values if the stored header
    *     is damaged
    * @param isOwn true if the header was read from the file, false if its values are assumed
-   * @param cut the finding to report after the frames if the file is too short; else null
+   * @param cut the finding to report once the frames have been inspected, if the file is truncated;
+   *     otherwise null
    */
   record UsableHeader(SegmentHeader header, boolean isOwn, @Nullable LogFinding cut) {}
 

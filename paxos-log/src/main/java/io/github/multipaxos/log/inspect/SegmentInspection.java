@@ -61,8 +61,8 @@ final class SegmentInspection {
    *
    * @param next the header of the next segment, which states where this one ends; null if there is
    *     none or it is damaged
-   * @param hasOwnHeader whether the segment's own header is intact. If not, frames may begin at any
-   *     sector, with zeros between them
+   * @param hasOwnHeader whether the segment's own header is intact. If not, the block size is
+   *     unknown, so the inspection tries every sector and skips unwritten ones
    * @param inUse whether a node may be writing to the log
    */
   record Context(@Nullable SegmentHeader next, boolean hasOwnHeader, boolean inUse) {}
@@ -195,7 +195,10 @@ final class SegmentInspection {
         : "no intact frame is there";
   }
 
-  /** Describes the frames that are missing between the last frame read and the current offset. */
+  /**
+   * Describes the frames that are missing between the last frame read and the current offset. Also
+   * advances the expected sequence number past them.
+   */
   private String lostFrames() {
     SegmentHeader next = context.next();
     FrameHeader following = at < limit ? reader.header(at) : null;

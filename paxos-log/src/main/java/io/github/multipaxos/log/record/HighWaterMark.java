@@ -26,7 +26,7 @@ public final class HighWaterMark {
   }
 
   /**
-   * Returns whether the log is still in the first epoch: no ballot of a later epoch is recorded.
+   * Returns whether all ballots in the log belong to epoch 0, the cluster's initial configuration.
    */
   public boolean isFirstEpoch() {
     return reached.promised().epoch() == 0;

@@ -22,7 +22,10 @@ import java.nio.ByteBuffer;
  */
 public final class RecordCodec {
 
-  /** The format version of records. Must change whenever an older release would misread them. */
+  /**
+   * The format version of records. It must be increased whenever the encoding changes in a way that
+   * an older release would misread.
+   */
   public static final short VERSION = 2;
 
   private static final byte PROMISED = 1;

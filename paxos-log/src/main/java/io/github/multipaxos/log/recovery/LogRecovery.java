@@ -112,8 +112,8 @@ public final class LogRecovery {
   }
 
   /**
-   * Returns the header of a segment, which states where the previous one ends; null if it is
-   * damaged.
+   * Returns the header of a segment; null if the header is damaged. The header records where the
+   * previous segment ends.
    */
   private @Nullable SegmentHeader headerOf(long number) throws IOException {
     try (Segment segment = open(number)) {
@@ -157,11 +157,12 @@ public final class LogRecovery {
 
   /**
    * Replays a segment other than the last. The header of the next segment records the end offset of
-   * this segment. Every frame before that end was durable, so a frame that is not intact is lost
-   * (rule D5).
+   * this segment. Every frame before that end was durable, so a bad frame there is reported as data
+   * loss, not as a torn write (rule D5).
    *
    * @param next the header of the next segment; null if it is damaged. In this case, the end of
-   *     this segment is unknown, and any records after its last intact frame count as lost too
+   *     this segment is unknown, and recovery assumes that records were lost after its last intact
+   *     frame
    */
   private void replaySealed(long number, @Nullable SegmentHeader next) throws IOException {
     Segment sealed;

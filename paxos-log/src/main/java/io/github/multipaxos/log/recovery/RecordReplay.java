@@ -33,7 +33,11 @@ final class RecordReplay {
     this.index = index;
   }
 
-  /** Starts replaying an intact frame, given the highest ballot and slots recorded at its start. */
+  /**
+   * Called before the records of an intact frame, with the frame's high-water mark. If records were
+   * lost just before the frame, passes the mark to the node as an upper bound on their ballots and
+   * slots.
+   */
   void startFrame(Reached startFrame) {
     mark.add(startFrame);
     if (!unbounded.isEmpty()) {
@@ -42,7 +46,7 @@ final class RecordReplay {
     }
   }
 
-  /** Passes on the next record of the frame. */
+  /** Passes the next record of the frame to the node. */
   void accept(LogRecord record) {
     mark.add(record);
     records.accept(record);

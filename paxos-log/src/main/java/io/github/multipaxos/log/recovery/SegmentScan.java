@@ -49,8 +49,8 @@ final class SegmentScan {
   }
 
   /**
-   * Replays all intact frames before {@code offset}. Stops at the first frame that is not intact
-   * and returns it; returns null if there is none.
+   * Replays frames from the current position up to {@code offset}. Stops at the first frame that is
+   * not intact and returns it. Returns null if all frames were intact.
    */
   @Nullable ScannedFrame replayBefore(long offset) throws IOException {
     while (end < offset) {
@@ -141,8 +141,8 @@ final class SegmentScan {
   }
 
   /**
-   * Records that the second frame of a fence (a two-frame durability marker) is damaged. A fence
-   * contains no records, so nothing is lost.
+   * Marks the segment as damaged and logs a warning. Called when the second frame of a fence (a
+   * two-frame durability marker) is damaged. A fence contains no records, so nothing is lost.
    */
   void ignoreDamagedFence(DamagedLogException damage) {
     isDamaged = true;
@@ -172,7 +172,10 @@ final class SegmentScan {
     return end;
   }
 
-  /** Returns the highest offset that the header of any replayed frame reports as synced. */
+  /**
+   * Returns the offset up to which the segment is known to be synced, according to the headers of
+   * the replayed frames.
+   */
   long durableEnd() {
     return durableEnd;
   }

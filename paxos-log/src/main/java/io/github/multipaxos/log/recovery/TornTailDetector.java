@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Decides why there is no intact frame at a position: the log ends there, a crash interrupted a
  * write (a torn write, which is dropped), or durable data is damaged and lost (rule D5). It also
- * decides where the log continues after such a position, and whether frames are missing at the end
+ * decides where the log continues after a damaged frame, and whether frames are missing at the end
  * of a segment. Both recovery and inspection use this class for all of these decisions.
  *
  * <p>The decisions rest on four facts:
@@ -23,9 +23,9 @@ import org.jspecify.annotations.Nullable;
  *       that end was durable.
  *   <li>Each frame header records how far the log was synced when the frame was written (its
  *       watermark), which proves that everything before the watermark was durable.
- *   <li>If a sector of a batch has not been written since this segment was allocated, the batch was
- *       never synced, unless one of the first two facts proves otherwise. An unwritten sector still
- *       contains zeros or data of an earlier segment.
+ *   <li>A batch with an unwritten sector is treated as never synced, unless the next segment's
+ *       header or a watermark proves that the batch was durable. An unwritten sector still contains
+ *       zeros or data of an earlier segment.
  *   <li>A disk writes a sector completely or not at all. A sector that contains neither its old
  *       content nor the written data is therefore damaged.
  * </ul>
@@ -51,11 +51,11 @@ public final class TornTailDetector {
     this.next = next;
   }
 
-  /** The meaning of a position at which there is no intact frame. */
+  /** The reason why there is no intact frame at a position. */
   public enum Diagnosis {
-    /** Nothing was written there or later: the log ends cleanly. */
+    /** Nothing was written at or after the position: the log ends cleanly. */
     END_OF_LOG,
-    /** A crash interrupted the last write. It was never acknowledged. */
+    /** A crash interrupted the last write. The write was never acknowledged. */
     TORN_WRITE,
     /**
      * The second frame of a fence (a two-frame durability marker) is damaged, and nothing was
@@ -78,8 +78,8 @@ public final class TornTailDetector {
     /** The last frames are missing. */
     FRAMES_MISSING,
     /**
-     * The end offset or the number of the frames contradicts the next segment's header, so one of
-     * the two segments is wrong.
+     * The next segment's header disagrees with this segment about its end offset or its last
+     * sequence number, so one of the two segments is wrong.
      */
     CONTRADICTED
   }
@@ -93,7 +93,10 @@ public final class TornTailDetector {
    */
   private record Tail(long writtenEnd, @Nullable FrameHeader proof, long proofOffset) {}
 
-  /** Returns the exclusive upper bound on the offsets of the segment's frames. */
+  /**
+   * Returns the offset at which scanning stops: the segment's length, or the end offset in the next
+   * segment's header if that is smaller.
+   */
   public long limit() {
     long bytes = segment.header().segmentBytes();
     return next == null ? bytes : Math.min(bytes, next.previousEnd());
@@ -115,8 +118,8 @@ public final class TornTailDetector {
   /**
    * Returns the offset at which reading continues after a damaged frame: the end of the frame if
    * its header is intact, and otherwise the next intact header. Only block boundaries are searched,
-   * because every frame begins at one. The result is at least {@link #limit} if there are no more
-   * frames.
+   * because every frame begins at one. If no frame follows a damaged header, the result is {@link
+   * #limit} or greater.
    */
   public long resumeAfter(ScannedFrame bad) {
     int blockBytes = segment.header().blockBytes();
@@ -135,7 +138,7 @@ public final class TornTailDetector {
    * Compares the end of the frames with the end offset in the next segment's header.
    *
    * @param end the offset after the last frame
-   * @param nextSequence the sequence number after that of the last frame
+   * @param nextSequence the last frame's sequence number plus one
    */
   public EndCheck checkEnd(long end, long nextSequence) {
     if (next == null) {
@@ -149,9 +152,10 @@ public final class TornTailDetector {
 
   /**
    * Returns whether {@code at} directly follows the first frame of a fence (a two-frame durability
-   * marker), and is in the last block that was written. The data at {@code at} can then only be the
-   * second frame of this fence, or the first frame of a later fence if the power failed in between.
-   * In both cases, damage at {@code at} loses no records.
+   * marker), and is in the last block that was written. The frame at {@code at} is then normally
+   * the second frame of this fence. If a power failure prevented that frame from being written, the
+   * log wrote a new fence at {@code at} when it was reopened. Either way the frame belongs to a
+   * fence, so damage to it loses no records.
    */
   private boolean isEndOfFence(SegmentOffset at) {
     int blockBytes = segment.header().blockBytes();
@@ -184,8 +188,8 @@ public final class TornTailDetector {
   }
 
   /**
-   * Returns the evidence that a frame was damaged later and not torn by a crash, as text for error
-   * messages.
+   * Returns the evidence that a frame was corrupted after it was written, rather than torn by a
+   * crash, as text for error messages.
    */
   public String evidence(ScannedFrame bad) {
     if (next != null) {
@@ -208,8 +212,8 @@ public final class TornTailDetector {
   }
 
   /**
-   * Returns the summary of the sectors from {@code at} on. Callers pass ascending positions, so the
-   * segment is read only once.
+   * Returns the summary of the sectors from {@code at} on. The first call scans the segment, and
+   * later calls return the cached summary, so callers must pass ascending positions.
    */
   private Tail tailFrom(SegmentOffset at) {
     Tail known = tail;

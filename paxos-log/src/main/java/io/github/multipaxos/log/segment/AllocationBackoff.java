@@ -20,7 +20,10 @@ final class AllocationBackoff {
     this.listener = listener;
   }
 
-  /** Returns whether the latest attempt has failed. */
+  /**
+   * Returns whether the backoff is in effect, that is, whether the latest attempt to preallocate a
+   * segment failed.
+   */
   boolean isActive() {
     return !delay.isZero();
   }
@@ -28,8 +31,8 @@ final class AllocationBackoff {
   /**
    * Records a failed attempt and returns the delay before the next one. Reports the first failure
    * to the listener, and every failure once the delay has reached its maximum. The report is
-   * repeated because the node may have become leader since the first one, and a leader that cannot
-   * extend its log must transfer leadership (rule E6).
+   * repeated because the node may have become leader since the first report, and a leader that
+   * cannot extend its log must transfer leadership (rule E6).
    */
   Duration onFailed(String reason) {
     if (!isActive()) {
@@ -44,7 +47,7 @@ final class AllocationBackoff {
     return delay;
   }
 
-  /** Records that a segment is available. */
+  /** Ends the backoff. Called when a spare segment file is available. */
   void onPrepared() {
     if (isActive()) {
       delay = Duration.ZERO;

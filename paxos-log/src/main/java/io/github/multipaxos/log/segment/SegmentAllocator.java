@@ -22,9 +22,9 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 
 /**
- * Allocates segments. Segments that a compaction removed are kept in reserve and reused without
- * being zeroed: their space is already allocated, so that a later sync flushes data and no
- * metadata.
+ * Allocates segments. Segment files freed by compaction are kept as spares and reused without being
+ * zeroed. Their disk space is already allocated, so syncing them needs no file system metadata
+ * update.
  *
  * <p>If there is no segment to reuse, a zero-filled file is preallocated in the background, so that
  * appends do not wait for it and a full disk is noticed early. If that fails, for instance because
@@ -149,7 +149,7 @@ public final class SegmentAllocator {
 
   /**
    * Ends the background preallocation, unless the log is still waiting for a segment. Returns
-   * whether it has ended; {@link #fillReserve} starts it again.
+   * whether preallocation has ended. {@link #fillReserve} restarts it.
    */
   private boolean endUnlessAwaited() {
     lock.lock();
@@ -213,8 +213,9 @@ public final class SegmentAllocator {
   }
 
   /**
-   * Sets the number of bytes of the current segment that are in use. This value paces the
-   * zero-filling of the next segment.
+   * Sets the number of bytes of the current segment that are in use. Zero-filling of the next
+   * segment uses this value to adjust its speed, so that it finishes before the current segment is
+   * full.
    */
   public void setUsedBytes(long bytes) {
     filler.setUsedBytes(bytes);
@@ -234,8 +235,10 @@ public final class SegmentAllocator {
   }
 
   /**
-   * Keeps a segment for reuse, with its old content, or deletes it. Before this call, the identity
-   * file must state that the segment is not needed any more. The caller syncs the directory.
+   * Keeps the file of a compacted segment for reuse, without erasing its content. Deletes the file
+   * instead if it is damaged, has an unusual length, or would exceed {@code limit}. Before this
+   * call, the identity file must state that the segment is not needed any more. The caller syncs
+   * the directory.
    *
    * @param limit the maximum number of segments to keep for reuse, including those already kept
    */
@@ -283,7 +286,7 @@ public final class SegmentAllocator {
    * segment number, and cannot be mistaken for new data. The file stays open throughout, so that no
    * new file descriptor is needed if there is a spare file.
    *
-   * @throws ShortageException if there is no reserve and none can be created now; {@link
+   * @throws ShortageException if there is no spare file and none can be created now; {@link
    *     #fillReserve} retries until there is one
    */
   public Segment allocate(SegmentHeader header) throws IOException {
@@ -316,8 +319,8 @@ public final class SegmentAllocator {
   }
 
   /**
-   * Returns the oldest spare segment file with the given length, and waits for one that is being
-   * prepared; null if there is none.
+   * Removes and returns the oldest spare segment file with the given length; null if there is none.
+   * May block until a running preallocation finishes.
    */
   private @Nullable Reserve poll(long bytes) throws ShortageException {
     lock.lock();

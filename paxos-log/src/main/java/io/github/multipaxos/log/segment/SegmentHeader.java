@@ -47,8 +47,8 @@ public record SegmentHeader(
   }
 
   /**
-   * Returns the first block of the file: the header, padded with zeros. The block is written
-   * completely, because a reused file has old content there.
+   * Returns the first block of the file: the header, padded with zeros. The padding overwrites any
+   * stale data in a reused file.
    */
   ByteBuffer encodeBlock() {
     return ByteBuffer.allocate(Math.toIntExact(firstFrame().offset())).put(encode()).clear();
@@ -62,8 +62,8 @@ public record SegmentHeader(
 
   /**
    * Reads the header of a segment, and checks that it belongs to the expected segment and log, and
-   * that the file is not truncated. The file may be longer than the header states; the rest is
-   * never read.
+   * that the file is not truncated. The file may be longer than the header states; the extra bytes
+   * are never read.
    */
   public static SegmentHeader read(StorageFile file, String path, LogOwner owner, long segment)
       throws IOException {

@@ -4,9 +4,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Maps slots to the byte ranges (extents) of the log that may contain them. An extent of 64 KiB
- * takes about 200 bytes of memory, however many slots it contains. The log's thread fills the
- * index; any thread may search it.
+ * Maps slots to the byte ranges (extents) of the log that may contain them. The index entry for a
+ * 64 KiB extent takes about 200 bytes of memory, however many slots the extent contains. The log's
+ * thread fills the index; any thread may search it.
  */
 public final class SlotIndex {
 
@@ -41,19 +41,19 @@ public final class SlotIndex {
   }
 
   /**
-   * Records that a segment has lost records, which may belong to any slot up to {@code
-   * throughSlot}. The segment is kept as long as one of these slots is needed, so that the next
-   * recovery detects the loss again.
+   * Marks a segment in which records were lost. The lost records may belong to any slot up to
+   * {@code throughSlot}. The segment is kept as long as one of these slots is needed, so that the
+   * next recovery detects the loss again.
    */
   public synchronized void mayHold(long segment, long throughSlot) {
     slotsOf(segment).all.add(throughSlot);
   }
 
   /**
-   * Protects a segment with an {@code Installed} record (of a snapshot from a peer) from compaction
-   * until the log is compacted through the snapshot's slot (rule L7). If the snapshot is lost, only
-   * this record shows that earlier votes in the log may never have been chosen. The segment is
-   * protected even if it contains no decree for {@code slot}.
+   * Keeps a segment that contains an {@code Installed} record until the log is compacted through
+   * {@code slot}, even if the segment has no decree for that slot. The record states that a peer's
+   * snapshot replaced all slots through {@code slot} (rule L7). If both the record and the snapshot
+   * were lost, the node could mistake its old votes in these slots for the chosen decrees.
    */
   public synchronized void keepInstalled(long segment, long slot) {
     slotsOf(segment).all.add(slot);
@@ -71,9 +71,9 @@ public final class SlotIndex {
   }
 
   /**
-   * Protects a segment and all later ones from compaction, regardless of their slots. Replaces the
-   * previous boundary. Called for the segment with the latest {@code Compacted} record, which must
-   * stay in the log.
+   * Protects a segment and all later ones from compaction, regardless of their slots. Each call
+   * overrides the previous one. Called for the segment with the latest {@code Compacted} record,
+   * which must stay in the log.
    */
   public synchronized void keepFrom(long segment) {
     keptFrom = segment;

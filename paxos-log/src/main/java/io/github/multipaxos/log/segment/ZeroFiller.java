@@ -8,8 +8,9 @@ import java.time.Duration;
 import java.util.concurrent.CancellationException;
 
 /**
- * Creates zero-filled files for new segments. Writes in small chunks, and pauses between them while
- * it is ahead of schedule, to minimize the effect on the log's sync latency.
+ * Creates zero-filled files for new segments. Writes in small chunks to minimize the effect on the
+ * log's sync latency. Pauses between chunks as long as the file will still be ready before the
+ * current segment is full.
  */
 final class ZeroFiller {
 
@@ -85,8 +86,8 @@ final class ZeroFiller {
   }
 
   /**
-   * Returns whether filling is ahead of schedule. It starts when an eighth of the current segment
-   * is used, and should be complete at seven eighths.
+   * Returns whether filling is ahead of schedule. By the schedule, filling starts when the current
+   * segment is one eighth full, and ends when that segment is seven eighths full.
    */
   private boolean isAhead(long filled) {
     return !isUrgent && filled > (usedBytes - segmentBytes / 8) / 3 * 4;

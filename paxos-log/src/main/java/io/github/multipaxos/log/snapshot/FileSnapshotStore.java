@@ -43,7 +43,7 @@ public final class FileSnapshotStore implements SnapshotStore {
     this.incoming = new IncomingSnapshot(directory, cluster);
   }
 
-  /** Opens the store and lists its snapshots. Deletes files without a valid header. */
+  /** Opens the store and lists its snapshots. Deletes snapshot files without a valid header. */
   public static FileSnapshotStore in(
       StorageDirectory directory, ClusterId cluster, List<String> names) throws IOException {
     FileSnapshotStore snapshots = new FileSnapshotStore(directory, cluster);
@@ -105,7 +105,9 @@ public final class FileSnapshotStore implements SnapshotStore {
     return new FileDraft(slot, directory.createFile(name));
   }
 
-  /** Renames a complete file to its final name, durably, and adds it to the list. */
+  /**
+   * Renames a complete file to its final name, durably, and registers the snapshot as available.
+   */
   private synchronized void list(String unfinished, SnapshotId snapshot) throws IOException {
     directory.rename(unfinished, LogFormat.snapshotName(snapshot.slot()));
     directory.force();

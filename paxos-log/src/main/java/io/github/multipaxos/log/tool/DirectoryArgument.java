@@ -15,7 +15,10 @@ import java.util.function.Consumer;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Parameters;
 
-/** The directory argument of the {@code log} subcommands. Opens the log in it for inspection. */
+/**
+ * The directory argument of the {@code log} subcommands. Opens the log in that directory for
+ * inspection.
+ */
 final class DirectoryArgument {
 
   private static final Path LOCKS = Path.of("/proc/locks");

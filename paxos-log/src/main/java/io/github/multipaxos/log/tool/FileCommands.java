@@ -17,12 +17,17 @@ public final class FileCommands {
   /** The exit code if a file or directory does not exist, or cannot be read or written. */
   public static final int NO_FILE = 66;
 
-  /** The exit code for a bug in the command itself. No regular result uses this code. */
+  /**
+   * The exit code for a bug in the command itself. It differs from all exit codes that report an
+   * expected outcome.
+   */
   public static final int INTERNAL_ERROR = 70;
 
   private FileCommands() {}
 
-  /** A failure with an exit code of its own. Its message is for the operator. */
+  /**
+   * An exception that ends the command with a specific exit code. Its message is for the operator.
+   */
   public static final class Failure extends Exception {
 
     private static final long serialVersionUID = 1L;

@@ -9,9 +9,9 @@ import java.util.Deque;
 import java.util.function.Consumer;
 
 /**
- * Annotates each finding with the slots that may be affected. A finding is held back until the next
- * record with a decree: the damaged data cannot be read, so the slots are estimated from its
- * neighbours.
+ * Annotates each finding with the slots that may be affected. Damaged data cannot be read, so its
+ * slots are estimated from the decrees before and after it. Each finding is therefore delayed until
+ * the next decree has been read.
  */
 final class FindingLocator implements LogVisitor {
 
@@ -43,7 +43,10 @@ final class FindingLocator implements LogVisitor {
     }
   }
 
-  /** Passes on the remaining findings at the end of the log. */
+  /**
+   * Reports the findings that are still delayed. Called when the inspection reaches the end of the
+   * log.
+   */
   void finish() {
     passOn(0);
   }

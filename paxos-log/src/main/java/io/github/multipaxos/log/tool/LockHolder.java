@@ -8,9 +8,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The process that has a log open, according to the operating system's list of locks. Trying to
- * take the lock would also show whether it is held, but could keep a node from starting at that
- * moment.
+ * The process that has a log open, according to the operating system's list of locks. The tool does
+ * not test the lock by acquiring it, because that could make a node that starts at the same moment
+ * fail.
  *
  * @param isKnown whether the state of the lock could be determined from {@code /proc/locks}
  * @param process the id of the process that holds the lock, as it appears in the list; empty if

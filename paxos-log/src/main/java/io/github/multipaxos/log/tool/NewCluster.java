@@ -28,12 +28,13 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /**
- * Creates the data directory of the first member of a new cluster, which continues the history of
- * another one. The new cluster has another name, so no member of the old one can connect to it, and
- * its first member has an id that has never been used.
+ * Creates the data directory of the first member of a new cluster. The new cluster starts with the
+ * data of an old cluster. It has a different name, so no member of the old one can connect to it,
+ * and its first member has an id that has never been used.
  *
- * <p>Everything is written to a temporary directory beside the target, which is renamed at the end.
- * If the process dies before that, the command can be repeated.
+ * <p>Everything is written to a temporary directory next to the target. The last step renames the
+ * temporary directory to the target. If the process dies before the rename, the command can be
+ * repeated.
  *
  * @param cluster the name of the new cluster
  * @param node the id of its first member
@@ -58,7 +59,9 @@ record NewCluster(ClusterId cluster, NodeId node, Path target) {
 
   /** The source of the snapshot and log entries with which the new cluster begins. */
   interface HistorySource {
-    /** Writes the history to a new log. The records need not be durable on return. */
+    /**
+     * Copies the old cluster's data into the new log. May return before the records are durable.
+     */
     HistoryEnd writeTo(OpenLog log) throws IOException;
   }
 
@@ -112,8 +115,8 @@ record NewCluster(ClusterId cluster, NodeId node, Path target) {
   }
 
   /**
-   * Ends the command when the new log fails. While the disk is full the log waits, and continues
-   * when there is space.
+   * Ends the command when the new log fails. A full disk only causes warnings: the log waits until
+   * space is available.
    */
   record Failures(CompletableFuture<Void> durable, Consumer<String> warnings)
       implements FailureListener {
@@ -161,7 +164,7 @@ record NewCluster(ClusterId cluster, NodeId node, Path target) {
   }
 
   /**
-   * Returns the lines of {@link #ORIGIN} that state when, by whom and as which node the directory
+   * Returns the lines of {@link #ORIGIN} that state when, by whom and for which node the directory
    * was created.
    */
   private String author() {
