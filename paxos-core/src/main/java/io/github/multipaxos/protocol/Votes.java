@@ -9,13 +9,14 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Holds the latest vote of this node in each slot above the commit index (rule A9). All ballots are
- * in memory, but decrees only up to a limit in bytes; the other decrees are only in the log.
+ * Holds the latest vote of this node in each slot above the commit index (rule A9). The ballot of
+ * every vote is kept in memory. Decrees are kept in memory up to a size limit; the rest must be
+ * read from the durable log.
  *
- * <p>A node that keeps up never reaches the limit. A node that lags votes in every new slot while
- * it still fetches old decrees, and the decrees of these votes can be larger than its heap. Votes
- * arrive in slot order, so the decrees in memory are those that are needed first once the node has
- * caught up.
+ * <p>A node that keeps up never reaches the limit. A lagging node votes in every new slot while it
+ * is still fetching old decrees, so its votes accumulate and could exhaust the heap. Votes arrive
+ * in slot order, so memory holds the decrees of the lowest slots, which the node needs first once
+ * it has caught up.
  */
 final class Votes {
 

@@ -11,12 +11,12 @@ import io.github.multipaxos.model.Ballot;
 import java.util.Optional;
 
 /**
- * Tracks whether this node may vote, and filters the received messages until it may (rule N4).
+ * Tracks whether this node may vote, and filters incoming messages while it may not (rule N4).
  *
- * <p>A new data directory may replace a lost directory, in which the node had recorded promises and
- * votes. Until its peers have confirmed that there was no earlier directory, the node processes no
- * request to promise, vote, campaign or acknowledge a heartbeat. The node still takes the leader's
- * identity and commit index from such messages.
+ * <p>A node with a new data directory might have lost an earlier one, and with it the promises and
+ * votes that it had recorded. Until its peers have confirmed that there was no earlier directory,
+ * the node processes no request to promise, vote, campaign or acknowledge a heartbeat. The node
+ * still takes the leader's identity and commit index from such messages.
  *
  * <p>A member that does not vote in the current epoch is restricted in the same way, except that it
  * acknowledges heartbeats, so that the leader knows how far it has caught up. Acknowledgements from
@@ -41,7 +41,10 @@ final class VotingRight {
     return isGranted && epoch.mayLead() && !epoch.isBefore(promised);
   }
 
-  /** Allows the node to vote, permanently: its peers have confirmed its data directory. */
+  /**
+   * Records that the peers have confirmed this node's data directory, so that the node may vote
+   * whenever it is a voting member.
+   */
   void grant() {
     isGranted = true;
   }
@@ -49,9 +52,9 @@ final class VotingRight {
   /**
    * Filters a received message. A node that may vote gets the message unchanged. On a node that may
    * not vote, an {@code Accept} is replaced by a message with only its commit index, and election
-   * requests are dropped. A voter whose data directory is not confirmed yet treats heartbeats like
-   * accepts, because an acknowledgement would assert that it has never promised a higher ballot
-   * (rule R2).
+   * requests are dropped. On a voter whose data directory is not confirmed yet, a heartbeat is also
+   * reduced to its commit index. Acknowledging it would assert that the node has never promised a
+   * higher ballot, which the node cannot know (rule R2).
    */
   Optional<Message> filter(Message message) {
     if (isGranted && epoch.isVoter()) {

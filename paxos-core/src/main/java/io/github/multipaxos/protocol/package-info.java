@@ -3,8 +3,8 @@
  *
  * <p>A {@link io.github.multipaxos.protocol.ProtocolCore} takes a batch of events and returns the
  * {@link io.github.multipaxos.protocol.Effects} that the node must carry out. No class here reads a
- * clock, opens a file, starts a thread, writes a log line or uses a random source other than a
- * seed, and nothing depends on hash order. The same events therefore always cause the same effects.
+ * clock, opens a file, starts a thread, writes a log line or depends on hash order, and all
+ * randomness derives from a given seed. The same events therefore always cause the same effects.
  * {@code PurityTest} enforces this.
  *
  * <p>{@link io.github.multipaxos.protocol.EffectDispatcher} defines the order in which effects are

@@ -14,7 +14,7 @@ public sealed interface LogRecord {
   long bytes();
 
   /**
-   * A promise not to vote in a lower ballot in any slot (rule A1).
+   * A promise never to vote, in any slot, in a ballot lower than {@code ballot} (rule A1).
    *
    * @param ballot the promised ballot
    */
@@ -40,8 +40,8 @@ public sealed interface LogRecord {
   }
 
   /**
-   * A chosen decree that this node fetched from a peer, or did not vote for in the ballot that
-   * chose it (rule L4). It replaces any earlier vote in that slot.
+   * A chosen decree that this node learnt without voting in the ballot that chose it, for instance
+   * by fetching it from a peer (rule L4). It replaces any earlier vote in that slot.
    *
    * @param slot the slot, starting at 1
    * @param decree the chosen decree
@@ -54,11 +54,11 @@ public sealed interface LogRecord {
   }
 
   /**
-   * The chosen prefix; Raft calls it the commit index. Every slot up to this one is chosen, and its
-   * decree is in the latest {@link Voted} or {@link Learnt} of that slot before this record.
-   * Without this record, a restarted node would have to obtain the commit index from its peers. The
-   * record is required only before compaction and before the first promise of a new epoch (rules L8
-   * and M2); otherwise it may be written late or not at all.
+   * The chosen prefix; Raft calls it the commit index. Every slot up to {@code slot} is chosen. The
+   * chosen decree of each slot is in the slot's last {@link Voted} or {@link Learnt} record that
+   * precedes this record. Without this record, a restarted node would have to obtain the commit
+   * index from its peers. The record is required only before compaction and before the first
+   * promise of a new epoch (rules L8 and M2); otherwise it may be written late or not at all.
    *
    * @param slot the last slot of the gap-free chosen prefix
    */
@@ -70,9 +70,10 @@ public sealed interface LogRecord {
   }
 
   /**
-   * A snapshot from a peer replaced the log up to this slot. The snapshot was durable before this
-   * record was written. In the slots between the last {@link ChosenThrough} and this one, the log
-   * may contain votes for decrees that were never chosen (rule L7).
+   * Records that a snapshot from a peer has replaced the decrees up to {@code slot}. The snapshot
+   * was durable before this record was written. For slots above the last {@link ChosenThrough} and
+   * up to {@code slot}, the log may still contain votes for decrees that were never chosen (rule
+   * L7).
    *
    * @param slot the slot of the snapshot
    */
@@ -84,9 +85,9 @@ public sealed interface LogRecord {
   }
 
   /**
-   * The log may delete everything up to this slot, because a durable snapshot contains it (rule
-   * L8). The promised ballot and the commit index are written again directly after this record,
-   * because their earlier records may be deleted.
+   * Records that a durable snapshot covers all slots up to {@code throughSlot}, so the log may
+   * delete their records (rule L8). The promised ballot and the commit index are written again
+   * directly after this record, because their earlier records may be deleted.
    *
    * @param throughSlot the last slot whose decree the log need not keep
    */
@@ -99,8 +100,8 @@ public sealed interface LogRecord {
 
   /**
    * A summary of all earlier records: their highest ballot and slots. If an earlier record is
-   * damaged, these are upper bounds for the promises and votes that were lost (rule D6). The log
-   * creates these records itself; a node never appends one.
+   * damaged, the summary gives upper bounds for the ballots and slots of the lost promises and
+   * votes (rule D6). The log creates these records itself; a node never appends one.
    *
    * @param promised the highest ballot in any earlier record
    * @param votedThrough the highest slot in any earlier record. No higher slot had a vote or a
@@ -149,9 +150,9 @@ public sealed interface LogRecord {
   }
 
   /**
-   * Marks the position of durable records that are missing (rule D5). Never written to the log:
-   * when the log is opened, it passes this record to the node in place of the missing ones. A
-   * {@link Reached} record follows before replay ends.
+   * Marks the position of durable records that are missing (rule D5). This record is never written
+   * to disk: during replay, the log passes it to the node in place of the missing records. A {@link
+   * Reached} record follows before replay ends.
    *
    * @param place the location of the missing records: file and offset
    */

@@ -5,8 +5,8 @@ import io.github.multipaxos.model.Bytes;
 import java.nio.ByteBuffer;
 
 /**
- * Encodes a claim: one byte for the version, two bytes for the size of the key, the key in UTF-8,
- * and the value.
+ * Encodes a claim: one byte for the format version, two bytes for the size of the key, the key in
+ * UTF-8, and the value.
  */
 final class ClaimCodec implements Codec<Claim> {
 

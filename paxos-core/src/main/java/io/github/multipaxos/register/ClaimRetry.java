@@ -15,8 +15,8 @@ import org.jspecify.annotations.Nullable;
  * Retries a call until it succeeds or the timeout has passed. Only for idempotent calls, such as a
  * {@link Claim}.
  *
- * <p>The final exception covers all attempts together: if any of them may have been applied, the
- * outcome is unknown, even if the last attempt was certainly not applied.
+ * <p>If no attempt succeeds and any of them may have been applied, the call fails with an unknown
+ * outcome, even if the last attempt was rejected.
  *
  * @param <A> the result type of one attempt, before decoding
  * @param <V> the type of the value returned to the caller
@@ -101,7 +101,8 @@ final class ClaimRetry<A, V> {
   }
 
   /**
-   * Returns whether a retry can succeed. It cannot after the timeout, or if this node has stopped.
+   * Returns whether to retry after this failure. Only a leader change, a lost result and overload
+   * are retried.
    */
   private static boolean isRetriable(PaxosException failure) {
     if (failure instanceof OutcomeUnknownException unknown) {

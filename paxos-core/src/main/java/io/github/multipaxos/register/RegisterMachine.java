@@ -40,7 +40,10 @@ final class RegisterMachine implements StateMachine<Claim, Bytes> {
     return Optional.ofNullable(values.get(key));
   }
 
-  /** Captures the state on the apply thread. Shares the values, which are immutable. */
+  /**
+   * Captures the state on the apply thread. The snapshot references the values without copying
+   * them, because they are immutable.
+   */
   @Override
   public Snapshot snapshot() {
     Map<String, Bytes> now = new TreeMap<>(values);

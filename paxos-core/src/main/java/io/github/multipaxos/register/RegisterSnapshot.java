@@ -13,9 +13,9 @@ import java.util.NavigableMap;
 import java.util.TreeMap;
 
 /**
- * The snapshot format of a register: the version, the number of keys, and for each key, in order,
- * the key and the value, each preceded by its size. Numbers take 4 bytes, big-endian. Equal states
- * produce equal bytes.
+ * The snapshot format of a register: the format version, the number of keys, and then the key-value
+ * pairs, sorted by key. Each key and each value is preceded by its size. Numbers take 4 bytes,
+ * big-endian. Equal states produce equal bytes.
  */
 final class RegisterSnapshot {
 

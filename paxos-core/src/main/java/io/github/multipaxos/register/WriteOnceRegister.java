@@ -24,8 +24,9 @@ import java.util.concurrent.CompletableFuture;
  * was chosen for it. All callers on all nodes get the same value, however often they ask.
  * Thread-safe.
  *
- * <p>An instance is one member of a cluster: a {@link PaxosNode} with its own state machine. The
- * rules of {@code PaxosNode} for futures and their threads apply.
+ * <p>An instance is one member of a cluster: a {@link PaxosNode} with its own state machine. Its
+ * futures complete on the same threads as those of {@code PaxosNode}, and the same restrictions on
+ * callbacks apply.
  *
  * <p>If this node knows that a key is decided, it answers without network or disk I/O, because the
  * value is final. Deciding a new key costs one round of messages to a quorum and one disk sync.
@@ -89,14 +90,15 @@ public final class WriteOnceRegister<V> implements AutoCloseable {
 
   /**
    * Proposes a value for a key, and returns the key's final value: the given value, or another
-   * value that was chosen first. To find out which, compare the result with {@code value}.
+   * value that was chosen first. To find out whether the key has the proposed value, compare the
+   * result with {@code value}.
    *
    * <p>If the outcome of an attempt is unknown, the register retries until the timeout, because
-   * claims are idempotent. The future therefore fails only if the timeout has passed, the value is
-   * too large, or the node accepts no commands, for instance because it is closed or its disk is
-   * full. It fails with a {@link RejectedException} if this call certainly did not set the value,
-   * and with an {@link io.github.multipaxos.OutcomeUnknownException} if it may have set it or may
-   * still set it. In both cases it is safe to call this method again.
+   * proposing the same value again is harmless. The future therefore fails only if the timeout has
+   * passed, the value is too large, or the node accepts no commands, for instance because it is
+   * closed or its disk is full. It fails with a {@link RejectedException} if this call certainly
+   * did not set the value, and with an {@link io.github.multipaxos.OutcomeUnknownException} if it
+   * may have set it or may still set it. In both cases it is safe to call this method again.
    *
    * @param key at least one character, at most {@link #KEY_BYTES_LIMIT} bytes in UTF-8
    * @param value at most {@link #VALUE_BYTES_LIMIT} bytes when encoded; encoded before this method
@@ -143,7 +145,7 @@ public final class WriteOnceRegister<V> implements AutoCloseable {
   /**
    * Returns the value of a key, or empty if it is not decided. Linearizable: if any caller was
    * given a value before the read began, the read returns it. The future fails with a {@link
-   * RejectedException} if this could not be guaranteed before the timeout.
+   * RejectedException} if the node cannot complete a linearizable read before the timeout.
    *
    * @param key as for {@link #decide(String, Object, Duration)}
    * @param timeout how long to wait for the result
@@ -250,8 +252,9 @@ public final class WriteOnceRegister<V> implements AutoCloseable {
     }
 
     /**
-     * Starts the node and returns when it accepts connections. Called once, because a log and a
-     * transport belong to one node. It does not wait for a leader or for other members.
+     * Starts the node and returns when it accepts connections. Call this method only once, because
+     * a log and a transport cannot be shared between nodes. It does not wait for a leader or for
+     * other members.
      *
      * @throws IOException if the log cannot be opened, or if the node cannot listen on its address;
      *     the message names the cause and the fix

@@ -3,8 +3,9 @@
  * single-decree Paxos as a data structure.
  *
  * <p>The register uses only the public API, {@link io.github.multipaxos.PaxosNode} and a state
- * machine, and so it is also an example of their use. The architecture tests ensure that nothing
- * here uses messages, records, the protocol or the node's threads.
+ * machine, and so it is also an example of their use. The architecture tests ensure that this
+ * package uses no internals: protocol messages, log records, the protocol core or the node's
+ * threads.
  *
  * <p>Read {@link io.github.multipaxos.register.WriteOnceRegister} first. {@code docs/register.md}
  * explains how to use it.

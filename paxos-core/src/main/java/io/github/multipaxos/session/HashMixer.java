@@ -5,7 +5,10 @@ final class HashMixer {
 
   private long value;
 
-  /** Adds a number, with the finalizer of MurmurHash3: every input bit affects every output bit. */
+  /**
+   * Mixes a number into the hash, using the MurmurHash3 finalizer so that every input bit affects
+   * every output bit.
+   */
   HashMixer add(long more) {
     long mixed = (value ^ more) + 0x9E3779B97F4A7C15L;
     mixed = (mixed ^ mixed >>> 33) * 0xFF51AFD7ED558CCDL;

@@ -5,8 +5,8 @@ import java.util.TreeMap;
 
 /**
  * Caches the results of all sessions up to a size limit, and evicts the oldest results first,
- * because the clients have most likely received them. The session still remembers that the command
- * was applied.
+ * because the clients have most likely received them. After a result is evicted, its session still
+ * records that the command was applied.
  */
 final class ResultCache {
 
@@ -24,8 +24,8 @@ final class ResultCache {
   }
 
   /**
-   * Stores the result of the command with this sequence number in its session, and drops older
-   * results if the cache is full. A result that is too large is not cached.
+   * Caches the result of a session's command, and evicts the oldest results of any session if the
+   * cache is full. A result that is too large is not cached.
    */
   void put(SessionState session, long sequence, Bytes result) {
     if (result.size() > limits.maxResultBytes()) {

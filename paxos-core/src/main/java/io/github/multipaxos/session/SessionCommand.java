@@ -48,8 +48,9 @@ public sealed interface SessionCommand<C> {
    * @param session the id of the session
    * @param sequence the command's sequence number in the session, starting at 1. A number must
    *     never be used for a second command: that command would be treated as a retry and ignored
-   * @param acknowledgedThrough the sequence number up to which the client needs no more results and
-   *     never retries a command; 0 for none. Must be lower than {@code sequence}
+   * @param acknowledgedThrough acknowledges all commands up to this sequence number: the client no
+   *     longer needs their results and will not retry them; 0 for none. Must be lower than {@code
+   *     sequence}
    * @param command the application's command
    */
   record Exec<C>(SessionId session, long sequence, long acknowledgedThrough, C command)

@@ -5,16 +5,16 @@ package io.github.multipaxos.session;
  * the same on every node and must never change during the life of the cluster. A node does not
  * restore a snapshot that was taken with different limits.
  *
- * @param maxBytes the approximate memory for all sessions, which is also their size in a snapshot.
- *     One half is for sessions: when it is full, no session can be opened. The other half is for
- *     results: when it is full, the oldest results are dropped
+ * @param maxBytes the approximate limit on the total size of all sessions and their results, both
+ *     in memory and in a snapshot. One half is for sessions: when it is full, no session can be
+ *     opened. The other half is for results: when it is full, the oldest results are dropped
  * @param maxResultBytes the size of the largest result that is stored for retries. For a larger
  *     result, the session remembers only that the command was applied
  * @param maxInFlightCommands the maximum number of commands in flight per session: a sequence
  *     number may exceed the last acknowledged one by at most this much. A higher value takes more
  *     memory for each session
- * @param maxTtlMillis the longest time to live of an idle session. A higher value tolerates longer
- *     absences of a client, but abandoned sessions take memory for longer
+ * @param maxTtlMillis the longest time to live of an idle session. A higher value lets a client
+ *     stay idle or disconnected for longer, but abandoned sessions also occupy memory for longer
  */
 public record SessionLimits(
     long maxBytes, int maxResultBytes, int maxInFlightCommands, long maxTtlMillis) {
@@ -63,8 +63,8 @@ public record SessionLimits(
   }
 
   /**
-   * Returns limits for most uses: 64 MiB, which is enough for about 4,500 sessions, results of up
-   * to 64 KiB, 32 commands in flight for each session, and a time to live of up to one hour.
+   * Returns the default limits: 64 MiB in total (about 4,500 sessions), 64 KiB per result, 32
+   * commands in flight per session, and a time to live of at most one hour.
    */
   public static SessionLimits defaults() {
     return new SessionLimits(64L << 20, 64 << 10, 32, 60L * 60 * 1000);
@@ -91,8 +91,8 @@ public record SessionLimits(
   }
 
   /**
-   * Returns the maximum number of sessions, assuming that each has the maximum number of commands
-   * in flight.
+   * Returns the maximum number of open sessions. Each session counts against {@link #maxBytes} as
+   * if it had {@link #maxInFlightCommands} commands in flight.
    */
   public long maxSessions() {
     return maxBytes / 2 / sessionBytes(maxInFlightCommands);

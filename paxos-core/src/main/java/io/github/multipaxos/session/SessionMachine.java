@@ -171,9 +171,9 @@ public final class SessionMachine<C, R>
    * {@inheritDoc}
    *
    * <p>Covers the application's digest, the number of sessions and the number of results stored so
-   * far; {@link #tableDigest} also covers the content of each session. If the application has no
-   * digest, this method returns {@link #NO_DIGEST} too, so that the application can add one in a
-   * later release.
+   * far; {@link #tableDigest} also covers the content of each session. If the application's state
+   * machine returns {@link #NO_DIGEST}, so does this method. A later release of the application can
+   * then introduce a digest without appearing to diverge from replicas that have none.
    */
   @Override
   public long digest() {

@@ -10,7 +10,8 @@ public sealed interface SessionReply<R> {
   /**
    * The command was applied, either by this attempt or by an earlier one.
    *
-   * @param result the original result of the application
+   * @param result the result that the application's state machine returned when it applied the
+   *     command
    */
   record Applied<R>(R result) implements SessionReply<R> {}
 
@@ -57,7 +58,10 @@ public sealed interface SessionReply<R> {
      * SessionLimits#maxInFlightCommands}.
      */
     TOO_MANY_IN_FLIGHT,
-    /** There are {@link SessionLimits#maxSessions} sessions already. */
+    /**
+     * No session can be opened, because the number of open sessions has reached {@link
+     * SessionLimits#maxSessions}.
+     */
     TOO_MANY_SESSIONS
   }
 }

@@ -39,8 +39,8 @@ final class SessionState {
   }
 
   /**
-   * Returns the time {@code ttlMillis} later, or {@link Long#MAX_VALUE} on overflow, because wall
-   * clocks may have any value.
+   * Returns {@code nowMillis + ttlMillis}, or {@link Long#MAX_VALUE} if the sum overflows. Overflow
+   * is possible because the time comes from a wall clock, which can be set to any value.
    */
   static long deadline(long nowMillis, long ttlMillis) {
     return nowMillis > Long.MAX_VALUE - ttlMillis ? Long.MAX_VALUE : nowMillis + ttlMillis;
@@ -55,8 +55,8 @@ final class SessionState {
   }
 
   /**
-   * Raises the acknowledged sequence number, unless it is higher already. Returns the results that
-   * are no longer needed, as a live view that the caller must clear.
+   * Advances the acknowledged sequence number to {@code throughSequence}; never lowers it. Returns
+   * the results that are no longer needed, as a live view that the caller must clear.
    */
   SortedMap<Long, CachedResult> acknowledge(long throughSequence) {
     acknowledgedThrough = Math.max(acknowledgedThrough, throughSequence);

@@ -30,7 +30,7 @@ final class SessionTable {
   }
 
   /**
-   * The counters of a table that do not belong to a single session.
+   * The table-wide counters, from which session ids and the eviction order of results are derived.
    *
    * @param lastSlot the last slot in which a session was opened
    * @param openedInSlot the number of sessions opened in that slot

@@ -7,9 +7,9 @@
  * which result. It uses only {@link io.github.multipaxos.StateMachine}; the protocol does not know
  * about sessions.
  *
- * <p>Nothing here reads a clock, starts a thread or iterates in hash order, and no streams are used
- * except those of snapshots. Sessions expire by the replicated clock, which is the same on all
- * replicas. Read {@code SessionMachine} first, then {@link
+ * <p>No class in this package reads a clock, starts a thread or iterates in hash order, and the
+ * only I/O is on the streams of snapshots. Sessions expire by the replicated clock, which is the
+ * same on all replicas. Read {@code SessionMachine} first, then {@link
  * io.github.multipaxos.session.SessionCommand} and {@link
  * io.github.multipaxos.session.SessionReply}.
  *

@@ -31,20 +31,21 @@ public interface DurableLog extends AutoCloseable {
    * {@link LogRecord.Lost} in their place. After the {@code Lost} record, and before any record of
    * a later append, {@code replay} also receives a {@link LogRecord.Reached} with the highest
    * ballot and slot that the lost records could have contained (rules D5 and D6). If the log cannot
-   * determine these, it must not open.
+   * determine that ballot and slot, this method must fail.
    *
    * <p><b>Durability.</b> On return every replayed record is durable: records found only in the
    * page cache of the operating system have been synced again (rule D3). The tail of a write that a
    * crash interrupted, and that was never reported durable, is dropped.
    *
    * <p><b>Identity.</b> The boot count of the returned identity is durable, and higher than the
-   * boot count of any earlier call. The process number of this boot is drawn at random in this call
-   * and is durable as well. The identity also contains the process numbers of earlier boots, as
-   * many as {@link io.github.multipaxos.model.Boots} keeps (rule N1).
+   * boot count of any earlier call. This call also draws a random number that identifies this boot
+   * (the process number), and stores it durably. The identity also contains the process numbers of
+   * earlier boots, as many as {@link io.github.multipaxos.model.Boots} keeps (rule N1).
    *
    * <p><b>Voters.</b> A new log durably records the voters before this method returns. An existing
    * log refuses to open with voters other than the recorded ones (rule N6). This check applies only
-   * in the first epoch; after a configuration change, the records define the voters.
+   * in the first epoch; after a configuration change, the latest configuration in the log defines
+   * the voters.
    *
    * @param cluster the cluster that the log must belong to
    * @param node the node that the log must belong to
@@ -78,8 +79,8 @@ public interface DurableLog extends AutoCloseable {
    * the log ignores further records.
    *
    * <p><b>Shortage.</b> If the log lacks a resource, such as disk space, and has lost nothing, it
-   * does not fail. It keeps the records, reports this by {@link #isStalled}, and writes them when
-   * the shortage has ended.
+   * does not fail. It keeps the records queued, returns true from {@link #isStalled}, and writes
+   * them when the shortage has ended.
    */
   void append(List<LogRecord> records, Runnable whenDurable);
 
@@ -140,21 +141,23 @@ public interface DurableLog extends AutoCloseable {
 
   /**
    * Returns how many bytes of storage the records of these slots take, including padding and all
-   * other data written between them. The node takes a snapshot when the size of the slots since its
-   * last snapshot reaches {@link io.github.multipaxos.PaxosConfig#snapshotBytes()}, so an estimate
-   * must not be too low. A log without storage overhead may return 0, because the node counts the
-   * bytes of the decrees itself.
+   * other data written between them. The node takes a snapshot when this size, for the slots since
+   * its last snapshot, reaches {@link io.github.multipaxos.PaxosConfig#snapshotBytes()}. The result
+   * may be an estimate, but must not be too low, or snapshots are taken too late. A log without
+   * storage overhead may return 0, because the node counts the bytes of the decrees itself.
    *
-   * <p>Called by any thread: rarely just after a snapshot, and up to once per 16 applied slots as
-   * the next snapshot approaches. Must not wait for the disk. A slot is expected to take at most 32
-   * KiB in addition to its decree.
+   * <p>Called by any thread. Calls are infrequent at first after a snapshot, and increase to at
+   * most one per 16 applied slots as the next snapshot approaches. Must not wait for the disk. To
+   * decide when to call again, the node assumes that a slot takes at most 32 KiB in addition to its
+   * decree.
    */
   long storedBytes(long firstSlot, long throughSlot);
 
   /**
    * Allows the log to delete its records of all slots up to {@code throughSlot} (rule L8). Called
-   * by any thread, after {@link LogRecord.Compacted} of that slot is durable together with new
-   * records of the promised ballot and the commit index; blocks on disk I/O.
+   * only when the {@link LogRecord.Compacted} record for that slot is durable, as well as the
+   * promised ballot and the commit index that are written again after it. Called by any thread;
+   * blocks on disk I/O.
    *
    * <p>The log decides how much it deletes, and when. It must not delete a record of a higher slot,
    * nor that {@code Compacted} record or any record after it, and the records that it replays must
@@ -176,8 +179,8 @@ public interface DurableLog extends AutoCloseable {
   PeerMemory peers();
 
   /**
-   * Returns the voters that the log recorded when it was created (rule N6), also after the members
-   * have changed. Called after {@link #open}, by any thread.
+   * Returns the voters that the log recorded when it was created (rule N6). Later membership
+   * changes do not affect the result. Called after {@link #open}, by any thread.
    */
   Epoch firstEpoch();
 
@@ -193,11 +196,12 @@ public interface DurableLog extends AutoCloseable {
    * writes, never two at the same time, and must return at once.
    */
   interface SyncListener {
-    /** The log begins to write appended records and to sync them. */
+    /** Called before the log writes and syncs a group of appended records. */
     default void syncBegins() {}
 
     /**
-     * The records are durable; their callbacks run next. Not called if the log has failed.
+     * Called when a group of records has become durable, before their callbacks run. Not called if
+     * the log has failed.
      *
      * @param bytes the number of bytes written
      */
@@ -208,8 +212,8 @@ public interface DurableLog extends AutoCloseable {
   @FunctionalInterface
   interface FailureListener {
     /**
-     * Handles a permanent failure. Called at most once, by any thread. The node stops and must be
-     * restarted.
+     * Called when the log has failed permanently. Called at most once, by any thread. The node
+     * stops and must be restarted.
      *
      * @param reason a sentence that names the file and says what happened
      * @param cause the exception that caused the failure
@@ -217,18 +221,19 @@ public interface DurableLog extends AutoCloseable {
     void failed(String reason, Throwable cause);
 
     /**
-     * Handles a resource shortage, such as a disk that is almost full or a process without free
-     * file descriptors: the log has room for the operations in flight but cannot allocate more.
-     * Called by any thread, and repeated periodically while the shortage lasts.
+     * Called when the log runs short of a resource, such as disk space or file descriptors. The log
+     * still has space for the operations in flight, but cannot allocate more. Called by any thread,
+     * and repeated periodically while the shortage lasts.
      *
-     * <p>The node rejects new commands from its own clients and transfers leadership to another
-     * node (rule E6) until {@link #shortageEnded}. Meanwhile the log keeps retrying the allocation.
+     * <p>The node transfers leadership to another node (rule E6), and rejects new commands from its
+     * own clients until {@link #shortageEnded} is called. Meanwhile the log keeps retrying the
+     * allocation.
      *
      * @param reason a sentence that names the file and says what went wrong
      */
     default void shortage(String reason) {}
 
-    /** Handles the end of a {@link #shortage}. */
+    /** Called when a {@link #shortage} has ended. */
     default void shortageEnded() {}
   }
 }

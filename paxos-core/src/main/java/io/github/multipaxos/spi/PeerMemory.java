@@ -54,7 +54,8 @@ public interface PeerMemory {
 
   /**
    * Records, permanently, that a peer rejects this node's data directory because it is a copy or an
-   * older version of the one that the peer knows. Durable when the log closes.
+   * older version of the one that the peer knows. The rejection is durable at the latest when the
+   * log has been closed.
    */
   void reject();
 }

@@ -44,21 +44,21 @@ public interface SnapshotStore {
 
   /**
    * Stores one part of a snapshot that is being downloaded from a peer. The store holds one
-   * incomplete download at a time; a part of a different snapshot discards it and starts a new one.
-   * A part that does not continue the bytes stored so far changes nothing. An incomplete download
-   * survives a restart of the process.
+   * incomplete download at a time. When a part of a different snapshot arrives, the store discards
+   * that download and starts a new one. A part is ignored unless its offset equals the number of
+   * bytes stored so far. An incomplete download survives a restart of the process.
    *
-   * @return the number of bytes stored so far. That is the length of the snapshot once it is
-   *     complete, verified, durable and listed; 0 if the checksum of the complete snapshot was
-   *     wrong, in which case it has been discarded
+   * @return the number of bytes stored so far. This equals the length of the snapshot only when the
+   *     snapshot is complete, verified, durable and listed. It is 0 if the complete snapshot had a
+   *     wrong checksum and was discarded
    */
   long assemble(SnapshotId snapshot, long offset, Bytes part) throws IOException;
 
   /**
    * Returns how much of the incomplete download is stored; {@link PartialSnapshot#NONE} if there is
-   * none. A node that has just started asks its peers for the rest. Without this method, it would
-   * fetch their newest snapshot from the beginning after each restart. A node that keeps restarting
-   * before a transfer completes would then never catch up.
+   * none. After a restart, the node uses the result to resume the download. Otherwise the node
+   * would download a peer's newest snapshot from the beginning after each restart. A node that
+   * keeps restarting before a transfer completes would then never catch up.
    */
   PartialSnapshot incompleteDownload() throws IOException;
 
@@ -71,7 +71,7 @@ public interface SnapshotStore {
     /** Appends bytes to the snapshot. */
     void write(byte[] bytes, int offset, int count) throws IOException;
 
-    /** Returns a stream that appends what is written to it. Closing it has no effect. */
+    /** Returns an output stream that appends to this snapshot. Closing it has no effect. */
     default OutputStream stream() {
       return new OutputStream() {
         @Override

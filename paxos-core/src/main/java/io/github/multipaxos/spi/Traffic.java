@@ -9,7 +9,8 @@ package io.github.multipaxos.spi;
 public record Traffic(long sentBytes, long receivedBytes) {
 
   /**
-   * The traffic with a peer that has never been connected, or that the transport does not count.
+   * Zero traffic: reported if the peer has never been connected, or if the transport does not count
+   * bytes.
    */
   public static final Traffic NONE = new Traffic(0, 0);
 }

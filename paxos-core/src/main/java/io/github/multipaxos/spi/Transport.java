@@ -37,8 +37,9 @@ public interface Transport extends AutoCloseable {
    * @param members all members with their addresses, including this node
    * @param peers stores the identities of the peers
    * @param receiver receives messages and events, on threads of the transport
-   * @throws IOException if the transport cannot listen on this node's address. After any exception
-   *     the transport has released what this call opened, because the node does not close it
+   * @throws IOException if the transport cannot listen on this node's address. Before it throws any
+   *     exception, this method must release everything that it has opened, because the node does
+   *     not close a transport that failed to start
    */
   void start(Identity self, Members members, PeerMemory peers, Receiver receiver)
       throws IOException;
@@ -47,9 +48,10 @@ public interface Transport extends AutoCloseable {
    * Replaces the members, because an epoch has begun or the operator has changed the address of a
    * node. The transport connects to new members and to new addresses. Connections that a former
    * member has opened stay usable in both directions until it closes them, so that the former
-   * member can still learn that it was removed. A node that is not a member yet may connect in the
-   * same way. A network transport disconnects peers that do not support the cluster's {@linkplain
-   * Receiver#used active feature level and command version}. Returns at once; called by one thread.
+   * member can still learn that it was removed. A node that is not a member yet may also open a
+   * connection and use it in both directions. A network transport disconnects peers that do not
+   * support the cluster's {@linkplain Receiver#used active feature level and command version}.
+   * Returns at once; called by one thread.
    *
    * @param members all members with their addresses, including this node if it is one
    */
@@ -70,8 +72,8 @@ public interface Transport extends AutoCloseable {
 
   /**
    * Continues reading after {@link Receiver#receive} returned false. Called by any thread, even
-   * when reading is not paused. A call made while {@code receive} is still running also takes
-   * effect: reading is then not paused at all.
+   * when reading is not paused. If this method is called while {@code receive} is still running,
+   * and that {@code receive} then returns false, reading is not paused.
    */
   void resume();
 
@@ -107,8 +109,9 @@ public interface Transport extends AutoCloseable {
   }
 
   /**
-   * Returns why a peer is not connected; empty if it is, if the first attempt has not ended yet, or
-   * if the transport does not know. Called by any thread after {@link #start}.
+   * Returns why a peer is not connected. The result is empty if the peer is connected, if the first
+   * connection attempt is still in progress, or if the transport does not know the reason. Called
+   * by any thread after {@link #start}.
    */
   default Optional<ConnectionProblem> problem(NodeId peer) {
     return Optional.empty();
@@ -177,34 +180,34 @@ public interface Transport extends AutoCloseable {
     }
 
     /**
-     * Handles an {@link Error}, such as an {@link OutOfMemoryError}, that was thrown on a thread of
+     * Called when an {@link Error}, such as an {@link OutOfMemoryError}, was thrown on a thread of
      * the transport. The node stops.
      */
     default void failed(Throwable error) {}
 
-    /** Handles a new connection: messages can now be exchanged with {@code peer}. */
+    /** Called when a connection is established: messages can now be exchanged with {@code peer}. */
     void connected(NodeId peer);
 
     /**
-     * Handles a lost connection: messages can no longer be exchanged with {@code peer}.
+     * Called when a connection is lost: messages can no longer be exchanged with {@code peer}.
      *
      * @param reason a human-readable reason
      */
     void disconnected(NodeId peer, String reason);
 
     /**
-     * Handles the confirmation that {@code peer} has durably recorded the identity and boot count
-     * of this node's data directory, and has never seen another directory under this node's id.
+     * Called when {@code peer} confirms this node's data directory: the peer has durably recorded
+     * its identity and boot count, and has never seen another directory under this node's id.
      * Called before {@link #connected}, possibly several times.
      */
     void confirmed(NodeId peer);
 
     /**
-     * Handles a permanent rejection: {@code peer} knows a different or a newer data directory under
-     * this node's id (rule N3), or this node does not support the cluster's active feature level or
-     * command version (rule M11). The node stops, except that a voter may ignore a rejection by a
-     * non-voter. If the directory is a copy or an older version, the transport has already called
-     * {@link PeerMemory#reject}.
+     * Called when {@code peer} rejects this node permanently. Either the peer knows a different or
+     * a newer data directory under this node's id (rule N3), or this node does not support the
+     * cluster's active feature level or command version (rule M11). The node stops, except that a
+     * voter may ignore a rejection by a non-voter. If this node's data directory was rejected as a
+     * copy or as outdated, the transport has already called {@link PeerMemory#reject}.
      *
      * <p>Not called if this node has recorded a different data directory for the peer than the one
      * that the peer presents, because such a peer may belong to another cluster (rule N7).

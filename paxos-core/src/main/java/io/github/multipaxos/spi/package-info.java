@@ -2,8 +2,8 @@
  * The interfaces that an application can implement to replace parts of the library: the durable log
  * with its snapshots, and the transport.
  *
- * <p>Each interface documents its guarantees, the threads that call it, and what the node does when
- * it fails. The test kit has a conformance suite for each.
+ * <p>Each interface documents its guarantees, the threads that call it, and how the node reacts if
+ * the implementation fails. The test kit has a conformance suite for each.
  *
  * @since 0.1.0
  */

@@ -25,8 +25,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Records that are appended while a sync is running share the next sync (group commit). If
  * acknowledged records are damaged later, the log detects and reports that, and never drops them
- * silently. Records that were being written when the power failed are dropped, with a warning in
- * the application's log. A directory belongs to one node of one cluster, and only one process can
+ * silently. Records that were being written when the power failed are dropped during recovery, and
+ * a warning is logged. A directory belongs to one node of one cluster, and only one process can
  * open it at a time.
  *
  * <p>One thread appends; any thread may read. The {@code whenDurable} callbacks run on the log's
@@ -61,8 +61,8 @@ public final class FileLog implements DurableLog {
    *
    * @param scheduler runs the writes and background tasks of this log; must not be shared with
    *     another log
-   * @param randomNumbers generates the random ids of a new data directory (its incarnation) and of
-   *     each boot
+   * @param randomNumbers generates the random id of a new data directory (its incarnation) and the
+   *     random id of each boot
    */
   public static FileLog in(
       StorageDirectory directory,

@@ -45,8 +45,9 @@ public interface LogScheduler {
   void schedule(Duration delay, Runnable task);
 
   /**
-   * Pauses a background task, so that writes have the disk to themselves. Returns at once if the
-   * scheduler is stopping, or if it is simulated and tasks take no time.
+   * Blocks the calling background task for {@code duration}, so that it does not compete with
+   * writes for the disk. Returns at once if the scheduler is stopping, or if it is simulated and
+   * tasks take no time.
    */
   default void pause(Duration duration) {}
 
@@ -60,7 +61,10 @@ public interface LogScheduler {
   /** The operations of the log that a scheduler runs. */
   interface Work {
 
-    /** Writes the pending appends. Returns false if there were none. */
+    /**
+     * Writes the pending appends. Returns false if there were none, or if they could not be
+     * written.
+     */
     boolean writePending();
 
     /**

@@ -6,8 +6,9 @@ import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Sends commands to a node of the cluster. Retries use the same object, so an implementation that
- * chooses another node for each call keeps a session usable when a node fails.
+ * Sends commands to a node of the cluster. A session sends all retries through the same {@code
+ * ClusterClient}. To keep sessions usable when a node fails, an implementation can choose a
+ * different node for each call.
  *
  * @param <C> the application's command type
  * @param <R> the application's result type
@@ -21,7 +22,10 @@ public interface ClusterClient<C, R> {
    */
   CompletableFuture<SessionReply<R>> propose(SessionCommand<C> command, Duration timeout);
 
-  /** Returns whether a retry can succeed after one node has reported that it has stopped. */
+  /**
+   * Returns whether this client can fail over to another node. If it cannot, a command is not
+   * retried when its node has stopped, was removed or is a witness.
+   */
   default boolean hasOtherNodes() {
     return true;
   }

@@ -15,8 +15,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Proposes a command repeatedly, until there is a reply, a retry cannot succeed, or the timeout has
- * passed. There is at most one attempt at a time.
+ * Proposes a command and retries it until it gets a final reply, fails with a non-retriable error,
+ * or times out. There is at most one attempt at a time.
  *
  * @param <C> the application's command type
  * @param <R> the application's result type
@@ -94,8 +94,8 @@ final class CommandRetry<C, R> {
   }
 
   /**
-   * Returns half of the remaining time, so that there is time for another attempt if the node does
-   * not reply.
+   * Returns the timeout for the next attempt: normally half of the remaining time, which leaves
+   * time for a retry if the node does not reply.
    */
   private Duration timeout() {
     long left = deadlineNanos - timer.nanos();
@@ -153,8 +153,8 @@ final class CommandRetry<C, R> {
   }
 
   /**
-   * Returns the exception for all attempts together: if an earlier attempt may have been applied,
-   * the outcome is unknown.
+   * Returns the exception to report to the caller: {@code last}, except that a rejection becomes an
+   * unknown outcome if an earlier attempt may have been applied.
    */
   private PaxosException overallFailure(PaxosException last) {
     return mayBeApplied && last instanceof RejectedException

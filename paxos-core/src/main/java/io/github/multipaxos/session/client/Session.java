@@ -16,9 +16,9 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A client session. Numbers its commands, proposes each until there is a reply or the timeout has
- * passed, and acknowledges results so that the cluster can delete them. Thread-safe. Commands that
- * are in flight at the same time may be applied in any order.
+ * A client session. The session assigns a sequence number to each command, retries the command
+ * until it gets a reply or times out, and acknowledges results so that the cluster can delete them.
+ * Thread-safe. Commands that are in flight at the same time may be applied in any order.
  *
  * <pre>{@code
  * Session<Transfer, Balance> session =
@@ -95,8 +95,9 @@ public final class Session<C, R> {
 
   /**
    * Resumes a session after a restart of the client, or in another process. Before any new command,
-   * resubmit the earlier ones to {@link #exec} in their original order, starting at {@code
-   * firstSequence} and skipping none: a command that has been applied returns its original result.
+   * pass every earlier command from {@code firstSequence} on to {@link #exec} again, in the
+   * original order, so that each gets its original sequence number. A command that was already
+   * applied returns its original result.
    *
    * @param cluster sends the commands to the cluster
    * @param id the id of the session

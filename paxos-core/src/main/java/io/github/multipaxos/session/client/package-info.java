@@ -1,7 +1,7 @@
 /**
- * The client side of sessions, for a program that runs a node or can reach one: numbers the
- * commands, retries them, and reports whether a command may have been applied when the timeout has
- * passed.
+ * The client side of sessions, for a program that runs a node or can reach one. The client assigns
+ * sequence numbers to commands and retries them. If a command times out, the client reports whether
+ * it may have been applied.
  *
  * <p>This is the only session code that uses clocks and threads. {@link
  * io.github.multipaxos.session} defines what a session is. Read {@link

@@ -6,7 +6,10 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 
-/** Queues appended records until they are durable, up to a size limit. Thread-safe. */
+/**
+ * Queues appends for the log's writer, and limits the total size of the appends that are not yet
+ * durable. Thread-safe.
+ */
 final class AppendQueue {
 
   private final long budgetBytes;
@@ -28,9 +31,9 @@ final class AppendQueue {
   record QueuedAppend(List<LogRecord> records, long bytes, Runnable whenDurable) {}
 
   /**
-   * Adds an append to the end of the queue. Blocks while the budget is exhausted; an append larger
-   * than the whole budget is accepted when nothing else is in flight. Returns false, and adds
-   * nothing, if the queue is closed.
+   * Adds an append to the end of the queue. Blocks while the append would exceed the size limit. An
+   * append that alone exceeds the limit is accepted once all earlier appends are durable. Returns
+   * false, and adds nothing, if the queue is closed.
    */
   synchronized boolean add(List<LogRecord> records, Runnable whenDurable) {
     long bytes = 0;
@@ -77,14 +80,15 @@ final class AppendQueue {
   }
 
   /**
-   * Returns the bytes of appends that have become durable to the budget, and wakes blocked callers.
+   * Frees {@code bytes} of queue capacity after appends have become durable, and wakes blocked
+   * callers.
    */
   synchronized void release(long bytes) {
     heldBytes -= bytes;
     notifyAll();
   }
 
-  /** Rejects further appends. The waiting ones can still be taken. */
+  /** Rejects further appends. Appends that are already queued remain available to {@link #take}. */
   synchronized void close() {
     closed = true;
     notifyAll();

@@ -152,8 +152,8 @@ final class DedicatedThreadScheduler implements LogScheduler {
   }
 
   /**
-   * Tells the log's thread that another thread has written, so that the log's thread calls {@link
-   * Work#onIdle} when no further write follows.
+   * Notifies the writer thread of an inline write, so that it calls {@link Work#onIdle} if no
+   * further write follows.
    */
   private void noteWriteElsewhere() {
     if (!writtenElsewhere) {

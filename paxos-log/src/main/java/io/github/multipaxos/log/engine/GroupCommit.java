@@ -162,7 +162,10 @@ final class GroupCommit implements LogScheduler.Work {
     }
   }
 
-  /** Runs the callbacks of the appends from index {@code from} to {@code before}, exclusive. */
+  /**
+   * Runs the callbacks of the appends from index {@code from} (inclusive) to index {@code before}
+   * (exclusive).
+   */
   private void run(List<QueuedAppend> group, int from, int before) {
     for (int i = from; i < before && !hasFailed; i++) {
       try {

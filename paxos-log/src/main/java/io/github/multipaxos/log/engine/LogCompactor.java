@@ -55,11 +55,11 @@ final class LogCompactor {
   /**
    * Removes the segments that are not needed for slots above {@code throughSlot} (rule L8).
    *
-   * <p>The identity file is updated first. If the process crashes after that, the obsolete segments
-   * that are left over are deleted when the log is next opened. Removed segments are kept for
-   * reuse, or deleted. The pool of reusable files is capped at the number of segments that this
-   * compaction removes plus one, so that the directory does not grow beyond the peak size of the
-   * log.
+   * <p>Before any segment is removed, the number of the first retained segment is written to the
+   * identity file. If the process crashes after that, the obsolete segments that are left over are
+   * deleted when the log is next opened. Removed segments are kept for reuse, or deleted. The pool
+   * of reusable files is capped at the number of segments that this compaction removes plus one, so
+   * that the directory does not grow beyond the peak size of the log.
    *
    * @throws ShortageException if some files could not be deleted; the next compaction that removes
    *     a segment retries them
@@ -93,8 +93,8 @@ final class LogCompactor {
   }
 
   /**
-   * Returns the segments before {@code firstSegment}, oldest first, so that a crash during their
-   * removal cannot leave a gap.
+   * Returns the numbers of the segments before {@code firstSegment}, oldest first. Removing them in
+   * this order leaves no gap if the process crashes midway.
    */
   private static List<Long> before(long firstSegment, StorageDirectory directory)
       throws IOException {

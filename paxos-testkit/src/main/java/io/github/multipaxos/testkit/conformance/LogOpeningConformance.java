@@ -133,8 +133,8 @@ public interface LogOpeningConformance extends LogFixture {
   }
 
   /**
-   * "Drawn at random in this call": a copy of the log therefore gets another number, although it
-   * has the same boot count.
+   * "Draws a random number that identifies this boot": a copy of the log therefore gets another
+   * number, although it has the same boot count.
    */
   @Test
   default void drawsANewProcessNumberAtEachOpening() throws Exception {

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
  */
 public interface SnapshotAssemblyConformance extends LogFixture {
 
-  /** "The number of bytes stored so far … the length of the snapshot once it is complete." */
+  /** "The number of bytes … equals the length of the snapshot only when … complete." */
   @Test
   default void listsADownloadedSnapshotOnceItIsComplete() throws Exception {
     byte[] content = SampleSnapshots.content(1000, 1);
@@ -50,7 +50,7 @@ public interface SnapshotAssemblyConformance extends LogFixture {
     }
   }
 
-  /** "A part that does not continue the bytes stored so far changes nothing." */
+  /** "A part is ignored unless its offset equals the number of bytes stored so far." */
   @Test
   default void ignoresPartsThatDoNotContinueTheDownload() throws Exception {
     byte[] content = SampleSnapshots.content(1000, 1);
@@ -92,7 +92,7 @@ public interface SnapshotAssemblyConformance extends LogFixture {
     }
   }
 
-  /** "A part of a different snapshot discards it and starts a new one." */
+  /** "When a part of a different snapshot arrives, the store discards that download." */
   @Test
   default void neverMixesPartsOfDifferentSnapshots() throws Exception {
     byte[] content = SampleSnapshots.content(1000, 1);
@@ -132,7 +132,7 @@ public interface SnapshotAssemblyConformance extends LogFixture {
     }
   }
 
-  /** "0 if the checksum of the complete snapshot was wrong." */
+  /** "0 if the complete snapshot had a wrong checksum." */
   @Test
   default void discardsADownloadWithAWrongChecksum() throws Exception {
     byte[] content = SampleSnapshots.content(1000, 1);
@@ -229,7 +229,7 @@ public interface SnapshotAssemblyConformance extends LogFixture {
     }
   }
 
-  /** "The length of the snapshot once it is complete, verified, durable and listed." */
+  /** "Equals the length of the snapshot only when the snapshot is … durable and listed." */
   @Test
   default void keepsADownloadedSnapshotAfterAPowerCut() throws Exception {
     LogStorage storage = newStorage();

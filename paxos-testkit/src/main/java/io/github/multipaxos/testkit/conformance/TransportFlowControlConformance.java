@@ -162,8 +162,9 @@ public interface TransportFlowControlConformance extends TransportFixture {
   }
 
   /**
-   * "A call made while receive is still running also takes effect." The node may call resume before
-   * the transport has seen the return value of receive; otherwise reading would never continue.
+   * "Called while receive is still running … reading is not paused." The node may call resume
+   * before the transport has seen the return value of receive; otherwise reading would never
+   * continue.
    */
   @Test
   default void countsAResumeThatIsCalledDuringReceive() throws Exception {

@@ -46,7 +46,7 @@ public interface TransportIdentityConformance extends TransportFixture {
     return PeerProbe.start(this, members, self, memory);
   }
 
-  /** "Has durably recorded … this node's data directory … Called before connected." */
+  /** "The peer has durably recorded its identity and boot count … Called before connected." */
   @Test
   default void reportsThatPeersHaveConfirmedItsDirectory() throws Exception {
     Members members = newMembers(2);
