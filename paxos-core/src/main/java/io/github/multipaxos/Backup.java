@@ -23,12 +23,13 @@ import java.util.Arrays;
 import java.util.zip.CRC32C;
 
 /**
- * The header at the beginning of a backup. The replicated state at one slot follows it. {@link
- * PaxosNode#backup} takes a backup, and {@code paxos restore} creates a new cluster from a backup.
+ * The header at the beginning of a backup. The header is followed by a snapshot of the replicated
+ * state. {@link PaxosNode#backup} takes a backup, and {@code paxos restore} creates a new cluster
+ * from a backup.
  *
  * @param cluster the cluster that the backup belongs to
  * @param node the node that took it
- * @param slot the last slot that it contains
+ * @param slot the last slot whose commands are reflected in the backup
  * @param taken when it was taken, by the clock of that node
  * @param bytes the length of the state after this header, in bytes
  * @param checksum the CRC-32C of the state after this header
@@ -110,9 +111,9 @@ public record Backup(
 
   /**
    * Saves a backup to a new file. The data is written to a temporary file with the extension {@code
-   * unfinished} in the same directory, which is renamed once it is complete, verified and durable.
-   * If this process crashes, the next backup to the same path deletes the temporary file. Only the
-   * file's owner can read it. Does not close the stream.
+   * unfinished} in the same directory. That file is renamed once it is complete, verified and
+   * durable. If this process crashes, the next backup to the same path deletes the temporary file.
+   * The saved file is readable only by its owner. Does not close the stream.
    *
    * @param from a backup, from {@link PaxosNode#backup()} or from a network
    * @throws FileAlreadyExistsException if the file exists; it is not changed

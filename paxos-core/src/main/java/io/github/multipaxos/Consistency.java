@@ -34,8 +34,8 @@ public sealed interface Consistency {
   Consistency LOCAL = Level.LOCAL;
 
   /**
-   * Returns a consistency with bounded staleness: the read sees every command whose result was
-   * returned to any client, on any node, at least {@code age} before the read began. The age is
+   * Returns a consistency level with bounded staleness: the read sees every command whose result
+   * was returned to any client, on any node, at least {@code age} before the read began. The age is
    * measured by the clock of this node only.
    *
    * <p>Costs no messages if this node obtained a read index from the leader within the last {@code

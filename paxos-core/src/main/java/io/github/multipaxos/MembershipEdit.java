@@ -28,9 +28,10 @@ public final class MembershipEdit {
    */
   private final SortedMap<NodeId, ConfiguredMember> leaving = new TreeMap<>();
 
-  /** The requested quorum sizes; null for majority quorums. */
+  /** The members that a change in progress is adding as voters. */
   private final Set<NodeId> joining;
 
+  /** The requested quorum sizes; null for majority quorums. */
   private @Nullable Quorums sizes;
 
   private boolean isUpgrade;
@@ -67,8 +68,8 @@ public final class MembershipEdit {
   }
 
   /**
-   * Adds a voter, which must be running with {@link PaxosNode.Builder#joinsAs}. It starts voting
-   * once it has caught up.
+   * Adds a voter, which must be running and must have been started with {@link
+   * PaxosNode.Builder#joinsAs}. It starts voting once it has caught up.
    *
    * @param id an id higher than that of any current or former member; or that of a learner or a
    *     witness, which becomes a voter with a state machine
@@ -79,8 +80,8 @@ public final class MembershipEdit {
   }
 
   /**
-   * Adds a learner: a member that applies everything and serves reads, but does not vote, so that
-   * no write waits for it. If the id is that of a voter, this voter becomes a learner.
+   * Adds a learner: a member that applies all commands and serves reads, but does not vote, so
+   * writes never wait for it. If the id is that of a voter, this voter becomes a learner.
    *
    * @param id an id higher than that of any current or former member, or that of a voter
    * @param address the {@code host:port} at which the other members reach it
@@ -149,7 +150,7 @@ public final class MembershipEdit {
   }
 
   /**
-   * Replaces a member with a new one that has a different id and must be running with {@link
+   * Replaces a member with a new one that has a different id. First start the new node with {@link
    * PaxosNode.Builder#joinsAs}. The new member inherits the voting weight and the priority of the
    * old member, and is a witness or a learner if the old member was one. The old member remains a
    * voter until the new member has caught up.
@@ -240,8 +241,8 @@ public final class MembershipEdit {
    * in effect until they are set again or reset by {@link #majorityQuorums}.
    *
    * <p>An acknowledged command is on the disks of an accept quorum, and perhaps on no other. With
-   * {@code accept} = 1, a command may be stored on a single disk. If the only disk with a command
-   * is lost, the latest commands are lost too, and the other members cannot elect a leader.
+   * {@code accept} = 1, the loss of one disk can therefore lose acknowledged commands. The other
+   * members then cannot elect a leader either, because the prepare quorum needs every voter.
    *
    * @param prepare the size of the phase 1 quorum, which elects a leader
    * @param accept the size of the phase 2 quorum, which commits a command
@@ -265,8 +266,8 @@ public final class MembershipEdit {
   /**
    * Upgrades the cluster to the newest feature level and command version that the requesting node
    * supports, without waiting for {@link PaxosConfig#upgradeDelay}. All members must be running and
-   * support these versions too, so the same change cannot add members. Afterwards no member can be
-   * rolled back to an older release.
+   * support these versions too. The same change cannot add members, because their supported
+   * versions are not known yet. Afterwards no member can be rolled back to an older release.
    */
   public MembershipEdit upgrade() {
     isUpgrade = true;

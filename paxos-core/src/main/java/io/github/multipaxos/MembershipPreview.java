@@ -17,7 +17,8 @@ import java.util.function.Consumer;
  * @param unreachable the current members that would be voters after the change and that this node
  *     cannot reach
  * @param spareFailures how many voter failures the cluster would tolerate in the worst case after
- *     the change; -1 if the cluster could not serve at all, so that the change would be refused
+ *     the change; -1 if the reachable voters would not form a quorum, in which case the change
+ *     would be refused
  */
 public record MembershipPreview(
     ClusterConfiguration members, SortedSet<NodeId> unreachable, int spareFailures) {

@@ -13,13 +13,13 @@ public sealed interface NodeEvent {
    * The role of this node changed.
    *
    * @param role the new role
-   * @param ballot the ballot in which the node leads or campaigns, or whose leader it follows;
+   * @param ballot the node's own ballot if it leads or campaigns, otherwise its leader's ballot;
    *     {@link Ballot#NONE} for a follower that knows no leader
    */
   record RoleChanged(Role role, Ballot ballot) implements NodeEvent {}
 
   /**
-   * This node learnt of a new leader, possibly itself, or lost its leader.
+   * This node became the leader, learnt of a new leader, or no longer knows a leader.
    *
    * @param leader the leader; empty if none is known
    * @param ballot the leader's ballot, or the highest promised ballot if no leader is known

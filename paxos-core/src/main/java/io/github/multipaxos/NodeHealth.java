@@ -29,8 +29,8 @@ public record NodeHealth(boolean isLive, boolean isReady, List<String> reasons) 
   public static final Duration MAX_SINCE_ITERATION = Duration.ofSeconds(30);
 
   /**
-   * A node whose state machine lags by more slots than this is not ready. A busy cluster chooses a
-   * few thousand slots per second.
+   * A node whose state machine lags by more slots than this is not ready. For comparison, a busy
+   * cluster commits a few thousand slots per second.
    */
   public static final long MAX_SLOTS_BEHIND = 10_000;
 
@@ -131,7 +131,10 @@ public record NodeHealth(boolean isLive, boolean isReady, List<String> reasons) 
         .toList();
   }
 
-  /** Adds refused connections, which need an operator even if the cluster still has a quorum. */
+  /**
+   * Adds a reason for each refused connection. An operator must fix these even if the cluster still
+   * has a quorum.
+   */
   private static void addRefusals(NodeStatus status, List<String> reasons) {
     status
         .peers()

@@ -4,7 +4,7 @@ package io.github.multipaxos;
  * Receives the events of a node.
  *
  * <p>Events are delivered one at a time, on a dedicated thread, in the order in which they
- * happened. If one step changes both the role and the leader, {@link NodeEvent.RoleChanged} comes
+ * happened. If the role and the leader change at the same time, {@link NodeEvent.RoleChanged} comes
  * before {@link NodeEvent.LeaderChanged}. {@link NodeEvent.Stopped} comes last. The first events
  * may arrive before {@code start()} has returned.
  *

@@ -18,8 +18,8 @@ import java.util.TreeSet;
 /**
  * A point-in-time view of a node, for health checks and metrics.
  *
- * <p>Slot numbers are as of the last step of the protocol thread. {@code appliedSlot} may be lower
- * than {@code chosenSlot}, but never higher.
+ * <p>Slot numbers are those that the protocol thread last published. {@code appliedSlot} may be
+ * lower than {@code chosenSlot}, but never higher.
  *
  * @param identity the node's id, cluster and data directory
  * @param role the node's role
@@ -40,8 +40,9 @@ import java.util.TreeSet;
  * @param supported the newest feature level and command version that each member supports,
  *     including this node; empty if this node does not lead. A member that does not respond is
  *     listed with the cluster's active versions
- * @param awaited the members that have not yet confirmed that they know no earlier data directory
- *     under this node's id. The node does not vote or lead until the set is empty
+ * @param awaited the members that have yet to confirm this node's new data directory. A member
+ *     confirms it only if it has never seen this node's id with another directory. The node does
+ *     not vote or lead until the set is empty
  * @param sinceIteration the time since the node last processed events. A healthy node does this at
  *     least once per tick; a long time means that the disk or a callback blocks the protocol thread
  * @param shortage why the node rejects new commands, for instance because its disk is full; empty
@@ -88,7 +89,7 @@ public record NodeStatus(
 
   /**
    * Returns the members that block a cluster upgrade, because they run an older release than other
-   * members or do not answer. Only the leader knows them; empty on other nodes.
+   * members or do not answer. Only the leader tracks this; on other nodes the set is empty.
    */
   public SortedSet<NodeId> delayingUpgrade() {
     return members.delayingUpgrade(supported);
@@ -97,7 +98,8 @@ public record NodeStatus(
   /**
    * Returns how many more voters may fail without the cluster losing its quorum; -1 if it has no
    * quorum now. Counts the voters with which this node is connected, and this node if it can vote.
-   * Only a node itself knows that its disk is full, so use the lowest value of all nodes.
+   * A connected peer is counted even if its disk is full, which this node cannot detect, so query
+   * all nodes and use the lowest value.
    */
   public int spareVoters() {
     Membership membership = members.membership();

@@ -7,7 +7,8 @@ import org.jspecify.annotations.Nullable;
  * paxos-operations} turns them into metrics.
  *
  * <p>The methods are called on the node's own threads, concurrently and up to a million times per
- * second. They must return at once. A receiver that throws an exception is removed.
+ * second. They must return at once. If a method throws an exception, the node stops reporting to
+ * this object.
  */
 public interface NodeTimings {
 
@@ -36,8 +37,8 @@ public interface NodeTimings {
   void waitedForLog(long nanos);
 
   /**
-   * Called when the log has written records and made them durable. Records that were appended in
-   * the meantime share the next write.
+   * Called when the log has written records and made them durable. One call may cover many records,
+   * because those appended during one write are batched into the next.
    *
    * @param nanos the time from the start of the write to the end of the sync
    * @param bytes the number of bytes written
@@ -45,8 +46,8 @@ public interface NodeTimings {
   void synced(long nanos, long bytes);
 
   /**
-   * Reports how long a chosen slot waited to be applied. One slot is sampled at a time, which
-   * covers nearly all slots while the state machine keeps up.
+   * Reports how long a chosen slot waited to be applied. The node times only one waiting slot at a
+   * time, so slots that queue behind it are not reported.
    *
    * @param nanos how long the slot was queued, after this node had learnt that it was chosen
    */

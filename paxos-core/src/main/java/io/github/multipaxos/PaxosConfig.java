@@ -25,8 +25,8 @@ import java.time.Duration;
  * @param maxPendingBytes the maximum size of this node's commands in flight, in bytes
  * @param inboxBytes how many bytes of messages from peers may be queued before the node stops
  *     reading from the network (back-pressure)
- * @param applyQueueBytes how many bytes of chosen decrees wait in memory for the state machine; the
- *     others are read back from the log when they are needed
+ * @param applyQueueBytes how many bytes of chosen decrees may wait in memory for the state machine;
+ *     the others are read back from the log when they are needed
  * @param applyApart whether commands and queries always run on the apply thread. If false, they run
  *     on the protocol thread as long as recent calls were fast
  * @param snapshotBytes how many bytes the log may grow on disk after a snapshot before the node
@@ -64,7 +64,9 @@ public record PaxosConfig(
     double clockDrift,
     Duration upgradeDelay) {
 
-  /** The upper bound of {@link #maxCommandBytes}: 8 MiB. A network frame must hold the command. */
+  /**
+   * The upper bound of {@link #maxCommandBytes}: 8 MiB. A command must fit in one network frame.
+   */
   public static final int COMMAND_BYTES_LIMIT = 8 << 20;
 
   /**
@@ -171,8 +173,8 @@ public record PaxosConfig(
     private Builder() {}
 
     /**
-     * Sets the timer resolution; default 20 ms. Higher: less CPU when idle. Lower: more precise
-     * timeouts and elections.
+     * Sets the timer resolution; default 20 ms. A shorter tick makes timeouts more precise, but
+     * uses more CPU on an idle node.
      */
     public Builder tick(Duration tick) {
       this.tick = tick;
@@ -180,8 +182,8 @@ public record PaxosConfig(
     }
 
     /**
-     * Sets the heartbeat interval; default 100 ms. Higher: fewer messages when idle. Lower: allows
-     * a shorter election timeout.
+     * Sets the heartbeat interval; default 100 ms. A shorter interval allows a shorter election
+     * timeout, but causes more traffic in an idle cluster.
      */
     public Builder heartbeat(Duration heartbeat) {
       this.heartbeat = heartbeat;
@@ -189,8 +191,8 @@ public record PaxosConfig(
     }
 
     /**
-     * Sets the election timeout; default 1 s. Higher: tolerates longer pauses without an election.
-     * Lower: replaces a failed leader sooner.
+     * Sets the election timeout; default 1 s. With a shorter timeout, a failed leader is replaced
+     * sooner, but a brief pause of the leader is more likely to cause an election.
      */
     public Builder electionTimeout(Duration electionTimeout) {
       this.electionTimeout = electionTimeout;
@@ -198,8 +200,8 @@ public record PaxosConfig(
     }
 
     /**
-     * Sets the retransmission interval; default 300 ms. Higher: fewer duplicates on a slow network.
-     * Lower: a lost message costs less time.
+     * Sets the retransmission interval; default 300 ms. A shorter interval recovers from message
+     * loss sooner, but causes more duplicates on a slow network.
      */
     public Builder retransmit(Duration retransmit) {
       this.retransmit = retransmit;
@@ -207,8 +209,8 @@ public record PaxosConfig(
     }
 
     /**
-     * Sets the default timeout of operations; default 5 s. Higher: operations survive longer
-     * elections. Lower: callers learn sooner that something is wrong.
+     * Sets the default timeout of operations; default 5 s. With a longer timeout, fewer operations
+     * fail during an election, but callers wait longer for an error during an outage.
      */
     public Builder operationTimeout(Duration operationTimeout) {
       this.operationTimeout = operationTimeout;
@@ -216,8 +218,8 @@ public record PaxosConfig(
     }
 
     /**
-     * Sets how long closing waits for operations in flight; default 3 s. Higher: more of them
-     * finish. Lower: the node closes faster.
+     * Sets how long closing waits for operations in flight; default 3 s. A longer timeout lets more
+     * operations finish, but may delay the shutdown.
      */
     public Builder closeTimeout(Duration closeTimeout) {
       this.closeTimeout = closeTimeout;
@@ -225,8 +227,8 @@ public record PaxosConfig(
     }
 
     /**
-     * Sets the maximum number of slots in flight; default 256. Higher: hides latency. Lower: a new
-     * leader has less to recover.
+     * Sets the maximum number of slots in flight; default 256. A larger window raises throughput
+     * when latency is high, but leaves more slots for a new leader to recover.
      */
     public Builder windowSlots(int windowSlots) {
       this.windowSlots = windowSlots;
@@ -234,8 +236,8 @@ public record PaxosConfig(
     }
 
     /**
-     * Sets the maximum size of decrees in flight; default 8 MiB. Higher: hides latency for large
-     * commands. Lower: uses less memory.
+     * Sets the maximum size of decrees in flight; default 8 MiB. A larger window raises the
+     * throughput of large commands when latency is high, but uses more memory.
      */
     public Builder windowBytes(long windowBytes) {
       this.windowBytes = windowBytes;
@@ -243,8 +245,8 @@ public record PaxosConfig(
     }
 
     /**
-     * Sets the maximum size of a batch; default 256 KiB. Higher: more throughput under load. Lower:
-     * a batch delays others less.
+     * Sets the maximum size of a batch; default 256 KiB. Larger batches raise throughput under
+     * load, but each takes longer to replicate and delays the commands queued behind it.
      */
     public Builder batchBytes(int batchBytes) {
       this.batchBytes = batchBytes;
@@ -252,8 +254,8 @@ public record PaxosConfig(
     }
 
     /**
-     * Sets the maximum size of a command; default 1 MiB. Higher: larger commands. Lower: a command
-     * delays others less.
+     * Sets the maximum size of a command; default 1 MiB. Larger commands are rejected. Raise the
+     * limit with care: replicating a large command delays the commands queued behind it.
      */
     public Builder maxCommandBytes(int maxCommandBytes) {
       this.maxCommandBytes = maxCommandBytes;
@@ -261,8 +263,8 @@ public record PaxosConfig(
     }
 
     /**
-     * Sets the maximum number of operations in flight; default 65,536. Higher: absorbs bursts.
-     * Lower: rejects sooner, so that accepted operations wait less.
+     * Sets the maximum number of operations in flight; default 65,536. A higher limit absorbs
+     * larger bursts without rejecting operations, but increases queueing time under overload.
      */
     public Builder maxPendingOperations(int maxPendingOperations) {
       this.maxPendingOperations = maxPendingOperations;
@@ -270,8 +272,8 @@ public record PaxosConfig(
     }
 
     /**
-     * Sets the maximum size of commands in flight; default 64 MiB. Higher: absorbs bursts of large
-     * commands. Lower: uses less memory.
+     * Sets the maximum total size of commands in flight; default 64 MiB. A higher limit absorbs
+     * bursts of large commands, but uses more memory.
      */
     public Builder maxPendingBytes(long maxPendingBytes) {
       this.maxPendingBytes = maxPendingBytes;
@@ -279,8 +281,8 @@ public record PaxosConfig(
     }
 
     /**
-     * Sets the size limit of the queue of received messages; default 64 MiB. Higher: absorbs bursts
-     * from peers. Lower: uses less memory.
+     * Sets the size limit of the queue of received messages; default 64 MiB. A higher limit absorbs
+     * larger bursts from peers, but uses more memory.
      */
     public Builder inboxBytes(long inboxBytes) {
       this.inboxBytes = inboxBytes;
@@ -288,8 +290,8 @@ public record PaxosConfig(
     }
 
     /**
-     * Sets the limit for decrees that wait in memory for the state machine; default 64 MiB. Higher:
-     * a slow state machine causes fewer reads from disk. Lower: uses less memory.
+     * Sets the limit for decrees that wait in memory for the state machine; default 64 MiB. Decrees
+     * beyond the limit are read back from disk, so a higher limit trades memory for fewer reads.
      */
     public Builder applyQueueBytes(long applyQueueBytes) {
       this.applyQueueBytes = applyQueueBytes;
@@ -297,9 +299,9 @@ public record PaxosConfig(
     }
 
     /**
-     * Sets whether the state machine always runs on the apply thread; default false. True: a state
-     * machine or query that blocks never delays the protocol, not even once. False: quick calls run
-     * on the protocol thread, which saves two thread switches.
+     * Sets whether the state machine always runs on the apply thread; default false. If true, a
+     * state machine or query that blocks never delays the protocol. If false, quick calls run on
+     * the protocol thread, which saves two thread switches.
      */
     public Builder applyApart(boolean applyApart) {
       this.applyApart = applyApart;
@@ -307,8 +309,8 @@ public record PaxosConfig(
     }
 
     /**
-     * Sets how much the log grows between snapshots; default 256 MiB. Higher: fewer snapshots, but
-     * a longer log and a slower start. Lower: uses less disk space.
+     * Sets how much the log grows between snapshots; default 256 MiB. A higher value means fewer
+     * snapshots, but the log uses more disk space and takes longer to replay at startup.
      */
     public Builder snapshotBytes(long snapshotBytes) {
       this.snapshotBytes = snapshotBytes;
@@ -316,8 +318,8 @@ public record PaxosConfig(
     }
 
     /**
-     * Sets the maximum rate of a snapshot download; default 64 MiB per second. Higher: a lagging
-     * node catches up sooner. Lower: less load on the other nodes.
+     * Sets the maximum rate of a snapshot download; default 64 MiB per second. A higher rate lets a
+     * lagging node catch up sooner, but puts more load on the sender.
      */
     public Builder transferBytesPerSecond(long transferBytesPerSecond) {
       this.transferBytesPerSecond = transferBytesPerSecond;
@@ -325,8 +327,8 @@ public record PaxosConfig(
     }
 
     /**
-     * Sets the duration of leader leases; default zero, which disables them. Higher: a lease
-     * survives longer gaps between heartbeats. Lower: a crashed leader is replaced sooner.
+     * Sets the duration of leader leases; default zero, which disables them. A longer lease
+     * survives longer gaps between heartbeats, but delays the replacement of a crashed leader.
      */
     public Builder leaseDuration(Duration leaseDuration) {
       this.leaseDuration = leaseDuration;
@@ -334,8 +336,8 @@ public record PaxosConfig(
     }
 
     /**
-     * Sets the tolerated clock drift; default 0.01. Higher: tolerates worse clocks. Lower: the
-     * leader can use more of its lease.
+     * Sets the tolerated clock drift; default 0.01. A higher value keeps lease reads safe with less
+     * accurate clocks, but shortens the time for which the leader can rely on a lease.
      */
     public Builder clockDrift(double clockDrift) {
       this.clockDrift = clockDrift;
@@ -344,8 +346,8 @@ public record PaxosConfig(
 
     /**
      * Sets how long the cluster waits before it activates versions that all members support;
-     * default 5 minutes; zero disables automatic upgrades. Higher: more time to roll back to the
-     * previous release. Lower: new features are available sooner.
+     * default 5 minutes; zero disables automatic upgrades. A longer delay leaves more time to roll
+     * back to the previous release, but postpones new features.
      */
     public Builder upgradeDelay(Duration upgradeDelay) {
       this.upgradeDelay = upgradeDelay;

@@ -28,10 +28,10 @@ import org.jspecify.annotations.Nullable;
  * One member of a cluster that replicates a state machine. Thread-safe.
  *
  * <p>Futures complete on the node's own threads. A callback that is chained without an executor
- * runs on those threads and must be short. It may propose, but it must not block: {@code join} and
- * {@code get} of an incomplete future throw an {@link IllegalStateException} on these threads.
- * Chain the next step with {@code thenCompose}, and run longer work with the {@code …Async} methods
- * and an executor.
+ * runs on those threads and must be short. The callback may propose, but it must not block: {@code
+ * join} and {@code get} of an incomplete future throw an {@link IllegalStateException} on these
+ * threads. Chain the next step with {@code thenCompose}, and run longer work with the {@code
+ * …Async} methods and an executor.
  *
  * <p>The state machine and queries must not propose or read through the node, and such calls are
  * rejected: every replica would repeat a call from {@code apply}, also on log replay.
@@ -69,7 +69,7 @@ public final class PaxosNode<C, R> implements AutoCloseable {
    * Builder#joinsAs}, and add it with {@link MembershipEdit#addWitness}.
    *
    * @param <C> the command type; any type works, because a witness applies no commands
-   * @param <R> the result type of the cluster, or any other type
+   * @param <R> the result type; any type works, because a witness returns no results
    */
   public static <C, R> Builder<C, R> witness() {
     NoStateMachine<C, R> nothing = new NoStateMachine<>();
@@ -140,7 +140,7 @@ public final class PaxosNode<C, R> implements AutoCloseable {
    * {@link RejectedException} if this node does not lead, if a later transfer supersedes it, if the
    * target's log is too far behind, if too few voters answer to elect it, or if it did not become
    * leader in time. It fails with an {@link IllegalArgumentException} if the target is not eligible
-   * to lead. Unless a third node has become the leader, this node continues to lead.
+   * to lead. After a failed transfer, the leader keeps leading unless another node was elected.
    */
   public CompletableFuture<Void> transferLeadership(NodeId target) {
     return node.transferLeadership(target);
@@ -151,9 +151,9 @@ public final class PaxosNode<C, R> implements AutoCloseable {
    * node.changeMembers(to -> to.replace(3, 4, "host-d:7001"))} replaces member 3 with member 4.
    *
    * <p>The future completes when a quorum of the new configuration has all chosen decrees, so that
-   * removed members may be shut down. It does not wait for learners. New voters first catch up,
-   * which takes as long as sending them a snapshot; {@link #status} shows the progress. The cluster
-   * stays available, except for about two round trips when the voters change.
+   * removed members may be shut down. Learners may still lag then. New voters first catch up, which
+   * takes as long as sending them a snapshot; {@link #status} shows the progress. The cluster stays
+   * available, except for about two round trips when the voters change.
    *
    * <p>The future fails with a {@link RejectedException} if nothing was changed: because too few of
    * the new voters answer and have caught up, because another change came first, or because this
@@ -184,9 +184,9 @@ public final class PaxosNode<C, R> implements AutoCloseable {
 
   /**
    * Takes a snapshot of this node's state machine now, whether one is due or not. The future
-   * completes with the slot of the snapshot once it is durable. The log is then compacted up to the
-   * previous snapshot. The future fails with a {@link RejectedException} if the snapshot could not
-   * be written; the node continues.
+   * completes with the slot of the snapshot once it is durable. The log is then compacted, but only
+   * up to the snapshot before this one. The future fails with a {@link RejectedException} if the
+   * snapshot could not be written; the node continues.
    */
   public CompletableFuture<Long> snapshot() {
     return node.snapshot();
@@ -198,7 +198,7 @@ public final class PaxosNode<C, R> implements AutoCloseable {
   }
 
   /**
-   * Takes a backup of the whole cluster, with every command whose result any client had received
+   * Takes a backup of the replicated state, with every command whose result any client had received
    * before this call. Works on every node that can {@link #snapshot}, while there is a leader. The
    * caller may read the stream at any pace, such as with {@link Backup#save}, and must close it.
    */
@@ -248,10 +248,10 @@ public final class PaxosNode<C, R> implements AutoCloseable {
    * {@link PaxosConfig#closeTimeout} for operations in flight, fails the remaining ones, and closes
    * the log and the transport.
    *
-   * <p>Returns when all of that is done, but waits no longer than 40 seconds for threads that the
-   * disk or application code blocks. On one of the node's own threads, such as in a callback, it
-   * only starts the shutdown, without a transfer of leadership, and returns at once. Further calls
-   * have no effect.
+   * <p>Returns when all of that is done, but waits no longer than 40 seconds for threads that are
+   * stuck in disk I/O or application code. On one of the node's own threads, such as in a callback,
+   * it only starts the shutdown, without a transfer of leadership, and returns at once. Further
+   * calls have no effect.
    */
   @Override
   public void close() {
@@ -315,15 +315,16 @@ public final class PaxosNode<C, R> implements AutoCloseable {
     /**
      * Makes the node join an existing cluster; call this instead of {@code self} and {@code
      * members}. The members connect to it when {@link PaxosNode#changeMembers} adds it with this id
-     * and address ({@code host:port}). Restart it with the same call.
+     * and address ({@code host:port}). Use the same call on every restart of the node.
      */
     public Builder<C, R> joinsAs(int id, String address) {
       return self(id).members(id + "=" + required(address, "an address")).joins();
     }
 
     /**
-     * Like {@link #joinsAs}, but also needs {@code self} and {@code members}, listing this node and
-     * some current members. The node connects to them at once, but votes only once it is added.
+     * Makes the node join an existing cluster. Unlike {@link #joinsAs}, this requires {@code self}
+     * and {@code members}, which must list this node and some current members. The node connects to
+     * those members at once, but votes only after {@link PaxosNode#changeMembers} has added it.
      */
     public Builder<C, R> joins() {
       this.isJoining = true;
@@ -355,8 +356,8 @@ public final class PaxosNode<C, R> implements AutoCloseable {
     }
 
     /**
-     * Sets the wall clock; the default is the system clock. For tests of time-dependent state
-     * machines: {@link Moment#timeMillis} follows the clocks of a majority.
+     * Sets the wall clock; the default is the system clock. To control {@link Moment#timeMillis} in
+     * a test, set the clock on a majority of the nodes.
      */
     public Builder<C, R> wallClock(InstantSource wallClock) {
       this.time = TimeSource.withWallClock(required(wallClock, "wallClock(…)"));
@@ -377,7 +378,7 @@ public final class PaxosNode<C, R> implements AutoCloseable {
      *     the message names the cause and the fix
      * @throws IllegalArgumentException if a required setting is missing, or if settings contradict
      *     each other
-     * @throws IllegalStateException if this state machine object has been started before
+     * @throws IllegalStateException if a node was already started with this state machine object
      */
     public PaxosNode<C, R> start() throws IOException {
       NodeId id = required(self, "self(…)");

@@ -14,7 +14,7 @@ import java.util.OptionalLong;
  * @param problem why the member is not connected; empty if it is, or if the reason is not known
  * @param behind the member's lag in chosen slots, as of its last response. Known only on the
  *     leader, and only for members that have responded within the last election timeout
- * @param traffic how much data this node has exchanged with the member since it was started
+ * @param traffic how much data this node has exchanged with the member since this node started
  */
 public record PeerStatus(
     String address,
@@ -32,8 +32,8 @@ public record PeerStatus(
   }
 
   /**
-   * Returns why the member is not connected, as a sentence that names it; empty if it is connected,
-   * or if the reason is not known.
+   * Returns why the member is not connected, as a sentence with its id and address; empty if the
+   * member is connected, or if the reason is not known.
    *
    * @param node the id of the member
    */

@@ -7,8 +7,8 @@ public enum RejectionReason {
   /** The encoded command is larger than {@link PaxosConfig#maxCommandBytes()}. */
   TOO_LARGE,
   /**
-   * A command timed out before a leader took it, or a read or leadership transfer timed out, for
-   * instance because there is no leader.
+   * A command timed out and no leader can have proposed it, or a read or leadership transfer timed
+   * out, for instance because there is no leader.
    */
   DEADLINE,
   /**
@@ -16,11 +16,14 @@ public enum RejectionReason {
    * written. No data is lost.
    */
   STORAGE,
-  /** Only the leader can do this, and the node is not the leader. */
+  /** The operation must be called on the leader, and this node is not the leader. */
   NOT_LEADING,
   /** The target of a leadership transfer is too far behind. Retry later. */
   TARGET_BEHIND,
-  /** Too few voters answer to elect another leader. Start the missing ones, then retry. */
+  /**
+   * A new leader cannot be elected because too few voters respond. Start the missing voters, then
+   * retry.
+   */
   NO_QUORUM,
   /** The node is a witness, which has no state machine. Use another member. */
   WITNESS,
@@ -32,7 +35,8 @@ public enum RejectionReason {
   NO_SESSION,
   /**
    * The call came from inside the state machine or a query, which must not propose or read through
-   * the node. Let the caller of {@code propose} act on the result instead.
+   * the node. Instead, return a result from {@code apply}, and let the code that receives it make
+   * the follow-up call.
    */
   INSIDE_STATE_MACHINE,
   /** The node is closing, is closed, or has stopped after a failure. */

@@ -5,8 +5,8 @@ import java.io.OutputStream;
 
 /**
  * The state of a state machine at one point in the log, ready to be written. {@link
- * StateMachine#snapshot} creates it on the apply thread. Another thread writes it while the state
- * machine continues to apply commands.
+ * StateMachine#snapshot} creates it between two batches of commands. Another thread writes it while
+ * the state machine continues to apply commands.
  */
 @FunctionalInterface
 public interface Snapshot {
@@ -19,8 +19,8 @@ public interface Snapshot {
    * an {@code ObjectOutputStream}, flush that stream before you return. Bytes left in its buffer
    * are missing from the snapshot, and cannot be recovered once the log has been compacted.
    *
-   * @throws IOException if {@code out} throws it. The snapshot is then discarded, and nothing is
-   *     lost
+   * @throws IOException if {@code out} throws it. The snapshot is then discarded; the log still
+   *     holds the commands
    */
   void writeTo(OutputStream out) throws IOException;
 }

@@ -12,17 +12,18 @@ import java.io.InputStream;
  * one at a time, and each call sees the effects of the calls before it. The state therefore needs
  * no locks, as long as no other code uses it. Quick calls run on the protocol thread, which saves a
  * thread switch; others run on the apply thread. The node chooses the thread by the duration of
- * recent calls. The first call that blocks may therefore delay the protocol, and may cost the node
- * its leadership.
+ * recent calls. A call that blocks after a series of quick calls may therefore stall the protocol
+ * thread, and may cost the node its leadership.
  *
  * <p><b>Divergence.</b> Replicas whose states differ are detected at run time. Every {@value
  * StateHash#EVERY_SLOTS} slots they compare a hash over the commands applied, the results of {@code
  * apply} and {@link #digest}. A replica that differs from the majority stops and reports the slot.
- * Without a {@code digest}, a difference is detected only when it shows in a result that has a
- * stable hash: null, a string, a boxed primitive, an enum, an array, or a record, list, set, map or
- * optional of these. Results of other types are ignored. Only the first 16 elements of a list or an
- * array are hashed, except for byte arrays; for a set or map with more than 16, only the size is
- * hashed. If the results do not reflect the state, implement {@code digest}.
+ * Without a {@code digest}, differing states are detected only when {@code apply} returns different
+ * results. The following results are hashed: null, a string, a boxed primitive, an enum, an array,
+ * or a record, list, set, map or optional of these. Results of other types are ignored. Only the
+ * first 16 elements of a list or an array are hashed, but byte arrays are hashed in full. For a set
+ * or map with more than 16 elements, only the size is hashed. If the results do not reflect the
+ * state, implement {@code digest}.
  *
  * @param <C> the command type, which a {@link Codec} serializes
  * @param <R> the result type; results are not serialized and need no codec
@@ -65,8 +66,9 @@ public interface StateMachine<C, R> {
   }
 
   /**
-   * Returns the version of {@link #digest} and of the results of {@link #apply}. Only replicas with
-   * equal versions are compared. Must be constant while the node runs.
+   * Returns a version number that identifies how {@link #digest} and the results of {@link #apply}
+   * are computed. Divergence detection compares only replicas with the same number. Must be
+   * constant while the node runs.
    *
    * <p>Increase this version in each release that changes an existing digest, or the result of an
    * existing command in the same state. Otherwise the first node that is upgraded differs from the
@@ -82,21 +84,21 @@ public interface StateMachine<C, R> {
    *
    * <p>Increase this version in a release that adds a command or a field, or changes the effect of
    * an existing command. {@link PaxosNode#commandVersion} and {@link Moment#commandVersion} return
-   * the cluster's active version, which is raised only after all members support the new one. As
-   * long as they return the old version, do not propose commands of the new version, apply the
-   * existing commands as before, and write snapshots that the previous release can restore: a node
-   * that still runs the previous release, or is rolled back to it, may have to restore them. To
-   * choose the format of a snapshot, remember the {@code commandVersion} of the last call of {@code
-   * apply}. This allows a rolling upgrade without downtime, during which each node can be rolled
-   * back to the previous release.
+   * the cluster's active version, which is raised only after all members support the new one. While
+   * the old version is active, do not propose commands of the new version. During that time, keep
+   * the behavior of existing commands and the snapshot format unchanged, because other nodes may
+   * still run the previous release. To choose the format of a snapshot, remember the {@code
+   * commandVersion} of the last call of {@code apply}. These rules allow a rolling upgrade without
+   * downtime, during which each node can be rolled back to the previous release.
    */
   default int newestCommandVersion() {
     return 1;
   }
 
   /**
-   * Captures the state, so that the log before it can be compacted. Never called in the middle of a
-   * batch of commands, and must return quickly: copy small structures, and share immutable ones.
+   * Captures the current state, so that the commands applied so far can be removed from the log.
+   * Never called in the middle of a batch of commands, and must return quickly: copy small
+   * structures, and share immutable ones.
    *
    * <p>Another thread writes the returned snapshot while {@code apply} continues. The snapshot must
    * contain the state as it is now, so it must use a copy and never the fields or collections that
@@ -112,8 +114,8 @@ public interface StateMachine<C, R> {
    * Returns the state machine that holds the application's state. That is this object, or, for a
    * wrapper, the {@code innermost()} of the wrapped state machine.
    *
-   * <p>A node refuses to start with a state machine that has been started before, because it would
-   * apply the log a second time to the same state.
+   * <p>A node refuses to start with a state machine whose innermost object a node has already used,
+   * because it would apply the log a second time to the same state.
    */
   default StateMachine<?, ?> innermost() {
     return this;
@@ -124,7 +126,8 @@ public interface StateMachine<C, R> {
    * starting thread and before any command is applied; and on the apply thread, when this replica
    * catches up from a peer's snapshot. The checksum of the snapshot has been verified.
    *
-   * @throws IOException if the snapshot cannot be read. The node then stops and reports the message
+   * @throws IOException if the snapshot cannot be read. The node then stops and reports the
+   *     exception's message
    */
   void restore(InputStream in) throws IOException;
 }

@@ -103,10 +103,10 @@ final class UnfinishedFile implements Closeable {
   }
 
   /**
-   * Locks a file until the channel is closed.
+   * Tries to lock a file. The lock is held until the channel is closed.
    *
    * @param otherwise the value to return if the file system does not support locks
-   * @return whether no other process has locked it
+   * @return true if the lock was acquired, false if the file is already locked
    */
   private static boolean isLockable(FileChannel channel, boolean otherwise) {
     try {

@@ -19,8 +19,11 @@ public enum UnknownOutcomeReason {
    * has changed, a newer request has superseded it, or no leader was found.
    */
   MEMBERS_CHANGED,
-  /** An earlier attempt may have been applied, and the session that recorded it has expired. */
+  /**
+   * The session has expired, so the cluster can no longer tell whether an earlier attempt of the
+   * command was applied.
+   */
   NO_SESSION,
-  /** This node was closed or failed while the command was in flight. */
+  /** This node failed or was closed while the command was in flight. */
   STOPPED
 }

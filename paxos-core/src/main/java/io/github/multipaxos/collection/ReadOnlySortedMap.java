@@ -9,7 +9,7 @@ import java.util.SortedMap;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
-/** A view of a sorted map whose modifying methods throw an exception. */
+/** An unmodifiable view of a sorted map. */
 final class ReadOnlySortedMap<K, V> extends AbstractMap<K, V> implements SortedMap<K, V> {
 
   private final SortedMap<K, V> map;

@@ -7,7 +7,7 @@ import java.util.Iterator;
 import java.util.SortedSet;
 import org.jspecify.annotations.Nullable;
 
-/** A view of a sorted set whose modifying methods throw an exception. */
+/** An unmodifiable view of a sorted set. */
 final class ReadOnlySortedSet<E> extends AbstractSet<E> implements SortedSet<E> {
 
   private final SortedSet<E> set;

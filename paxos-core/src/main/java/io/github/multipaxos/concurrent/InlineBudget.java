@@ -8,13 +8,13 @@ import java.util.function.LongSupplier;
  *
  * <p>After a task that exceeds the time limit, inline execution is suspended for a multiple of the
  * task's duration, and the worker runs the tasks. Slow tasks therefore take only a small fraction
- * of the calling thread's time. Far above the limit, the suspension grows with the square of the
- * task's duration, so a task that blocks for seconds can suspend inline execution for hours. Used
- * by one thread at a time.
+ * of the calling thread's time. If a task exceeds the limit by far, the suspension grows with the
+ * square of the task's duration, so a task that blocks for seconds can suspend inline execution for
+ * hours. Used by one thread at a time.
  */
 public final class InlineBudget {
 
-  /** After a slow task, inline execution is suspended for at least this many times its duration. */
+  /** A slow task suspends inline execution for at least the task's duration times this factor. */
   static final long PAUSE_FACTOR = 20;
 
   /** For tasks slower than this multiple of the limit, the suspension grows quadratically. */

@@ -19,8 +19,8 @@ import java.util.function.Consumer;
  * Forwards every call to another log. A subclass overrides the methods whose behavior it changes,
  * for example to measure appends, or to fail in a test.
  *
- * <p>Extend this class instead of implementing the interface: it also forwards the methods with a
- * default implementation. A subclass that changes {@link #append} usually has to change {@link
+ * <p>Extend this class instead of implementing the interface, so that the interface's default
+ * methods are forwarded too. A subclass that changes {@link #append} usually has to change {@link
  * #appendNow} in the same way.
  */
 public abstract class ForwardingLog implements DurableLog {

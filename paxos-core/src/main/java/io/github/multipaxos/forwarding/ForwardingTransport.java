@@ -17,8 +17,8 @@ import java.util.concurrent.ScheduledExecutorService;
  * Forwards every call to another transport. A subclass overrides the methods whose behavior it
  * changes, for example to count messages, or to drop some in a test.
  *
- * <p>Extend this class instead of implementing the interface: it also forwards the methods with a
- * default implementation.
+ * <p>Extend this class instead of implementing the interface, so that the interface's default
+ * methods are forwarded too.
  */
 public abstract class ForwardingTransport implements Transport {
 

@@ -10,12 +10,12 @@ import org.slf4j.helpers.MessageFormatter;
 
 /**
  * A logger that never blocks its caller. An appender may block forever, for instance on a pipe that
- * no process reads, and most threads of a node are needed to process proposals, so they must not
- * wait for it.
+ * no process reads. A node thread that called the appender directly would then stop processing
+ * proposals.
  *
- * <p>The caller formats a message, and one thread that all loggers of the process share writes it.
- * At most 1,024 lines are queued; beyond that the oldest are dropped, and a warning reports how
- * many. All code of the library logs through this class; the build checks this.
+ * <p>The calling thread formats each log line. One background thread, shared by all loggers, writes
+ * the lines. At most 1,024 lines are queued; beyond that the oldest are dropped, and a warning
+ * reports how many. All code of the library logs through this class; the build checks this.
  */
 public final class AsyncLogger extends LegacyAbstractLogger {
 

@@ -12,7 +12,7 @@ import java.util.concurrent.atomic.AtomicLong;
  * oldest line is dropped, because the latest ones are more useful.
  *
  * <p>The thread ends after some time without log lines and is started again when needed, so a
- * process that has closed all its nodes keeps none of their threads.
+ * process that has closed all its nodes is not left with a logging thread.
  */
 final class LogQueue {
 
@@ -36,7 +36,8 @@ final class LogQueue {
 
   /**
    * Creates a daemon thread without the context class loader and the inheritable thread-locals of
-   * the calling thread, because the new thread may live longer.
+   * the calling thread, because the new thread may outlive the caller and would keep them from
+   * being garbage-collected.
    */
   private static Thread thread(String name, Runnable task) {
     Thread thread = new Thread(null, task, name, 0, false);

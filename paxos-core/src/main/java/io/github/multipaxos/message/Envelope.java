@@ -3,7 +3,7 @@ package io.github.multipaxos.message;
 import io.github.multipaxos.model.NodeId;
 
 /**
- * A message with its receiver.
+ * An outgoing message and the node to which it is addressed.
  *
  * @param <M> the type of message, so that the compiler can restrict a list to {@link Message.Vow}s
  * @param to the receiver, possibly the sender itself

@@ -3,8 +3,8 @@ package io.github.multipaxos.message;
 import io.github.multipaxos.model.Identity;
 
 /**
- * Replaces the handshake between two members without a direct link: tells the receiver the identity
- * of the sender (rule K3). Always sent inside a {@link Relayed} message.
+ * Identifies the sender to a member with which it has no direct link, and therefore no connection
+ * handshake (rule K3). Always sent inside a {@link Relayed} message.
  *
  * @param identity the identity of the sender
  */

@@ -12,7 +12,7 @@ import io.github.multipaxos.model.CommandId;
 public record MembershipRefused(CommandId request, String reason)
     implements Message.MembershipMessage {
 
-  /** The longest reason, in characters. */
+  /** The maximum length of {@link #reason}, in characters. */
   public static final int MAX_REASON = 1024;
 
   /** Checks that the reason has at most {@link #MAX_REASON} characters. */

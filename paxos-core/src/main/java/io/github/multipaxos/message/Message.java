@@ -69,8 +69,8 @@ public sealed interface Message {
       implements Message {}
 
   /**
-   * Phase 1a, like Raft's RequestVote: asks for the promise of a ballot, and for the receiver's
-   * votes from {@code firstSlot} on.
+   * Phase 1a, like Raft's RequestVote: asks the receiver to promise a ballot, and to report the
+   * entries that it has accepted (its votes) from {@code firstSlot} on.
    *
    * <p>The sender persists the ballot before it sends this message, so that it cannot reuse the
    * ballot after a restart (rule P1).
@@ -103,14 +103,14 @@ public sealed interface Message {
    * @param firstSlot the first slot that this page covers
    * @param throughSlot the last slot that this page covers; {@link Long#MAX_VALUE} for the last
    *     page
-   * @param chosenThrough the sender's commit index. The candidate proposes nothing up to this slot,
-   *     and fetches the decrees that it lacks instead (rule P5)
+   * @param chosenThrough the sender's commit index. Slots up to this one are already chosen, so the
+   *     candidate fetches any that it lacks instead of proposing in them (rule P5)
    * @param firstRetained the first slot whose decree the sender still has
    * @param faultyThrough the last slot for which the sender may have lost its vote; 0 if it has
-   *     lost no records. A slot from {@code chosenThrough + 1} to this one without a vote in {@code
-   *     votes} is faulty: the sender may have voted in it, so this promise does not count for it
-   *     (rule A8)
-   * @param votes the sender's latest votes in this page's slots above {@code chosenThrough}, in
+   *     lost no records. If {@code votes} has no entry for a slot between {@code chosenThrough + 1}
+   *     and {@code faultyThrough}, the vote may have been lost, so this promise does not count
+   *     towards the quorum for that slot (rule A8)
+   * @param votes the sender's latest vote in each slot of this page above {@code chosenThrough}, in
    *     slot order. A slot without a vote is absent
    * @param clockMillis the sender's wall clock, in milliseconds since the Unix epoch (rule T1)
    */
@@ -173,7 +173,8 @@ public sealed interface Message {
   record Accepted(Ballot ballot, long slot) implements Vow {}
 
   /**
-   * Rejects a {@link Prepare}, {@link Accept} or {@link Heartbeat} of a lower ballot (rule A5).
+   * Rejects a {@link Prepare}, {@link Accept} or {@link Heartbeat} because the sender has promised
+   * a higher ballot (rule A5).
    *
    * @param rejected the rejected ballot. The receiver ignores the message if this is not its
    *     current ballot
@@ -183,7 +184,7 @@ public sealed interface Message {
 
   /**
    * Announces the leader's chosen prefix (commit index). The receiver may treat its own entry in a
-   * slot as committed only if it accepted that entry in the same ballot (rule L1).
+   * slot as committed only if it accepted that entry in {@code ballot} (rule L1).
    *
    * @param ballot the leader's ballot
    * @param through every slot up to this one is chosen

@@ -12,8 +12,8 @@ import java.util.TreeSet;
  * A route advertisement, as in distance-vector routing: tells a peer which members the sender can
  * reach, and over how many links (rule K1).
  *
- * @param receivesFrom the members from which the sender has recently received a message. A receiver
- *     that is not among them knows that its own messages do not arrive
+ * @param receivesFrom the members from which the sender has recently received a message. A peer
+ *     that is missing from this set can conclude that its messages do not reach the sender
  * @param hops the number of links on the path to each member that the sender can reach; 1 for a
  *     direct link
  */

@@ -7,7 +7,8 @@ package io.github.multipaxos.message;
  * @param boot the requester's boot count, copied from the request
  * @param requestId the sequence number, copied from the request
  * @param slot the read index: the leader's commit index at or after the arrival of the request. A
- *     quorum or a lease has confirmed that the sender still led after that arrival
+ *     quorum or a lease has confirmed that the sender was still the leader after the request
+ *     arrived
  * @param mayLease whether the request allowed the leader to rely on its lease
  */
 public record ReadIndexResponse(long boot, long requestId, long slot, boolean mayLease)

@@ -5,9 +5,8 @@ import io.github.multipaxos.model.CommandId;
 import java.util.List;
 
 /**
- * Response to a {@link Forward} whose commands the receiver of the {@code Forward} refuses to
- * propose. The reason indicates whether an earlier transmission of the commands may have been
- * proposed.
+ * Response to a {@link Forward}: the responding node refuses to propose the listed commands. The
+ * reason indicates whether an earlier transmission of the commands may have been proposed.
  *
  * @param ballot the ballot of the {@link Forward}
  * @param ids the ids of the rejected commands
@@ -29,7 +28,10 @@ public record Refused(Ballot ballot, List<CommandId> ids, Cause reason) implemen
    * C3).
    */
   public enum Cause {
-    /** The leader's queue is full. These commands were not proposed and never will be. */
+    /**
+     * The leader's queue is full. The leader has not proposed these commands in this ballot, and
+     * will not.
+     */
     OVERLOADED,
     /**
      * The sender of this message no longer leads in the ballot of the {@link Forward}, and did not

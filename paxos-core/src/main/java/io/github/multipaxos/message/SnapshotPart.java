@@ -6,10 +6,11 @@ import io.github.multipaxos.model.SnapshotId;
 /**
  * Response to a {@link SnapshotRequest}: part of a snapshot, like InstallSnapshot.
  *
- * @param snapshot the id of the snapshot. If it is not the requested one, the sender no longer has
- *     that one; {@link SnapshotId#NONE} if it has no snapshot
+ * @param snapshot the snapshot to which the part belongs; {@link SnapshotId#NONE} if the sender has
+ *     no readable snapshot. A sender that no longer has the requested snapshot sends the first part
+ *     of another one
  * @param offset the offset of the part, in bytes
- * @param part the bytes; the sender chooses how many
+ * @param part the snapshot data at {@code offset}; the sender chooses the length
  */
 public record SnapshotPart(SnapshotId snapshot, long offset, Bytes part)
     implements Message.CatchUpMessage {
