@@ -78,7 +78,7 @@ final class PrefixHashes {
     return PrefixHash.NONE;
   }
 
-  /** Returns an independent copy. Called by the thread that writes. */
+  /** Returns an independent copy. Must be called by the thread that calls {@link #add}. */
   PrefixHashes copy() {
     PrefixHashes copy = new PrefixHashes();
     for (int i = 0; i < LEVELS * KEPT; i++) {

@@ -140,9 +140,9 @@ final class ProtocolThread {
 
   /**
    * Drains the inbox, and passes the current tick followed by the drained events to the loop. The
-   * clock is read after the inbox is drained. In the opposite order, a pause of this thread could
-   * make the protocol process new events with an outdated time, which is unsafe for leases (rule
-   * R6).
+   * clock is read after the inbox is drained. If the clock were read first, a pause of this thread
+   * could make the protocol process new events with an outdated time, which is unsafe for leases
+   * (rule R6).
    */
   void runOnce() {
     if (!loop.canRun()) {
@@ -159,8 +159,8 @@ final class ProtocolThread {
   }
 
   /**
-   * Returns whether the inbox has events and the loop is able to process them. Called by the
-   * protocol thread.
+   * Returns whether the inbox has events and the loop can run, which it cannot while the log is
+   * unable to write. Called by the protocol thread.
    */
   boolean hasEvents() {
     return !inbox.isEmpty() && loop.canRun();

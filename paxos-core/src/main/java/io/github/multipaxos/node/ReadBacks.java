@@ -78,9 +78,10 @@ final class ReadBacks {
   }
 
   /**
-   * Runs {@code reading} on the reader thread, and then the reply that it returns. The peer is
-   * removed from {@code busy} before the reply is sent, because the reply may trigger its next
-   * request at once.
+   * Runs {@code reading} on the reader thread, and then runs the task that it returns, which sends
+   * the reply. Does nothing if the peer is already in {@code busy}. The peer is removed from {@code
+   * busy} before the reply is sent, because the peer may send its next request as soon as it has
+   * the reply.
    */
   private void execute(Set<NodeId> busy, NodeId peer, Supplier<Runnable> reading) {
     if (busy.add(peer)) {
@@ -165,8 +166,8 @@ final class ReadBacks {
   }
 
   /**
-   * Sends decrees to a peer, with a hash of the log that precedes them. The peer compares the hash
-   * with that of its own log to detect divergence (rule L13).
+   * Sends decrees to a peer, with the hash of a prefix of the log that ends before the first of
+   * them. The peer compares the hash with that of its own log to detect divergence (rule L13).
    */
   private void send(ReadBack request, List<Decree> decrees, long firstRetained) {
     long first = request.firstSlot();

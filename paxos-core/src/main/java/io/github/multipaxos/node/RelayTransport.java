@@ -38,8 +38,9 @@ final class RelayTransport extends ForwardingTransport {
   private final int electionTicks;
 
   /**
-   * The durably recorded process id of each member: a random number drawn at each start. Relayed
-   * messages are accepted only if they carry this id.
+   * The process id of each member, as this node has durably recorded it. A member draws a new
+   * random process id each time it starts. A relayed message is accepted only if it carries the
+   * recorded process id of its sender.
    */
   private final Map<NodeId, Long> processes = new ConcurrentHashMap<>();
 
@@ -90,8 +91,8 @@ final class RelayTransport extends ForwardingTransport {
   }
 
   /**
-   * Updates the routes, and advertises them to the other members, if a new tick has begun. Called
-   * only by the protocol thread.
+   * Updates the routes, at most once per tick. Advertises them to the other members when they
+   * change, and once per heartbeat interval. Called only by the protocol thread.
    */
   void onTick(long now) {
     if (now == tick) {
@@ -213,9 +214,9 @@ final class RelayTransport extends ForwardingTransport {
 
     /**
      * Records the process id of a member that identified itself through a relay (rule K3). Ignores
-     * the introduction if this node has a direct link with the member: a restart would have broken
-     * that link, so a different process with the same node id must be running on a copy of the data
-     * directory. The copy is rejected when it connects directly.
+     * the introduction if this node has a direct link with the member. A working link shows that
+     * the member has not restarted, so any other process with its node id must be running on a copy
+     * of its data directory. That process is rejected when it connects directly.
      */
     private void onIntroduction(Identity presented) {
       NodeId node = presented.node();

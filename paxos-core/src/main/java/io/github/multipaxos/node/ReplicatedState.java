@@ -42,8 +42,8 @@ final class ReplicatedState<C, R> {
   /**
    * Creates a state that reports its calls of application code to {@code userCode}.
    *
-   * @param first the members of the first epoch; {@link ClusterConfiguration#UNKNOWN} if the node's
-   *     member list may differ from them
+   * @param first the configuration of the first epoch; {@link ClusterConfiguration#UNKNOWN} if the
+   *     node is in a later epoch, where the members come from the log instead of the settings
    */
   ReplicatedState(NodeSettings<C, R> settings, UserCode userCode, ClusterConfiguration first) {
     this.isWitness = settings.isWitness();
@@ -57,10 +57,13 @@ final class ReplicatedState<C, R> {
 
   /** Receives the outcome of each command. */
   interface Outcomes<R> {
-    /** Handles the result of a command that was applied. */
+    /** Called with the result of a command after it has been applied. */
     void applied(CommandId id, R result);
 
-    /** Handles a command that was not applied, because it had been applied before or is too old. */
+    /**
+     * Called for a command that is skipped, because it is a duplicate or is too old to be checked
+     * for duplicates.
+     */
     void skipped(CommandId id);
   }
 
@@ -111,7 +114,7 @@ final class ReplicatedState<C, R> {
 
   /**
    * Checks that this node supports the feature level and command version of the next epoch. The
-   * node may run an older release than before, or may have been down when the cluster was upgraded.
+   * check can fail if this node has been downgraded, or was offline when the cluster was upgraded.
    */
   private void requireSupport(ClusterConfiguration next) throws StateMachineFailure {
     Optional<String> problem = supported.whyTooOld(self, next.versions());
@@ -198,7 +201,10 @@ final class ReplicatedState<C, R> {
     return isWitness;
   }
 
-  /** Returns whether a command has been applied, or is too old to be applied. */
+  /**
+   * Returns whether a command would be skipped: it has already been applied, or is too old to be
+   * checked for duplicates.
+   */
   boolean hasApplied(CommandId id) {
     return applied.contains(id);
   }
@@ -238,8 +244,8 @@ final class ReplicatedState<C, R> {
   }
 
   /**
-   * Reads the library's own state, which precedes the application's state. Fails if a later release
-   * has written it.
+   * Reads the part of a snapshot that holds the library's own state and precedes the application's
+   * state. Fails if the snapshot has a format that only a later release can read.
    */
   private static Checkpoint readCheckpoint(DataInputStream data) throws StateMachineFailure {
     try {

@@ -19,22 +19,22 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Covers null, strings, boxed primitives, enums by name, and arrays, records, lists, sets, maps
  * and optionals of these. All other objects have the hash 0, because their hash codes may differ
- * between processes, and a false alarm would stop a healthy node. A digest of the state machine can
- * still detect divergence that these hashes miss. The hash function for each class is chosen once
- * and cached.
+ * between processes, and a false alarm would stop a healthy node. If the state machine implements
+ * {@code digest()}, its digest can still reveal divergence that these hashes miss. The hash
+ * function for each class is chosen once and cached.
  */
 final class ResultHash {
 
   /**
-   * The version of these hashes. Must not exceed 2<sup>28</sup>, and must be increased in a release
-   * that hashes any result differently. Nodes are upgraded one at a time, and hashes of different
-   * versions are not compared.
+   * The version of the algorithm that hashes results. Must not exceed 2<sup>28</sup>, and must be
+   * increased in a release that hashes any result differently. Nodes are upgraded one at a time,
+   * and hashes of different versions are not compared.
    */
   static final int VERSION = 0;
 
   /**
-   * The maximum number of elements hashed. For a longer list, only the size and the first elements
-   * are hashed; for a larger set or map, only the size.
+   * The maximum number of elements of a collection that are hashed. For a longer list, only the
+   * size and the first elements are hashed; for a larger set or map, only the size.
    */
   private static final int MAX_ELEMENTS = 16;
 

@@ -5,8 +5,9 @@ import io.github.multipaxos.model.Decree;
 import java.util.zip.CRC32C;
 
 /**
- * A hash over all applied decrees, in order. Two replicas whose hashes differ at one slot have
- * applied different commands. Not resistant to deliberate collisions.
+ * A hash over all applied decrees, in order. If two replicas have different hashes for the same
+ * slot, they have applied different decrees at or before that slot. Not resistant to deliberate
+ * collisions.
  */
 final class RollingHash {
 

@@ -43,12 +43,18 @@ final class Routes {
     }
   }
 
-  /** The latest reachability report of another member, and the time of the last message from it. */
+  /**
+   * The latest route advertisement of another member, and the tick of the last message from that
+   * member.
+   */
   private static final class Neighbour {
     private volatile long lastContactTick = NEVER;
     private volatile Reachability advertised = Reachability.NONE;
 
-    /** The report on which the routes are based; null if the link has timed out or was lost. */
+    /**
+     * The advertisement from which the current routes were computed; null if the link has timed out
+     * or was lost.
+     */
     private @Nullable Reachability used;
   }
 
@@ -146,9 +152,9 @@ final class Routes {
   }
 
   /**
-   * Adds a route if it is the shortest so far. The routes to a stopped node count to infinity: they
-   * grow longer with each exchange of reports, until they exceed the longest possible route and are
-   * dropped.
+   * Adds a route if it is the shortest so far. After a node stops, the routes to it grow longer
+   * with each exchange of advertisements (the count-to-infinity problem). They are dropped once
+   * they have more hops than any route without a loop.
    */
   private void consider(SortedMap<NodeId, Route> found, NodeId to, NodeId via, int hops) {
     Route known = found.get(to);
@@ -163,9 +169,9 @@ final class Routes {
   /**
    * Returns the members that are unsuitable as leader, because they lack direct links to an accept
    * quorum. A member that is reachable only through a relay is included, because its links are
-   * unknown. This node is included only if it lacks such links and a directly connected member that
-   * may lead has them. A leader therefore gives up leadership only if there is a better-connected
-   * successor.
+   * unknown. This node is included only if it lacks direct links to an accept quorum while one of
+   * its neighbours has them and may lead. Broken links therefore cause a leadership transfer only
+   * if there is a better-connected successor.
    */
   private SortedSet<NodeId> findIsolated(SortedSet<NodeId> direct, SortedSet<NodeId> reached) {
     SortedSet<NodeId> isolated = new TreeSet<>(reached);
@@ -189,7 +195,8 @@ final class Routes {
 
   /**
    * Returns the members that should not lead, because they lack direct links to an accept quorum
-   * (rule E7). This node is included only if a directly connected member is better connected.
+   * (rule E7). This node is included only if one of its neighbours has direct links to an accept
+   * quorum and may lead.
    */
   SortedSet<NodeId> isolated() {
     return isolated;

@@ -26,10 +26,7 @@ final class SnapshotSchedule {
   /** The maximum space that a log is expected to use for a slot, in addition to its decree. */
   private static final int SLOT_OVERHEAD_BYTES = 1 << 15;
 
-  /**
-   * A failed snapshot is retried once the log has grown by the snapshot threshold divided by this
-   * number.
-   */
+  /** How often a failing snapshot is retried while the log grows by {@code everyBytes}. */
   private static final int RETRIES_PER_LIMIT = 4;
 
   private final long everyBytes;
@@ -74,10 +71,11 @@ final class SnapshotSchedule {
 
   /**
    * Adds an applied slot to the estimate of how much the log has grown since the last snapshot. The
-   * size of a decree in memory is only an approximation: padding makes a single small decree far
-   * larger on disk, and commands in a large batch are smaller on disk. The estimate is therefore
-   * corrected periodically with the size that the log reports. That query searches the log's index,
-   * so it runs rarely until the estimate approaches the snapshot threshold.
+   * estimate adds up the sizes of the decrees in memory, which differ from their sizes on disk:
+   * padding makes a single small decree far larger on disk, while a large batch is smaller there.
+   * The estimate is therefore corrected periodically with the size that the log reports. Querying
+   * that size searches the log's index, so it is done rarely until the estimate approaches the
+   * snapshot threshold.
    */
   void onApplied(long slot, long decreeBytes) {
     if (writing.isCompletedExceptionally()) {

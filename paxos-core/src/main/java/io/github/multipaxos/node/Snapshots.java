@@ -51,8 +51,8 @@ final class Snapshots {
 
   /**
    * The minimum time for which a snapshot is kept for a peer that has stopped requesting parts. If
-   * the transfer had been running for longer than this, its duration is used instead: the peer may
-   * be restarting, and will need the rest of the same snapshot.
+   * the download had been running for longer than this, the snapshot is kept for as long as the
+   * download had run: the peer may be restarting, and will need the rest.
    */
   private static final long MIN_PIN_NANOS = 10_000_000_000L;
 
@@ -131,8 +131,8 @@ final class Snapshots {
   /**
    * Restores the newest intact snapshot that is newer than {@code state}. Deletes damaged
    * snapshots: only two snapshots are kept, and a damaged one would take the place of an intact
-   * one. Does not delete snapshots that cannot be read: otherwise a failing disk would cause the
-   * loss of all snapshots.
+   * one. Keeps a snapshot that fails with an I/O error, because a failing disk would otherwise
+   * cause all snapshots to be deleted.
    */
   void restoreNewest(ReplicatedState<?, ?> state) throws IOException, StateMachineFailure {
     for (SnapshotId snapshot : readable()) {
@@ -203,8 +203,8 @@ final class Snapshots {
   }
 
   /**
-   * Returns the message of an {@code IOException}, which names the file, or the text of an
-   * exception that the application threw.
+   * Describes a failure: returns the message of an {@code IOException}, which names the file, or
+   * {@code toString()} of any other exception.
    */
   private static String causeOf(Throwable e) {
     return e instanceof IOException && e.getMessage() != null ? e.getMessage() : e.toString();
@@ -221,8 +221,9 @@ final class Snapshots {
 
   /**
    * Makes a downloaded snapshot the newest one of this witness, so that old snapshots and log
-   * segments can be deleted. It is not restored, because the witness has already committed its
-   * slots. Stops the node instead if the snapshot's log hash does not match the local log.
+   * segments can be deleted. The snapshot is not restored, because the witness's commit index has
+   * already reached the snapshot's slot. Stops the node instead if the snapshot's log hash does not
+   * match the local log.
    */
   void adopt(SnapshotId snapshot, HistoryCheck history, LongSupplier appliedThrough) {
     run(
@@ -335,9 +336,9 @@ final class Snapshots {
   }
 
   /**
-   * Resumes the transfers that were in progress when the node last stopped. Protects the oldest
-   * snapshot from deletion for a while, because a peer may have been downloading it. Returns the
-   * progress of this node's own interrupted download.
+   * Prepares to resume the snapshot transfers that the node's last stop interrupted. Protects the
+   * oldest snapshot from deletion for a while, because a peer may have been downloading it. Returns
+   * the progress of this node's own interrupted download.
    */
   PartialSnapshot resumeTransfers() throws IOException {
     List<SnapshotId> all = readable();

@@ -28,7 +28,8 @@ import java.util.function.Function;
 
 /**
  * Publishes the connection status and the latest state of the protocol core to all threads. Reports
- * changes as events; a change of role comes before a change of leader.
+ * changes as events. If both this node's role and the leader change, the role change is reported
+ * first.
  */
 final class StatusView {
 
@@ -66,7 +67,9 @@ final class StatusView {
       return leader.equals(Ballot.NONE) ? promised : leader;
     }
 
-    /** Returns the view after the node has stopped: it no longer knows a leader. */
+    /**
+     * Returns a copy of this view for a stopped node, with the role {@code STOPPED} and no leader.
+     */
     private View stopped() {
       return new View(Role.STOPPED, Ballot.NONE, promised, chosenThrough, Optional.empty());
     }
@@ -91,7 +94,7 @@ final class StatusView {
     listener.accept(new NodeEvent.MembersChanged(members));
   }
 
-  /** Returns whether this node is a member: not removed, as far as it knows. */
+  /** Returns whether this node is a member of the latest configuration that it knows. */
   boolean isMember() {
     return isMember;
   }

@@ -9,6 +9,6 @@ import java.util.List;
 @FunctionalInterface
 public interface StepObserver {
 
-  /** Handles a step whose effects have been carried out. */
+  /** Called after each step, once the step's effects have been dispatched. */
   void onStep(ProtocolCore core, List<Event> events, Effects effects);
 }

@@ -77,8 +77,8 @@ public final class SteppedNode<C, R> {
   }
 
   /**
-   * Transfers leadership if this node leads. With {@link NodeId#NOBODY} the node chooses the
-   * target.
+   * Starts a leadership transfer if this node leads. If {@code target} is {@link NodeId#NOBODY},
+   * this node selects the new leader.
    */
   public void transferLeadership(NodeId target) {
     parts.inbox().put(new Event.TransferLeadership(target, parts.statusView().absent()));
@@ -105,7 +105,7 @@ public final class SteppedNode<C, R> {
     parts.protocol().runOnce();
   }
 
-  /** Runs the applier once. Returns false if there was nothing that could be done. */
+  /** Runs the applier once. Returns false if the applier had no work that was ready to run. */
   public boolean apply() {
     try {
       return parts.applier().runOnce();
@@ -147,7 +147,10 @@ public final class SteppedNode<C, R> {
     return parts.status();
   }
 
-  /** Returns why the node has failed and must be stopped, if it has. */
+  /**
+   * Returns the cause of the node's failure, or empty if it has not failed. The caller must stop a
+   * failed node.
+   */
   public Optional<String> failure() {
     return parts.failStop().reason();
   }
@@ -162,8 +165,8 @@ public final class SteppedNode<C, R> {
   }
 
   /**
-   * Queues the shutdown event. The next call of {@link #runOnce} fails all operations in flight,
-   * and must be the last call.
+   * Queues the shutdown event. The next call of {@link #runOnce} fails all operations in flight; do
+   * not call it again after that.
    */
   public void endClose() {
     parts.inbox().put(new Event.Closing());

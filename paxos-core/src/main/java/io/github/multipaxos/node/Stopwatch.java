@@ -12,8 +12,9 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 
 /**
- * Measures durations for {@link NodeTimings}, and records slow steps in the JDK Flight Recorder.
- * Avoids reading the clock if no {@code NodeTimings} is registered and no recording is active.
+ * Measures durations for {@link NodeTimings}, and records slow log syncs and slow state machine
+ * calls in the JDK Flight Recorder. Avoids reading the clock if no {@code NodeTimings} is
+ * registered and no recording is active.
  */
 final class Stopwatch implements DurableLog.SyncListener {
 
@@ -56,7 +57,10 @@ final class Stopwatch implements DurableLog.SyncListener {
     return receivers.isEmpty() ? OFF : time.nanos();
   }
 
-  /** Calls all receivers. A failing receiver must not stop the node or lose a caller's result. */
+  /**
+   * Passes each registered {@link NodeTimings} to {@code call}. A receiver that throws is removed;
+   * its exception must not stop the node or keep a client from getting its result.
+   */
   private void report(Consumer<NodeTimings> call) {
     for (NodeTimings receiver : receivers) {
       try {
@@ -130,13 +134,13 @@ final class Stopwatch implements DurableLog.SyncListener {
     }
   }
 
-  /** Begins to measure the work of the state machine. */
+  /** Starts measuring how long the state machine takes to apply decrees. */
   void applyBegins() {
     apply = recording.apply();
     applyBegan = began();
   }
 
-  /** Ends the measurement. Nothing is reported if no slot was applied. */
+  /** Reports the time since {@link #applyBegins}. Nothing is reported if no slot was applied. */
   void applyEnds(long slotBefore, long appliedThrough) {
     if (appliedThrough <= slotBefore) {
       return;

@@ -218,8 +218,8 @@ public final class ThreadedNode<C, R> implements AutoCloseable {
   }
 
   /**
-   * Takes a snapshot after a linearizable read, so that it contains every command whose result was
-   * returned before this call.
+   * Performs a linearizable read and then takes a snapshot, so that the backup contains every
+   * command whose result was returned before this call.
    */
   private <T> CompletableFuture<T> backup(BackupTask.BackupConsumer<T> receiver) {
     return read(Consistency.LINEARIZABLE, at -> at, parts.settings().config().operationTimeout())
@@ -254,9 +254,9 @@ public final class ThreadedNode<C, R> implements AutoCloseable {
 
   /**
    * Stops accepting operations, transfers leadership, waits up to the configured time for
-   * operations in flight, fails the remaining ones, and closes the log and the transport. On one of
-   * the node's own threads, it starts the shutdown at once, without the transfer and the wait, and
-   * returns.
+   * operations in flight, fails the remaining ones, and closes the log and the transport. If called
+   * on one of the node's own threads, starts the shutdown and returns at once, without transferring
+   * leadership or waiting for operations.
    */
   @Override
   public void close() {

@@ -5,9 +5,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Tracks when application code runs on a thread of this node: the state machine, a query, or a
- * callback of a future. Such code must not wait for the node. When that code returns, the interrupt
- * flag of the thread is cleared, because an interrupt would close the files of the log, and the
- * context class loader is restored.
+ * callback of a future. This code must not block on an operation of the node, because that could
+ * deadlock. When the code returns, the thread's context class loader is restored and its interrupt
+ * flag is cleared. A pending interrupt would close the log's file channels at the next I/O.
  */
 final class UserCode {
 
@@ -80,8 +80,8 @@ final class UserCode {
   }
 
   /**
-   * Returns, only once, the stack trace of the first proposal that was made inside the state
-   * machine or a query; null if there is none.
+   * Returns the stack trace of the first proposal that was made inside the state machine or a
+   * query; null if there is none, or if an earlier call has returned it.
    */
   @Nullable Throwable takeProposedInside() {
     Throwable first = hasReportedProposedInside ? null : proposedInside.get();
@@ -89,14 +89,16 @@ final class UserCode {
     return first;
   }
 
-  /** Returns the class loader that {@link #clean} restores. */
+  /**
+   * Returns the calling thread's context class loader, so that {@link #clean} can restore it later.
+   */
   static @Nullable ClassLoader contextClassLoader() {
     return Thread.currentThread().getContextClassLoader();
   }
 
   /**
-   * Clears the interrupt flag and restores the context class loader, if the calling thread belongs
-   * to the node.
+   * On one of the node's own threads, clears the interrupt flag and restores the context class
+   * loader. Does nothing on other threads.
    */
   void clean(@Nullable ClassLoader before) {
     if (isOnNodeThread()) {

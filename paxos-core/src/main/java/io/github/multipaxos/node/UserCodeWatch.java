@@ -13,9 +13,9 @@ import org.jspecify.annotations.Nullable;
 final class UserCodeWatch {
 
   /**
-   * The number of checks for which a call must be blocked before it is first reported. Checks are
-   * counted instead of time, so that a pause of the whole process is not reported as slow
-   * application code.
+   * How many consecutive watchdog checks must find the same call still running before it is
+   * reported. Checks are counted instead of time, so that a pause of the whole process is not
+   * reported as slow application code.
    */
   private static final int FIRST_REPORT = 8;
 
@@ -45,8 +45,8 @@ final class UserCodeWatch {
    * Creates a monitor for all kinds of application code that {@code userCode} tracks.
    *
    * @param appliedThrough returns the last slot applied
-   * @param nanos returns the time
-   * @param log receives the messages; must not block
+   * @param nanos returns the monotonic time in nanoseconds
+   * @param log receives each warning with a stack trace; must not block
    */
   UserCodeWatch(
       UserCode userCode,

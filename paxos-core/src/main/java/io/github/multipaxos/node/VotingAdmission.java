@@ -15,9 +15,10 @@ import org.slf4j.Logger;
 
 /**
  * Tracks which peers must still confirm this node's new data directory before the node may vote
- * (rule N4). This stops a node that has lost its disk from voting again under its old id. A peer
- * confirms that it has never seen another directory under this node's id. When all peers have done
- * so, the node records this durably, and never asks for confirmations again.
+ * (rule N4). Requiring these confirmations prevents a node that has lost its disk from voting again
+ * under its old id. A peer confirms that it has never seen another directory under this node's id.
+ * When all peers have done so, the node records this durably, and never asks for confirmations
+ * again.
  */
 final class VotingAdmission {
 
@@ -51,8 +52,8 @@ final class VotingAdmission {
 
   /**
    * Checks that no peer has permanently rejected the data directory. Peers recognize an outdated
-   * copy of a directory by its low boot count, so without this check, restarting the node often
-   * enough could make them accept the copy.
+   * copy of a directory by its low boot count. Each start increases that count, so without this
+   * check, repeated restarts could make the peers accept the copy.
    *
    * @throws IOException if a peer has rejected it
    */
@@ -74,8 +75,8 @@ final class VotingAdmission {
   }
 
   /**
-   * Handles the configuration of a new epoch. Returns whether it contains this node with its
-   * current data directory, so that the node may vote.
+   * Stops waiting for confirmations if the configuration of a new epoch lists this node with its
+   * current data directory. Returns true in that case: the node is admitted to voting.
    */
   boolean onConfiguration(ClusterConfiguration configuration) {
     ConfiguredMember member = configuration.members().get(self.node());

@@ -15,9 +15,10 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Promises ballots and votes for decrees, and persists both: the safety of the protocol depends on
- * this state. A promise or vote is confirmed to the proposer only once it is durable. Promises and
- * votes survive changes of role and leader.
+ * Implements the Paxos acceptor, which answers a {@code Prepare} with a promise and an {@code
+ * Accept} with a vote. It persists its promises and votes, because the safety of the protocol
+ * depends on them. A promise or vote is confirmed to the proposer only once it is durable. Promises
+ * and votes survive changes of role and leader.
  *
  * <p>Votes in committed slots are kept on disk only, because no new leader proposes in those slots
  * (rule P5). Votes in uncommitted slots are cached in {@link Votes} up to a memory limit, and
@@ -90,8 +91,9 @@ final class Acceptor {
   }
 
   /**
-   * Handles a phase 1a message: rejects it if a higher ballot is promised, and otherwise promises
-   * its ballot and responds with the first batch (page) of the requested votes (rule A1).
+   * Handles a prepare (phase 1a, rule A1). Sends a nack if this node has promised a higher ballot.
+   * Otherwise promises the prepare's ballot, and responds with the first page of the requested
+   * votes.
    */
   void onPrepare(NodeId from, Prepare prepare, long chosenThrough, long firstRetained) {
     if (prepare.ballot().isBelow(promised)) {
@@ -105,10 +107,10 @@ final class Acceptor {
   /**
    * Sends one part (page) of a phase 1b response, which may be too large for a single message
    * (rules A4 and A9). The page contains the votes from the requested slot on. It ends at its size
-   * limit, or before the first vote whose decree is not in memory. If the decree of the very first
-   * vote is not in memory, the page is sent after the decree has been read from the log. The
-   * candidate requests the next page when it has received this one, so only one page is in flight
-   * at a time, however large the promise is.
+   * limit, or before the first vote whose decree is not in memory. If the page would start with a
+   * vote whose decree is not in memory, that vote is first read from the log, and {@link
+   * #onVotesRead} sends the page. The candidate requests the next page when it has received this
+   * one, so only one page is in flight at a time, however large the promise is.
    */
   private void promise(NodeId to, Prepare prepare, long chosenThrough, long firstRetained) {
     long firstSlot = Math.max(prepare.firstSlot(), chosenThrough + 1);
@@ -185,10 +187,10 @@ final class Acceptor {
   }
 
   /**
-   * Sends one page of a promise, with the last slot in which this node may have lost a vote (rule
-   * A8). Slots that are known to be committed but whose decrees are missing locally are reported as
-   * lost too. A vote that could not be read from the log is reported as lost in this response only,
-   * because the next prepare retries the read.
+   * Sends one page of a promise. The page also states the highest slot in which this node may have
+   * lost a vote (rule A8). Slots that are known to be committed but whose decrees are missing
+   * locally are reported as lost too. A vote that could not be read from the log is reported as
+   * lost in this response only, because the next prepare retries the read.
    */
   private void sendPage(
       NodeId to,
@@ -273,7 +275,10 @@ final class Acceptor {
     outbox.persist(new LogRecord.Promised(promised));
   }
 
-  /** Evicts the votes up to the committed slot {@code slot} from memory. The votes stay on disk. */
+  /**
+   * Evicts from memory the votes in all slots up to and including {@code slot}, which must be
+   * committed. The votes stay on disk.
+   */
   void removeThrough(long slot) {
     votes.removeThrough(slot);
   }

@@ -4,8 +4,8 @@ import io.github.multipaxos.model.NodeId;
 import java.util.SortedSet;
 
 /**
- * The leader postpones the cluster upgrade, because some members do not support the newer feature
- * level or command version (rule M11).
+ * Reports that the leader is postponing the cluster upgrade, because some members are not known to
+ * support the newer feature level or command version (rule M11).
  *
  * @param older the members that run an older release or do not respond
  */

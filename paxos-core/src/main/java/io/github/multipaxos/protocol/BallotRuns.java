@@ -79,7 +79,7 @@ final class BallotRuns {
     }
   }
 
-  /** Removes the ballots of earlier epochs. */
+  /** Removes the slots whose ballots belong to an epoch before {@code epoch}. */
   void removeBefore(long epoch) {
     byFirstSlot.values().removeIf(run -> run.ballot().epoch() < epoch);
   }
@@ -101,8 +101,8 @@ final class BallotRuns {
   }
 
   /**
-   * Returns the end of the range of consecutive slots that contains {@code slot} and has the same
-   * ballot.
+   * Returns the last slot of the run (consecutive slots with the same ballot) that contains {@code
+   * slot}.
    */
   long throughOf(long slot) {
     return byFirstSlot.floorEntry(slot).getValue().throughSlot();
@@ -114,8 +114,8 @@ final class BallotRuns {
   }
 
   /**
-   * Visits the runs within this range of slots, in slot order. Slots without a ballot are skipped
-   * in one lookup.
+   * Visits the runs within this range of slots, in slot order. A range of slots without a ballot is
+   * skipped with a single lookup, however long it is.
    */
   void forEach(long firstSlot, long throughSlot, Visitor visitor) {
     long slot = firstFrom(firstSlot);

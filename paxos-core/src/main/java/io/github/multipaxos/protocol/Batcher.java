@@ -10,8 +10,8 @@ import org.jspecify.annotations.Nullable;
  * Packs waiting commands into batches. A batch for a slot contains commands of this node's clients
  * and commands forwarded by other nodes; for fairness, successive batches alternate which of the
  * two sources has priority. A batch for a {@code Forward} contains only commands of this node's
- * clients. The batcher never waits for more commands: commands accumulate on their own while the
- * leader is at its in-flight limit.
+ * clients. The batcher never delays a batch to fill it. Batches still grow under load, because
+ * commands queue up while the leader is at its in-flight limit.
  */
 final class Batcher {
 
@@ -50,9 +50,9 @@ final class Batcher {
 
   /**
    * Returns the commands for the next {@code Forward} to the leader of {@code ballot}. Empty if no
-   * commands are queued, or if the commands in flight have reached {@code windowBytes}. The limit
-   * exists because the transport drops messages when its send queue is full, and a retransmission
-   * takes far longer than waiting in this queue.
+   * commands are queued, or if the commands in flight have reached {@code windowBytes}. The bytes
+   * in flight are limited because the transport drops messages when its send queue is full, and
+   * retransmitting a command takes far longer than holding it back here.
    */
   List<Command> forLeader(Ballot ballot, long tick) {
     OpenBatch batch = new OpenBatch();

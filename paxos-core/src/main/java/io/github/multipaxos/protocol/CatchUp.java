@@ -72,8 +72,8 @@ final class CatchUp {
 
   /**
    * Starts catching up from a peer that has a newer configuration, because this node has missed the
-   * configuration change entry (stop sign). The peer may not be a member in this node's
-   * configuration yet.
+   * configuration change entry (stop sign). The peer need not be a member of the configuration that
+   * this node knows.
    */
   void onLaterEpoch(NodeId peer, long chosenThrough) {
     if (!peers.contains(peer)) {
@@ -83,10 +83,11 @@ final class CatchUp {
   }
 
   /**
-   * Handles a peer's fetch, which proves that the peer has all slots before the requested ones. If
-   * the peer is unknown and ahead of this node, starts catching up from it. This is needed because
-   * a node that joins, or has missed a membership change, may know no running member, and fetches
-   * may be the only messages that it receives: witnesses and learners never campaign (rule M2).
+   * Infers from a peer's fetch request that the peer has all slots before {@code firstSlot}. If the
+   * peer is unknown and ahead of this node, starts catching up from it. A node that is joining, or
+   * has missed a membership change, may not know any running member (rule M2). If the running
+   * members are witnesses or learners, which never campaign, their fetches may be the only messages
+   * that reveal them.
    */
   void onFetch(NodeId peer, long firstSlot, long chosenThrough) {
     if (!peers.contains(peer) && firstSlot - 1 > chosenThrough) {
@@ -133,8 +134,8 @@ final class CatchUp {
 
   /**
    * Selects the target of the next fetch after a response. If the response advanced the commit
-   * index, the next fetch goes to the same peer at once. Otherwise it goes to the next peer, or, if
-   * all peers have been tried, waits for the retransmission timeout.
+   * index, the next fetch goes to the same peer at once. Otherwise the fetch goes to the next peer;
+   * after the last peer in the list, it first waits for the retransmission timeout.
    *
    * @param madeProgress whether the response has advanced the commit index
    */

@@ -9,9 +9,9 @@ import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Buffers slots that were committed out of order, and cannot be applied until a gap below them is
- * filled. The decree of such a slot is either in memory, or marked as stored only in the log (rule
- * A9).
+ * Buffers committed slots that cannot be applied yet, because the chosen decree of an earlier slot
+ * is still missing. The decree of such a slot is either in memory, or marked as stored only in the
+ * log (rule A9).
  */
 final class ChosenAhead {
 
@@ -53,7 +53,10 @@ final class ChosenAhead {
     inLog.add(firstSlot, throughSlot);
   }
 
-  /** Removes and returns a decree; returns null if it is not known or not in memory. */
+  /**
+   * Removes and returns the chosen decree of {@code slot}; returns null if that decree is not
+   * buffered in memory.
+   */
   @Nullable Decree take(long slot) {
     return decrees.remove(slot);
   }

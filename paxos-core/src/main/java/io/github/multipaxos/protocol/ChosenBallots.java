@@ -44,7 +44,8 @@ final class ChosenBallots {
 
   /**
    * Returns the last slot known to be chosen in a ballot lower than {@code ballot}; 0 if there is
-   * none, or if a commit in a higher ballot has been recorded.
+   * none. Also returns 0 once a commit in a ballot above {@code ballot} has been recorded, because
+   * older ballots are not tracked separately.
    */
   long throughBelow(Ballot ballot) {
     if (ballot.isAbove(latest)) {

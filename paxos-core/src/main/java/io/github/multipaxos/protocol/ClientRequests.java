@@ -85,7 +85,8 @@ final class ClientRequests {
   }
 
   /**
-   * Delivers newly chosen decrees to the state machine, and stops waiting for the commands in them.
+   * Emits newly chosen decrees for the state machine, and stops tracking and retrying this node's
+   * proposals that they contain.
    */
   void onChosen(List<Effects.ChosenDecree> chosen) {
     for (Effects.ChosenDecree one : chosen) {
@@ -103,8 +104,9 @@ final class ClientRequests {
   }
 
   /**
-   * Releases the reads whose read index is committed, and, once a new leader's first no-op is
-   * committed, resubmits the commands that were sent to earlier leaders (rules R3 and C4).
+   * Allows the reads whose read index is committed to run (rule R3). Once a new leader's first
+   * no-op is committed, also resubmits the pending commands that were sent to earlier leaders (rule
+   * C4).
    */
   void onPrefix(long chosenThrough, Ballot leader, long barrierSlot) {
     reads.release(chosenThrough);
@@ -153,8 +155,8 @@ final class ClientRequests {
   }
 
   /**
-   * Releases the waiting lease reads for execution. Called when this node holds the leader lease
-   * (rule R8).
+   * Allows the waiting lease reads to run under {@code lease}. Called when this node holds the
+   * leader lease (rule R8).
    */
   void release(Lease lease) {
     leasedReads.release(lease);

@@ -28,7 +28,7 @@ final class CurrentEpoch {
   private boolean isSuccessor;
 
   /**
-   * Creates the epoch of a node that has just started.
+   * Starts in the recovered configuration, or in the first epoch if none was recovered.
    *
    * @param recovered the configuration that the node's log and snapshot contain; empty in the first
    *     epoch
@@ -91,8 +91,8 @@ final class CurrentEpoch {
   }
 
   /**
-   * Removes and returns the prepare that arrived for a future configuration, once this node has
-   * committed that configuration; otherwise returns empty.
+   * Removes and returns the prepare that {@link #onEarly} has buffered. Returns empty, and removes
+   * nothing, if there is none or this node has not reached its epoch yet.
    */
   Optional<Prepare> takeEarly() {
     Prepare kept = early;
@@ -104,10 +104,11 @@ final class CurrentEpoch {
   }
 
   /**
-   * Returns whether this node is a non-member that can stop polling peers for new log entries. This
-   * requires a committed entry in the current epoch, which proves that the cluster works without
-   * this node. If the node is added later, the leader will contact it. Polling continues while
-   * other members are joining, because a local client may be waiting for that change to complete.
+   * Returns whether this node is a non-member that can stop polling peers for new log entries.
+   * Polling stops only once this node knows of a committed entry in the current epoch, which proves
+   * that the cluster works without this node. If the node is added later, the leader will contact
+   * it. Polling continues while other members are joining, because a local client may be waiting
+   * for that change to complete.
    */
   boolean isOutsideCluster(long chosenThrough) {
     return !membership.all().contains(self)
@@ -120,7 +121,7 @@ final class CurrentEpoch {
     return membership.voters().contains(self);
   }
 
-  /** Returns whether this node may lead: a witness only votes. */
+  /** Returns whether this node may lead, which is true for voters other than witnesses. */
   boolean mayLead() {
     return mayLead(self);
   }

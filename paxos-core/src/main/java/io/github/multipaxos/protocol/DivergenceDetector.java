@@ -12,12 +12,11 @@ import java.util.function.Predicate;
 
 /**
  * Compares the hashes of the replicas' states, slot by slot (rule L10). The leader collects the
- * hashes of all followers, and broadcasts the majority's hash. A node whose hash {@linkplain
- * StateHash#contradicts contradicts} the majority's stops, even if it is the leader. Witnesses have
- * no state and are not counted. If the hashes differ and too few nodes are connected for a
- * majority, the leader reports the divergence, and stops if no other reachable voter can break the
- * tie. Only the hashes of the latest slots are kept; a lagging node is compared when it has caught
- * up.
+ * hashes of all followers, and broadcasts the majority's hash. A node stops if its hash {@linkplain
+ * StateHash#contradicts contradicts} the majority's hash, even if it is the leader. Witnesses have
+ * no state and are not counted. If the hashes differ and none of them has a majority, the leader
+ * reports the divergence. It then stops, unless a reachable voter can still break the tie. Only the
+ * hashes of the latest slots are kept; a lagging node is compared when it has caught up.
  */
 final class DivergenceDetector {
 
@@ -63,8 +62,8 @@ final class DivergenceDetector {
   }
 
   /**
-   * Records a node's hash. Stops this node if all non-witness voters have reported and no majority
-   * agrees.
+   * Records a node's hash. Stops this node if all non-witness voters have reported a hash for the
+   * slot, and no majority of them is consistent with this node's own hash.
    */
   void onReported(NodeId from, StateHash hash) {
     if (hash.slot() <= agreed.slot() || !membership.mayLead(from)) {
@@ -108,11 +107,12 @@ final class DivergenceDetector {
   }
 
   /**
-   * Stops the leader if a divergence cannot be resolved. Called on every tick. The leader continues
-   * as long as a reachable replica has yet to report its hash. If no such replica is left, the
-   * leader stops after two election timeouts, because its own state may lack acknowledged commands,
-   * and reads would return wrong results. A divergence that lasts for one election timeout is
-   * reported once.
+   * Shuts this node down if it has collected conflicting state hashes as the leader, and the
+   * conflict cannot be resolved. Called on every tick. The leader continues as long as a reachable
+   * replica has yet to report its hash. Once all reachable replicas have reported without a
+   * majority, the leader shuts down after two election timeouts: its own state may lack
+   * acknowledged commands, so reads could return wrong results. A divergence that lasts for one
+   * election timeout is reported once.
    *
    * @param isActive returns whether a voter is reachable
    */

@@ -13,8 +13,8 @@ import org.jspecify.annotations.Nullable;
  * <ol>
  *   <li>Messages that do not depend on a disk write are sent at once. Only a commit index
  *       announcement that no follower is waiting for may be delayed ({@code DeferredWatermarks}).
- *   <li>If messages to peers must wait for the step's log records (see {@link Vow}), the records
- *       are appended now.
+ *   <li>The step's log records are appended next if messages to peers must wait until these records
+ *       are durable (see {@link Vow}).
  *   <li>Storage tasks start in order, so that a snapshot is installed before the state machine
  *       applies the log entries that follow the snapshot (rule L7).
  *   <li>Chosen decrees are applied, and clients get their answers.
@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  * the messages that waited for the sync, reads votes from the log, and starts a compaction of the
  * log.
  *
- * <p>This is the only place that decides on the order. Running nodes, scenario tests and the model
+ * <p>No other class decides on the order of effects. Running nodes, scenario tests and the model
  * checker differ only in their {@link EffectHandler}. Used by one thread. A protocol core that
  * restarts needs a new dispatcher.
  */

@@ -23,8 +23,9 @@ public interface EffectHandler {
   default void flush() {}
 
   /**
-   * Queues a promise or vote that this node has addressed to itself, now that it is durable, as
-   * input for a later step of the protocol core.
+   * Queues a message that this node has addressed to itself, such as a promise, as input for a
+   * later step of the protocol core. Called once the records on which the message depends are
+   * durable.
    */
   void receive(Event.Received vow);
 
@@ -42,7 +43,10 @@ public interface EffectHandler {
    */
   void onDurable(LogWrite write);
 
-  /** Starts a snapshot or log task. Tasks must begin in the order of the calls. */
+  /**
+   * Starts a storage task, such as sending a part of a snapshot or compacting the log. Tasks must
+   * begin in the order of the calls.
+   */
   void perform(StorageTask task);
 
   /**

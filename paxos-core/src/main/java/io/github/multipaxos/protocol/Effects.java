@@ -19,12 +19,13 @@ import java.util.List;
  * @param records records that must be durable before the vows are sent
  * @param vows messages to send when the records are durable. A message addressed to the node itself
  *     is returned to it as an {@link Event.Received}
- * @param chosen newly chosen decrees, in slot order. There are gaps only where a snapshot was
- *     installed, or where the state machine reads decrees from the log ({@link StorageTask.Resume})
+ * @param chosen newly chosen decrees, in slot order. The list skips slots only if an installed
+ *     snapshot covers them, or if their decrees are applied directly from the log ({@link
+ *     StorageTask.Resume})
  * @param reads the ids of the reads that may run when everything in {@code chosen}, of this step
  *     and of earlier ones, is applied
- * @param leasedReads reads that may run under the same condition, but are valid only while the
- *     lease lasts
+ * @param leasedReads reads that wait for the same decrees as {@code reads}, and whose results are
+ *     valid only if they finish before the lease expires
  * @param failedReads the ids of the reads that timed out, or failed because the node is closing
  * @param outcomes the outcomes of proposals that have failed: rejected or unknown
  * @param readBacks decrees to read from the log and send to a peer

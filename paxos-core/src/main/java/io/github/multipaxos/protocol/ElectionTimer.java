@@ -44,8 +44,8 @@ final class ElectionTimer {
   }
 
   /**
-   * Resets the election timeout after a message from the leader of {@code ballot}. Returns whether
-   * the leader's ballot has changed.
+   * Records {@code ballot} as the current leader's ballot, and resets the election timeout. Called
+   * for a message from that leader. Returns whether the leader's ballot has changed.
    */
   boolean onLeader(Ballot ballot, long tick) {
     boolean isNew = !ballot.equals(leader);
@@ -78,8 +78,9 @@ final class ElectionTimer {
   }
 
   /**
-   * Records that this node has promised the ballot of another node, and resets the election timeout
-   * so that the candidate has time to win.
+   * Records that this node has promised another node's ballot. If the ballot is new or the
+   * candidate is making progress, resets the election timeout so that the candidate has time to
+   * win.
    *
    * @param firstSlot the first slot for which the candidate requested votes. If it is higher than
    *     in the previous request, the candidate is making progress
@@ -139,15 +140,18 @@ final class ElectionTimer {
     return tick >= campaignTick;
   }
 
-  /** Doubles the election timeout's jitter after a failed attempt (rule E3). */
+  /**
+   * Restarts the election timeout after a failed election, and doubles the range of its random
+   * part, up to a limit (rule E3).
+   */
   void backOff(long tick) {
     failures = Math.min(failures + 1, BACKOFF_DOUBLINGS);
     reset(tick);
   }
 
   /**
-   * Shortens the election timeout of a deposed leader, because its former followers will not time
-   * out for a while (rule E3).
+   * Makes a deposed leader campaign again after a short random delay (rule E3). Otherwise the
+   * cluster could be without a leader until a former follower times out.
    */
   void campaignSoon(long tick) {
     campaignTick = tick + 1 + jitter.below(Math.max(1, electionTicks / 4));

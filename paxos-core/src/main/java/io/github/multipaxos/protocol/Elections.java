@@ -10,10 +10,10 @@ import io.github.multipaxos.model.StateHash;
 import java.util.OptionalLong;
 
 /**
- * Decides when this node campaigns, when it steps down, and which leader it follows otherwise.
- * Connects the {@link Proposer}, which campaigns and leads, with the {@link ElectionTimer}, which
- * knows when to campaign. If two nodes believe that they lead at the same time, chosen decrees are
- * not at risk. Lease reads do require a single leader, which {@link LeaseGuard} ensures.
+ * Decides when this node campaigns, when it steps down, and which leader it follows. Connects the
+ * {@link Proposer}, which campaigns and leads, with the {@link ElectionTimer}, which knows when to
+ * campaign. If two nodes believe that they lead at the same time, chosen decrees are not at risk.
+ * Lease reads do require a single leader, which {@link LeaseGuard} ensures.
  */
 final class Elections {
 
@@ -96,8 +96,8 @@ final class Elections {
   }
 
   /**
-   * Steps down, or stops following the leader, if this node has promised a higher ballot (rule
-   * P10).
+   * Abandons ballots below {@code promised}: stops leading or campaigning in a lower ballot, and
+   * stops following the leader of a lower ballot (rule P10).
    */
   void yieldTo(Ballot promised) {
     if (proposer.ballot().filter(mine -> mine.isBelow(promised)).isPresent()) {
@@ -129,8 +129,8 @@ final class Elections {
 
   /**
    * Steps down if a peer reports a chosen decree that contradicts this leader's proposals (rule
-   * P12). If this leader announced such a slot as committed, its followers would apply the decree
-   * that they accepted from it, instead of the chosen one.
+   * P12). If this node stayed leader and announced the slot as committed, its followers would apply
+   * its proposal instead of the chosen decree.
    */
   void onChosenElsewhere(long slot, Decree decree) {
     if (proposer.leadership().filter(it -> it.isRefutedBy(slot, decree)).isPresent()) {
@@ -163,8 +163,9 @@ final class Elections {
   }
 
   /**
-   * Steps down if necessary and resets the election timeout after this node has sent a promise
-   * (rules P10 and E2). Each request for a further part of a large promise resets it again.
+   * Called after this node has answered a prepare. Abandons lower ballots, and resets the election
+   * timeout so that the candidate has time to win (rules P10 and E2). Each request for a further
+   * page of the promise resets it again.
    */
   void onPromised(Ballot promised, Message.Prepare prepare) {
     yieldTo(promised);
@@ -198,7 +199,10 @@ final class Elections {
             ballot, heartbeat.round(), chosenThrough, guardMillis, state, clock.wallMillis()));
   }
 
-  /** Stops leading or campaigning. A former leader also refuses queued forwarded commands. */
+  /**
+   * Stops leading or campaigning. If this node was leading, it also refuses the forwarded commands
+   * in its queue.
+   */
   void stepDown(String reason) {
     boolean hasLed = proposer.leadership().isPresent();
     proposer.stepDown(reason);
@@ -271,8 +275,8 @@ final class Elections {
   }
 
   /**
-   * Steps down and stops following the leader after a long pause of the process, because the
-   * messages received before the pause are outdated.
+   * Steps down, or forgets the known leader, after a long pause of this process: another leader may
+   * have been elected during the pause.
    */
   private void onPause(long ticks) {
     outbox.notice(new MachineNotice.Paused(ticks));

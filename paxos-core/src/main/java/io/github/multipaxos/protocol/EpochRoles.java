@@ -16,7 +16,7 @@ import io.github.multipaxos.model.NodeId;
  * @param states the state hashes of the voters
  * @param proposer campaigns and leads
  * @param elections decides when to campaign and when to step down
- * @param reports reports the versions that this node supports to the leader
+ * @param reports tells the leader which feature level and command version this node supports
  */
 record EpochRoles(
     Clock clock,

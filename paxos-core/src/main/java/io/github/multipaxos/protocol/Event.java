@@ -21,15 +21,14 @@ public sealed interface Event {
    * after the previous one shows that the process was paused.
    *
    * @param tick the number of ticks since the node started
-   * @param monotonicMillis the same time in milliseconds since the node started, by its monotonic
-   *     clock
+   * @param monotonicMillis the milliseconds since the node started, by its monotonic clock
    * @param wallMillis the wall clock in milliseconds since the Unix epoch, used only for the
    *     replicated clock
    */
   record Tick(long tick, long monotonicMillis, long wallMillis) implements Event {}
 
   /**
-   * This node has hashed its state after the commands of a slot (rule L10).
+   * This node has hashed its state after applying the commands of a slot (rule L10).
    *
    * @param state the hash, with its slot
    */
@@ -91,8 +90,8 @@ public sealed interface Event {
    * Reports which members should not lead, because they lack direct network links to a quorum (rule
    * E7).
    *
-   * @param isolated those members; includes this node only if another member has links with a
-   *     quorum
+   * @param isolated the members that should not lead; includes this node only if another member has
+   *     direct links to a quorum
    */
   record LinksChanged(SortedSet<NodeId> isolated) implements Event {
     /** Takes an unmodifiable copy of the set. */
@@ -130,8 +129,8 @@ public sealed interface Event {
   record SnapshotTaken(long slot, long compactThrough) implements Event {}
 
   /**
-   * The log of a witness is due for compaction, which requires a newer snapshot from a peer,
-   * because a witness has no state machine to take one from (rule L14).
+   * A witness needs a newer snapshot in order to compact its log. It must fetch the snapshot from a
+   * peer, because it has no state machine (rule L14).
    *
    * @param newestSlot the slot of the newest snapshot on this node; 0 if there is none
    */
@@ -193,8 +192,9 @@ public sealed interface Event {
   }
 
   /**
-   * Commands of this node's clients were applied from a snapshot (rule L7) or from the log. Their
-   * futures are already completed, so the protocol core must stop tracking and retrying them.
+   * Commands of this node's clients took effect through an installed snapshot (rule L7), or were
+   * applied directly from the log without passing through the protocol core. Their futures are
+   * already completed, so the protocol core must stop tracking and retrying them.
    *
    * @param sequences the sequence numbers of the commands
    */
