@@ -17,15 +17,15 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Holds the commands that other nodes have forwarded to this node as their leader: the commands
- * that wait for a slot, and the ids of all commands received in the ballot. The leader accepts or
- * refuses each command once, and ignores retransmissions (rule C2). The ids are kept after the
- * leadership has ended, so that delayed duplicates are still recognized.
+ * that wait for a slot, and the ids of all commands received in the ballot. The leader queues or
+ * refuses a command when it first arrives, and ignores retransmissions (rule C2). The ids are kept
+ * after the leadership has ended, so that delayed duplicates are still recognized.
  */
 final class ForwardedCommands {
 
   /**
-   * The maximum number of command ids in one {@link Refused} message: if many very small commands
-   * wait, their ids would not fit into one message.
+   * The maximum number of command ids in one {@link Refused} message. Longer lists are split,
+   * because the ids of a full queue of small commands could exceed the message size limit.
    */
   private static final int REFUSALS_PER_MESSAGE = 4096;
 
@@ -51,7 +51,7 @@ final class ForwardedCommands {
     this.backlogBytes = backlogBytes;
   }
 
-  /** Accepts commands from now on, because this node leads in a new ballot. */
+  /** Starts queuing forwarded commands when this node becomes the leader in {@code ballot}. */
   void begin(Ballot ballot) {
     this.ballot = ballot;
     isLeading = true;
@@ -86,8 +86,8 @@ final class ForwardedCommands {
   }
 
   /**
-   * Records a command id, and returns false if it is a duplicate. A command is accepted or refused
-   * once, and its retransmissions are ignored (rule C2).
+   * Records a command id, and returns false if it is a duplicate. Only the first copy of a command
+   * is queued or refused; retransmissions are ignored (rule C2).
    */
   private boolean isFirstCopy(CommandId id) {
     Origin origin = new Origin(id.origin(), id.boot());

@@ -12,8 +12,8 @@ import java.util.TreeMap;
 final class Freshness {
 
   /**
-   * The maximum number of outstanding read index requests whose send times are tracked. Older
-   * requests are unlikely to be answered.
+   * The maximum number of outstanding read index requests whose send times are tracked. Beyond this
+   * limit the oldest request is evicted, because it is unlikely to be answered.
    */
   private static final int MAX_PENDING_REQUESTS = 1024;
 
@@ -21,7 +21,7 @@ final class Freshness {
   private long requestTick;
   private long slot = -1;
 
-  /** Records that a request for a read index is sent. */
+  /** Records the send time of a read index request. */
   void onRequestSent(long requestId, long tick) {
     tickByRequest.put(requestId, tick);
     if (tickByRequest.size() > MAX_PENDING_REQUESTS) {
@@ -50,7 +50,10 @@ final class Freshness {
     return slot >= 0 && tick + 1 - requestTick <= staleTicks;
   }
 
-  /** Returns the latest read index, which must be applied before a bounded-staleness read runs. */
+  /**
+   * Returns the latest read index, or -1 if there is none. The state machine must reach this slot
+   * before a bounded-staleness read runs.
+   */
   long slot() {
     return slot;
   }

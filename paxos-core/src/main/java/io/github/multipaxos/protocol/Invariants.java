@@ -8,9 +8,9 @@ import io.github.multipaxos.model.Ballot;
 import io.github.multipaxos.model.NodeId;
 
 /**
- * Checks after every step the invariants that must hold whatever the peers do. The checks also run
- * in production, because each costs only a few comparisons. A node that violates an invariant stops
- * before it sends any message of that step.
+ * Checks this node's safety invariants after every step. They must hold regardless of what the
+ * peers send. The checks also run in production, because each costs only a few comparisons. A node
+ * that violates an invariant stops before it sends any message of that step.
  */
 final class Invariants {
 
@@ -25,7 +25,9 @@ final class Invariants {
     this.self = self;
   }
 
-  /** Checks the protocol core, and compares it with its state after the previous step. */
+  /**
+   * Checks all invariants, some of which compare the current state with that of the previous step.
+   */
   void check(ProtocolCore core, Effects effects) {
     promiseNeverDecreases(core);
     votesAreWithinThePromise(core);

@@ -1,8 +1,9 @@
 package io.github.multipaxos.protocol;
 
 /**
- * Generates pseudo-random numbers from a seed, so that two nodes rarely campaign at the same time
- * but a run can be repeated exactly. The algorithm is SplitMix64 (Steele, Lea and Flood, 2014).
+ * Generates seeded pseudo-random numbers for election timeouts. The randomness makes simultaneous
+ * elections rare, and the seed makes a run reproducible. The algorithm is SplitMix64 (Steele, Lea
+ * and Flood, 2014).
  */
 final class Jitter {
 

@@ -19,8 +19,8 @@ final class LeaderPlacement {
 
   /**
    * How long a leader may lack direct links to a quorum before it steps down, in election timeouts.
-   * Stepping down is the fallback for a leadership transfer that cannot complete, because the
-   * entries in flight cannot be committed.
+   * Stepping down is the fallback: a leadership transfer cannot complete as long as the entries in
+   * flight cannot be committed.
    */
   private static final int STEP_DOWN_TIMEOUTS = 6;
 
@@ -68,7 +68,8 @@ final class LeaderPlacement {
   }
 
   /**
-   * Returns whether leadership should be transferred now; true only once per period of isolation.
+   * Returns whether this leader has lacked direct links to a quorum for so long that it should
+   * transfer leadership. Returns true only once until the links recover or the node is re-elected.
    */
   boolean shouldTransfer(long tick) {
     boolean should = !hasTransferred && isIsolatedFor(TRANSFER_TIMEOUTS, tick);

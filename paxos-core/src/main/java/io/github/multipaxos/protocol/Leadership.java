@@ -69,7 +69,7 @@ final class Leadership implements Proposing {
   /**
    * Re-proposes the decrees that may have been chosen, fills the gaps below them with no-ops, and
    * then proposes this leader's own first no-op, the barrier (rules P3, P4 and P8). If the last
-   * recovered decree is a configuration change (stop sign), the no-op is omitted, because nothing
+   * recovered decree is a configuration change (stop sign), the barrier is omitted, because nothing
    * may follow a stop sign in its epoch (rule M3).
    */
   void recover(SortedMap<Long, Vote> votes, long tick) {
@@ -119,8 +119,8 @@ final class Leadership implements Proposing {
   }
 
   /**
-   * Returns whether the leader may propose another slot: it is below its in-flight limits, and is
-   * neither transferring leadership nor ending the epoch (rule P9).
+   * Returns whether the leader may propose in another slot: it is below its in-flight limits, is
+   * not transferring leadership, and has not proposed a configuration change (rule P9).
    */
   boolean hasRoom(long chosenThrough) {
     return !transfer.isInProgress()
@@ -137,8 +137,8 @@ final class Leadership implements Proposing {
   }
 
   /**
-   * Returns whether a decree that a peer reports as chosen must have been chosen in a higher
-   * ballot, because this leader has proposed another decree in the slot, or none (rule P12).
+   * Returns whether a decree that a peer reports as chosen proves that a newer leader exists. It
+   * does unless this leader has the same decree in flight in that slot (rule P12).
    */
   boolean isRefutedBy(long slot, Decree chosen) {
     return !chosen.equals(open.decree(slot));
@@ -154,7 +154,11 @@ final class Leadership implements Proposing {
     }
   }
 
-  /** Answers a request for a read index, at once if this leader holds a lease (rules R1 and R4). */
+  /**
+   * Handles a read index request. Responds at once if the request allows a lease read and this
+   * leader holds a lease; otherwise a heartbeat round must confirm leadership first (rules R1 and
+   * R4).
+   */
   void onReadIndexRequest(NodeId from, ReadIndexRequest request, long chosenThrough, long tick) {
     if (request.mayLease() && isLeased(chosenThrough, tick)) {
       outbox.send(
@@ -186,8 +190,8 @@ final class Leadership implements Proposing {
   }
 
   /**
-   * Returns the commit index that this leader may announce to followers (rule L1). It stops before
-   * the first slot for which this leader has not counted a quorum itself, even if a peer has
+   * Returns the commit index that this leader may announce to followers (rule L1). The result is
+   * below every slot for which this leader still awaits a quorum of votes, even if a peer has
    * reported that slot as chosen.
    */
   private long watermark(long chosenThrough) {
@@ -208,8 +212,8 @@ final class Leadership implements Proposing {
   }
 
   /**
-   * Records the versions that a member supports. Ignores a report that was sent to an earlier
-   * leader (rule M11).
+   * Records the feature level and command version that a member supports. Ignores a report that was
+   * sent to an earlier leader (rule M11).
    */
   void onSupported(NodeId from, SupportedVersions reported, long tick) {
     if (reported.ballot().equals(ballot)) {

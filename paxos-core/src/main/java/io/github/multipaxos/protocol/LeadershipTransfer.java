@@ -43,8 +43,9 @@ final class LeadershipTransfer {
   }
 
   /**
-   * Starts a transfer. Refuses a named target that is far behind, because the cluster would have no
-   * leader until the target had caught up. Keeps the leadership if no other member can lead.
+   * Starts a leadership transfer. Refuses a named target that is far behind, because the cluster
+   * would have no leader until the target had caught up. This node remains the leader if no other
+   * member can take over.
    *
    * @param wanted the target; {@link NodeId#NOBODY} for the member with the highest commit index
    * @param absent members to exclude if no target is named
@@ -73,8 +74,8 @@ final class LeadershipTransfer {
   }
 
   /**
-   * Starts a leadership transfer, because the local disk is slow, to the first node in {@code
-   * faster} that can lead (rules E6 and E7).
+   * Starts a leadership transfer because the local disk is slow. The target is the first node in
+   * {@code faster} that may lead and has direct links to a quorum (rules E6 and E7).
    */
   void startForSlowDisk(List<NodeId> faster, long tick) {
     NodeId next =

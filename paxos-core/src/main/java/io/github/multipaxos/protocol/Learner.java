@@ -13,8 +13,8 @@ import java.util.List;
 /**
  * The learner role of Paxos: tracks the commit index (the end of the gap-free prefix of chosen
  * slots) and the slots chosen out of order above it, and delivers decrees in slot order (rule L2).
- * Decrees that are not in memory are delivered as slot ranges to read from the log (rules L11 and
- * A9).
+ * For decrees that are not in memory, it delivers only the slot range, and the node reads them from
+ * the log (rules L11 and A9).
  */
 final class Learner {
 
@@ -70,9 +70,9 @@ final class Learner {
   }
 
   /**
-   * Returns the slot up to which all slots are known to be chosen. It is above {@link
-   * #chosenThrough} only if this node has lost a snapshot or records: the node then knows that the
-   * slots are chosen, but not their decrees (rules L7 and L11).
+   * Returns the slot up to which all slots are known to be chosen. It exceeds {@link
+   * #chosenThrough} only if this node has lost a snapshot or log records, and therefore lacks the
+   * decrees of some chosen slots (rules L7 and L11).
    */
   long settledThrough() {
     return Math.max(settledThrough, chosenThrough);
@@ -125,8 +125,8 @@ final class Learner {
   }
 
   /**
-   * Commits a decree that this node has just accepted, if the leader's commit index already covers
-   * its slot because messages were reordered (rule L1).
+   * Commits a decree that this node has just accepted, if the leader has already announced its slot
+   * as committed (rule L1). This happens when messages are reordered.
    */
   void onVote(long slot, Votes votes) {
     if (slot <= watermark && watermarkBallot.equals(votes.ballot(slot))) {
@@ -161,7 +161,7 @@ final class Learner {
   /**
    * Checks that a new leader has not missed committed entries, once its first no-op in {@code
    * barrierSlot} is committed (rule L12). Everything committed by earlier leaders must precede that
-   * no-op. A violation means that some member has lost its votes or promises.
+   * no-op. A violation means that some member has lost votes or promises that it had persisted.
    */
   void onBarrier(Ballot ballot, long barrierSlot) {
     long through = chosenBallots.throughBelow(ballot);
@@ -188,9 +188,9 @@ final class Learner {
   }
 
   /**
-   * Commits a decree fetched from a peer. Appends it to the log even if this node voted for it
-   * (rule L4), because the vote may have been cast in a ballot other than the one in which the
-   * decree was chosen (rule L12).
+   * Commits a decree fetched from a peer. Appends the decree to the log even if this node voted for
+   * it (rule L4). Otherwise recovery would assume that the decree was chosen in the ballot of that
+   * vote, which may be wrong (rule L12).
    */
   void learnFromPeer(long slot, Decree decree) {
     if (!hasDecree(slot)) {
@@ -307,9 +307,9 @@ final class Learner {
   }
 
   /**
-   * Persists the commit index lazily, so that it survives a restart. The record is piggybacked on
-   * other records, which needs no extra sync, or written alone once the commit index has been
-   * unchanged for a heartbeat interval.
+   * Persists the commit index lazily, so that it survives a restart. The commit index is appended
+   * together with other log records, which costs no extra sync. If there are none, it is appended
+   * alone once it has been unchanged for a heartbeat interval.
    */
   void persistPrefixIfDue(long tick) {
     if (chosenThrough > seenThrough) {

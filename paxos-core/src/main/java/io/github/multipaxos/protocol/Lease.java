@@ -6,8 +6,8 @@ import java.util.TreeMap;
 /**
  * Tracks the leader lease: the period in which a leader can be sure that no other node leads (rule
  * R4). The lease begins at the <em>send</em> time of a heartbeat round that an accept quorum has
- * acknowledged. The send time is a safe start, because each follower refuses other candidates for
- * one lease duration from the later time at which it received the heartbeat.
+ * acknowledged. This is safe because each follower refuses other candidates for one lease duration
+ * after it <em>receives</em> the heartbeat, which is always later.
  */
 final class Lease {
 
@@ -46,7 +46,8 @@ final class Lease {
   }
 
   /**
-   * Renews the lease from the send time of the latest heartbeat for which a quorum has granted it.
+   * Renews the lease, counting from the send time of the latest heartbeat that a quorum has
+   * acknowledged with a lease grant.
    */
   void onAcknowledged() {
     for (var sent : tickByRound.descendingMap().entrySet()) {

@@ -17,9 +17,9 @@ final class LeaseGuard {
   private long endTick;
 
   /**
-   * Creates the lease protection of a node that has just started. Before it was restarted, the node
-   * may have acknowledged the heartbeat of any leader, and it has no record of that. It therefore
-   * refuses all candidates for one lease duration.
+   * Creates the guard when the node starts. A restarted node does not remember whether it granted a
+   * lease just before it stopped, or to which leader. It therefore refuses all candidates for one
+   * lease duration.
    */
   LeaseGuard(ProtocolConfig config) {
     boolean isAlone = config.membership().voters().size() == 1;
@@ -57,8 +57,9 @@ final class LeaseGuard {
    * Returns whether a candidate must be refused because another node may still hold a leader lease.
    *
    * @param released the ballot of a leader that has given up its lease and asked the candidate to
-   *     campaign. All leases of lower ballots have ended too. A node that has just restarted
-   *     refuses the candidate anyway, because it may have granted a lease in a higher ballot
+   *     campaign. The leases of that ballot and of lower ballots no longer block the candidate. For
+   *     one lease duration after a restart, {@code released} is ignored, because this node may have
+   *     granted a lease in a higher ballot
    */
   boolean refuses(NodeId candidate, Ballot released, long tick) {
     if (tick < bootEndTick) {

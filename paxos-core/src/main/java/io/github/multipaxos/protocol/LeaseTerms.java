@@ -1,8 +1,8 @@
 package io.github.multipaxos.protocol;
 
 /**
- * Defines how long leases last, in ticks of this node: rounded down for the leader that holds a
- * lease, and up for the followers, which refuse other candidates in the meantime (rules R4 and R5).
+ * The lease duration, converted to ticks. It is rounded down for the leader, which holds the lease,
+ * and up for the followers, which refuse other candidates during the lease (rules R4 and R5).
  *
  * @param millis the configured lease duration, in milliseconds; 0 if leases are off
  * @param holdTicks how many ticks a leader holds a lease, counted from and including the tick in
@@ -18,8 +18,8 @@ public record LeaseTerms(long millis, int holdTicks, int guardTicks) {
   private static final long NANOS_PER_MILLI = 1_000_000;
 
   /**
-   * Limits the time between two clock readings to {@code 1 / GAPS_PER_LEASE} of the lease duration.
-   * A longer pause invalidates the lease, because the clock may have jumped.
+   * The lease duration divided by this number is the longest tolerated pause between two clock
+   * readings. A longer pause invalidates the lease, because the clock may have jumped.
    */
   private static final int GAPS_PER_LEASE = 4;
 
@@ -43,15 +43,15 @@ public record LeaseTerms(long millis, int holdTicks, int guardTicks) {
   /**
    * Converts the duration of a lease into ticks.
    *
-   * <p>A follower whose clock is fast by {@code drift} and that refuses other candidates for a
-   * duration D does so for only D / (1 + drift) in real time. A leader whose clock is slow by
-   * {@code drift} and that uses its lease for a duration H does so for H / (1 - drift). The leader
-   * may therefore use its lease for H = D (1 - drift) / (1 + drift).
+   * <p>A follower refuses other candidates for a duration D by its own clock, which is only D / (1
+   * + drift) in real time if that clock is fast. The leader uses its lease for a duration H by its
+   * own clock, which is H / (1 - drift) in real time if that clock is slow. The leader may
+   * therefore use its lease for H = D (1 - drift) / (1 + drift).
    *
-   * <p>Times are known only to the tick, so both sides round conservatively. The leader measures
-   * from the start of the tick in which it sent the heartbeat to the end of the current tick. A
-   * follower measures from the end of the tick in which it acknowledged the heartbeat to the start
-   * of the current tick.
+   * <p>Time is measured in whole ticks, so the leader overestimates the elapsed time and a follower
+   * underestimates it. The leader measures from the start of the tick in which it sent the
+   * heartbeat to the end of the current tick. A follower measures from the end of the tick in which
+   * it acknowledged the heartbeat to the start of the current tick.
    *
    * @param millis how long a follower refuses other candidates, by its own clock
    * @param drift the largest error of any clock's rate, as a fraction

@@ -7,8 +7,8 @@ import io.github.multipaxos.record.LogRecord;
 import java.util.List;
 
 /**
- * The records that a step appends to the log, and the effects that wait until they are durable. The
- * log calls {@link #run} after the sync to carry out these effects.
+ * The records that a step appends to the log, and the effects that must wait until these records
+ * are durable. The log calls {@link #run} after the sync to carry out these effects.
  */
 public final class LogWrite implements Runnable {
 
@@ -35,8 +35,8 @@ public final class LogWrite implements Runnable {
   }
 
   /**
-   * Returns the commit index after the step. Decrees up to this slot must not be read from the log
-   * before this write is durable (rule D4).
+   * Returns the commit index after the step. Decrees that this step committed must not be read from
+   * the log before this write is durable (rule D4).
    */
   public long chosenThrough() {
     return chosenThrough;

@@ -27,7 +27,7 @@ public interface MachineNotice extends Notice {
    * The protocol did not run for a while: the process was paused, or something blocked the protocol
    * thread.
    *
-   * @param ticks how long, in ticks
+   * @param ticks the length of the pause, in ticks
    */
   record Paused(long ticks) implements MachineNotice {
     @Override

@@ -19,7 +19,10 @@ import org.jspecify.annotations.Nullable;
  */
 final class MembershipChange {
 
-  /** How many heartbeat intervals joining members must keep up before they may vote. */
+  /**
+   * How long joining members must stay caught up with the leader before they are promoted, in
+   * heartbeat intervals.
+   */
   private static final int STEADY_HEARTBEATS = 3;
 
   private final ProtocolConfig config;
@@ -65,8 +68,8 @@ final class MembershipChange {
   /**
    * Handles a membership change request. A valid request waits until {@link #onTick} finds that
    * enough of the new voters are running and caught up to elect a leader and choose decrees.
-   * Without this wait, a voter that has just failed could leave the cluster without a quorum
-   * permanently, and a voter that lags could leave it without a leader for a while.
+   * Without this wait, the new configuration could depend on a failed voter and never reach a
+   * quorum, or on a lagging voter and have no leader until that voter catches up.
    *
    * <p>A request whose target epoch has already ended gets no answer: the requesting node lags, and
    * will learn from the log whether its request took effect.
@@ -96,9 +99,9 @@ final class MembershipChange {
   }
 
   /**
-   * Returns the configuration change (stop sign) to propose now, if any: for a pending request, to
-   * promote joining members that have kept up with this leader for some time, or to upgrade the
-   * cluster's feature level or command version.
+   * Returns the configuration change (stop sign) to propose now, if any. The change carries out a
+   * pending request, promotes joining members that have stayed caught up, or upgrades the cluster's
+   * feature level or command version.
    */
   Optional<StopSign> onTick(long tick) {
     if (isStopping) {

@@ -29,7 +29,8 @@ final class MessageCheck {
 
   /**
    * How far the slot of an {@code Accept} may be above the commit index in the same message. A
-   * leader proposes without gaps, so it would need this many decrees in memory to exceed the limit.
+   * correct leader never reaches this limit: it skips no slots, so it would have to hold this many
+   * uncommitted decrees in memory.
    */
   static final long MAX_SLOT_JUMP = 1L << 32;
 
@@ -66,8 +67,8 @@ final class MessageCheck {
   }
 
   /**
-   * Returns the ballot that the sender uses or reports as promised, if the message has one;
-   * otherwise {@link Ballot#NONE}.
+   * Returns the sender's own ballot for a message from a leader or candidate, the sender's promised
+   * ballot for a nack or pre-vote response, and {@link Ballot#NONE} for other messages.
    */
   static Ballot promisedBySender(Message message) {
     Ballot owned = ballotOfSender(message);
@@ -76,8 +77,8 @@ final class MessageCheck {
   }
 
   /**
-   * Returns the ballot of a leader's or candidate's message, which must belong to the sender; null
-   * for other messages.
+   * Returns the ballot of a message that only the ballot's owner may send, such as a prepare or an
+   * accept; null for other messages.
    */
   private static @Nullable Ballot ballotOfSender(Message message) {
     if (message instanceof Accept accept) {

@@ -10,8 +10,8 @@ import java.util.Set;
 import java.util.SortedSet;
 
 /**
- * A protocol event that an operator may want to know about. {@code toString} returns the line that
- * logs and scenarios show: a verb in the present tense, then {@code key=value} pairs.
+ * A protocol event that an operator may want to know about. {@code toString} returns the text for
+ * diagnostic logs and test scenarios: a present-tense verb, then {@code key=value} pairs.
  */
 public interface Notice {
 
@@ -50,8 +50,8 @@ public interface Notice {
   }
 
   /**
-   * The candidate has a quorum of promises, but cannot recover some slot, because too many of those
-   * nodes have damaged logs there (rule A8). It waits for more promises.
+   * The candidate has a quorum of promises, but too many of their senders may have lost their vote
+   * in {@code slot} through log corruption (rule A8). The candidate waits for more promises.
    *
    * @param ballot the ballot
    * @param slot the first slot that cannot be recovered
@@ -65,8 +65,8 @@ public interface Notice {
   }
 
   /**
-   * The node has fetched the decrees that were missing from its log, and resumes applying the later
-   * ones from the log (rule L11).
+   * The node has filled a gap in its log with data from peers, and now applies the decrees that
+   * were already stored after the gap (rule L11).
    *
    * @param firstSlot the first slot replayed from the local log
    * @param throughSlot the last slot replayed from the local log
@@ -123,8 +123,8 @@ public interface Notice {
   }
 
   /**
-   * The node no longer follows its leader: it has received nothing from it for too long, has
-   * promised a higher ballot, or the leader has reported that it stepped down.
+   * The node no longer follows its leader, because the leader has been silent for too long, the
+   * leader has stepped down, or the node has promised a higher ballot.
    */
   record LosesLeader(Ballot ballot) implements Notice {
     @Override
@@ -138,7 +138,7 @@ public interface Notice {
    * (rule P3).
    *
    * @param slot the slot
-   * @param ballot the highest ballot in which a promise reported a vote for this slot
+   * @param ballot the highest ballot among the votes reported for this slot
    */
   record Adopts(long slot, Ballot ballot) implements Notice {
     @Override
@@ -199,8 +199,8 @@ public interface Notice {
   }
 
   /**
-   * The leader refuses to transfer leadership, because too few voters respond to elect another
-   * leader (rule E5).
+   * The leader refuses to transfer leadership, because the reachable voters are too few to elect
+   * another leader (rule E5).
    *
    * @param ballot the ballot it leads in
    * @param target the node that was to take over

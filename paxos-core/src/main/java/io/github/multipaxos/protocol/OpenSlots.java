@@ -10,21 +10,19 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Tracks the slots in which a leader has proposed and that are not chosen yet, with their votes.
- */
+/** Tracks a leader's slots in flight (proposed but not yet chosen), and counts their votes. */
 final class OpenSlots {
 
   /**
-   * The maximum size of the decrees that are sent again to one peer in one tick, in bytes, so that
-   * a slow peer hardly delays the others.
+   * The approximate limit on the bytes retransmitted to one peer per tick. It keeps retransmissions
+   * to a slow peer from delaying the other peers.
    */
   private static final long RESEND_BYTES = 1L << 20;
 
   /**
-   * The longest time between two retransmissions of a slot, in retransmission timeouts. The time
-   * doubles up to this limit. Without this backoff, a slow network would be flooded with
-   * retransmissions.
+   * The longest time between two retransmissions of a slot, in retransmission timeouts. The
+   * interval doubles after each retransmission, up to this limit. Without this backoff, a slow
+   * network would be flooded with retransmissions.
    */
   private static final int MAX_TIMEOUTS = 4;
 
@@ -76,9 +74,9 @@ final class OpenSlots {
 
   /**
    * Starts tracking a proposed slot; a leader proposes in each slot only once (rule P6). Returns
-   * whether its decree is to be sent now. If too many bytes are in flight, {@link #due} returns the
-   * decree later: a new leader may have far more decrees to re-propose than the log and the network
-   * can handle at once.
+   * whether its decree is to be sent now. If too many bytes are in flight, sending is deferred
+   * until {@link #due} returns the decree. A new leader needs this limit, because it may re-propose
+   * far more decrees than the log and the network can handle at once.
    */
   boolean open(long slot, Decree decree, long tick) {
     OpenSlot open = new OpenSlot(decree);
@@ -113,9 +111,9 @@ final class OpenSlots {
   }
 
   /**
-   * Returns the decrees to send now, oldest slots first, and marks them as sent: those that have
-   * been unanswered for too long (rule P11), and those that are sent for the first time.
-   * Retransmissions skip this node's own acceptor, because local delivery is reliable.
+   * Returns the decrees to send now, lowest slot first, and marks them as sent. These are
+   * retransmissions after a timeout (rule P11), and first transmissions that {@link #open}
+   * deferred. Retransmissions skip this node's own acceptor, because local delivery is reliable.
    */
   List<Resend> due(NodeId self, long tick, int retransmitTicks) {
     List<Resend> due = new ArrayList<>();
@@ -146,7 +144,7 @@ final class OpenSlots {
     return open == null ? null : open.decree;
   }
 
-  /** Returns the lowest slot that is not chosen yet; {@link Long#MAX_VALUE} if there is none. */
+  /** Returns the lowest slot in flight; {@link Long#MAX_VALUE} if there is none. */
   long firstSlot() {
     return slots.isEmpty() ? Long.MAX_VALUE : slots.firstKey();
   }

@@ -58,8 +58,8 @@ final class Outbox {
 
   /**
    * Delivers a message to the node itself within the step, without waiting for the disk. A
-   * candidate's own promise is therefore recorded in the same step as its {@link Message.Prepare},
-   * and the prepare is sent only when the promise is durable.
+   * candidate delivers its own {@link Message.Prepare} this way, so that its promise is appended to
+   * the log in the same step and is durable before the prepare is sent to any peer.
    */
   void deliverToSelf(Message message) {
     local.add(message);
@@ -146,8 +146,8 @@ final class Outbox {
   }
 
   /**
-   * Returns {@code list}, or a shared immutable list if it is empty. The outbox can then reuse the
-   * empty list, which saves most allocations in a typical step.
+   * Returns {@code list} if it has elements, otherwise {@code List.of()}. An empty {@code list}
+   * thus never leaves the outbox and can be reused, which saves most allocations in a typical step.
    */
   private static <T> List<T> orEmpty(List<T> list) {
     return list.isEmpty() ? List.of() : list;

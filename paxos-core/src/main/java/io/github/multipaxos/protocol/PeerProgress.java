@@ -8,8 +8,8 @@ import java.util.TreeSet;
 
 /**
  * Tracks the leader's view of each member: when it last responded, the latest heartbeat that it
- * acknowledged, and its commit index. All voters count as having responded when the leadership
- * began.
+ * acknowledged, and its commit index. Each voter's last response time is initialized to the start
+ * of this leadership.
  */
 final class PeerProgress {
 
@@ -66,8 +66,8 @@ final class PeerProgress {
   }
 
   /**
-   * Records that a voter acknowledged a heartbeat round, and will refuse other candidates for at
-   * least the lease duration (rule R5).
+   * Records a lease grant: the voter has acknowledged a heartbeat round and promised to refuse
+   * other candidates for at least the lease duration (rule R5).
    */
   void onGuarded(NodeId from, long round) {
     MemberProgress peer = peers.get(from);
@@ -97,8 +97,8 @@ final class PeerProgress {
   }
 
   /**
-   * Returns whether a prepare quorum that includes this node responded within the last {@code
-   * withinTicks} ticks, so that another member could lead (rule E5).
+   * Returns whether enough voters are reachable to elect another leader: this node and the voters
+   * that responded within the last {@code withinTicks} ticks form a prepare quorum (rule E5).
    */
   boolean isPrepareQuorumActive(long tick, int withinTicks) {
     return membership.isPrepareQuorum(active(tick, withinTicks));

@@ -9,9 +9,9 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * Asks whether a prepare quorum would promise a ballot, before the ballot is used (rule E1). A node
- * that is cut off from its peers therefore never raises its ballot, however often it tries, and
- * does not disturb the leader when it returns.
+ * The pre-vote state: checks that a prepare quorum would promise a new ballot before this node
+ * starts phase 1 with it (rule E1). A partitioned node therefore never raises its ballot, and does
+ * not disrupt the leader when the partition heals.
  */
 final class PreVote implements Proposing {
 

@@ -7,8 +7,9 @@ import java.util.function.Predicate;
 /**
  * Decides when a leader transfers leadership to a member with a higher priority (rule E8).
  *
- * <p>Leadership must not go back and forth if that member cannot keep it, for instance because its
- * disk is slow. Each transfer therefore doubles the time until the next one.
+ * <p>The higher-priority member may lose leadership again, for instance because its disk is slow.
+ * To keep leadership from moving back and forth, each transfer doubles the wait before the next
+ * one.
  */
 final class PreferredLeader {
 
@@ -24,10 +25,7 @@ final class PreferredLeader {
    */
   private static final int MAX_TIMEOUTS = 3 << 10;
 
-  /**
-   * The time without a transfer after which the backoff is reset, as a multiple of the current
-   * backoff.
-   */
+  /** The backoff is reset once no transfer has started for this many times the current backoff. */
   private static final int STABLE_WAITS = 4;
 
   private final Membership membership;
@@ -47,7 +45,10 @@ final class PreferredLeader {
     this.waitTicks = minTicks;
   }
 
-  /** Restarts the wait for a higher-priority member when this node becomes the leader. */
+  /**
+   * Called when this node becomes the leader. Resets the timer that measures how long a
+   * higher-priority member has been ready to lead.
+   */
   void onElected() {
     candidate = NodeId.NOBODY;
   }

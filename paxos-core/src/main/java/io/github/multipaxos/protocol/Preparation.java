@@ -15,8 +15,9 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * Runs phase 1, once for all slots above the candidate's commit index. Collects promises until a
- * prepare quorum has promised, and keeps for each slot the reported vote with the highest ballot.
+ * Runs a single phase 1 of Paxos that covers all slots above the candidate's commit index. Collects
+ * promises until a prepare quorum has promised, and keeps for each slot the reported vote with the
+ * highest ballot.
  */
 final class Preparation implements Proposing {
 
@@ -54,9 +55,9 @@ final class Preparation implements Proposing {
 
   /**
    * Returns the prepare for a voter whose promise is missing or incomplete: it requests the first
-   * range of slots that the voter has not reported yet (rule P2). A request for a further page
-   * skips the slots that any voter has reported as chosen: their votes are not needed (rule P5),
-   * and may not fit into the memory of this node.
+   * range of slots that the voter has not reported yet (rule P2). After the first page of a
+   * promise, the prepare skips the slots that any voter has reported as chosen: the votes in those
+   * slots are not needed (rule P5), and might not fit into this node's memory.
    */
   Prepare prepareFor(NodeId voter) {
     PromisePages promised = pages.get(voter);
@@ -97,7 +98,8 @@ final class Preparation implements Proposing {
   }
 
   /**
-   * Returns whether a promise that spans several messages is incomplete and still making progress.
+   * Returns whether a promise that spans several messages (pages) is incomplete, and a new page has
+   * arrived within the last election timeout.
    */
   boolean isReceivingPages(long tick) {
     return !pages.isEmpty() && pageTick != Long.MIN_VALUE && tick - pageTick < electionTicks;
@@ -124,9 +126,9 @@ final class Preparation implements Proposing {
   }
 
   /**
-   * Returns a notice if a quorum has promised, but this candidate cannot lead because too many
-   * voters have lost their records of some slot (rule A8). The notice is returned once per
-   * election.
+   * Returns a notice if a quorum has promised, but this candidate cannot lead because too many of
+   * those voters may have lost their vote in the same slot (rule A8). The notice is returned once
+   * per election.
    */
   Optional<Notice> faultToReport(long prefix) {
     if (isFaultReported || !membership.isPrepareQuorum(promisers.all())) {
@@ -164,10 +166,11 @@ final class Preparation implements Proposing {
    * reported vote with the highest ballot (rule P3), with two exceptions for configuration changes
    * (stop signs).
    *
-   * <p>A configuration change cannot have been chosen if a later slot has a vote of a higher
-   * ballot, because the leader of that ballot would have proposed nothing after a change that might
-   * be chosen. Such a change is replaced by a no-op (rule M4). Any other configuration change ends
-   * the epoch, so votes in later slots cannot have been chosen and are ignored (rule M5).
+   * <p>A configuration change cannot have been chosen if a later slot has a vote in a higher
+   * ballot: the leader of that ballot proposed in the later slot only after ruling out that the
+   * change was chosen. In that case the configuration change is replaced by a no-op (rule M4). A
+   * configuration change that is not replaced ends the epoch: nothing can have been chosen in later
+   * slots, so their votes are ignored (rule M5).
    */
   SortedMap<Long, Vote> votesToRecover() {
     TreeMap<Long, Vote> recovered = new TreeMap<>(highestVotes);

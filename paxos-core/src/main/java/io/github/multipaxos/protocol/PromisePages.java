@@ -6,8 +6,8 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * Reassembles one acceptor's promise from its messages (pages), until they cover every slot (rule
- * P2).
+ * Reassembles an acceptor's promise that is split over several messages (pages), each of which
+ * reports the votes in a range of slots (rule P2).
  *
  * <p>The votes in a page cannot become outdated: after the promise the acceptor no longer votes in
  * a lower ballot, and the candidate has not proposed anything yet. Pages can therefore be combined
@@ -44,7 +44,9 @@ final class PromisePages {
     return faultyThrough;
   }
 
-  /** Returns whether the acceptor may have voted in the slot and has lost the record (rule A8). */
+  /**
+   * Returns whether the acceptor may have lost a vote in the slot through log corruption (rule A8).
+   */
   boolean isFaulty(long slot) {
     return slot > chosenThrough && slot <= faultyThrough && !votes.containsKey(slot);
   }

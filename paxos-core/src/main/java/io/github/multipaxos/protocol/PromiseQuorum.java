@@ -50,9 +50,9 @@ final class PromiseQuorum {
   }
 
   /**
-   * Returns whether a prepare quorum has lost no votes from this slot on. If so, {@link
-   * #firstUnknown} can stop scanning, even if another acceptor reports a very large range of lost
-   * votes.
+   * Returns whether the acceptors that have lost no vote at or above {@code slot} form a prepare
+   * quorum. If so, {@link #firstUnknown} can stop scanning, even if another acceptor reports a very
+   * large range of lost votes.
    */
   private boolean isQuorumIntactFrom(long slot) {
     Set<NodeId> intact = new TreeSet<>();

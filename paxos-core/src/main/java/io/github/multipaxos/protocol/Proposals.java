@@ -23,9 +23,9 @@ import org.jspecify.annotations.Nullable;
  * Holds the commands that this node's own clients have proposed, until they are chosen or fail.
  *
  * <p>A command waits here until it is submitted to a leader. If that leader is replaced, the
- * command is resubmitted to the next one under the same id: if both copies are chosen, the second
- * is not applied (rule C6). The outcome is therefore certain only if this node has learnt that the
- * command is chosen, or if no leader can have proposed it (rules C1 and C3).
+ * command is resubmitted to the next leader under the same id. If the command is then chosen twice,
+ * it is applied only once (rule C6). A command's outcome is certain only if this node has learnt
+ * that the command is chosen, or if no leader can have proposed it (rules C1 and C3).
  */
 final class Proposals {
 
@@ -50,8 +50,9 @@ final class Proposals {
   private long overdueTick = Long.MAX_VALUE;
 
   /**
-   * The newest retransmitted command: once it is committed, older commands that are still pending
-   * must have been lost. {@code probeTick} is the tick of its previous transmission.
+   * The newest retransmitted command, used to detect message loss: once it is committed, older
+   * commands that are still pending count as lost. {@code probeTick} is the tick in which the
+   * command was last sent before that retransmission.
    */
   private @Nullable Pending probe;
 
@@ -114,8 +115,8 @@ final class Proposals {
   }
 
   /**
-   * Removes the command that {@link #peekWaiting} has returned, and marks it as submitted to the
-   * leader of {@code ballot}.
+   * Dequeues and returns the command that {@link #peekWaiting} has returned, and marks it as
+   * submitted to the leader of {@code ballot}.
    */
   Command submit(Ballot ballot, long tick) {
     Pending pending = retries.isEmpty() ? waiting.remove() : retries.remove(retries.firstKey());
@@ -156,7 +157,7 @@ final class Proposals {
     }
   }
 
-  /** Removes a command that has been chosen or applied. */
+  /** Stops tracking a command that has been chosen or applied. */
   void onApplied(long sequence) {
     Pending pending = bySequence.remove(sequence);
     if (pending != null) {
@@ -218,8 +219,8 @@ final class Proposals {
   /**
    * Requeues the commands submitted to earlier leaders, to retry them with the leader of {@code
    * ballot} (rule C4). Called once this node has committed the log up to the new leader's first
-   * no-op. The commands that the new leader recovered precede that no-op, so they are no longer
-   * pending at this point.
+   * no-op. Commands that the new leader recovered in phase 1 precede that no-op, so they are
+   * already committed and are not retried.
    */
   void onRecovered(Ballot ballot) {
     for (Pending pending : bySequence.values()) {
@@ -262,9 +263,10 @@ final class Proposals {
    * {@code batchBytes}. The leader ignores duplicates (rule C2).
    *
    * <p>A command that has waited for a retransmission interval may still be queued at the leader,
-   * or may have been lost. Only the newest batch of such commands is therefore forwarded again. The
-   * leader handles commands in the order in which they arrive, so as soon as that batch is chosen,
-   * all earlier commands that are still unanswered count as lost, and are forwarded at once.
+   * or may have been lost. To avoid needless traffic, only the newest batch of overdue commands is
+   * forwarded again at first. The leader handles commands in arrival order. Once the retransmitted
+   * batch is chosen, all older commands that are still pending therefore count as lost, and are
+   * forwarded again at once.
    */
   List<List<Command>> overdue(Ballot ballot, long tick, long batchBytes) {
     boolean areLost = lostThroughTick != NOTHING_LOST;

@@ -16,9 +16,9 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tries to become the leader, and proposes while it leads. It is always in one of four states:
- * {@link Following}, {@link PreVote}, {@link Preparation} or {@link Leadership}. This class handles
- * the transitions; the state classes do the work.
+ * The proposer role of Paxos: campaigns for leadership, and proposes decrees while this node leads.
+ * It is always in one of four states: {@link Following}, {@link PreVote}, {@link Preparation} or
+ * {@link Leadership}. This class handles the transitions; the state classes do the work.
  */
 final class Proposer {
 
@@ -63,7 +63,7 @@ final class Proposer {
     return state instanceof Leadership leadership ? Optional.of(leadership) : Optional.empty();
   }
 
-  /** Returns the ballot in which this node leads or runs phase 1; otherwise empty. */
+  /** Returns this node's ballot if it leads or runs phase 1; otherwise empty. */
   Optional<Ballot> ballot() {
     if (state instanceof Leadership leadership) {
       return Optional.of(leadership.ballot());
@@ -100,8 +100,8 @@ final class Proposer {
   }
 
   /**
-   * Starts phase 1 with a ballot that was never used before (rule P1). This node persists the
-   * ballot, by promising it to itself, before any {@code Prepare} is sent.
+   * Starts phase 1 with a ballot that was never used before (rule P1). This node's own acceptor
+   * durably promises the ballot before any {@code Prepare} is sent to a peer.
    */
   void campaign(Ballot promised, long chosenThrough, long tick) {
     startPhaseOne(Ballot.NONE, promised, chosenThrough, tick);
@@ -177,8 +177,8 @@ final class Proposer {
   }
 
   /**
-   * Returns the phase 1 state if a quorum has promised, but this node must fetch committed entries
-   * before it can lead (rule P5).
+   * Returns the phase 1 state of a lagging candidate, which has a quorum of promises but must fetch
+   * committed entries before it can lead (rule P5); empty in all other cases.
    */
   Optional<Preparation> candidateBehind(long chosenThrough) {
     if (state instanceof Preparation preparation
@@ -240,8 +240,8 @@ final class Proposer {
   }
 
   /**
-   * Returns whether a nack ends this node's leadership or campaign (rule P10): it must be for this
-   * node's own ballot and name a higher one.
+   * Returns whether a nack ends this node's leadership or campaign (rule P10). It does if it
+   * rejects this node's current ballot and reports a higher promised ballot.
    */
   boolean isDeposedBy(Nack nack) {
     onBallotSeen(nack.promised());

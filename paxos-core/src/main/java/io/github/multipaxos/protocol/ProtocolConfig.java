@@ -7,10 +7,10 @@ import io.github.multipaxos.model.NodeId;
  * The configuration of a protocol core.
  *
  * @param self the node on which the protocol core runs
- * @param boot the boot count of that node's data directory; distinguishes requests of this boot
- *     from those of earlier ones
- * @param membership the members of the first epoch; the protocol core passes its components a copy
- *     with the current members
+ * @param boot how often the node has been started with its data directory; distinguishes this
+ *     process's requests from those sent before a restart
+ * @param membership the initial members; in the copies that the protocol core passes to its
+ *     components, the current members
  * @param timing the intervals and timeouts
  * @param limits the limits on proposals, messages and queues
  * @param seed the seed for random election timeouts; differs between nodes

@@ -17,7 +17,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Runs the protocol of one node as a function: events in, effects out.
+ * Runs the Paxos protocol of one node without I/O: takes events, and returns effects to carry out.
  *
  * <p>Passes each event to the class that handles it. The acceptor, learner and proposer roles never
  * call each other; this class passes data between them. Not thread-safe. After an exception the
@@ -65,7 +65,7 @@ public final class ProtocolCore {
     return EpochRoles.begin(now, outbox, clock, epoch, votingRight, clients.forwardedCommands());
   }
 
-  /** Handles the events in order, and returns the effects of all of them together. */
+  /** Handles the events in order, and returns their combined effects. */
   public Effects step(List<Event> events) {
     for (Event event : events) {
       handle(event);
@@ -114,7 +114,7 @@ public final class ProtocolCore {
     }
   }
 
-  /** Sends a membership request to the leader. If there is none, the node retries later. */
+  /** Sends a membership request to the leader. Drops it if no leader is known; the node retries. */
   private void requestMembers(MembershipRequest request) {
     if (!leader().equals(Ballot.NONE)) {
       outbox.send(leader().node(), request);
@@ -291,7 +291,7 @@ public final class ProtocolCore {
     return roles.proposer().role();
   }
 
-  /** Returns the ballot of the leader, possibly this node's own, or {@link Ballot#NONE}. */
+  /** Returns the current leader's ballot; {@link Ballot#NONE} if no leader is known. */
   public Ballot leader() {
     return roles.elections().leader();
   }

@@ -6,8 +6,8 @@ package io.github.multipaxos.protocol;
  *
  * @param windowSlots how many slots above the commit index a leader may use
  * @param windowBytes how many bytes of decrees a leader may have in flight
- * @param batchBytes the maximum size of the commands that share a slot or a message, in bytes,
- *     unless a single command is larger
+ * @param batchBytes the maximum total size of the commands in one slot or message, in bytes; a
+ *     single command may exceed it
  * @param backlogBytes how many bytes of forwarded commands may wait for a slot at the leader
  * @param transferBytesPerTick the approximate rate limit for snapshot downloads, in bytes per tick
  */
@@ -36,18 +36,18 @@ public record ProtocolLimits(
   }
 
   /**
-   * Returns the maximum size of the votes in one promise message, in bytes: four full batches, but
-   * no more than the largest possible command, so that the message fits the transport's frame
-   * limit.
+   * Returns the maximum total size of the votes in one promise message, in bytes. This is four
+   * times {@code batchBytes}, capped at {@link #MAX_PAGE_BYTES} so that the message fits the
+   * transport's frame limit.
    */
   long pageBytes() {
     return Math.min(4L * batchBytes, MAX_PAGE_BYTES);
   }
 
   /**
-   * Returns how many slots a member may lag and still count as up to date: four times the leader's
-   * in-flight limit. Under full load, the commit index that a healthy follower reports trails the
-   * leader's by a few times that limit.
+   * Returns how many slots a member may lag and still count as up to date: four times {@code
+   * windowSlots}. The margin is needed because, under full load, even a healthy follower reports a
+   * lag of a few times {@code windowSlots}.
    */
   long maxSlotsBehind() {
     return 4L * windowSlots;

@@ -1,8 +1,7 @@
 package io.github.multipaxos.protocol;
 
 /**
- * The intervals and timeouts of a protocol core, in ticks of the clock that its {@link Event.Tick}s
- * report.
+ * The intervals and timeouts of a protocol core, in ticks (see {@link Event.Tick}).
  *
  * @param heartbeatTicks the interval between two heartbeats of a leader
  * @param electionTicks the election timeout: the minimum time that a follower waits without a

@@ -9,8 +9,9 @@ import java.util.List;
 /**
  * Implements the leader's side of the read index protocol. The read index is the leader's commit
  * index when the request arrives. The response is sent once a quorum has acknowledged a heartbeat
- * sent after the request arrived. Without this confirmation, a newer leader might already have
- * committed further entries (rule R2). All waiting requests share one heartbeat round.
+ * sent after the request arrived. The acknowledgements prove that no newer leader had committed
+ * further entries when the request arrived (rule R2). All waiting requests share one heartbeat
+ * round.
  */
 final class ReadRounds {
 
@@ -75,8 +76,9 @@ final class ReadRounds {
   }
 
   /**
-   * Begins a heartbeat round and returns its number. The round confirms leadership for all waiting
-   * read index requests, unless a round for earlier requests is still in flight.
+   * Begins a heartbeat round and returns its number. The waiting read index requests are assigned
+   * to this round, unless earlier requests still await confirmation; in that case they wait for a
+   * later round.
    */
   long beginRound() {
     round++;

@@ -12,9 +12,9 @@ import java.util.TreeMap;
  * Holds the reads of this node's own clients until they may run. One instance handles the reads
  * that may use a lease, and a second one handles the rest.
  *
- * <p>All waiting reads request a read index from the leader in one message, and run when the local
- * commit index has reached the read index. A read changes nothing, so an unanswered request is
- * simply retried, with the same leader or the next one.
+ * <p>All waiting reads share one read index request to the leader, and run once the local commit
+ * index has reached the returned index. A read changes nothing, so an unanswered request is simply
+ * retried, with the same leader or the next one.
  */
 final class Reads {
 
@@ -60,8 +60,8 @@ final class Reads {
   }
 
   /**
-   * Releases the waiting reads without a read index request, because this node holds the leader
-   * lease (rule R8).
+   * Marks the waiting reads as ready to run. They need no read index request, because this node
+   * holds the leader lease (rule R8).
    */
   void release(Lease lease) {
     for (PendingRead read : waiting) {
@@ -71,9 +71,9 @@ final class Reads {
   }
 
   /**
-   * Requests a read index from the leader, if any read needs one. A repeated request does not
-   * invalidate the answer to an earlier one: otherwise no read would ever run on a network that is
-   * slower than the retransmission interval.
+   * Requests a read index from the leader, if any read needs one. A late response remains valid
+   * after its request has been retried; otherwise no read would ever run if the round-trip time
+   * exceeded the retransmission interval.
    */
   void requestReadIndex(Ballot leader, long tick) {
     boolean isOverdue = !leader.equals(requestBallot) || tick - requestTick >= retransmitTicks;
@@ -108,7 +108,7 @@ final class Reads {
     SortedMaps.removeThrough(byRequest, index.requestId());
   }
 
-  /** Releases the reads whose read index is at or below the commit index (rule R3). */
+  /** Marks reads as ready to run if their read index is at or below the commit index (rule R3). */
   void release(long chosenThrough) {
     var reached = byIndex.headMap(chosenThrough, true);
     if (reached.isEmpty()) {

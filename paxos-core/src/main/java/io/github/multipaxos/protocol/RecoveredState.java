@@ -13,9 +13,9 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Restores the state of a protocol core from the records of its log, oldest first, and from the
- * slot of the snapshot with which its state machine was restored. Keeps votes and decrees only
- * above the slots that are known to be chosen, so a long log takes no more memory than a short one.
+ * Rebuilds the state of a protocol core at startup from its log records, oldest first, and the slot
+ * of the restored snapshot. Drops votes and decrees from memory once a replayed commit index covers
+ * them, so memory use does not grow with the length of the log.
  */
 public final class RecoveredState {
 
@@ -26,8 +26,8 @@ public final class RecoveredState {
   private final SlotSet gaps = new SlotSet();
 
   /**
-   * The ballots in which slots were committed, for slots whose decree this node accepted from a
-   * leader instead of fetching it.
+   * The ballots in which slots were chosen. Omits slots whose decrees were fetched from a peer,
+   * because their ballots are unknown.
    */
   private final ChosenBallots chosenBallots = new ChosenBallots();
 
@@ -58,7 +58,7 @@ public final class RecoveredState {
     this.votes = new Votes(maxVoteBytes);
   }
 
-  /** Adds the next record of the log. */
+  /** Replays the next log record. */
   public void add(LogRecord record) {
     if (record instanceof LogRecord.Promised promise) {
       raise(promise.ballot());
@@ -81,8 +81,8 @@ public final class RecoveredState {
   }
 
   /**
-   * Handles votes in slots that are marked as chosen: the latest vote of such a slot is for the
-   * chosen decree (rule L4).
+   * Records that the log holds the chosen decrees of these slots: a replayed commit index covers
+   * them, so their latest votes are for the chosen decrees (rule L4).
    */
   private void onVotesChosen(long firstSlot, long throughSlot, Ballot ballot) {
     for (long slot = firstSlot; slot <= throughSlot; slot++) {
@@ -99,8 +99,8 @@ public final class RecoveredState {
    * Replays a vote. If an earlier record marks the slot as chosen, the slot's decree is treated as
    * missing and will be fetched again (rule D5). A node never votes in a slot that it knows to be
    * chosen (rule A7), so the earlier record must have been temporarily unreadable when the node
-   * voted. The vote may be for another decree, which the log would wrongly return as the chosen
-   * one.
+   * voted. Without that fetch, the log would return the vote's decree, which may differ from the
+   * chosen one.
    */
   private void onVote(LogRecord.Voted voted) {
     boolean isSettled = voted.slot() <= settledThrough;
@@ -139,8 +139,9 @@ public final class RecoveredState {
   }
 
   /**
-   * Handles a summary record. The first intact summary after damaged records gives upper bounds for
-   * the ballots and slots that must be treated as lost (rule D6).
+   * Replays a record that summarizes the highest ballot and slot in the log before it. The first
+   * intact summary after damaged records limits the ballots and slots that they can have contained
+   * (rule D6).
    */
   private void onReached(LogRecord.Reached reached) {
     raise(reached.promised());
@@ -153,14 +154,14 @@ public final class RecoveredState {
   }
 
   /**
-   * Marks the data directory as new: its peers have not confirmed it yet, so the node does not vote
-   * (rule N4).
+   * Marks the data directory as new, so that the node does not vote until its peers have confirmed
+   * the directory (rule N4).
    */
   public void awaitAdmission() {
     isAdmitted = false;
   }
 
-  /** Lets the node vote, because the configuration lists it with its current data directory. */
+  /** Lets the node vote, because the cluster configuration already lists its data directory. */
   public void admit() {
     isAdmitted = true;
   }
@@ -202,9 +203,9 @@ public final class RecoveredState {
   }
 
   /**
-   * Returns whether the snapshot contains slots that the log does not show to be chosen. If the
-   * power failed before the log was synced, or before a {@link LogRecord.Installed} record was
-   * written, the log may hold votes for these slots that were never chosen (rule L7).
+   * Returns whether the snapshot's slot is above the commit index recorded in the log. This happens
+   * after a crash before the log was synced or a {@link LogRecord.Installed} record was written.
+   * For the extra slots, the log may hold decrees that were never chosen (rule L7).
    */
   public boolean isSnapshotAhead() {
     return isSnapshotAhead;
@@ -249,7 +250,7 @@ public final class RecoveredState {
 
   /**
    * Returns the last committed slot that can be applied from the local log once its {@link #gaps}
-   * have been fetched; 0 if the log does not reach back to the snapshot (rule L11).
+   * have been fetched; 0 if the log was compacted beyond the snapshot's slot (rule L11).
    */
   long storedThrough() {
     return firstRetained > snapshotSlot + 1 ? 0 : settledThrough;
@@ -264,8 +265,8 @@ public final class RecoveredState {
   }
 
   /**
-   * Returns the configuration in effect after {@link #chosenThrough}, from the snapshot and the
-   * configuration changes after it; empty if the configuration has never changed.
+   * Returns the cluster configuration as of {@link #chosenThrough}, taken from the log or else from
+   * the snapshot; empty if the configuration has never changed.
    */
   public Optional<ClusterConfiguration> configuration() {
     return stopSigns
@@ -310,8 +311,8 @@ public final class RecoveredState {
   }
 
   /**
-   * Returns the ballots in which decrees were chosen (rule L12). Omits compacted slots, for which
-   * the log may retain a superseded vote without the chosen decree.
+   * Returns the ballots in which decrees were chosen (rule L12). Omits compacted slots, because a
+   * vote that remains in the log for one of them may be from an older ballot.
    */
   ChosenBallots chosenBallots() {
     ChosenBallots known = chosenBallots.copy();
@@ -320,8 +321,8 @@ public final class RecoveredState {
   }
 
   /**
-   * Returns the latest vote in each slot above {@link #settledThrough}, except those whose decrees
-   * are not in memory.
+   * Returns the latest vote in each slot above {@link #settledThrough}. Omits votes whose decrees
+   * are only on disk.
    */
   public SortedMap<Long, Vote> votes() {
     return new TreeMap<>(votes.inMemory());

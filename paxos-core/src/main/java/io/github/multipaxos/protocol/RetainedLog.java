@@ -15,8 +15,8 @@ import java.util.List;
 
 /**
  * Sends chosen decrees to lagging peers, fetches those that this node lacks, and compacts the log
- * (rules L5 to L9). A node that lags fetches decrees while a peer's log still has them, and
- * otherwise a snapshot.
+ * (rules L5 to L9). A lagging node fetches the missing decrees from a peer's log, or a snapshot if
+ * they have been compacted.
  */
 final class RetainedLog {
 
@@ -31,8 +31,8 @@ final class RetainedLog {
   private long firstRetained;
 
   /**
-   * On a witness that has to compact its log, the slot that the next downloaded snapshot must
-   * exceed; {@link Long#MAX_VALUE} if no snapshot is needed.
+   * The slot of a witness's newest snapshot, while the witness needs a newer one to compact its
+   * log; otherwise {@link Long#MAX_VALUE}.
    */
   private long dueAbove = Long.MAX_VALUE;
 
@@ -93,12 +93,12 @@ final class RetainedLog {
     return firstRetained;
   }
 
-  /** Records a peer's commit index, which starts a catch-up if it is ahead of this node's. */
+  /** Records a peer's commit index. If it is higher than the local one, this node will catch up. */
   void onPrefix(NodeId peer, long chosenThrough) {
     catchUp.onPrefix(peer, chosenThrough);
   }
 
-  /** Responds to a fetch, only with decrees at or below the commit index (rule L6). */
+  /** Responds to a fetch request. Never sends decrees above the commit index (rule L6). */
   private void onFetch(NodeId from, Fetch fetch) {
     long prefix = learner.chosenThrough();
     long first = fetch.firstSlot();
@@ -212,8 +212,8 @@ final class RetainedLog {
   }
 
   /**
-   * Returns whether this node lags by more than the leader's limit of slots in flight. As a
-   * candidate it would have to catch up before it could lead (rule E3).
+   * Returns whether this node lags by more than the leader's limit of slots in flight. If so, the
+   * node is a poor candidate, because it must catch up before it can lead (rule E3).
    */
   boolean isFarBehind() {
     return catchUp.targetSlot() - learner.chosenThrough() > windowSlots;

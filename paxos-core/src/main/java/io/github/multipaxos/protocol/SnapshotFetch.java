@@ -13,17 +13,17 @@ import java.util.TreeSet;
  * previous one has been stored, and limits the bytes per tick, so that memory, network and disk are
  * never overloaded.
  *
- * <p>If the transfer is interrupted, because this node or the peer is restarted, the next one
- * continues with the same snapshot if any peer still has it. Otherwise a large snapshot would never
- * arrive if nodes restart before a transfer can complete. If a peer that may have the partly
- * downloaded snapshot is unresponsive, this node waits for it at most as long as downloading the
- * same number of bytes from scratch would take.
+ * <p>If a restart of this node or the peer interrupts a download, the download resumes where it
+ * stopped, provided that some peer still has the same snapshot. Without resumption, frequent
+ * restarts could keep a large download from ever completing. This node waits only a limited time
+ * for an unresponsive peer that may have the snapshot: as long as it would take to download the
+ * already stored bytes again.
  */
 final class SnapshotFetch {
 
   /**
-   * The number of unanswered requests in a row after which the transfer is aborted. Also the number
-   * of retransmission intervals before the next fetch if a part could not be stored.
+   * The number of consecutive unanswered requests after which the download is aborted. Also used as
+   * the backoff after a part could not be stored, in retransmission intervals.
    */
   private static final int MAX_UNANSWERED = 8;
 
@@ -39,13 +39,15 @@ final class SnapshotFetch {
 
   private long offset;
 
-  /** The tick in which the last part of the snapshot was stored. */
+  /** The tick in which a part of the snapshot was most recently stored. */
   private long storedTick;
 
   /** The peers that have responded since {@link #storedTick} and do not have this snapshot. */
   private final TreeSet<NodeId> lacking = new TreeSet<>();
 
-  /** Whether the download serves only to compact the log of a witness, which is not lagging. */
+  /**
+   * Whether this node is a witness that downloads the snapshot to compact its log, not to catch up.
+   */
   private boolean isInBackground;
 
   private boolean hasBegun;
@@ -114,8 +116,8 @@ final class SnapshotFetch {
   }
 
   /**
-   * Returns whether this node needs the snapshot to catch up, and must not fetch decrees until it
-   * has the snapshot.
+   * Returns whether this node is downloading a snapshot in order to catch up. If so, it must not
+   * fetch decrees until the download ends.
    */
   boolean isCatchingUp() {
     return isInProgress() && !isInBackground;
@@ -124,7 +126,8 @@ final class SnapshotFetch {
   /**
    * Handles a part of a snapshot, and requests that it be stored. If the received part belongs to a
    * snapshot other than the requested one, the sender no longer has the requested snapshot. This
-   * node then fetches the other snapshot, unless another peer may still have the requested one.
+   * node then switches to the sender's snapshot, unless it is worth waiting for another peer that
+   * may still have the requested one.
    *
    * @param knownThrough the slot that a snapshot must exceed to be useful to this node
    */
@@ -166,8 +169,8 @@ final class SnapshotFetch {
   }
 
   /**
-   * Returns whether another peer may have the rest of the snapshot that is partly stored, and
-   * waiting for it costs less than fetching another snapshot from the beginning.
+   * Returns whether to keep waiting for a peer that may have the partly downloaded snapshot. The
+   * wait ends once it has lasted as long as downloading the stored bytes again would take.
    */
   private boolean isWorthWaiting(long tick) {
     return !lacking.containsAll(peers) && tick - storedTick < offset / bytesPerTick;

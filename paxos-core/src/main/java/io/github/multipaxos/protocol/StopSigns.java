@@ -15,7 +15,8 @@ import org.jspecify.annotations.Nullable;
 final class StopSigns {
 
   /**
-   * The configuration changes found in the log, by slot. Only the latest record of a slot counts.
+   * The configuration changes found in the log, by slot. A later log record for the same slot
+   * replaces or removes the entry.
    */
   private final TreeMap<Long, StopSign> inLog;
 
@@ -82,7 +83,10 @@ final class StopSigns {
     end = new EpochEnd(slot, new StopSign(configuration, NodeId.NOBODY));
   }
 
-  /** Returns the latest configuration change committed since the previous call, or null. */
+  /**
+   * Returns and clears the latest configuration change committed since the previous call; null if
+   * there is none.
+   */
   @Nullable EpochEnd takeEnd() {
     EpochEnd taken = end;
     end = null;

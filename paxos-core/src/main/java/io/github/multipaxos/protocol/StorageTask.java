@@ -31,8 +31,7 @@ public sealed interface StorageTask {
 
   /**
    * Replaces the state machine's state with that of a fetched snapshot, unless the state is already
-   * newer. No decree at or below the slot of the snapshot is passed to the state machine after
-   * that.
+   * newer. Afterwards, the state machine receives only decrees above the snapshot's slot.
    *
    * @param snapshot the snapshot, complete and durable
    */

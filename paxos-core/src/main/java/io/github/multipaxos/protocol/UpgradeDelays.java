@@ -5,9 +5,9 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 
 /**
- * Reports the members that block a cluster upgrade (rule M11). Reports the same members only once,
- * and not before the upgrade delay has passed: in a rolling upgrade, some members always run an
- * older release for a while.
+ * Reports the members that block a cluster upgrade (rule M11). Reports a set of members once, after
+ * it has blocked the upgrade for the configured upgrade delay. Shorter waits are normal in a
+ * rolling upgrade.
  */
 final class UpgradeDelays {
 

@@ -8,8 +8,8 @@ import io.github.multipaxos.model.Versions;
 
 /**
  * Tells the leader which feature level and command version this node supports, as long as either is
- * newer than the cluster's active one (rule M11). Repeats the report periodically, because it
- * expires on the leader: the node could have been restarted with an older release.
+ * newer than the cluster's active one (rule M11). Repeats the report periodically: the leader
+ * expires old reports, in case their sender has been restarted with an older release.
  */
 final class VersionReports {
 

@@ -30,8 +30,8 @@ final class VersionUpgrade {
   private long sinceTick;
 
   /**
-   * The latest supported versions that a member has reported. The heartbeat round orders the
-   * reports, so that a delayed one is ignored.
+   * The latest supported versions that a member has reported. Each report carries the number of the
+   * heartbeat round that it responds to, so that a report that arrives out of order can be ignored.
    */
   private record VersionReport(long round, long tick, Versions versions) {}
 
@@ -41,7 +41,7 @@ final class VersionUpgrade {
     this.delays = new UpgradeDelays(config.upgrades(), outbox);
   }
 
-  /** Records the versions that a member supports. */
+  /** Records the feature level and command version that a member supports. */
   void onSupported(NodeId from, SupportedVersions reported, long tick) {
     VersionReport last = reports.get(from);
     if (last == null || reported.round() > last.round) {
@@ -94,9 +94,9 @@ final class VersionUpgrade {
   }
 
   /**
-   * Returns the members that do not support the versions of a requested configuration. Members that
-   * the change removes are checked too: committing the change may need their votes, and an older
-   * release cannot decode it.
+   * Returns the members that do not support the feature level or command version of {@code next}.
+   * Members that the change removes are checked too: committing the change may need their votes,
+   * and an older release cannot decode it.
    */
   SortedSet<NodeId> tooOld(ClusterConfiguration next, long tick) {
     SortedSet<NodeId> tooOld = new TreeSet<>();

@@ -15,16 +15,15 @@ import java.util.TreeSet;
  * leader (rules T1 and T2).
  *
  * <p>The latest reading of each peer's clock is stored as an offset from this node's monotonic
- * clock. The estimate therefore advances with time, and a change of this node's wall clock does not
- * affect it. Because of the latency of messages, a peer's clock may appear to be behind, but never
- * ahead.
+ * clock. The estimate of the peer's clock therefore keeps advancing between readings, and is
+ * unaffected by changes to this node's wall clock. Message latency can make the estimate lag the
+ * peer's actual clock, but cannot put it ahead.
  */
 final class VoterClocks {
 
   /**
-   * The clock skew that is tolerated without a warning, in milliseconds. It is far above normal
-   * message latency, which is below an election timeout, and above the error of synchronised
-   * clocks.
+   * The clock skew that is tolerated without a warning, in milliseconds. It is far larger than both
+   * normal message latency and the error of synchronised clocks.
    */
   static final long TOLERATED_MILLIS = 5_000;
 
@@ -83,7 +82,8 @@ final class VoterClocks {
 
   /**
    * Creates a batch stamped with {@link #quorumMillis} and the time elapsed since the previous
-   * batch (rules T1 and T2). Every batch must be proposed, in the order of creation.
+   * batch (rules T1 and T2). The caller must propose every batch, in the order of creation, so that
+   * the elapsed times add up correctly.
    */
   CommandBatch batch(List<Command> commands) {
     long now = slowMillis();
@@ -93,16 +93,17 @@ final class VoterClocks {
   }
 
   /**
-   * Returns the monotonic time slowed by 1%, so that a replicated clock that has run ahead
-   * gradually converges to real time (rule T2).
+   * Returns the monotonic time slowed by 1%. The cluster's replicated clock advances at this rate
+   * while it is ahead of real time, so real time gradually catches up with it (rule T2).
    */
   private long slowMillis() {
     return clock.monotonicMillis() - clock.monotonicMillis() / 100;
   }
 
   /**
-   * Reports the voters whose wall clocks differ too much from {@link #quorumMillis} (rule T3). A
-   * voter is reported again only if its clock was within the tolerance in between.
+   * Reports the voters whose wall clocks differ too much from {@link #quorumMillis} (rule T3).
+   * After a report, the voter is not reported again until its clock has returned to within the
+   * tolerance and then left it again.
    */
   void compare() {
     long quorumMillis = quorumMillis();
