@@ -25,7 +25,8 @@ public final class Progress {
    *
    * @param done the verb that ends each progress line, such as {@code received}
    * @param totalBytes the size of the task; 0 if it is unknown, in which case nothing is reported
-   * @param out receives the lines; none if the task takes less than two seconds
+   * @param out receives the progress lines; nothing is reported if the task takes less than two
+   *     seconds
    */
   public Progress(String done, long totalBytes, Consumer<String> out) {
     this(done, totalBytes, out, System::nanoTime);

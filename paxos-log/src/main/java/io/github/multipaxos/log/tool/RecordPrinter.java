@@ -12,7 +12,10 @@ import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
-/** Prints records, one per line, and findings at their positions between the records. */
+/**
+ * Prints log records, one per line. Prints each finding, such as damage, between the records where
+ * it was found.
+ */
 final class RecordPrinter implements LogVisitor {
 
   private static final int CHUNK_BYTES = 1 << 12;
@@ -33,8 +36,8 @@ final class RecordPrinter implements LogVisitor {
   /**
    * Selects the records to print, and how.
    *
-   * @param firstSlot the first slot; 1 for all
-   * @param throughSlot the last slot
+   * @param firstSlot the first slot to print; 1 to start at the beginning
+   * @param throughSlot the last slot to print
    * @param includesSlotless whether records without a slot are printed too
    * @param limit the maximum number of records to print
    * @param payload whether the bytes of commands are printed

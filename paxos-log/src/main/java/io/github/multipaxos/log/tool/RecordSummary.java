@@ -21,8 +21,8 @@ import java.util.StringJoiner;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A record in readable form. All output of records uses this class, so a new kind of record needs a
- * change only here.
+ * A log record in readable form. All subcommands print records through this class, so a new kind of
+ * record needs a change only here.
  *
  * @param kind the kind of the record
  * @param slot the slot of the record; null if it has none

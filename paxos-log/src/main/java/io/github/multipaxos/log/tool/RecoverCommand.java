@@ -116,7 +116,10 @@ final class RecoverCommand implements Callable<Integer> {
     return created;
   }
 
-  /** Returns the name of the new cluster; null if nothing is to be written. */
+  /**
+   * Validates the options, and returns the name of the new cluster; null for a dry run, which only
+   * prints the report.
+   */
   private @Nullable ClusterId checkedName() {
     boolean isComplete = target != null && name != null && isConfirmed;
     if (!isComplete && (target != null || name != null || isConfirmed)) {

@@ -24,14 +24,15 @@ import java.util.zip.CheckedInputStream;
 /**
  * Writes the state in a backup to the log of a new cluster, as its first snapshot.
  *
- * <p>The new cluster's slot numbers start at the current time, in microseconds since 1970. This is
- * above every slot of the old cluster, even if that cluster continued after the backup, and above
- * every slot of an earlier attempt to restore the backup, because no cluster chooses a million
- * slots per second for long. Values that clients derive from slots are therefore never used twice:
- * a session id of the old cluster is never assigned to another client, and fencing tokens only
- * increase. If the current time is not above the backup's slot, this machine's clock is wrong, or
- * the clock at an earlier restore was. Slot numbers then start {@link #SLOTS_TO_SKIP} above the
- * backup's slot, which the old cluster cannot have reached.
+ * <p>The new cluster's slot numbers start at the current time, in microseconds since 1970. No
+ * cluster sustains a million slots per second, so slot numbers grow more slowly than this clock.
+ * The first slot is therefore above every slot of the old cluster, even if it kept running after
+ * the backup, and of any cluster restored earlier from the same backup. As a result, values that
+ * clients derive from slots are never used twice: a session id of the old cluster is never assigned
+ * to another client, and fencing tokens only increase. If the current time in microseconds does not
+ * exceed the backup's slot number, then the clock is wrong now or was wrong at an earlier restore.
+ * In that case slot numbers start at the backup's slot plus {@link #SLOTS_TO_SKIP}, which is
+ * further than the old cluster can have advanced.
  *
  * @param file the backup, which was verified
  * @param slot the slot of the first snapshot
@@ -52,7 +53,10 @@ record RestoredCluster(Path file, long slot, Consumer<String> progress)
     return present > backup.slot() ? present : Math.addExact(backup.slot(), SLOTS_TO_SKIP);
   }
 
-  /** Returns the id of the first member. It is higher than every node id in the backup. */
+  /**
+   * Returns the id of the new cluster's first member. It is higher than every node id in the
+   * backup.
+   */
   NodeId firstMember() throws IOException {
     try (InputStream in = new BufferedInputStream(Files.newInputStream(file))) {
       Backup.readHeader(in);
@@ -61,8 +65,8 @@ record RestoredCluster(Path file, long slot, Consumer<String> progress)
   }
 
   /**
-   * Writes the state, and verifies the backup again, because the disk may return different data
-   * than when the backup was first verified.
+   * Writes the backup's state to {@code log} as a snapshot. Verifies the backup's checksum again
+   * while copying, because a faulty disk may return different data on a second read.
    */
   @Override
   public NewCluster.HistoryEnd writeTo(OpenLog log) throws IOException {

@@ -19,10 +19,10 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
- * The history with which a cluster continues after it has permanently lost its quorum: the longest
- * chosen prefix of any surviving member, and above it the decrees that a new leader would propose
- * again if the survivors were a quorum (rules P3 and M4). The decrees above the prefix may or may
- * not have been chosen.
+ * The history with which a cluster continues after it has permanently lost its quorum. It starts
+ * with the longest chosen prefix of any surviving member. The slots above that prefix hold the
+ * decrees that a new leader would propose again if the survivors were a quorum (rules P3 and M4).
+ * The decrees above the prefix may or may not have been chosen.
  */
 final class SurvivingHistory {
 
@@ -170,7 +170,10 @@ final class SurvivingHistory {
     return members;
   }
 
-  /** Returns the number of commands that are kept although they may never have been chosen. */
+  /**
+   * Returns the number of commands above the longest chosen prefix. The recovery keeps them,
+   * although they may never have been chosen.
+   */
   long uncertainCommands() {
     return adopted.values().stream()
         .mapToLong(it -> it instanceof CommandBatch batch ? batch.commands().size() : 0)
@@ -208,7 +211,10 @@ final class SurvivingHistory {
     return NodeId.of(Math.max(highest, members.lastId()) + 1);
   }
 
-  /** Returns the number of the epoch that begins after the history. */
+  /**
+   * Returns the first epoch of the new cluster. It is higher than the epoch of the last
+   * configuration and of every survivor's promise.
+   */
   long nextEpoch() {
     long promised =
         survivors.stream().mapToLong(it -> it.state().promised().epoch()).max().orElseThrow();

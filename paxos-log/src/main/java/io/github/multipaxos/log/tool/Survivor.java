@@ -82,7 +82,7 @@ final class Survivor implements LogVisitor {
     }
   }
 
-  /** Returns an inspection of the directory. */
+  /** Returns a read-only {@link LogInspection} for scanning the directory's log and snapshots. */
   LogInspection inspect() {
     return LogInspection.of(new ReadOnlyDirectory(directory), false);
   }
@@ -198,8 +198,9 @@ final class Survivor implements LogVisitor {
   }
 
   /**
-   * Returns a node id for which the two survivors have recorded different data directories, if the
-   * mismatch shows that they do not belong to the same cluster (rules N3 and N9).
+   * Looks for evidence that the two survivors belong to different clusters (rules N3 and N9).
+   * Returns the id of a node whose data directory they disagree about; empty if there is no such
+   * evidence.
    */
   Optional<NodeId> conflictWith(Survivor other) {
     SortedMap<NodeId, Long> known = other.incarnations();

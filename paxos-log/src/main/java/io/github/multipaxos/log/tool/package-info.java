@@ -2,9 +2,9 @@
  * The subcommands of {@code paxos} that work on files: {@code log} inspects a log, {@code recover}
  * and {@code restore} create the first data directory of a new cluster.
  *
- * <p>{@code log} neither writes nor locks, so it is safe to use on a damaged log and on the log of
- * a running node. {@link io.github.multipaxos.log.inspect.LogInspection} reads the log and finds
- * the damage; this package formats the output.
+ * <p>The {@code log} subcommand writes nothing and takes no lock, so it is safe to use on a damaged
+ * log and on the log of a running node. {@link io.github.multipaxos.log.inspect.LogInspection}
+ * reads the log and finds the damage; this package formats the output.
  *
  * <p>Read {@code FileCommands} first. The text for a new kind of record belongs in {@code
  * RecordSummary}.

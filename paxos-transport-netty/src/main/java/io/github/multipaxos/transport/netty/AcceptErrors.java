@@ -6,8 +6,8 @@ import io.netty.channel.ChannelInboundHandlerAdapter;
 
 /**
  * Logs why a connection could not be accepted, for instance because the process has too many open
- * files. Netty pauses accepting for a second after such an error. Without this handler, it would
- * also log the error on the event loop, which would then wait for the appender.
+ * files. Netty pauses accepting for a second after such an error. Without this handler, Netty would
+ * log the error synchronously, so a slow log appender would block the event loop.
  */
 final class AcceptErrors extends ChannelInboundHandlerAdapter {
 

@@ -21,13 +21,13 @@ record CloseReason(Kind kind, String detail) {
     /** The peer refused this node. */
     REFUSED_BY_PEER,
     /**
-     * The peer rejected this node permanently, because this node's data directory is outdated or
-     * was replaced, and may lack promises and votes, or because this node's release is too old.
+     * The peer rejected this node permanently. Either this node's release is too old, or its data
+     * directory is outdated or was replaced and may therefore lack promises and votes.
      */
     DIRECTORY_REJECTED,
     /**
-     * The peer refused the connection, because its data directory is not the one that this node
-     * expects for its id. It may belong to another cluster.
+     * The peer refused the connection, because this node's hello expected a different data
+     * directory than the peer has. The peer may belong to another cluster.
      */
     STRANGER,
     /** The handshake took too long. */
@@ -36,7 +36,10 @@ record CloseReason(Kind kind, String detail) {
     TIMED_OUT,
     /** A newer connection replaced this one, or the peer was restarted. */
     REPLACED,
-    /** There were too many connections without a completed handshake. */
+    /**
+     * This was the oldest connection still in its handshake, and it was closed to make room for a
+     * new one.
+     */
     EVICTED,
     /** An unexpected error occurred on this node. */
     FAILED,

@@ -43,10 +43,10 @@ final class Connection extends ChannelInboundHandlerAdapter {
    * opened, and {@link Listener} those that it accepted.
    */
   interface Handler {
-    /** Handles a successful handshake. From now on frames can be sent and are received. */
+    /** Called when the handshake has succeeded, before any call of {@link #received}. */
     void admitted(Connection connection, Peer peer);
 
-    /** Handles a frame that arrives after the handshake. */
+    /** Called for each frame that arrives after the handshake, except keep-alive frames. */
     void received(Connection connection, Frame frame) throws MalformedFrameException;
 
     /** Called when the socket becomes writable again, but only after the handshake. */
@@ -192,8 +192,8 @@ final class Connection extends ChannelInboundHandlerAdapter {
   }
 
   /**
-   * Checks the peer's certificate after the TLS handshake, and then begins the transport's own
-   * {@link Handshake}.
+   * Checks the peer's certificate after the TLS handshake. If the certificate is accepted, begins
+   * the transport's own {@link Handshake}.
    */
   private void authenticate(TlsSession session) {
     tls = session;
@@ -270,9 +270,9 @@ final class Connection extends ChannelInboundHandlerAdapter {
   }
 
   /**
-   * Handles a frame that arrives while the identity of the peer is being written to disk. The peer
-   * may have completed its side of the handshake, but must not send messages before this node has
-   * completed the handshake too.
+   * Handles a frame that arrives while the identity of the peer is being written to disk. Only a
+   * refusal or a keep-alive is valid then: the peer must not send Paxos messages until both nodes
+   * have completed the handshake.
    */
   private void receiveWhileRecording(Frame frame) throws MalformedFrameException {
     if (frame instanceof Refusal refusal) {
@@ -331,8 +331,8 @@ final class Connection extends ChannelInboundHandlerAdapter {
   }
 
   /**
-   * Gracefully closes a TLS connection that is being replaced, without losing messages: shuts down
-   * the output, and lets the peer read the rest and close, within {@code silenceTimeout}.
+   * Closes a replaced TLS connection without losing messages. Shuts down the output, and gives the
+   * peer {@code silenceTimeout} to read the remaining data and close its end.
    */
   void finish() {
     Channel open = require(channel);

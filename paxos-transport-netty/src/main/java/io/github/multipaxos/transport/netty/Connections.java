@@ -53,7 +53,7 @@ final class Connections {
     tls = sockets;
   }
 
-  /** Returns a connection for a socket that this node accepts. */
+  /** Creates the {@link Connection} for an accepted socket. */
   Connection inbound(Connection.Handler handler) {
     return connection(Handshake.inbound(local, known), handler);
   }
@@ -67,8 +67,8 @@ final class Connections {
    * have changed. If the name has several addresses, the attempts use them in turn.
    *
    * @param attempt counts the attempts to connect to this member; selects the address to try
-   * @param whenFailed receives the cause, on the event loop, if no connection is established.
-   *     Otherwise the handler is called
+   * @param whenFailed receives the cause, on the event loop, if no connection is established. Later
+   *     failures are reported to {@code handler}
    */
   void connect(
       Member member, int attempt, Connection.Handler handler, Consumer<Throwable> whenFailed) {

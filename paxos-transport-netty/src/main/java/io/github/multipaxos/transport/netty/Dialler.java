@@ -19,8 +19,9 @@ import org.slf4j.Logger;
 /**
  * Keeps a connection to one peer open, and sends the messages of the peer's {@link SendQueue} on
  * it. While there is no connection, it retries with exponential backoff. To renew a TLS connection
- * before its certificates expire, it opens a second connection, and uses it as soon as the peer has
- * read everything that was sent on the first. Therefore no message is lost or reordered.
+ * before its certificates expire, it opens a second connection. It switches to the second
+ * connection as soon as the peer has read everything that was sent on the first. Therefore no
+ * message is lost or reordered.
  *
  * <p>All methods are called by the event loop.
  */
@@ -88,8 +89,8 @@ final class Dialler implements Connection.Handler {
 
   /**
    * Sets the address that the peer advertised in its handshake. Connection attempts alternate
-   * between it and the configured address, which may be outdated. The handshake verifies the
-   * identity of the node that answers.
+   * between the advertised address and the configured address, which may be outdated. The handshake
+   * verifies the identity of the node that answers.
    */
   void setAdvertisedAddress(Member address) {
     advertised = address.equals(member) ? null : address;
@@ -327,8 +328,8 @@ final class Dialler implements Connection.Handler {
   }
 
   /**
-   * Sends as many queued messages as the socket accepts at once, and makes no further attempts to
-   * connect. The {@link PeerLink} closes the connection.
+   * Stops reconnecting, writes the queued messages that fit without waiting, and drops the rest.
+   * The {@link PeerLink} closes the connection.
    */
   void close() {
     closed = true;

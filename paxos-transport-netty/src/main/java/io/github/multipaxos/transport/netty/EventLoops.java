@@ -112,8 +112,8 @@ record EventLoops(
   }
 
   /**
-   * Runs a task, and reports an exception that it throws. Without this method, Netty would at most
-   * log the exception, and would not run a repeated task again: the node would send no more
+   * Runs a task, logs any exception from it, and passes any {@link Error} to {@code onError}. Netty
+   * cancels a periodic task that throws, so without this wrapper the node would send no more
    * keep-alive frames, and lose its connections.
    */
   private void run(Runnable task) {
@@ -126,7 +126,10 @@ record EventLoops(
     }
   }
 
-  /** Shuts down the event loop and waits for its thread, unless called on that thread. */
+  /**
+   * Shuts down the event loop. If called from another thread, also waits up to five seconds for the
+   * loop to end.
+   */
   void close() {
     loop.shutdownGracefully(0, CLOSE_SECONDS, TimeUnit.SECONDS);
     if (loop.inEventLoop()) {

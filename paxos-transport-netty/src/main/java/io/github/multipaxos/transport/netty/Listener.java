@@ -44,8 +44,8 @@ final class Listener implements Connection.Handler {
 
   /**
    * Registers a connection that was just accepted. If too many connections have not completed their
-   * handshake, the oldest of them is closed. A real node completes its handshake long before its
-   * connection becomes the oldest, even while other clients flood this node with connections.
+   * handshake, the oldest of them is closed. This rarely affects a real peer, even during a
+   * connection flood, because a peer completes its handshake quickly.
    */
   Connection register(Connection accepted) {
     if (unidentified.size() >= MAX_UNIDENTIFIED) {
@@ -113,8 +113,8 @@ final class Listener implements Connection.Handler {
 
   /**
    * Closes the connection that {@code newer} replaces. A peer sends messages on the newer
-   * connection only when it has closed the earlier one. The first message therefore proves that the
-   * earlier one is dead, even if this node has not noticed it.
+   * connection only when it has closed the earlier one. The first message on {@code newer}
+   * therefore proves that the earlier connection is dead, even if its socket still looks open.
    */
   private void closeRenewed(Connection newer) {
     Connection earlier = renewed.remove(newer);

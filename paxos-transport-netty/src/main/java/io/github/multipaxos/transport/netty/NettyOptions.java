@@ -91,8 +91,8 @@ public record NettyOptions(
   /**
    * Returns these settings with plain-text connections from other machines allowed. Use it only on
    * a network that only trusted machines can reach. Without TLS, a node listens only on loopback
-   * addresses unless this is set, because anyone who can reach its port can read and change the
-   * state of the cluster.
+   * addresses unless this is set. The reason is that anyone who can reach its port can read and
+   * change the state of the cluster.
    */
   public NettyOptions onTrustedNetwork() {
     return with(tls, true);
@@ -149,8 +149,8 @@ public record NettyOptions(
 
     /**
      * Sets how many bytes of messages may be queued for one peer. 16 MiB by default. With a higher
-     * value, a slow peer loses fewer messages, which the protocol would have to retransmit. A lower
-     * value saves memory.
+     * value, fewer messages to a slow peer are dropped and have to be retransmitted. A lower value
+     * saves memory.
      */
     public Builder outboundBytes(long outboundBytes) {
       this.outboundBytes = outboundBytes;
@@ -168,7 +168,8 @@ public record NettyOptions(
 
     /**
      * Sets how long a new connection may take to complete its handshake. 3 s by default. A higher
-     * value tolerates slower peers. With a lower value, unknown clients are disconnected sooner.
+     * value tolerates slower peers. With a lower value, connections that never identify themselves
+     * are closed sooner.
      */
     public Builder handshakeTimeout(Duration handshakeTimeout) {
       this.handshakeTimeout = handshakeTimeout;
@@ -206,8 +207,8 @@ public record NettyOptions(
     }
 
     /**
-     * Sets how long a peer may send nothing before its connection is closed. 10 s by default, and
-     * at least three times {@link #keepAlive}. A higher value tolerates longer pauses of a peer.
+     * Sets how long a peer may send nothing before its connection is closed. 10 s by default. Must
+     * be at least three times {@link #keepAlive}. A higher value tolerates longer pauses of a peer.
      * With a lower value, the buffers of a dead peer are freed sooner.
      */
     public Builder silenceTimeout(Duration silenceTimeout) {
@@ -220,9 +221,9 @@ public record NettyOptions(
      * sleeps as soon as it has no work. At most 100 ms.
      *
      * <p>With 1 ms, the event loop keeps polling while messages arrive, and need not be woken for
-     * each one. This shortens the latency of a single command by roughly a tenth. It uses CPU time
-     * that is otherwise idle, because the loop yields to other threads after each poll. A loop
-     * without traffic still sleeps.
+     * each one. This shortens the latency of a single command by roughly a tenth. Polling uses only
+     * spare CPU time, because the loop yields to other threads after each poll. A loop without
+     * traffic still sleeps.
      */
     public Builder spin(Duration spin) {
       this.spin = spin;
@@ -233,7 +234,8 @@ public record NettyOptions(
      * Sets the address to listen on for connections from the other members. By default the node
      * listens on all interfaces, or on just the loopback interface if its own address in the member
      * list is {@code localhost} or a loopback address. Choose the address of a private network if
-     * the machine is also on a public one. Port 0 means the port in the member list.
+     * the machine is also on a public one. If the port is 0, the node uses its port from the member
+     * list, not an ephemeral port.
      */
     public Builder listen(InetSocketAddress listen) {
       this.listen = Optional.of(listen);

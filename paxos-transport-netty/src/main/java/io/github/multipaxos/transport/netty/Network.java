@@ -32,8 +32,8 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 
 /**
- * The running part of a transport: a listening socket, a {@link PeerState} for each other member,
- * and the event loop that owns them.
+ * The resources of a started transport: a listening socket, a {@link PeerState} for each other
+ * member, and the event loop that owns them.
  */
 final class Network {
 
@@ -218,7 +218,10 @@ final class Network {
         });
   }
 
-  /** Queues a message if the destination is a connected peer, and drops it otherwise. */
+  /**
+   * Queues a message for a peer. Drops the message if the destination is unknown or its {@link
+   * SendQueue} does not accept it.
+   */
   void send(NodeId to, SharedFrame message) {
     PeerState peer = peers.get(to);
     if (peer != null && peer.queue().offer(message)) {
@@ -228,7 +231,7 @@ final class Network {
 
   /**
    * Makes the event loop send all queued messages. If several threads call this before the event
-   * loop has run, it is woken only once. A call on the event loop itself sends at once.
+   * loop has run, the loop is woken only once. A call on the event loop itself sends at once.
    */
   void flush() {
     if (loops.loop().inEventLoop()) {

@@ -48,8 +48,9 @@ final class PeerLink {
   }
 
   /**
-   * Registers the outbound connection after its handshake, and tells the node that the peer has
-   * durably recorded this node's identity, as the completed handshake proves.
+   * Registers the outbound connection after its handshake. Also notifies the local node that the
+   * peer has durably recorded the local node's identity: the peer does so before it answers a
+   * hello.
    */
   void dialled(Connection connection, Peer peer) {
     receiver.confirmed(node);
@@ -63,15 +64,19 @@ final class PeerLink {
     update(connection, "the node was restarted");
   }
 
-  /** Reports an {@link Error} on a connection to the peer. The node stops. */
+  /**
+   * Reports an {@link Error} that was thrown while handling a connection to the peer. The local
+   * node then stops.
+   */
   void failed(Throwable error) {
     receiver.failed(error);
   }
 
   /**
    * Adds a connection that the peer opened. Closes any earlier inbound connection, because a peer
-   * reconnects only after it has lost that one. The only exception is an encrypted connection of
-   * the same process, which the peer is renewing.
+   * reconnects only after it has lost that one. However, an earlier TLS connection from the same
+   * peer process stays open, because the peer may be renewing it and its last messages may still be
+   * unread.
    *
    * @return the earlier connection if it stays open, or null
    */
@@ -105,7 +110,8 @@ final class PeerLink {
   /**
    * Reports that the peer has permanently rejected this node's data directory or release. Called
    * only for a connection that this node opened, because this node chose the address of the other
-   * end. On an accepted connection, the sender could be any program.
+   * end. A rejection on an inbound connection is not trusted, because any program could have sent
+   * it.
    */
   void rejected(String detail) {
     receiver.rejected(node, detail);
@@ -165,8 +171,8 @@ final class PeerLink {
   /**
    * Closes the connections of a peer that does not support the cluster's active feature level and
    * command version (rule M11). When the peer connects again, it is refused and learns the reason.
-   * Otherwise it would stay connected, would never receive the messages that its protocol version
-   * does not support, and would wait for them forever.
+   * If the peer stayed connected, it would wait forever for messages that its wire protocol version
+   * cannot carry.
    */
   void requireSupport(Versions used) {
     for (Connection connection : Arrays.asList(dialled, accepted)) {

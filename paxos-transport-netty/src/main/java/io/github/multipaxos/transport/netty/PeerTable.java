@@ -24,8 +24,8 @@ import org.jspecify.annotations.Nullable;
 final class PeerTable {
 
   /**
-   * The maximum number of guests. A cluster never adds or removes that many members at a time, and
-   * 16 guests use little memory.
+   * The maximum number of guests. The limit bounds memory use, and exceeds the number of members
+   * that are normally added or removed at a time.
    */
   static final int MAX_GUESTS = 16;
 

@@ -11,7 +11,8 @@ import org.slf4j.event.Level;
  * Writes at most one log line of each kind per interval, and counts the suppressed ones. Otherwise
  * any program that can connect to a node could fill its disk with log lines.
  *
- * <p>Use only a few kinds, because each kind stays in memory. Not thread-safe.
+ * <p>A kind is a rate-limiting key that the caller chooses. Keep the number of kinds small, because
+ * they do not expire from memory. Not thread-safe.
  */
 final class RateLimitedLog {
 

@@ -10,8 +10,9 @@ import java.util.concurrent.atomic.AtomicLong;
  * and continues when the node calls {@link #resume}.
  *
  * <p>Another thread may call {@link #resume} between the moment when the node reports that it is
- * full and the moment when the event loop stops reading. Calls are therefore counted, and the event
- * loop compares the count after it has stopped reading, so that no call is lost.
+ * full and the moment when the event loop stops reading. To avoid this lost wake-up, the gate
+ * counts the calls of {@code resume}. After pausing, the event loop resumes at once if the count
+ * has changed.
  */
 final class ReadGate {
 
@@ -39,8 +40,9 @@ final class ReadGate {
   }
 
   /**
-   * Returns the number of {@link #resume} calls so far, to be passed to {@link #pause}. Must be
-   * called before the message is passed to the node.
+   * Returns the number of {@link #resume} calls so far, to be passed to {@link #pause}. Call it
+   * before delivering a received message to the node, so that a concurrent {@code resume} is not
+   * missed.
    */
   long mark() {
     return resumes.get();

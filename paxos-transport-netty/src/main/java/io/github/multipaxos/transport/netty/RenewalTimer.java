@@ -7,10 +7,11 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Decides when the connection to one peer is renewed (replaced by a new TLS connection), so that
- * both nodes authenticate again. A connection could otherwise outlive its certificates. Each
- * connection is renewed once in the last third of the lifetime of whichever of its two certificates
- * expires first, when the next certificate is usually installed already. The exact time is random,
- * so that a cluster does not renew all connections at the same time.
+ * both nodes authenticate again. A connection could otherwise outlive its certificates. Of the two
+ * nodes' certificates, the one that expires first sets the schedule. The connection is renewed in
+ * the last third of that certificate's lifetime, by which time a replacement certificate is usually
+ * installed. The exact time is random, so that a cluster does not renew all connections at the same
+ * time.
  */
 final class RenewalTimer {
 

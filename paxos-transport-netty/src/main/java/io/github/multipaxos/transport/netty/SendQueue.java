@@ -34,7 +34,7 @@ final class SendQueue {
 
   /**
    * Queues a message, or drops it if the peer is not connected, if the queue is full, or if the
-   * peer's protocol version does not support this message.
+   * peer's wire protocol version does not support this message.
    */
   synchronized boolean offer(SharedFrame message) {
     if (!open) {
@@ -67,7 +67,7 @@ final class SendQueue {
   /**
    * Starts accepting messages, because the peer is connected.
    *
-   * @param agreed the protocol version on which both nodes have agreed
+   * @param agreed the wire protocol version on which both nodes have agreed
    */
   synchronized void open(int agreed) {
     version = agreed;
@@ -88,8 +88,8 @@ final class SendQueue {
   }
 
   /**
-   * Returns whether a decree was dropped since the last call because the peer's protocol version is
-   * too old for it.
+   * Returns and clears a flag that is set when a message with a decree is dropped because the
+   * peer's wire protocol version cannot carry it.
    */
   synchronized boolean takeDroppedNewerDecree() {
     boolean hasDropped = hasDroppedNewerDecree;

@@ -17,8 +17,8 @@ import org.jspecify.annotations.Nullable;
  * encoded once, when it is first sent to a peer.
  *
  * <p>References are counted. A thread that adds the message to a queue calls {@link #retain}. The
- * event loop later calls either {@link #take} or {@link #release} for this queue. The last of these
- * calls frees the buffer.
+ * event loop later calls either {@link #take} or {@link #release} once for each {@code retain}. The
+ * buffer is released when the count reaches zero.
  */
 final class SharedFrame {
 
@@ -45,7 +45,7 @@ final class SharedFrame {
     return bytes;
   }
 
-  /** Returns the oldest protocol version that supports this message. */
+  /** Returns the oldest wire protocol version that supports this message. */
   int version() {
     return version;
   }
@@ -74,8 +74,8 @@ final class SharedFrame {
   }
 
   /**
-   * Returns the encoded message, which the caller must release, or null if its body has more than
-   * {@code maxBodyBytes}. Removes one reference in either case.
+   * Returns the encoded message in a buffer that the caller must release. Returns null if the
+   * encoded body is larger than {@code maxBodyBytes}. Removes one reference in either case.
    */
   @Nullable ByteBuf take(ByteBufAllocator alloc, int maxBodyBytes) {
     ByteBuf whole = encoded;

@@ -10,9 +10,9 @@ import java.util.function.LongSupplier;
  * frequently, waking the thread would usually take longer than polling until the next one. After
  * each empty poll, the thread yields the CPU to other threads.
  *
- * <p>Polling backs off exponentially: after a polling period without work, the loop sleeps without
- * polling the next time it is idle, after another one the next two times, and so on, up to {@link
- * #MAX_SKIPPED} times. An idle loop therefore hardly spins.
+ * <p>Polling backs off exponentially. If a polling period finds no work, the loop skips the next
+ * polling period and sleeps at once. Each further unsuccessful period doubles the number of skipped
+ * periods, up to {@link #MAX_SKIPPED}. An idle loop therefore hardly spins.
  */
 final class SpinStrategy implements SelectStrategy {
 

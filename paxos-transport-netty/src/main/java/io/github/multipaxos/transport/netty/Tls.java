@@ -31,8 +31,8 @@ public record Tls(
 
   /**
    * Returns settings for certificates in PEM files. They are read when the node starts, and every
-   * 10 seconds after that. New files are used for new connections once the key, the certificate and
-   * the CA certificates match.
+   * 10 seconds after that. Changed files take effect for new connections once they are consistent:
+   * the key matches the certificate, and a trusted CA has issued the certificate.
    *
    * @param certificateChain the certificate of this node, followed by intermediate certificates.
    *     Its subject alternative names must include the URI {@code paxos://CLUSTER/NODE}, or the

@@ -18,8 +18,8 @@ import javax.net.ssl.SSLException;
 import org.slf4j.Logger;
 
 /**
- * Encrypts the sockets of a transport. Threads of this class run the expensive steps of TLS
- * handshakes, which must not block the event loop, and reload the certificate files.
+ * Encrypts the sockets of a transport. A small thread pool reloads the certificate files and runs
+ * the expensive steps of TLS handshakes, so that neither blocks the event loop.
  *
  * <p>The event loop calls {@link #dialled} and {@link #accepted}; all other methods may be called
  * by any thread.
@@ -98,8 +98,9 @@ final class TlsSockets implements AutoCloseable {
   }
 
   /**
-   * Creates a handler without the address of the peer. The JDK then never resumes an earlier
-   * session, which would skip certificate validation.
+   * Creates a TLS handler that is not given the peer's address. Without the address, the JDK cannot
+   * resume an earlier TLS session as a client. This is intended, because resumption would skip
+   * certificate validation.
    */
   private SslHandler handler(SslContext context, Channel channel) {
     SslHandler handler = new BoundedSslHandler(context, channel, threads);

@@ -53,9 +53,9 @@ public final class Handshake {
 
   /**
    * Sets the certificate of the peer, which TLS has verified. Called before any frame is exchanged,
-   * if this node uses TLS. Returns a refusal if the certificate does not belong to the node that
-   * was dialled, or if it has expired: TLS does not check expiry when a peer resumes an earlier
-   * session.
+   * if this node uses TLS. Returns a refusal if the certificate has expired or, on an outbound
+   * connection, does not belong to the dialled node. Expiry is checked here because TLS skips that
+   * check when a peer resumes an earlier session.
    */
   public Optional<Refusal> authenticate(X509Certificate presented) {
     certificate = presented;
@@ -67,7 +67,7 @@ public final class Handshake {
     return target == null ? Optional.empty() : checkCertificate(target.value());
   }
 
-  /** Returns the refusal for a peer if only one of the two nodes uses TLS. */
+  /** Returns the refusal to send when one node uses TLS and the other does not. */
   public Refusal encryptionDiffers() {
     String difference = local.names().isPresent() ? " uses TLS" : " does not use TLS";
     return new Refusal(
@@ -135,7 +135,7 @@ public final class Handshake {
   }
 
   /**
-   * Records the identity of {@code peer}, and runs {@code then} when the record is durable (rule
+   * Writes the identity of {@code peer} to disk, and runs {@code then} once it is durable (rule
    * N2). This node must not answer the peer's hello or send it messages before that.
    */
   public void persistIdentity(Peer peer, Runnable then) {
@@ -144,10 +144,10 @@ public final class Handshake {
 
   /**
    * Handles a refusal by the peer. If the peer rejects this node's data directory as an outdated or
-   * cloned copy, this is recorded durably (rule N3). Otherwise the node could be restarted on the
-   * copy until its boot count reaches the boot count that the peer has recorded, and the peer would
-   * accept it. A refusal on a connection that this node accepted is not recorded, because any
-   * program may have sent it.
+   * cloned copy, this node persists the rejection (rule N3). Otherwise repeated restarts could
+   * raise the copy's boot count to the value that the peer has recorded, and the peer would then
+   * accept the copy. A refusal on an inbound connection is not persisted, because any program may
+   * have sent it.
    */
   public void refusedByPeer(Refusal refusal) {
     if (target != null && refusal.reason().isCopy()) {
@@ -161,16 +161,16 @@ public final class Handshake {
   }
 
   /**
-   * Handles a keep-alive frame of {@code peer}, which reports the highest durable ballot and slot
-   * in its log.
+   * Records the log position that {@code peer} reports in a keep-alive frame: its highest durable
+   * ballot and slot.
    */
   public void receiveAlive(Peer peer, Frame.Alive alive) {
     known.recordPosition(peer, alive.reached());
   }
 
   /**
-   * Returns a refusal if the hello shows that the nodes must not exchange messages. The cluster is
-   * checked first, because node ids of different clusters cannot be compared.
+   * Returns a refusal if the hello shows that the nodes must not exchange messages. The cluster
+   * name is checked before the node ids, because node ids of different clusters cannot be compared.
    */
   private Optional<Refusal> check(Hello hello) {
     if (!isSupported(hello)) {
@@ -203,7 +203,10 @@ public final class Handshake {
         .map(detail -> new Refusal(Reason.TOO_OLD, detail));
   }
 
-  /** Returns a refusal if this node uses TLS and the peer's certificate does not name the node. */
+  /**
+   * Returns a refusal if this node uses TLS and the peer's certificate does not belong to {@code
+   * node}.
+   */
   private Optional<Refusal> checkCertificate(int node) {
     boolean isNamed =
         local.names().isEmpty()

@@ -18,8 +18,8 @@ import java.util.function.Supplier;
  * directory was replaced, rolled back or cloned, because that peer may have forgotten its promises
  * and votes (rule N3).
  *
- * <p>A refusal is sent only on the connection on which the refused identity was received. A late
- * hello from an earlier process of a healthy node therefore does not affect the current process.
+ * <p>A refusal applies only to the connection that presented the identity. If a hello sent before a
+ * peer's restart arrives late, refusing it therefore does not affect the restarted peer.
  *
  * <p>Not thread-safe.
  */
@@ -107,7 +107,7 @@ public final class KnownPeers {
             + " copied");
   }
 
-  /** Records the identity of {@code peer}, and runs {@code then} when the record is durable. */
+  /** Writes the identity of {@code peer} to disk, and runs {@code then} once it is durable. */
   void persist(Peer peer, Runnable then) {
     KnownPeer presented = KnownPeer.of(peer.identity());
     KnownPeer recorded = memory.of(peer.node()).filter(presented::isSameProcess).orElse(presented);

@@ -13,14 +13,14 @@ import javax.net.ssl.SSLException;
 /**
  * Encrypts a connection, and limits the memory and CPU time that an unknown peer can use before it
  * has completed the TLS handshake. Without these limits, Netty would buffer all data that arrives
- * during an expensive step of the handshake, would run such steps even for closed connections, and
- * would keep the connections open until those steps had finished.
+ * during an expensive step of the handshake. It would also run those steps for connections that are
+ * already closed, and delay closing a connection until those steps had finished.
  */
 public final class BoundedSslHandler extends SslHandler {
 
   /**
-   * The maximum number of bytes that a peer may send during the TLS handshake. A handshake needs
-   * less: the JDK accepts messages of up to 32 KiB.
+   * The maximum number of bytes that a peer may send during the TLS handshake. A valid handshake
+   * stays below this limit, because the JDK limits each handshake message to 32 KiB.
    */
   static final int MAX_HANDSHAKE_BYTES = 128 << 10;
 
@@ -29,7 +29,7 @@ public final class BoundedSslHandler extends SslHandler {
   /**
    * Creates the handler of one connection.
    *
-   * @param threads run the expensive steps of the handshake
+   * @param threads the executor for the expensive steps of the handshake
    */
   public BoundedSslHandler(SslContext context, Channel channel, Executor threads) {
     super(context.newEngine(channel.alloc()), step -> threads.execute(() -> run(step, channel)));
@@ -57,8 +57,7 @@ public final class BoundedSslHandler extends SslHandler {
   }
 
   /**
-   * Closes the connection at once if the TLS handshake is not complete. Otherwise first sends
-   * {@code close_notify}.
+   * Closes the connection. Sends {@code close_notify} first only if the TLS handshake has finished.
    */
   @Override
   public void close(ChannelHandlerContext context, ChannelPromise promise) throws Exception {

@@ -10,8 +10,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Matches a certificate to a node by its subject alternative names. Does not compare the addresses
- * of connections and does not resolve names, because both may be different behind proxies and in
+ * Matches a certificate to a node by its subject alternative names. Ignores the connection's remote
+ * address and does no DNS lookups, because neither identifies a node reliably behind proxies or in
  * containers.
  */
 public final class CertificateNames {
@@ -27,9 +27,10 @@ public final class CertificateNames {
   private CertificateNames() {}
 
   /**
-   * Returns whether the certificate belongs to a node: if it contains URIs of the form {@code
-   * paxos://CLUSTER/NODE}, one of them must be that of the node. Otherwise it must contain the host
-   * of the node in the member list, as a DNS name without wildcards or as an IP address.
+   * Returns whether the certificate belongs to a node. If the certificate contains URIs of the form
+   * {@code paxos://CLUSTER/NODE}, one of them must be that of the node. If it has no URI of that
+   * form, it must contain the node's host from the member list, as a DNS name without wildcards or
+   * as an IP address.
    */
   public static boolean match(X509Certificate certificate, ClaimedNode claimed) {
     List<String> nodes = names(certificate, URI).filter(uri -> uri.startsWith(SCHEME)).toList();

@@ -17,7 +17,7 @@ public record PemFiles(Path certificateChain, Path privateKey, Path authorities)
   /** The contents of the files. */
   record Contents(String certificateChain, String privateKey, String authorities) {
 
-    /** Returns a constant text, so that the private key never appears in a log. */
+    /** Returns a constant text, so that the private key never appears in log output. */
     @Override
     public String toString() {
       return "Contents";

@@ -7,8 +7,9 @@ import java.util.function.Supplier;
 import javax.net.ssl.SSLContext;
 
 /**
- * Supplies an {@link SSLContext} with the certificate of a node, for the HTTP endpoint of the node
- * and its clients. Reloads the files on demand, at most once every ten seconds. Thread-safe.
+ * Supplies an {@link SSLContext} with the certificate of a node, for use by the node's HTTP
+ * endpoint and by clients of that endpoint. Reloads the files on demand, at most once every ten
+ * seconds. Thread-safe.
  */
 public final class RotatingContext implements Supplier<SSLContext> {
 

@@ -42,10 +42,9 @@ public final class RotatingCredentials {
   }
 
   /**
-   * Reads the files for the first time. A certificate that seems to belong to another node is used,
-   * with a warning: peers may know this node under a name that the node itself does not know. When
-   * the files are reloaded, another node's certificate never replaces one that belongs to this
-   * node.
+   * Reads the files for the first time. If {@code isOwn} rejects the certificate, logs a warning
+   * but still uses it, because peers may know this node under a different name. Reloading is
+   * stricter: a certificate that {@code isOwn} accepts is never replaced by one that it rejects.
    *
    * @param isOwn returns whether a certificate belongs to this node
    * @throws InvalidCredentialsException if the contents cannot be used

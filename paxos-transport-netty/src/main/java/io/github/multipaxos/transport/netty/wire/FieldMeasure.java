@@ -11,8 +11,8 @@ final class FieldMeasure implements FieldSink {
   private long bytes;
 
   /**
-   * Allocates space for the lengths of {@code expectedSubmessages} submessages; it grows if
-   * necessary.
+   * Creates an instance with initial capacity for {@code expectedSubmessages} submessage lengths.
+   * The capacity grows as needed.
    */
   FieldMeasure(int expectedSubmessages) {
     lengths = new int[Math.max(1, expectedSubmessages)];

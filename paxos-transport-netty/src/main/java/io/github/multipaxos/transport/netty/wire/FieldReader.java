@@ -8,8 +8,8 @@ import java.nio.charset.StandardCharsets;
 /**
  * Reads the fields of a message. The fields must be in the order of the schema; duplicate, unknown
  * and out-of-order fields are errors. If the next field in the input is not the requested one, the
- * requested field was omitted, and its value is 0 or empty. Allocates memory only for the returned
- * values.
+ * reader treats the requested field as omitted: it consumes nothing, and returns 0 or an empty
+ * value. Allocates memory only for the returned values.
  */
 class FieldReader {
 
@@ -42,7 +42,7 @@ class FieldReader {
   }
 
   /**
-   * Begins to read the submessage whose tag was read. Returns the end offset of the enclosing
+   * Enters the submessage whose tag was just consumed. Returns the end offset of the enclosing
    * message, to be passed to {@link #leave}.
    */
   int enter() throws MalformedFrameException {
@@ -72,7 +72,10 @@ class FieldReader {
     limit = outer;
   }
 
-  /** Leaves a submessage, and skips the fields that a later version may have added to it. */
+  /**
+   * Leaves a submessage, skipping its unread fields. A later wire protocol version may have added
+   * them.
+   */
   void leaveRest(int outer) {
     at = limit;
     limit = outer;
@@ -86,7 +89,10 @@ class FieldReader {
     return isNext;
   }
 
-  /** Returns how many submessages with this field number follow, without reading them. */
+  /**
+   * Counts the consecutive submessages with this field number at the current position, without
+   * consuming them.
+   */
   int count(int field) throws MalformedFrameException {
     int here = at;
     int count = 0;
@@ -101,22 +107,25 @@ class FieldReader {
     return count;
   }
 
-  /** Reads a number, or returns 0 if it is not the next field. */
+  /** Reads the varint {@code field} if it is next in the input; otherwise returns 0. */
   long number(int field) throws MalformedFrameException {
     return isNext(field, WireFormat.WIRETYPE_VARINT) ? varint() : 0;
   }
 
-  /** Reads a {@code fixed64}, or returns 0 if it is not the next field. */
+  /** Reads {@code field} as a {@code fixed64} if it is next in the input; otherwise returns 0. */
   long fixed64(int field) throws MalformedFrameException {
     return isNext(field, WireFormat.WIRETYPE_FIXED64) ? littleEndian(Long.BYTES) : 0;
   }
 
-  /** Reads a {@code fixed32}, or returns 0 if it is not the next field. */
+  /** Reads {@code field} as a {@code fixed32} if it is next in the input; otherwise returns 0. */
   int fixed32(int field) throws MalformedFrameException {
     return isNext(field, WireFormat.WIRETYPE_FIXED32) ? (int) littleEndian(Integer.BYTES) : 0;
   }
 
-  /** Returns a view of a {@code bytes} field, or an empty value if it is not the next field. */
+  /**
+   * Reads {@code field} as bytes if it is next in the input; otherwise returns an empty value. The
+   * result is a view of the input, not a copy.
+   */
   Bytes bytes(int field) throws MalformedFrameException {
     if (!isNext(field, WireFormat.WIRETYPE_LENGTH_DELIMITED)) {
       return Bytes.EMPTY;
@@ -127,7 +136,10 @@ class FieldReader {
     return view;
   }
 
-  /** Reads a {@code string} field, or returns an empty string if it is not the next field. */
+  /**
+   * Reads {@code field} as UTF-8 text if it is next in the input; otherwise returns an empty
+   * string.
+   */
   String text(int field) throws MalformedFrameException {
     Bytes text = bytes(field);
     try {
@@ -137,7 +149,10 @@ class FieldReader {
     }
   }
 
-  /** Reads a packed repeated varint field. Each number counts towards the limit for submessages. */
+  /**
+   * Reads a packed repeated varint field. Each number counts as one submessage towards {@code
+   * maxSubmessages}.
+   */
   long[] numbers(int field) throws MalformedFrameException {
     int end = packed(field);
     int count = 0;
@@ -152,7 +167,10 @@ class FieldReader {
     return requireEnd(end, numbers);
   }
 
-  /** Reads a repeated {@code fixed64}. Each number counts towards the limit for submessages. */
+  /**
+   * Reads a repeated {@code fixed64}. Each number counts as one submessage towards {@code
+   * maxSubmessages}.
+   */
   long[] fixed64s(int field) throws MalformedFrameException {
     int end = packed(field);
     int count = (end - at) / Long.BYTES;
@@ -165,7 +183,8 @@ class FieldReader {
   }
 
   /**
-   * Returns the end of a packed field of numbers, or the current position if the field was omitted.
+   * Consumes the tag and length of a packed repeated field, and returns the offset at which its
+   * numbers end. If the field was omitted, consumes nothing and returns the current offset.
    */
   private int packed(int field) throws MalformedFrameException {
     return isNext(field, WireFormat.WIRETYPE_LENGTH_DELIMITED) ? end() : at;
@@ -204,7 +223,8 @@ class FieldReader {
   }
 
   /**
-   * Consumes the next tag and returns true if it matches the given field and wire type. The schema
+   * If the next tag has this field number and wire type, consumes it and returns true. Otherwise
+   * consumes nothing and returns false. Handles only one-byte and two-byte tags, because the schema
    * has no field number above 2047.
    */
   private boolean isNext(int field, int wireType) {

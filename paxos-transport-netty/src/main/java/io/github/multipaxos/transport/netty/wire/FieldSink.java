@@ -3,10 +3,11 @@ package io.github.multipaxos.transport.netty.wire;
 import io.github.multipaxos.model.Bytes;
 
 /**
- * Receives the fields of a message in the order of the schema. A <i>submessage</i> is a field that
- * is itself a message. Each message is encoded in two passes: a {@link FieldMeasure} computes the
- * length of each submessage, because the length precedes the content, and a {@link FieldWriter}
- * then writes the bytes. Both passes use the same encoder, so no object per submessage is needed.
+ * Receives the fields of a protobuf message in the order of the schema. A <i>submessage</i> is a
+ * field that is itself a message. Each message is encoded in two passes: a {@link FieldMeasure}
+ * computes the length of each submessage, because the length precedes the content, and a {@link
+ * FieldWriter} then writes the bytes. The encoder makes the same calls in both passes, so it need
+ * not build an intermediate object for each submessage.
  *
  * <p>As usual in proto3, a field that is 0 or empty is omitted, unless it is a submessage.
  */

@@ -11,7 +11,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * Decodes frame bodies. Any array of bytes results in a frame or in a {@link
+ * Decodes frame bodies. For any input, the decoder either returns a frame or throws a {@link
  * MalformedFrameException}. The fields must be in the order of the schema, which is the one in
  * which {@link EncodedFrame} writes them.
  */
@@ -23,9 +23,9 @@ public final class FrameDecoder {
   private final int maxSubmessages;
 
   /**
-   * Creates a decoder for bodies of up to {@code maxBodyBytes}. A body may contain at most one
-   * submessage (command, decree, vote, ...) for every 16 bytes of this limit, but 64 are always
-   * allowed. This bounds memory use: an empty submessage takes two bytes on the wire and fifty in
+   * Creates a decoder for bodies of up to {@code maxBodyBytes}. The number of submessages
+   * (commands, decrees, votes and so on) in a body is limited to {@code max(64, maxBodyBytes /
+   * 16)}. This bounds memory use: an empty submessage takes two bytes on the wire and fifty in
    * memory.
    */
   public FrameDecoder(int maxBodyBytes) {
@@ -36,7 +36,8 @@ public final class FrameDecoder {
    * Decodes one body. The payloads of its commands refer to the array, which must not be modified
    * afterwards.
    *
-   * @throws MalformedFrameException if the bytes are not a valid frame of this version
+   * @throws MalformedFrameException if the bytes are not a valid frame in a wire protocol version
+   *     that this release supports
    */
   public Frame decode(byte[] body) throws MalformedFrameException {
     try {

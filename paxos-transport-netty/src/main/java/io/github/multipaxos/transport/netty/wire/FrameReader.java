@@ -8,14 +8,14 @@ import org.jspecify.annotations.Nullable;
  * Splits a stream of bytes into frame bodies. The bytes arrive in pieces of any size. Each byte is
  * copied once, into the body array; decoded payloads are views of that array.
  *
- * <p>The length has its own checksum, which is checked before the body is allocated. The checksum
- * of the body is checked before the body is returned. Not thread-safe.
+ * <p>The body length in the frame header has its own checksum, which is checked before the body is
+ * allocated. The checksum of the body is checked before the body is returned. Not thread-safe.
  */
 public final class FrameReader {
 
   /**
-   * The size of the header in front of each body. It consists of the length of the body, the
-   * checksum of the length and the checksum of the body, of four bytes each.
+   * The size of the header in front of each body. The header has three four-byte fields: the body
+   * length, the checksum of that length, and the checksum of the body.
    */
   public static final int HEADER_BYTES = 12;
 

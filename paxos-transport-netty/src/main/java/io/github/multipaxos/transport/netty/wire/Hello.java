@@ -16,7 +16,8 @@ import java.util.List;
  * @param to the node to which the sender wants to connect
  * @param incarnation the random id of the sender's data directory
  * @param boot the boot count of the sender's data directory
- * @param process the random id of this boot, drawn when the sender's process opened that directory
+ * @param process the random id of this boot, generated when the sender's process opened that
+ *     directory
  * @param maxFrameBytes the largest frame body that the sender accepts
  * @param members the ids of the initial members of the cluster; empty if the sender joined later
  * @param earlierProcesses the {@code process} values of earlier boots, newest first, as many as the

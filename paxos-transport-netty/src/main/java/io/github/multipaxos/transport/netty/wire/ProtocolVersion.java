@@ -11,8 +11,8 @@ import io.github.multipaxos.model.Versions;
 
 /**
  * The versions of the wire format. Two nodes use the newest version that both support. A later
- * version only adds kinds of messages and values, so a message is encoded in the same way in every
- * version that supports it.
+ * version only adds new message types and new field values, so a message is encoded in the same way
+ * in every version that supports it.
  */
 public final class ProtocolVersion {
 
@@ -23,14 +23,15 @@ public final class ProtocolVersion {
   public static final int OLDEST = 1;
 
   /**
-   * The version that added {@link SupportedVersions} and configurations with a feature level or
-   * command version above 1.
+   * The wire protocol version that added support for upgrades. It is required for {@link
+   * SupportedVersions} messages, and for configurations whose feature level or command version is
+   * above 1.
    */
   private static final int UPGRADES = 2;
 
   private ProtocolVersion() {}
 
-  /** Returns the first version that can encode this message with all its values. */
+  /** Returns the oldest wire protocol version that can encode this message with all its values. */
   public static int of(Message message) {
     if (message instanceof Message.Accept accept) {
       return of(accept.decree());

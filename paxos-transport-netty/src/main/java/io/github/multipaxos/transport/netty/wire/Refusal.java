@@ -12,13 +12,16 @@ public record Refusal(Reason reason, String detail) implements Frame {
 
   /** The reasons to refuse a connection. */
   public enum Reason {
-    /** A reason that this version does not know. */
+    /** A reason code that this release does not recognize. */
     UNSPECIFIED(Wire.Refusal.Code.UNSPECIFIED_VALUE),
     /** The two nodes have no protocol version in common. */
     UNSUPPORTED_VERSION(Wire.Refusal.Code.UNSUPPORTED_VERSION_VALUE),
     /** The two nodes belong to different clusters. */
     WRONG_CLUSTER(Wire.Refusal.Code.WRONG_CLUSTER_VALUE),
-    /** The id of the connecting node is not in the member list of the other node. */
+    /**
+     * The refused node's id is invalid, or the node claims to be an initial member but is not in
+     * the refusing node's list of initial members.
+     */
     UNKNOWN_NODE(Wire.Refusal.Code.UNKNOWN_NODE_VALUE),
     /** The connection was meant for another node, or another node answered. */
     WRONG_TARGET(Wire.Refusal.Code.WRONG_TARGET_VALUE),
@@ -51,8 +54,8 @@ public record Refusal(Reason reason, String detail) implements Frame {
      */
     STRANGER(Wire.Refusal.Code.STRANGER_VALUE),
     /**
-     * At startup, the refused node's log ended before the position that its peer has recorded: the
-     * data directory is a copy that was made while the node was running.
+     * When the refused node started, its log ended before a position that it had earlier reported
+     * as durable: the data directory is a copy that was made while the node was running.
      */
     SHORTER_LOG(Wire.Refusal.Code.SHORTER_LOG_VALUE),
     /** The refused node's certificate has expired, or does not match its node id. */
@@ -104,8 +107,9 @@ public record Refusal(Reason reason, String detail) implements Frame {
     /**
      * Returns whether the refused data directory is a copy or an older version of the directory
      * that the other node knows. The refused node must persist this refusal: otherwise repeated
-     * restarts could raise its boot count until the peer accepts it. That is unnecessary for a
-     * recreated directory, whose incarnation never matches.
+     * restarts could raise its boot count until the peer accepts it. A directory that was recreated
+     * from scratch does not count as a copy: it has a new random id (incarnation), so the peer
+     * always refuses it.
      */
     public boolean isCopy() {
       return isPermanent() && this != OTHER_INCARNATION && this != TOO_OLD;

@@ -63,8 +63,9 @@ final class RoutingDecoder {
   }
 
   /**
-   * Decodes an {@link Introduction}, which carries a node's identity. The constructors validate the
-   * decoded values, checking for instance that the boot history is not longer than the boot count.
+   * Decodes an {@link Introduction}, which carries a node's identity. The decoded values are
+   * validated by their own constructors, which check for instance that the boot history is not
+   * longer than the boot count.
    */
   private static Message introduction(ValueReader in) throws MalformedFrameException {
     ClusterId cluster = new ClusterId(in.text(Wire.Introduction.CLUSTER_FIELD_NUMBER));

@@ -61,8 +61,8 @@ final class ValueReader extends FieldReader {
   }
 
   /**
-   * Reads a feature level and a command version from the fields with these numbers. An omitted
-   * value is 1.
+   * Reads a feature level and a command version from the fields with these numbers. Each defaults
+   * to 1 if its field is omitted.
    */
   Versions versions(int level, int commands) throws MalformedFrameException {
     return new Versions(
@@ -140,7 +140,10 @@ final class ValueReader extends FieldReader {
     return decree;
   }
 
-  /** Reads repeated decrees. Counts them first, so that the frame size bounds the allocation. */
+  /**
+   * Reads a repeated field of decrees. Checks their count against the submessage limit before
+   * allocating the list.
+   */
   List<Decree> decrees(int field) throws MalformedFrameException {
     Decree[] decrees = new Decree[count(field)];
     for (int i = 0; i < decrees.length; i++) {
@@ -149,7 +152,10 @@ final class ValueReader extends FieldReader {
     return List.of(decrees);
   }
 
-  /** Reads repeated commands. Counts them first, so that the frame size bounds the allocation. */
+  /**
+   * Reads a repeated field of commands. Checks their count against the submessage limit before
+   * allocating the list.
+   */
   List<Command> commands(int field) throws MalformedFrameException {
     Command[] commands = new Command[count(field)];
     for (int i = 0; i < commands.length; i++) {

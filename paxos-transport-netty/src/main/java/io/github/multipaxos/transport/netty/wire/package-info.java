@@ -1,11 +1,11 @@
 /**
- * Encodes and decodes frames, as {@code wire.proto} defines them. There is one encoder and one
- * decoder; tests compare them with the classes that protobuf generates.
+ * Encodes and decodes frames, as {@code wire.proto} defines them. The encoder and decoder are
+ * handwritten; tests compare them with the classes that protobuf generates.
  *
- * <p>Any input results in a frame or in a {@link
- * io.github.multipaxos.transport.netty.wire.MalformedFrameException}, and decoding uses at most a
- * fixed multiple of the maximum frame size in memory. This package does not depend on Netty, so the
- * simulator runs the same code.
+ * <p>For any input, the decoder either returns a frame or throws a {@link
+ * io.github.multipaxos.transport.netty.wire.MalformedFrameException}. Its memory use is at most a
+ * fixed multiple of the maximum frame size. This package does not depend on Netty, so the simulator
+ * runs the same code.
  *
  * <p>Read {@link io.github.multipaxos.transport.netty.wire.Frame} first, then {@link
  * io.github.multipaxos.transport.netty.wire.FrameReader}.
