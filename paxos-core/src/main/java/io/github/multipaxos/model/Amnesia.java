@@ -10,10 +10,7 @@ public enum Amnesia {
    * replaced.
    */
   OTHER_DIRECTORY,
-  /**
-   * The directory is older than the state that a peer has recorded: an old copy of the directory
-   * was restored.
-   */
+  /** The directory is a restored old copy: its boot count is lower than a peer has recorded. */
   OLDER_DIRECTORY,
   /**
    * The directory was copied and both copies were opened: a peer has recorded a different process
@@ -21,8 +18,8 @@ public enum Amnesia {
    */
   COPIED_DIRECTORY,
   /**
-   * The directory diverged from the state that a peer has recorded: it is an old copy that has
-   * since been opened separately.
+   * The directory is an old copy that has been restarted since: its boot history conflicts with the
+   * boot that a peer has recorded.
    */
   DIVERGED_DIRECTORY,
   /**

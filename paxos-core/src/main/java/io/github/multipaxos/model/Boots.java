@@ -9,8 +9,8 @@ import java.util.OptionalLong;
  * (rule N1). A directory and its copy have the same history until the copy is made, and diverge
  * from then on.
  *
- * <p>Every peer receives the history, so its size is limited: the processes of the last {@value
- * #MAX_PROCESSES} boots are remembered.
+ * <p>Every peer receives the history, so its size is limited: only the process ids of the last
+ * {@value #MAX_PROCESSES} boots are kept.
  *
  * @param boot the boot count, which is incremented each time the directory is opened
  * @param processes the random ids of the processes that opened it, the latest first; at most
@@ -18,7 +18,7 @@ import java.util.OptionalLong;
  */
 public record Boots(long boot, List<Long> processes) {
 
-  /** The number of most recent node starts (boots) whose process ids the history stores. */
+  /** The maximum number of process ids in the history; the oldest ids are dropped first. */
   public static final int MAX_PROCESSES = 256;
 
   /** The history of a directory that has never been opened. */

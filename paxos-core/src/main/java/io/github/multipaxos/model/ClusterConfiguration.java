@@ -146,7 +146,7 @@ public record ClusterConfiguration(
     return new Membership(voters, isFinal ? quorums : Quorums.majority(votes), learners, settings);
   }
 
-  /** Returns the members of one kind. */
+  /** Returns the ids of the members of the given kind. */
   public SortedSet<NodeId> all(Kind kind) {
     SortedSet<NodeId> found = new TreeSet<>();
     members.forEach(
@@ -261,7 +261,7 @@ public record ClusterConfiguration(
 
   /**
    * Returns the configuration of the next epoch, in which joining members vote and leaving members
-   * are gone.
+   * are removed.
    *
    * @param incarnations returns the id (incarnation) of a member's data directory; 0 if it is not
    *     known
@@ -288,8 +288,9 @@ public record ClusterConfiguration(
   }
 
   /**
-   * Returns a copy with the given feature level and command version. If {@code to} has {@link
-   * Versions#ANY_COMMANDS}, as on a witness, the copy keeps this configuration's command version.
+   * Returns a copy with the given feature level and command version. If the command version in
+   * {@code to} is {@link Versions#ANY_COMMANDS} (the value that a witness reports), the copy keeps
+   * this configuration's command version.
    */
   public ClusterConfiguration withVersions(Versions to) {
     boolean isAny = to.commands() == Versions.ANY_COMMANDS;

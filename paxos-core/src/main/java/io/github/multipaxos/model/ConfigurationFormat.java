@@ -8,8 +8,8 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * The encoded form of a {@link ClusterConfiguration}. Format 2 adds the quorum sizes and the
- * settings of each voter to format 1, and format 3 adds the feature level and command version of an
+ * The encoded form of a {@link ClusterConfiguration}. Format 2 extends format 1 with the quorum
+ * sizes and the settings of each voter. Format 3 adds the feature level and command version of an
  * upgraded cluster. A configuration is written in the oldest format that can represent it, so that
  * earlier releases can read it unless it uses a newer feature. Every configuration has exactly one
  * encoded form.

@@ -15,7 +15,7 @@ package io.github.multipaxos.model;
 public record ConfiguredMember(
     Kind kind, String address, long incarnation, VoterSettings settings) {
 
-  /** The longest address, in characters. */
+  /** The maximum length of an address, in characters. */
   public static final int MAX_ADDRESS = 300;
 
   /** The voting status of a member. */
@@ -86,7 +86,7 @@ public record ConfiguredMember(
     return new ConfiguredMember(Kind.VOTER, address, directory, settings);
   }
 
-  /** Returns a copy with these settings. */
+  /** Returns a copy with the given voter settings. */
   public ConfiguredMember with(VoterSettings other) {
     return new ConfiguredMember(kind, address, incarnation, other);
   }

@@ -49,7 +49,10 @@ public sealed interface Decree permits Decree.CommandBatch, Decree.Noop, Decree.
       return clockMillis;
     }
 
-    /** Returns the minimum by which the batch advances the replicated clock, in milliseconds. */
+    /**
+     * Returns the minimum number of milliseconds by which applying this batch advances the
+     * replicated clock.
+     */
     public long elapsedMillis() {
       return elapsedMillis;
     }
@@ -93,7 +96,7 @@ public sealed interface Decree permits Decree.CommandBatch, Decree.Noop, Decree.
   /**
    * A decree without commands. A new leader fills gaps in the log with no-ops. A new leader also
    * proposes a no-op before its first new command: once the commit index reaches this no-op, the
-   * leader knows every decree that was chosen in lower ballots.
+   * leader has learned every decree that was chosen in lower ballots.
    */
   record Noop() implements Decree {
     /** The shared instance. */
@@ -106,8 +109,8 @@ public sealed interface Decree permits Decree.CommandBatch, Decree.Noop, Decree.
   }
 
   /**
-   * A configuration change entry, which is the last decree of its epoch. Contains the members of
-   * the next epoch, which vote from the next slot on (rule M2). Stop signs come from "Stoppable
+   * A configuration change entry, which is the last decree of its epoch. It contains the new
+   * configuration, which takes effect at the next slot (rule M2). Stop signs come from "Stoppable
    * Paxos" (Lamport, Malkhi and Zhou, 2008).
    *
    * @param next the configuration of the next epoch

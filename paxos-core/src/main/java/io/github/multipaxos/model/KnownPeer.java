@@ -48,11 +48,11 @@ public record KnownPeer(
    * Returns empty if nothing is wrong.
    *
    * <p>Each start of a node increments the boot count in its data directory. If two processes
-   * present the same boot count, one of them runs on a copy of the directory. If a copy presents a
-   * higher boot count than this entry, it is detected because its boot history has a different
-   * process id for the recorded boot. The history has a limited length: once the recorded boot has
-   * dropped out of it, the history cannot distinguish a copy from a healthy node that has restarted
-   * many times.
+   * present the same boot count, one of them runs on a copy of the directory. A copy that has been
+   * restarted several times may present a higher boot count than {@link #boot()}. The copy is still
+   * detected if its history lists a process id other than {@link #process()} for that boot. The
+   * history has a limited length: once the recorded boot has dropped out of it, the history cannot
+   * distinguish a copy from a healthy node that has restarted many times.
    */
   public Optional<Amnesia> amnesiaOf(Identity presented) {
     if (presented.incarnation() != incarnation) {

@@ -2,8 +2,8 @@ package io.github.multipaxos.model;
 
 /**
  * The position up to which a node's log is durable. A node's position never decreases unless the
- * node loses data. If a data directory has a lower position than its node has reported, records are
- * missing (rule N8).
+ * node loses data. If the log ends below a position that the node reported to a peer earlier, the
+ * log has lost records (rule N8).
  *
  * @param ballot the highest ballot in any record
  * @param slot the highest slot in any record

@@ -9,7 +9,7 @@ package io.github.multipaxos.model;
  */
 public record PrefixHash(long slot, long hash) {
 
-  /** The placeholder that a sender without a hash uses; the receiver then skips the comparison. */
+  /** The placeholder that a node sends if it has no hash; the receiver skips the comparison. */
   public static final PrefixHash NONE = new PrefixHash(0, 0);
 
   @Override

@@ -76,7 +76,7 @@ public final class SequenceSet {
     return below != null && below.getValue() >= number;
   }
 
-  /** Adds all numbers between the two lowest ranges, which merges them. */
+  /** Merges the two lowest ranges by adding all numbers between them. */
   public void closeLowestGap() {
     flushTopRange();
     Map.Entry<Long, Long> lowest = throughByFirst.firstEntry();

@@ -3,11 +3,11 @@ package io.github.multipaxos.model;
 import java.util.Optional;
 
 /**
- * A library feature level and an application command version, for rolling upgrades: either the
- * newest that a node supports, or those that are active in the cluster. A cluster uses only
- * versions that all its members support, and never goes back to earlier ones. The {@link
- * ClusterConfiguration} contains the versions in use, so they are the same on every node at the
- * same slot.
+ * The two version numbers that control rolling upgrades: the library's feature level and the
+ * application's command version. An instance holds either the newest versions that a node supports,
+ * or the versions that are active in the cluster. A cluster uses only versions that all its members
+ * support, and never goes back to earlier ones. The {@link ClusterConfiguration} contains the
+ * versions in use, so they are the same on every node at the same slot.
  *
  * @param level the feature level of the library, starting at 1. New kinds of decrees, records and
  *     snapshots are written only once the cluster has reached the level that introduced them
@@ -17,15 +17,15 @@ import java.util.Optional;
 public record Versions(int level, int commands) {
 
   /**
-   * The newest level that this release supports. Level 2 added the application's command version to
-   * the cluster configuration.
+   * The newest feature level that this release supports. Level 2 added the application's command
+   * version to the cluster configuration.
    */
   public static final int NEWEST_LEVEL = 2;
 
   /** The command version of a witness, which applies no commands and so supports every version. */
   public static final int ANY_COMMANDS = Integer.MAX_VALUE;
 
-  /** The versions of a new cluster. */
+  /** The feature level and command version with which a new cluster starts. */
   public static final Versions FIRST = new Versions(1, 1);
 
   private static final int COMMANDS_LEVEL = 2;

@@ -1,7 +1,8 @@
 package io.github.multipaxos.model;
 
 /**
- * The vote of an acceptor in one slot: the decree that it accepted, and the ballot in which it did.
+ * The vote of an acceptor in one slot: the decree that it accepted, and the ballot in which it
+ * accepted that decree.
  *
  * @param ballot the ballot of the vote
  * @param decree the accepted decree

@@ -25,9 +25,8 @@ public record VoterDirectories(SortedMap<NodeId, Long> incarnations) {
   /**
    * Checks whether another node belongs to a different cluster, and if so, returns a voter for
    * which the two nodes have recorded different data directories. There is no conflict if the nodes
-   * agree on at least one voter's directory. A mismatch for one voter does not prove that the
-   * clusters differ if another voter matches: the first voter may have lost its disk and
-   * reconnected with a new directory.
+   * agree on at least one voter's directory. One match is enough because ids can also differ within
+   * one cluster, after a voter has lost its disk and reconnected with a new directory.
    *
    * @param known returns the directory id that the other node has recorded for a voter; 0 if it has
    *     none

@@ -15,13 +15,13 @@ public record VoterSettings(boolean isWitness, int weight, int priority) {
   /** The highest voting weight of one member. */
   public static final int MAX_WEIGHT = 100;
 
-  /** The highest priority. */
+  /** The highest leader priority that a voter can have. */
   public static final int MAX_PRIORITY = 100;
 
-  /** A member with a state machine, one vote, and the lowest priority. */
+  /** The default settings: a voter with a state machine, one vote, and the lowest priority. */
   public static final VoterSettings DEFAULT = new VoterSettings(false, 1, 0);
 
-  /** A witness with one vote. */
+  /** The settings of a witness with one vote. */
   public static final VoterSettings WITNESS = new VoterSettings(true, 1, 0);
 
   /** Checks that weight and priority are within their limits, and that a witness has priority 0. */

@@ -10,8 +10,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Applies back-pressure to clients: limits the number and total size of the client operations that
- * this node has in flight. Rejects before anything has been sent, so a rejected command is
- * guaranteed not to be applied.
+ * this node has in flight. An operation is rejected before it is sent to any peer, so a rejected
+ * command is guaranteed not to be applied.
  */
 final class Admission {
 
@@ -82,7 +82,7 @@ final class Admission {
     shortage = reason.orElse(null);
   }
 
-  /** Returns the reason for the current shortage; empty if there is none. */
+  /** Returns why the log is short of a resource, such as disk space; empty if it is not. */
   Optional<String> shortage() {
     return Optional.ofNullable(shortage);
   }

@@ -16,20 +16,20 @@ import java.util.TreeMap;
  *
  * <p>Memory use is bounded. For each proposing node, only the commands since its latest restart are
  * tracked, as a limited number of ranges of sequence numbers. A command that is too old to be
- * tracked is treated as a duplicate and skipped.
+ * tracked is skipped, because it might be a duplicate.
  */
 final class AppliedCommands {
 
   /**
    * The maximum number of sequence number ranges per node. If there are more, the two oldest ranges
-   * are merged, so the commands between them count as applied. Most gaps between ranges come from
-   * rejected commands, which will never be applied anyway.
+   * are merged, so the commands in the gap between them are skipped as duplicates from then on.
+   * Most gaps between ranges come from rejected commands, which will never be applied anyway.
    */
   static final int MAX_RANGES = 65_536;
 
   private final TreeMap<NodeId, BootCommands> byOrigin = new TreeMap<>();
 
-  /** The sequence numbers of the applied commands that one node proposed between two restarts. */
+  /** The sequence numbers of the applied commands that one node proposed during one boot. */
   private record BootCommands(long boot, SequenceSet sequences) {}
 
   /**

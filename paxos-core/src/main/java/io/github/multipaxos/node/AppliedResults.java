@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Another release of the application may return different results for the same commands, and
  * another release of this library may hash them differently. If a node is upgraded in the middle of
- * a span, its hash is therefore invalid for the rest of that span. After the next reset, the hash
+ * a span, its result hash is therefore invalid until the next reset. After the next reset, the hash
  * is comparable with those of all nodes that run the same version.
  */
 final class AppliedResults {
@@ -47,8 +47,8 @@ final class AppliedResults {
 
   /**
    * Resets the hash if {@code slot} begins a new interval of {@link #SPAN_SLOTS} slots. Must be
-   * called before the commands of each slot are applied. Resetting at the end of the previous slot
-   * would be too early, because the hash at that slot has yet to be reported for comparison.
+   * called before the commands of each slot are applied. The hash is not reset at the end of an
+   * interval, because its final value must first be reported for comparison with other replicas.
    */
   void begin(long slot) {
     if (slot % SPAN_SLOTS == 1) {

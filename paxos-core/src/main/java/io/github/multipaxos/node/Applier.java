@@ -147,8 +147,8 @@ final class Applier<C, R> implements ReplicatedState.Outcomes<R> {
   }
 
   /**
-   * Requests a snapshot as soon as possible. The future completes with the slot of the snapshot.
-   * Called by any thread.
+   * Requests a snapshot as soon as possible. Once the snapshot is written, the returned future
+   * completes with the last slot that it covers. Called by any thread.
    */
   CompletableFuture<Long> takeSnapshot() {
     CompletableFuture<Long> requested = schedule.request();
@@ -170,7 +170,7 @@ final class Applier<C, R> implements ReplicatedState.Outcomes<R> {
     parker.wake();
   }
 
-  /** Stops reading decrees from the log. Queued decrees may still be applied. */
+  /** Stops reading from the log on shutdown. Decrees already queued may still be applied. */
   void close() {
     isClosed = true;
     parker.wake();
@@ -275,8 +275,8 @@ final class Applier<C, R> implements ReplicatedState.Outcomes<R> {
   }
 
   /**
-   * Reads the next batch of durable decrees from the log, because the queue lacks them, and applies
-   * it (rule D4).
+   * Reads and applies the next batch of durable decrees from the log (rule D4). Used for decrees
+   * that are missing from the queue.
    */
   private boolean applyFromLog(long throughSlot) throws IOException, StateMachineFailure {
     long first = state.slot() + 1;

@@ -8,9 +8,9 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Holds decrees to apply, and reads to run between them, in order. While the queue is full, new
- * decrees are not queued; the {@link Applier} reads them from the log instead. Any thread may add
- * items.
+ * The FIFO work queue of the {@link Applier}, which contains chosen decrees and client read
+ * requests. While the queue is full, new decrees are not queued; the {@link Applier} reads them
+ * from the log instead. Any thread may add items.
  */
 final class ApplyQueue {
 
@@ -18,12 +18,12 @@ final class ApplyQueue {
   private final Queue<Item> items = new ConcurrentLinkedQueue<>();
   private final AtomicLong bytes = new AtomicLong();
 
-  /** A piece of work of the {@link Applier}. */
+  /** A work item for the {@link Applier}. */
   sealed interface Item {
     /** Returns the slot that must be applied before this item is processed. */
     long afterSlot();
 
-    /** A decree to apply. */
+    /** A chosen decree that is waiting to be applied. */
     record Decided(ChosenDecree chosen) implements Item {
       @Override
       public long afterSlot() {
@@ -31,7 +31,7 @@ final class ApplyQueue {
       }
     }
 
-    /** A read to run. */
+    /** A client read that may run once {@code afterSlot} has been applied. */
     record Due(long read, long afterSlot) implements Item {}
 
     /**
@@ -66,12 +66,12 @@ final class ApplyQueue {
     items.add(new Item.Leased(read, afterSlot));
   }
 
-  /** Returns the next item, or null. */
+  /** Returns the head of the queue without removing it, or null if the queue is empty. */
   @Nullable Item peek() {
     return items.peek();
   }
 
-  /** Removes the item that {@link #peek} has returned. */
+  /** Removes the head of the queue, which must not be empty. */
   void remove() {
     if (items.remove() instanceof Item.Decided decided) {
       bytes.addAndGet(-decided.chosen().decree().bytes());

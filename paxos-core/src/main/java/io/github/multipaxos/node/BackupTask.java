@@ -67,8 +67,8 @@ record BackupTask<T>(
   }
 
   /**
-   * Returns the exception that fails the backup if its snapshot is corrupt, or has been deleted
-   * because two newer snapshots exist.
+   * Returns the exception for a backup whose snapshot is unavailable: either corrupt, or already
+   * deleted because only the two newest snapshots are kept.
    */
   private RejectedException unavailable() {
     return new RejectedException(

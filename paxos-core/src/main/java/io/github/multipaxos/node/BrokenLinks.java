@@ -21,7 +21,7 @@ final class BrokenLinks {
   private final SortedSet<NodeId> reported = new TreeSet<>();
 
   /**
-   * Creates an instance that knows of no broken link.
+   * Creates an instance with no links reported as broken.
    *
    * @param reportTicks how long messages to a member must have been relayed before its link is
    *     reported, in ticks

@@ -44,7 +44,10 @@ record Checkpoint(
     out.flush();
   }
 
-  /** Reads everything except the application's state, which is then the next data in {@code in}. */
+  /**
+   * Reads the library's part of a snapshot, and leaves {@code in} positioned at the start of the
+   * application's state.
+   */
   static Checkpoint readFrom(DataInputStream in) throws IOException {
     ClusterConfiguration configuration = SnapshotPreamble.read(in);
     return new Checkpoint(

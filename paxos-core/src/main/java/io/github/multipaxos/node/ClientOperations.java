@@ -96,8 +96,8 @@ final class ClientOperations<C, R> {
   }
 
   /**
-   * Sets the members of the current epoch. Called during node startup, and afterwards only by the
-   * protocol thread.
+   * Updates this node's membership status from the given configuration. Called during node startup,
+   * and afterwards only by the protocol thread.
    */
   void onMembers(ClusterConfiguration members) {
     memberStatus = MembershipStatus.of(self.node(), members);
@@ -253,8 +253,8 @@ final class ClientOperations<C, R> {
   }
 
   /**
-   * Fails the proposals that were rejected or whose outcome is unknown, and the reads that timed
-   * out.
+   * Fails the futures of rejected proposals, proposals with an unknown outcome, and timed-out
+   * reads.
    */
   void reportFailures(Effects effects) {
     for (Outcome outcome : effects.outcomes()) {
@@ -339,7 +339,7 @@ final class ClientOperations<C, R> {
     reads.failOverdue(now, grace, this::readFailure);
   }
 
-  /** Rejects the proposal in an event that was still in the inbox when the node stopped. */
+  /** Rejects an event left in the inbox at shutdown if it is a proposal; ignores other events. */
   void reject(Event event, String why) {
     if (event instanceof Event.Proposed proposed) {
       proposals.fail(

@@ -8,7 +8,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import org.slf4j.Logger;
 
-/** Compacts the log in the background once a snapshot covers it (rule L8). */
+/** Compacts the log in the background by deleting entries that a snapshot covers (rule L8). */
 final class Compaction {
 
   private static final Logger LOG = AsyncLogger.of("io.github.multipaxos.node");

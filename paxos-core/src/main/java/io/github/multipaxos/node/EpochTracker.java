@@ -39,8 +39,8 @@ import org.slf4j.Logger;
 
 /**
  * Handles the parts of a membership change that lie outside the protocol: connects to the members
- * of a new epoch, admits this node to voting when it has joined, and submits the changes that
- * callers request.
+ * of a new epoch, lets this node vote once it has joined, and submits the changes that callers
+ * request.
  */
 final class EpochTracker {
 
@@ -53,8 +53,8 @@ final class EpochTracker {
   private static final int LEADERLESS_TIMEOUTS = 60;
 
   /**
-   * The exclusive upper bound on the node ids for which a joining node sends directory ids recorded
-   * in earlier handshakes. Limits the size of its handshake.
+   * Limits the size of a joining node's handshake: the data directory ids that the node has
+   * recorded for its peers are included only for node ids below this value.
    */
   private static final int NAMED_IDS = 64;
 
@@ -131,9 +131,9 @@ final class EpochTracker {
 
   /**
    * Returns the ids of the voters' data directories, which handshakes compare to detect a node of
-   * another cluster (rule N9). The ids come from the current configuration and, once all initial
-   * members have confirmed this node's directory, from earlier handshakes. A joining node may have
-   * no configuration yet, so it also uses the ids from earlier handshakes. Called by any thread.
+   * another cluster (rule N9). The ids come from the current configuration. Ids recorded in earlier
+   * handshakes are added if all initial members have confirmed this node's directory, or if this
+   * node is joining and so may have no configuration yet. Called by any thread.
    */
   VoterDirectories directories() {
     SortedMap<NodeId, Long> incarnations = new TreeMap<>();
@@ -163,9 +163,8 @@ final class EpochTracker {
 
   /**
    * Returns whether this node must stop after {@code peer} has permanently rejected it. A voter
-   * ignores a rejection by a non-voter, which may have seen this node's id in another cluster (rule
-   * N9). A node whose data directory was found to be a copy stops regardless of which peer rejected
-   * it.
+   * ignores a rejection by a non-voter, because the non-voter may come from another cluster with
+   * the same node ids (rule N9). A node whose data directory was found to be a copy always stops.
    */
   boolean mustStopFor(NodeId peer) {
     ClusterConfiguration now = configuration;
@@ -250,9 +249,9 @@ final class EpochTracker {
   }
 
   /**
-   * Returns the members with their addresses. An address in the settings of this node takes
-   * precedence over the address in the log: recording a new address needs a quorum, and there may
-   * be none until this node uses the new address.
+   * Returns the members with their addresses. An address in this node's settings overrides the one
+   * in the replicated configuration. Otherwise, if a majority of the members changed address, no
+   * quorum could be reached to commit their new addresses.
    */
   private Members addresses(ClusterConfiguration next) {
     List<Member> members = new ArrayList<>();
@@ -359,8 +358,8 @@ final class EpochTracker {
   }
 
   /**
-   * Fills in the missing addresses of all current members, because new members must also connect to
-   * leaving members.
+   * Fills in the missing addresses of all current members from this node's settings. Leaving
+   * members are included, because new members must connect to them too.
    */
   private ClusterConfiguration withAddresses(ClusterConfiguration now) {
     SortedMap<NodeId, ConfiguredMember> members = new TreeMap<>(now.members());
@@ -377,9 +376,9 @@ final class EpochTracker {
 
   /**
    * Adds the data directory id (incarnation) of an initial member to its entry in a membership
-   * request. The id lets that member vote without the confirmation of all its peers (rule N4),
-   * which would never arrive if this change removes a peer that has not confirmed yet. Only a node
-   * whose own directory is confirmed adds the id, because such a node has recorded the directory of
+   * request. With its id in the configuration, the member can vote without waiting for all peers to
+   * confirm its directory (rule N4); a peer that this change removes might never do so. This node
+   * adds the id only if its own directory is confirmed, because it then knows the directory of
    * every initial member that has voted.
    */
   private ConfiguredMember withDirectory(NodeId node, ConfiguredMember member) {

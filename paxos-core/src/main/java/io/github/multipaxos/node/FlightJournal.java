@@ -19,7 +19,7 @@ final class FlightJournal {
   private FlightEvents.@Nullable TransferEvent transfer;
   private FlightEvents.@Nullable LeadershipTransferEvent leadershipTransfer;
 
-  /** Creates a journal for a node that knows no leader yet. */
+  /** Creates the journal at node startup, when no leader is known yet. */
   FlightJournal(FlightRecording recording) {
     this.recording = recording;
     this.election = recording.election();

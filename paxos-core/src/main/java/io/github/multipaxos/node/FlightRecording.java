@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
  * Creates the {@link FlightEvents} of a node and starts timing them. The methods return null if
  * recording is disabled for the event type, or if the Java runtime has no Flight Recorder.
  *
- * <p>While recording is disabled, a call costs a few nanoseconds.
+ * <p>While recording is disabled, each method takes only a few nanoseconds.
  */
 final class FlightRecording {
 
@@ -17,7 +17,7 @@ final class FlightRecording {
 
   private final Source source;
 
-  /** The node to which an event belongs. */
+  /** The node that emitted a Flight Recorder event. */
   record Source(String cluster, int node) {}
 
   FlightRecording(NodeSettings<?, ?> settings) {

@@ -15,7 +15,7 @@ record FoundRecords(RecoveredState state, DurablePosition position, LogDamage da
     implements Consumer<LogRecord> {
 
   /**
-   * Creates an instance without records.
+   * Creates an instance with empty state, ready for log replay.
    *
    * @param votesBytes the memory budget for votes above the commit index (rule A9)
    */

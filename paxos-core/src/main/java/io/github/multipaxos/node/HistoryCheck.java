@@ -18,7 +18,9 @@ final class HistoryCheck {
   private final Supplier<PrefixHashes> own;
   private final FailStop failStop;
 
-  /** A peer's log hash, kept for comparison until this node has applied the slot of that hash. */
+  /**
+   * A peer's log hash, kept for comparison until this node has applied all slots that it covers.
+   */
   private final AtomicReference<PeerHash> deferred = new AtomicReference<>();
 
   private record PeerHash(NodeId peer, PrefixHash prefix) {}
@@ -32,7 +34,7 @@ final class HistoryCheck {
   /**
    * Checks the log hash in a peer's catch-up response, and returns whether this node may process
    * the response. Stops the node if the peer's history has diverged from its own. If the node has
-   * not yet applied the slot of the peer's hash, the comparison is deferred until it has.
+   * not yet applied all slots that the peer's hash covers, the comparison is deferred until it has.
    */
   boolean isContinuedBy(NodeId peer, Decrees decrees) {
     PeerHash peerHash = new PeerHash(peer, decrees.prefix());
@@ -46,16 +48,16 @@ final class HistoryCheck {
   /**
    * Returns whether the peer no longer has the requested decrees, so that this node would have to
    * fetch a snapshot. Installing a snapshot overwrites the local log hashes, so it must not happen
-   * while a comparison is still deferred. In that case, this node ignores the response and retries
-   * the fetch until it has applied enough of its own log to compare the hashes.
+   * while a comparison is still deferred. Until this node has applied enough of its own log to
+   * compare the hashes, it ignores responses that require a snapshot, and retries the fetch.
    */
   private static boolean refersToSnapshot(Decrees decrees) {
     return decrees.decrees().isEmpty() && decrees.firstRetained() > decrees.firstSlot();
   }
 
   /**
-   * Runs the deferred comparison with a peer's hash, once the slot of that hash has been applied.
-   * Called for each applied slot, so it must be cheap.
+   * Runs the deferred comparison with a peer's hash, once this node has applied all slots that the
+   * hash covers. Called for each applied slot, so it must be cheap.
    */
   void onApplied(long slot) {
     PeerHash peerHash = deferred.get();

@@ -9,9 +9,10 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Queues events for the protocol thread. Any thread adds events, and one thread takes them. If the
- * total size of the queued messages from peers reaches a limit, the transport is asked to pause
- * reading (back-pressure). The node's own proposals have already been limited by {@link Admission}.
+ * Queues events for the protocol thread. The queue supports multiple producers and a single
+ * consumer. If the total size of the queued messages from peers reaches a limit, the transport is
+ * asked to pause reading (back-pressure). The node's own proposals do not count towards this limit,
+ * because {@link Admission} limits them.
  */
 final class Inbox {
 

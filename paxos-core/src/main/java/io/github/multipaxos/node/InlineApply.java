@@ -13,8 +13,8 @@ final class InlineApply {
 
   /**
    * The time limit for applying commands on the protocol thread. If it is exceeded, the apply
-   * thread takes over temporarily. The limit is far below the heartbeat interval, and enough for
-   * several thousand commands.
+   * thread takes over temporarily. The limit is far below the heartbeat interval, but long enough
+   * to apply several thousand commands.
    */
   private static final long LIMIT_NANOS = 2_000_000;
 

@@ -18,9 +18,8 @@ final class NoLeaderAlarm {
   private static final Logger LOG = AsyncLogger.of("io.github.multipaxos.node");
 
   /**
-   * The gap between two checks above which the process is assumed to have been paused. A paused
-   * process cannot receive heartbeats, so the time without a leader is then counted from zero
-   * again.
+   * The threshold for detecting a process pause from the time between two checks. A paused process
+   * cannot receive heartbeats, so the no-leader timer restarts after a pause.
    */
   private static final Duration PAUSE = Duration.ofSeconds(2);
 
@@ -47,7 +46,7 @@ final class NoLeaderAlarm {
 
   /**
    * Returns whether this node is a member of the cluster and has no known leader. A removed node is
-   * not expected to have one.
+   * not expected to know the leader.
    */
   static boolean isMissing(StatusView statusView) {
     return statusView.isMember() && statusView.view().leaderNode().isEmpty();

@@ -7,9 +7,10 @@ import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The future that callers of a node receive. While the future is incomplete, calling {@code get} or
- * {@code join} on one of the node's own threads throws an exception instead of deadlocking. Derived
- * futures, such as the result of {@code thenApply}, have the same deadlock check.
+ * The future returned by the asynchronous methods of a node. While the future is incomplete,
+ * calling {@code get} or {@code join} on one of the node's own threads throws an exception instead
+ * of deadlocking. Derived futures, such as the result of {@code thenApply}, have the same deadlock
+ * check.
  *
  * @param <T> the result type
  */
@@ -41,8 +42,8 @@ final class NodeFuture<T> extends CompletableFuture<T> {
   }
 
   /**
-   * Completes the future. On a node thread, then clears the interrupt flag and restores the context
-   * class loader, which callbacks may have changed.
+   * Completes the future. If called on one of the node's threads, this method also clears the
+   * interrupt flag and restores the context class loader, because callbacks may have changed them.
    */
   @Override
   public boolean complete(T value) {
@@ -52,7 +53,10 @@ final class NodeFuture<T> extends CompletableFuture<T> {
     return isCompleted;
   }
 
-  /** Fails the future, and cleans up the thread after the callbacks as {@link #complete} does. */
+  /**
+   * Fails the future, then resets the interrupt flag and context class loader as {@link #complete}
+   * does.
+   */
   @Override
   public boolean completeExceptionally(Throwable failure) {
     @Nullable ClassLoader before = UserCode.contextClassLoader();

@@ -10,7 +10,7 @@ import java.util.List;
 /**
  * Drives the protocol core: passes events to it, and passes the effects of each step to the {@link
  * EffectDispatcher}. Has no thread of its own: the node calls {@link #runOnce} on its protocol
- * thread, and a simulator on any thread.
+ * thread, and a simulator may call it on any thread.
  */
 final class NodeLoop {
 
@@ -36,9 +36,9 @@ final class NodeLoop {
   }
 
   /**
-   * Returns whether the loop may run, which it may not while log writes are stalled, for instance
-   * by a full disk. During a stall the node processes no events, because it could not persist votes
-   * or promises, and unwritten records would accumulate in memory.
+   * Returns whether the loop may run: false while log writes are stalled, for instance by a full
+   * disk. During a stall the node processes no events, because it could not persist votes or
+   * promises, and unwritten records would accumulate in memory.
    */
   boolean canRun() {
     return !log.isStalled();

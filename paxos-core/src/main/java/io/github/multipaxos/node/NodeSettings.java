@@ -60,8 +60,8 @@ public record NodeSettings<C, R>(
     int level) {
 
   /**
-   * The upper bound for the rate of a snapshot transfer: high enough not to slow down any transfer,
-   * and low enough that sums do not overflow a long.
+   * The maximum snapshot transfer rate, in bytes per tick. The cap only prevents {@code long}
+   * overflow, and is too high to slow down a transfer.
    */
   private static final long MAX_BYTES_PER_TICK = 1L << 30;
 
@@ -178,8 +178,8 @@ public record NodeSettings<C, R>(
 
   /**
    * Returns the membership from the startup settings, which this node uses until it learns a
-   * configuration from the log. A joining node is left out of the result, which may therefore be
-   * empty.
+   * configuration from the log. If this node is joining an existing cluster, the result excludes
+   * this node, and is empty if the settings list no other member.
    */
   private Membership initialMembership() {
     SortedSet<NodeId> ids = new TreeSet<>(members.ids());

@@ -17,14 +17,14 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 
 /**
- * Starts the threads of a node, and shuts the node down in an order in which no record is lost and
- * every pending future is completed.
+ * Starts the threads of a node, and shuts the node down in an order that loses no log record and
+ * completes every pending future.
  */
 final class NodeThreads {
 
   private static final Logger LOG = AsyncLogger.of("io.github.multipaxos.node");
 
-  /** How long the shutdown waits for each thread, because application code may block it. */
+  /** The shutdown's timeout for joining each thread, which may be stuck in application code. */
   private static final Duration THREAD_TIMEOUT = Duration.ofSeconds(5);
 
   /**

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Tracks a membership change requested on this node until it completes or fails. Resends the
  * request until the members have changed, because messages may be lost and leaders may be replaced;
- * a repeated request has no effect (rule M8).
+ * duplicate requests are ignored (rule M8).
  *
  * <p>The change is reported as rejected only if it certainly has not taken effect and never will.
  * If the leader has changed since the request and the new leader refuses it, the outcome is

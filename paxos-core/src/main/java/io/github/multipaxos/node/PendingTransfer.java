@@ -17,8 +17,8 @@ final class PendingTransfer {
   private CompletableFuture<Void> future = CompletableFuture.completedFuture(null);
 
   /**
-   * Returns a future that completes when {@code target} leads in a ballot above {@code since}.
-   * Supersedes any pending transfer, whose future fails.
+   * Returns a future that completes when {@code target} becomes the leader with a ballot above
+   * {@code since}. Supersedes any pending transfer, whose future fails.
    */
   synchronized CompletableFuture<Void> await(NodeId target, Ballot since) {
     CompletableFuture<Void> superseded = future;
@@ -34,8 +34,8 @@ final class PendingTransfer {
 
   /**
    * Ends the pending transfer if the event reports a new leader: successfully if that leader is the
-   * target, and with a failure otherwise. Ignores leader changes with a ballot at or below {@code
-   * since}, such as a late event for this node's own election.
+   * target, and with a failure otherwise. Ignores leader changes with a ballot at or below the one
+   * passed to {@link #await}, such as a late event for this node's own election.
    */
   synchronized void observe(NodeEvent event) {
     if (event instanceof NodeEvent.LeaderChanged changed
@@ -79,7 +79,7 @@ final class PendingTransfer {
     }
   }
 
-  /** Fails the future, if a transfer is pending. */
+  /** Fails the future of the pending leadership transfer, if there is one. */
   synchronized void fail(RejectionReason reason, String why) {
     target = null; // first, because a callback may request the next transfer
     future.completeExceptionally(new RejectedException(reason, why));
