@@ -14,9 +14,9 @@ import org.jspecify.annotations.Nullable;
  * read from the durable log.
  *
  * <p>A node that keeps up never reaches the limit. A lagging node votes in every new slot while it
- * is still fetching old decrees, so its votes accumulate and could exhaust the heap. Votes arrive
- * in slot order, so memory holds the decrees of the lowest slots, which the node needs first once
- * it has caught up.
+ * is still fetching old decrees, so its votes accumulate and could exhaust the heap. Votes normally
+ * arrive in slot order, so memory holds the decrees of the lowest slots, which the node needs first
+ * once it has caught up.
  */
 final class Votes {
 
@@ -92,8 +92,8 @@ final class Votes {
   }
 
   /**
-   * Removes the uncommitted votes of earlier epochs, whose decrees can no longer be chosen after
-   * the configuration change (rule M6).
+   * Removes the uncommitted votes of the epochs before {@code epoch}, whose decrees can no longer
+   * be chosen after the configuration change (rule M6).
    */
   void removeBefore(long epoch) {
     inMemory.values().removeIf(vote -> vote.ballot().epoch() < epoch);

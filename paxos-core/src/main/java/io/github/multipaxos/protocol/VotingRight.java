@@ -13,14 +13,14 @@ import java.util.Optional;
 /**
  * Tracks whether this node may vote, and filters incoming messages while it may not (rule N4).
  *
- * <p>A node with a new data directory might have lost an earlier one, and with it the promises and
- * votes that it had recorded. Until its peers have confirmed that there was no earlier directory,
- * the node processes no request to promise, vote, campaign or acknowledge a heartbeat. The node
- * still takes the leader's identity and commit index from such messages.
+ * <p>A node with a new data directory might have lost an earlier directory, and with it the
+ * promises and votes that it had recorded. Until its peers have confirmed that there was no earlier
+ * directory, the node does not promise, vote, campaign or acknowledge heartbeats. It still learns
+ * the leader's identity and the commit index from accepts and heartbeats.
  *
  * <p>A member that does not vote in the current epoch is restricted in the same way, except that it
- * acknowledges heartbeats, so that the leader knows how far it has caught up. Acknowledgements from
- * non-voting members never count towards a quorum.
+ * acknowledges heartbeats, so that the leader knows how far the member has caught up.
+ * Acknowledgements from non-voting members never count towards a quorum.
  */
 final class VotingRight {
 
@@ -35,7 +35,7 @@ final class VotingRight {
   /**
    * Returns whether this node may campaign. A witness never campaigns. A node also must not
    * campaign if it has promised a ballot of a newer configuration than the one in its log, which
-   * happens if it has lost records.
+   * can happen after it has lost log records.
    */
   boolean mayCampaign(Ballot promised) {
     return isGranted && epoch.mayLead() && !epoch.isBefore(promised);

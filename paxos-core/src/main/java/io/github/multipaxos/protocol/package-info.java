@@ -10,9 +10,9 @@
  * <p>{@link io.github.multipaxos.protocol.EffectDispatcher} defines the order in which effects are
  * carried out, and passes each to the node's {@link io.github.multipaxos.protocol.EffectHandler}.
  *
- * <p>Read {@code ProtocolCore} first, then {@code Acceptor}, which is the smallest role and the one
- * on which safety rests, then {@code Proposer} with its four states, then {@code Learner}. Rules
- * are cited by letter and number, as in {@code docs/protocol.md}.
+ * <p>Read {@code ProtocolCore} first, then {@code Acceptor} (the smallest role, on which safety
+ * depends), then {@code Proposer} with its four states, then {@code Learner}. Rules are cited by
+ * letter and number, as in {@code docs/protocol.md}.
  *
  * <p>The files, by topic:
  *

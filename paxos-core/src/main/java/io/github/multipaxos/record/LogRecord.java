@@ -54,11 +54,12 @@ public sealed interface LogRecord {
   }
 
   /**
-   * The chosen prefix; Raft calls it the commit index. Every slot up to {@code slot} is chosen. The
-   * chosen decree of each slot is in the slot's last {@link Voted} or {@link Learnt} record that
-   * precedes this record. Without this record, a restarted node would have to obtain the commit
-   * index from its peers. The record is required only before compaction and before the first
-   * promise of a new epoch (rules L8 and M2); otherwise it may be written late or not at all.
+   * Records the end of the chosen prefix, which Raft calls the commit index. Every slot up to
+   * {@code slot} is chosen. The chosen decree of each slot is in the slot's last {@link Voted} or
+   * {@link Learnt} record that precedes this record. Without this record, a restarted node would
+   * have to obtain the commit index from its peers. The record is required only before compaction
+   * and before this node's first promise in a new epoch (rules L8 and M2); otherwise it may be
+   * written late or not at all.
    *
    * @param slot the last slot of the gap-free chosen prefix
    */
@@ -87,7 +88,7 @@ public sealed interface LogRecord {
   /**
    * Records that a durable snapshot covers all slots up to {@code throughSlot}, so the log may
    * delete their records (rule L8). The promised ballot and the commit index are written again
-   * directly after this record, because their earlier records may be deleted.
+   * directly after this record, because compaction may delete the older records that contain them.
    *
    * @param throughSlot the last slot whose decree the log need not keep
    */
@@ -99,9 +100,10 @@ public sealed interface LogRecord {
   }
 
   /**
-   * A summary of all earlier records: their highest ballot and slots. If an earlier record is
-   * damaged, the summary gives upper bounds for the ballots and slots of the lost promises and
-   * votes (rule D6). The log creates these records itself; a node never appends one.
+   * A summary of all earlier records: the highest ballot, the highest slot, and the last compacted
+   * slot. If an earlier record is damaged, the summary gives upper bounds for the ballots and slots
+   * of the lost promises and votes (rule D6). The log creates these records itself; a node never
+   * appends one.
    *
    * @param promised the highest ballot in any earlier record
    * @param votedThrough the highest slot in any earlier record. No higher slot had a vote or a
@@ -113,7 +115,7 @@ public sealed interface LogRecord {
     /** The summary of an empty log. */
     public static final Reached NOTHING = new Reached(Ballot.NONE, 0, 0);
 
-    /** Returns a summary that includes one more record. */
+    /** Returns a summary that also covers {@code record}. */
     public Reached with(LogRecord record) {
       if (record instanceof Promised promise) {
         return with(promise.ballot(), 0, 0);

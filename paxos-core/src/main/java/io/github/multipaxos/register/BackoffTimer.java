@@ -6,7 +6,7 @@ import java.util.concurrent.TimeUnit;
 /** The clock and timer of a {@link ClaimRetry}; replaced in tests. */
 interface BackoffTimer {
 
-  /** The system clock, and a timer that needs no thread of its own. */
+  /** The production implementation, which uses the system clock and the JDK's shared timer. */
   BackoffTimer REAL =
       new BackoffTimer() {
         @Override

@@ -12,8 +12,8 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Retries a call until it succeeds or the timeout has passed. Only for idempotent calls, such as a
- * {@link Claim}.
+ * Retries a call until it succeeds, fails with a non-retriable error, or times out. Use it only for
+ * idempotent calls, such as a {@link Claim}.
  *
  * <p>If no attempt succeeds and any of them may have been applied, the call fails with an unknown
  * outcome, even if the last attempt was rejected.
@@ -54,7 +54,7 @@ final class ClaimRetry<A, V> {
     this.maxPauseNanos = config.retransmit().toNanos();
   }
 
-  /** Limits a timeout to a range whose nanoseconds fit into a {@code long}. */
+  /** Clamps a timeout to between 0 and 365 days, so that it cannot overflow in nanoseconds. */
   private static Duration bounded(Duration timeout) {
     if (timeout.isNegative()) {
       return Duration.ZERO;
@@ -101,8 +101,8 @@ final class ClaimRetry<A, V> {
   }
 
   /**
-   * Returns whether to retry after this failure. Only a leader change, a lost result and overload
-   * are retried.
+   * Returns whether to retry after this failure. A call is retried only if the leader changed, the
+   * result was lost, or the node was overloaded.
    */
   private static boolean isRetriable(PaxosException failure) {
     if (failure instanceof OutcomeUnknownException unknown) {

@@ -6,8 +6,9 @@ import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 
 /**
- * Encodes keys in UTF-8, and rejects keys that UTF-8 cannot represent. {@link String#getBytes}
- * would replace such characters by question marks, and two different keys could become equal.
+ * Encodes keys in UTF-8, and rejects keys with unpaired surrogates, which UTF-8 cannot represent.
+ * {@link String#getBytes} would replace such characters by question marks, and two different keys
+ * could become equal.
  */
 final class KeyEncoding {
 

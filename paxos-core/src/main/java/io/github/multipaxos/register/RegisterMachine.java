@@ -26,8 +26,7 @@ final class RegisterMachine implements StateMachine<Claim, Bytes> {
   private volatile NavigableMap<String, Bytes> values = new ConcurrentSkipListMap<>();
 
   /**
-   * Returns the decided value of the key, which is the claimed value only if this was the first
-   * claim.
+   * Stores the claimed value if the key has no value yet. Always returns the key's decided value.
    */
   @Override
   public Bytes apply(Claim claim, Moment at) {
@@ -51,8 +50,8 @@ final class RegisterMachine implements StateMachine<Claim, Bytes> {
   }
 
   /**
-   * Replaces the whole state with that of a snapshot. If it throws an exception, the state is
-   * unchanged.
+   * Replaces the whole state with that of a snapshot. If this method throws an exception, the state
+   * is unchanged.
    */
   @Override
   public void restore(InputStream in) throws IOException {

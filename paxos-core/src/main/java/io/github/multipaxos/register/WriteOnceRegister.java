@@ -73,8 +73,8 @@ public final class WriteOnceRegister<V> implements AutoCloseable {
 
   /**
    * Returns a builder for a register whose values are serialized by the given codec. The codec
-   * encodes on the calling thread and decodes on any thread. An exception that it throws fails only
-   * that call, and does not stop the node.
+   * encodes on the calling thread and decodes on any thread. If the codec throws, only the affected
+   * {@code decide} or {@code read} call fails; the node keeps running.
    */
   public static <V> Builder<V> builder(Codec<V> codec) {
     return new Builder<>(codec);
@@ -117,7 +117,7 @@ public final class WriteOnceRegister<V> implements AutoCloseable {
         .start();
   }
 
-  /** Proposes a claim, unless this node has learnt in the meantime that the key is decided. */
+  /** Returns the key's decided value if this node knows it; otherwise proposes the claim. */
   private CompletableFuture<Bytes> claim(Claim claim, Duration timeout) {
     Optional<Bytes> decided = machine.decided(claim.key());
     return decided.isPresent()
@@ -143,9 +143,10 @@ public final class WriteOnceRegister<V> implements AutoCloseable {
   }
 
   /**
-   * Returns the value of a key, or empty if it is not decided. Linearizable: if any caller was
-   * given a value before the read began, the read returns it. The future fails with a {@link
-   * RejectedException} if the node cannot complete a linearizable read before the timeout.
+   * Returns the value of a key, or empty if it is not decided. Linearizable: if a call on any node
+   * returned a value for this key before the read began, the read returns the same value. The
+   * future fails with a {@link RejectedException} if the node cannot complete a linearizable read
+   * before the timeout.
    *
    * @param key as for {@link #decide(String, Object, Duration)}
    * @param timeout how long to wait for the result
@@ -238,7 +239,10 @@ public final class WriteOnceRegister<V> implements AutoCloseable {
       return this;
     }
 
-    /** Sets the configuration; the default is {@link PaxosConfig#defaults()}. */
+    /**
+     * Sets the node's settings, such as timeouts and limits; the default is {@link
+     * PaxosConfig#defaults()}.
+     */
     public Builder<V> config(PaxosConfig config) {
       this.config = config;
       node.config(config);
@@ -253,8 +257,8 @@ public final class WriteOnceRegister<V> implements AutoCloseable {
 
     /**
      * Starts the node and returns when it accepts connections. Call this method only once, because
-     * a log and a transport cannot be shared between nodes. It does not wait for a leader or for
-     * other members.
+     * a log and a transport cannot be shared between nodes. This method does not wait for a leader
+     * or for other members.
      *
      * @throws IOException if the log cannot be opened, or if the node cannot listen on its address;
      *     the message names the cause and the fix

@@ -1,9 +1,9 @@
 /**
- * A write-once register: a key gets one value, once, and all callers get the same value. This is
- * single-decree Paxos as a data structure.
+ * A write-once register: each key can be set only once, and all callers see the same value for it.
+ * Each key behaves like one instance of single-decree Paxos.
  *
- * <p>The register uses only the public API, {@link io.github.multipaxos.PaxosNode} and a state
- * machine, and so it is also an example of their use. The architecture tests ensure that this
+ * <p>The register uses only the public API ({@link io.github.multipaxos.PaxosNode} and a state
+ * machine), so it also serves as an example of that API. The architecture tests ensure that this
  * package uses no internals: protocol messages, log records, the protocol core or the node's
  * threads.
  *

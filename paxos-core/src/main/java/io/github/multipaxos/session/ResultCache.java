@@ -25,7 +25,8 @@ final class ResultCache {
 
   /**
    * Caches the result of a session's command, and evicts the oldest results of any session if the
-   * cache is full. A result that is too large is not cached.
+   * cache is full. If the result exceeds {@link SessionLimits#maxResultBytes}, the session records
+   * only that the command was applied.
    */
   void put(SessionState session, long sequence, Bytes result) {
     if (result.size() > limits.maxResultBytes()) {

@@ -11,8 +11,8 @@ import io.github.multipaxos.Codec;
 public sealed interface SessionCommand<C> {
 
   /**
-   * Applies a command without a session. It is applied each time it is proposed. The reply is
-   * {@link SessionReply.Applied}.
+   * Applies a command without a session. There is no deduplication: a command that is proposed
+   * twice may be applied twice. The reply is {@link SessionReply.Applied}.
    *
    * @param command the application's command
    */
@@ -41,8 +41,8 @@ public sealed interface SessionCommand<C> {
    * Applies a command exactly once, no matter how often it is proposed with the same sequence
    * number.
    *
-   * <p>The reply is {@link SessionReply.Applied} with the original result, also for a retry; {@link
-   * SessionReply.ResultDropped} if that result is no longer stored; or {@link
+   * <p>The reply is {@link SessionReply.Applied} with the command's result (a retry gets the cached
+   * result); {@link SessionReply.ResultDropped} if that result is no longer stored; or {@link
    * SessionReply.Rejected} if this attempt did not apply the command.
    *
    * @param session the id of the session
@@ -68,8 +68,8 @@ public sealed interface SessionCommand<C> {
   }
 
   /**
-   * Renews the time to live of a session, as {@link Exec} does too. The reply is {@link
-   * SessionReply.KeptAlive}, or {@link SessionReply.Rejected} if the session has expired.
+   * Renews the time to live of a session without applying an application command. The reply is
+   * {@link SessionReply.KeptAlive}, or {@link SessionReply.Rejected} if the session has expired.
    *
    * @param session the id of the session
    */

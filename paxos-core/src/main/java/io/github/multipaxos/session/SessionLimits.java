@@ -1,13 +1,14 @@
 package io.github.multipaxos.session;
 
 /**
- * The limits for all sessions of a cluster. They determine the results of commands, so they must be
- * the same on every node and must never change during the life of the cluster. A node does not
- * restore a snapshot that was taken with different limits.
+ * The limits for all sessions of a cluster. They affect which commands are rejected and which
+ * results are cached, so they must be the same on every node and must never change during the life
+ * of the cluster. A node refuses to restore a snapshot that was taken with different limits.
  *
  * @param maxBytes the approximate limit on the total size of all sessions and their results, both
- *     in memory and in a snapshot. One half is for sessions: when it is full, no session can be
- *     opened. The other half is for results: when it is full, the oldest results are dropped
+ *     in memory and in a snapshot. Half of this budget is for sessions: when that half is full, no
+ *     new session can be opened. The other half is for results: when it is full, the oldest results
+ *     are dropped
  * @param maxResultBytes the size of the largest result that is stored for retries. For a larger
  *     result, the session remembers only that the command was applied
  * @param maxInFlightCommands the maximum number of commands in flight per session: a sequence
@@ -19,10 +20,10 @@ package io.github.multipaxos.session;
 public record SessionLimits(
     long maxBytes, int maxResultBytes, int maxInFlightCommands, long maxTtlMillis) {
 
-  /** The approximate size of a session without results. */
+  /** The approximate size of a session in bytes, excluding its cached results. */
   static final int SESSION_BYTES = 256;
 
-  /** The approximate overhead of a cached result, excluding its payload. */
+  /** The approximate overhead of a cached result in bytes, excluding its payload. */
   static final int SEQUENCE_BYTES = 224;
 
   private static final int MAX_IN_FLIGHT = 1 << 16;

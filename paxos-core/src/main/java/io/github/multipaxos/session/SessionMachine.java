@@ -25,10 +25,10 @@ import java.io.InputStream;
  * var node = PaxosNode.builder(machine, SessionCommand.codec(Transfer.CODEC))…start();
  * }</pre>
  *
- * <p>The sessions with their results are part of the replicated state: they change only with the
- * log, are included in every snapshot, and stay within {@link SessionLimits}. Session expiry is
- * measured with the replicated clock. Commands of an expired session are rejected and never
- * applied, because it is no longer known whether they have been applied before.
+ * <p>The sessions and their results are part of the replicated state: they change only when
+ * commands are applied, are included in every snapshot, and stay within {@link SessionLimits}.
+ * Session expiry is measured with the replicated clock. After a session has expired, its commands
+ * are rejected, because duplicates can no longer be detected.
  *
  * @param <C> the application's command type
  * @param <R> the application's result type, which a {@link Codec} serializes
@@ -170,10 +170,11 @@ public final class SessionMachine<C, R>
   /**
    * {@inheritDoc}
    *
-   * <p>Covers the application's digest, the number of sessions and the number of results stored so
-   * far; {@link #tableDigest} also covers the content of each session. If the application's state
-   * machine returns {@link #NO_DIGEST}, so does this method. A later release of the application can
-   * then introduce a digest without appearing to diverge from replicas that have none.
+   * <p>The digest combines the application's digest, the number of sessions and the number of
+   * results ever cached; {@link #tableDigest} also covers the content of each session. If the
+   * application's state machine returns {@link #NO_DIGEST}, so does this method. A later release of
+   * the application can then introduce a digest without appearing to diverge from replicas that
+   * have none.
    */
   @Override
   public long digest() {

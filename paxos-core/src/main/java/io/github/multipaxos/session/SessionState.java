@@ -64,8 +64,8 @@ final class SessionState {
   }
 
   /**
-   * Returns the cached result for a sequence number, or null if that command has not been applied
-   * or has already been acknowledged.
+   * Returns the cache entry (possibly {@link CachedResult#DROPPED}) for a sequence number, or null
+   * if that command has not been applied or has already been acknowledged.
    */
   @Nullable CachedResult result(long sequence) {
     return results.get(sequence);

@@ -9,7 +9,8 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Holds all sessions, their deadlines and their results. Changes only when commands are applied.
+ * Holds all sessions, their deadlines and their results. The table changes only when commands are
+ * applied.
  */
 final class SessionTable {
 
@@ -60,7 +61,7 @@ final class SessionTable {
     }
   }
 
-  /** Opens a session, or returns null if there are too many. */
+  /** Opens a session, or returns null if the session limit has been reached. */
   @Nullable SessionState open(long slot, long nowMillis, long ttlMillis) {
     if (sessions.size() >= limits.maxSessions()) {
       return null;
@@ -103,7 +104,7 @@ final class SessionTable {
     deadlines.add(deadline(session));
   }
 
-  /** Removes the results that the client has acknowledged. */
+  /** Marks the commands up to {@code throughSequence} as acknowledged and removes their results. */
   void acknowledge(SessionState session, long throughSequence) {
     SortedMap<Long, CachedResult> acknowledged = session.acknowledge(throughSequence);
     acknowledged.values().forEach(cache::remove);

@@ -1,6 +1,6 @@
 /**
- * Sessions: clients outside the cluster can retry a command on any node, after any crash, and get
- * the original result.
+ * Client sessions, which deduplicate commands. A client can retry a command on any node, even after
+ * a crash, and get the original result.
  *
  * <p>{@link io.github.multipaxos.session.SessionMachine} wraps the application's state machine and
  * stores, as part of the replicated state, which commands of each session were applied and with
@@ -8,8 +8,8 @@
  * about sessions.
  *
  * <p>No class in this package reads a clock, starts a thread or iterates in hash order, and the
- * only I/O is on the streams of snapshots. Sessions expire by the replicated clock, which is the
- * same on all replicas. Read {@code SessionMachine} first, then {@link
+ * only I/O is on the streams of snapshots. Session expiry is measured with the replicated clock,
+ * which is the same on all replicas. Read {@code SessionMachine} first, then {@link
  * io.github.multipaxos.session.SessionCommand} and {@link
  * io.github.multipaxos.session.SessionReply}.
  *

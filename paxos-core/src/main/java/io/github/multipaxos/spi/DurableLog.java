@@ -18,7 +18,7 @@ import java.util.function.Consumer;
  *
  * <p>An implementation need not understand Paxos. It must keep the records in order, must never
  * lose a record after it has reported the record durable, and must find decrees by their slot.
- * {@code DurableLogConformance} in the test kit checks all three.
+ * {@code DurableLogConformance} in the test kit checks these three requirements.
  */
 public interface DurableLog extends AutoCloseable {
 
@@ -38,9 +38,9 @@ public interface DurableLog extends AutoCloseable {
    * crash interrupted, and that was never reported durable, is dropped.
    *
    * <p><b>Identity.</b> The boot count of the returned identity is durable, and higher than the
-   * boot count of any earlier call. This call also draws a random number that identifies this boot
-   * (the process number), and stores it durably. The identity also contains the process numbers of
-   * earlier boots, as many as {@link io.github.multipaxos.model.Boots} keeps (rule N1).
+   * boot count of any earlier call. This call also generates a random number that identifies this
+   * boot (the process number), and stores it durably. The identity also contains the process
+   * numbers of earlier boots, as many as {@link io.github.multipaxos.model.Boots} keeps (rule N1).
    *
    * <p><b>Voters.</b> A new log durably records the voters before this method returns. An existing
    * log refuses to open with voters other than the recorded ones (rule N6). This check applies only
@@ -55,7 +55,8 @@ public interface DurableLog extends AutoCloseable {
    * @param listener is notified of failures after opening
    * @throws IOException if the log cannot be opened, belongs to another cluster or node, has
    *     recorded other voters, is in use by another process, or is so damaged that the highest
-   *     promised ballot cannot be determined. The message names the file and the next step
+   *     promised ballot cannot be determined. The exception message names the file and tells the
+   *     operator what to do
    */
   Identity open(
       ClusterId cluster,
@@ -119,7 +120,7 @@ public interface DurableLog extends AutoCloseable {
    * <p>Returns fewer decrees than requested if the next slot has no durable record, or if the
    * decrees would exceed {@code maxBytes}; but returns at least one, however large. The caller
    * requests only slots whose chosen decree is durable in this log (rule D4). For any other slot
-   * the result may be a vote that was never chosen.
+   * the result may be a decree that was accepted but never chosen.
    *
    * @throws ShortageException if the log cannot be read at the moment; the caller retries
    * @throws IOException if a record cannot be read or its checksum is wrong; the message names the
@@ -146,10 +147,9 @@ public interface DurableLog extends AutoCloseable {
    * may be an estimate, but must not be too low, or snapshots are taken too late. A log without
    * storage overhead may return 0, because the node counts the bytes of the decrees itself.
    *
-   * <p>Called by any thread. Calls are infrequent at first after a snapshot, and increase to at
-   * most one per 16 applied slots as the next snapshot approaches. Must not wait for the disk. To
-   * decide when to call again, the node assumes that a slot takes at most 32 KiB in addition to its
-   * decree.
+   * <p>Called by any thread. The node calls this method more often as the next snapshot approaches,
+   * but at most once per 16 applied slots. Must not wait for the disk. To decide when to call
+   * again, the node assumes that a slot takes at most 32 KiB in addition to its decree.
    */
   long storedBytes(long firstSlot, long throughSlot);
 
@@ -164,7 +164,8 @@ public interface DurableLog extends AutoCloseable {
    * stay contiguous.
    *
    * @throws ShortageException if not everything could be deleted; the next call deletes the rest
-   * @throws IOException if the disk fails. No required record is lost, but the node stops
+   * @throws IOException if the disk fails. In that case the node stops, although no required record
+   *     is lost
    */
   void compact(long throughSlot) throws IOException;
 

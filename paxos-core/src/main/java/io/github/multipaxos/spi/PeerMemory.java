@@ -25,7 +25,8 @@ public interface PeerMemory {
    * once the entry would survive a power failure. Storing an equal entry again costs no write.
    *
    * <p>If only the position of the peer's log has changed, the entry is written without a sync
-   * (rule N8), because proposals must not wait for it. A power failure may revert such a change.
+   * (rule N8), because an extra sync would delay proposals. A power failure may revert such a
+   * change.
    */
   void put(KnownPeer recorded, Runnable whenDurable);
 

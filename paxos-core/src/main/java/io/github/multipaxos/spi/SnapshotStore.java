@@ -38,7 +38,7 @@ public interface SnapshotStore {
   /**
    * Reads part of a snapshot: the bytes from {@code offset} on, but at most {@code maxBytes}.
    * Returns empty if the snapshot has been removed. Does not verify the checksum, because the
-   * receiver verifies the whole snapshot.
+   * downloading peer verifies the whole snapshot.
    */
   Optional<Bytes> read(SnapshotId snapshot, long offset, int maxBytes) throws IOException;
 
@@ -48,17 +48,17 @@ public interface SnapshotStore {
    * that download and starts a new one. A part is ignored unless its offset equals the number of
    * bytes stored so far. An incomplete download survives a restart of the process.
    *
-   * @return the number of bytes stored so far. This equals the length of the snapshot only when the
-   *     snapshot is complete, verified, durable and listed. It is 0 if the complete snapshot had a
-   *     wrong checksum and was discarded
+   * @return the number of bytes stored so far. The return value equals the length of the snapshot
+   *     only when the snapshot is complete, verified, durable and listed. It is 0 if the complete
+   *     snapshot had a wrong checksum and was discarded
    */
   long assemble(SnapshotId snapshot, long offset, Bytes part) throws IOException;
 
   /**
    * Returns how much of the incomplete download is stored; {@link PartialSnapshot#NONE} if there is
-   * none. After a restart, the node uses the result to resume the download. Otherwise the node
-   * would download a peer's newest snapshot from the beginning after each restart. A node that
-   * keeps restarting before a transfer completes would then never catch up.
+   * none. After a restart, the node uses the result to resume the download. Without this method,
+   * the node would download a peer's newest snapshot from the beginning after each restart. A node
+   * that keeps restarting before a transfer completes would then never catch up.
    */
   PartialSnapshot incompleteDownload() throws IOException;
 

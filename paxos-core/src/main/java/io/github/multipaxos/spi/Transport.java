@@ -32,8 +32,8 @@ public interface Transport extends AutoCloseable {
    * compares the identity of a peer with the entry in {@code peers}, and stores the identity there
    * durably before it sends the peer any message or accepts one from it (rules N2 and N3).
    *
-   * @param self the identity of this node, including its boot history. Every peer receives it, and
-   *     refuses the connection if it contradicts what the peer knows
+   * @param self the identity of this node, including its boot history. Each peer refuses the
+   *     connection if this identity conflicts with the one that the peer has stored for this node
    * @param members all members with their addresses, including this node
    * @param peers stores the identities of the peers
    * @param receiver receives messages and events, on threads of the transport
@@ -84,7 +84,7 @@ public interface Transport extends AutoCloseable {
    *
    * <p>Tasks run one at a time, between sending and receiving. A task submitted from within {@link
    * Receiver#receive} runs only after all messages of the same socket read have been delivered. A
-   * task may take as long as a disk sync, or longer if the disk hangs; no message is sent or
+   * task may block on a disk sync, for a long time if the disk hangs; no message is sent or
    * received in that time. After {@link #close} the executor rejects new tasks, and periodic tasks
    * end.
    */
@@ -124,7 +124,7 @@ public interface Transport extends AutoCloseable {
   @Override
   void close();
 
-  /** Receives messages and connection events. Its methods do not block. */
+  /** Receives messages and connection events. The methods of a receiver never block. */
   interface Receiver {
     /**
      * Receives a message. The message is always accepted; the return value applies back-pressure.
@@ -156,8 +156,8 @@ public interface Transport extends AutoCloseable {
 
     /**
      * Returns the random ids (incarnations) of the voters' data directories, where known. A network
-     * transport sends them to each peer when it connects, and refuses a peer whose directories
-     * conflict with those that this node knows (rule N9). Called by any thread.
+     * transport sends them to each peer when it connects, and refuses a peer whose ids for these
+     * directories show that it belongs to a different cluster (rule N9). Called by any thread.
      */
     default VoterDirectories directories() {
       return VoterDirectories.NONE;

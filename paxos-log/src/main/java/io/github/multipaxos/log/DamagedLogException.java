@@ -6,8 +6,8 @@ import java.io.IOException;
 
 /**
  * Thrown when durable data of the log is missing, has a wrong checksum, or cannot be read. After a
- * read error, {@link #getCause} returns the underlying I/O exception. The log has not been changed,
- * and no record with a wrong checksum has been returned.
+ * read error, {@link #getCause} returns the underlying I/O exception. The failed operation has not
+ * modified the log's files, and has not returned any record with a wrong checksum.
  */
 public final class DamagedLogException extends IOException {
 

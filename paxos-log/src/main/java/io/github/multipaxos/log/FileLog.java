@@ -21,13 +21,13 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A durable log in the files of one directory.
+ * A {@link DurableLog} that stores its data as files in one directory.
  *
  * <p>Records that are appended while a sync is running share the next sync (group commit). If
- * acknowledged records are damaged later, the log detects and reports that, and never drops them
- * silently. Records that were being written when the power failed are dropped during recovery, and
- * a warning is logged. A directory belongs to one node of one cluster, and only one process can
- * open it at a time.
+ * records are damaged after they were reported durable, the log reports the damage instead of
+ * silently dropping them. Records that were being written when the power failed are dropped during
+ * recovery, and a warning is logged. A directory belongs to one node of one cluster, and only one
+ * process can open it at a time.
  *
  * <p>One thread appends; any thread may read. The {@code whenDurable} callbacks run on the log's
  * writer thread, or on the caller's thread within {@link #appendNow}.

@@ -14,7 +14,7 @@ import io.github.multipaxos.log.format.LogFormat;
  * @param durability when an append counts as durable
  * @param unwrittenBytes how many bytes may wait to be written before {@link FileLog#append} blocks
  *     its caller (back-pressure). A larger value tolerates longer disk stalls, and uses more memory
- *     during them
+ *     during a stall
  */
 public record FileLogOptions(
     long segmentBytes, int blockBytes, Durability durability, long unwrittenBytes) {
@@ -56,22 +56,22 @@ public record FileLogOptions(
     }
   }
 
-  /** Returns these options with the given segment size. */
+  /** Returns a copy with the given segment size. */
   public FileLogOptions withSegmentBytes(long bytes) {
     return new FileLogOptions(bytes, blockBytes, durability, unwrittenBytes);
   }
 
-  /** Returns these options with the given block size. */
+  /** Returns a copy with the given block size. */
   public FileLogOptions withBlockBytes(int bytes) {
     return new FileLogOptions(segmentBytes, bytes, durability, unwrittenBytes);
   }
 
-  /** Returns these options with the given durability. */
+  /** Returns a copy with the given durability. */
   public FileLogOptions withDurability(Durability other) {
     return new FileLogOptions(segmentBytes, blockBytes, other, unwrittenBytes);
   }
 
-  /** Returns these options with the given limit on unwritten bytes. */
+  /** Returns a copy with the given limit on unwritten bytes. */
   public FileLogOptions withUnwrittenBytes(long bytes) {
     return new FileLogOptions(segmentBytes, blockBytes, durability, bytes);
   }

@@ -45,9 +45,8 @@ public interface LogScheduler {
   void schedule(Duration delay, Runnable task);
 
   /**
-   * Blocks the calling background task for {@code duration}, so that it does not compete with
-   * writes for the disk. Returns at once if the scheduler is stopping, or if it is simulated and
-   * tasks take no time.
+   * Blocks the calling background task for {@code duration}, to leave disk bandwidth for appends.
+   * Returns at once if the scheduler is stopping, and in simulations, where tasks take no time.
    */
   default void pause(Duration duration) {}
 
@@ -68,8 +67,8 @@ public interface LogScheduler {
     boolean writePending();
 
     /**
-     * Called when nothing has been appended for a while, so that small maintenance writes can run
-     * without delaying an append.
+     * Called when nothing has been appended for a while. The log uses the idle time for small
+     * maintenance writes, which would otherwise delay appends.
      */
     void onIdle();
   }

@@ -17,14 +17,14 @@ import java.util.concurrent.CompletableFuture;
 public interface ClusterClient<C, R> {
 
   /**
-   * Proposes a command. The future fails as the future of {@link
-   * io.github.multipaxos.PaxosNode#propose} does.
+   * Proposes a command. The future fails with the same exceptions as the future of {@link
+   * io.github.multipaxos.PaxosNode#propose}.
    */
   CompletableFuture<SessionReply<R>> propose(SessionCommand<C> command, Duration timeout);
 
   /**
    * Returns whether this client can fail over to another node. If it cannot, a command is not
-   * retried when its node has stopped, was removed or is a witness.
+   * retried when the client's only node has stopped, was removed from the cluster, or is a witness.
    */
   default boolean hasOtherNodes() {
     return true;

@@ -26,9 +26,7 @@ final class CommandRetry<C, R> {
   private static final long PAUSE_NANOS = 20_000_000;
   private static final long MIN_ATTEMPT_NANOS = 50_000_000;
 
-  /**
-   * The maximum timeout. A longer one could overflow a {@code long} when converted to nanoseconds.
-   */
+  /** The maximum timeout. Longer ones are capped to prevent overflow in nanosecond arithmetic. */
   private static final Duration MAX_TIMEOUT = Duration.ofDays(365);
 
   private final ClusterClient<C, R> cluster;
@@ -78,7 +76,7 @@ final class CommandRetry<C, R> {
     return outcome;
   }
 
-  /** Returns whether this or an earlier attempt may have been applied. */
+  /** Returns whether an attempt with an unknown outcome may have applied the command. */
   boolean mayBeApplied() {
     return mayBeApplied;
   }

@@ -6,7 +6,7 @@ import java.util.concurrent.TimeUnit;
 /** The clock and timer for retries; replaced in tests. */
 interface RetryTimer {
 
-  /** The clock and timer of this process. */
+  /** The production implementation, which uses the system clock and the JDK's shared timer. */
   RetryTimer SYSTEM =
       new RetryTimer() {
         @Override

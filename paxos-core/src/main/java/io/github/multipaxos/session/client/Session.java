@@ -94,10 +94,11 @@ public final class Session<C, R> {
   }
 
   /**
-   * Resumes a session after a restart of the client, or in another process. Before any new command,
-   * pass every earlier command from {@code firstSequence} on to {@link #exec} again, in the
-   * original order, so that each gets its original sequence number. A command that was already
-   * applied returns its original result.
+   * Resumes a session after a restart of the client, or in another process. Before you submit a new
+   * command, call {@link #exec} again for every earlier command whose sequence number is {@code
+   * firstSequence} or higher. Keep the original order, so that each command gets its original
+   * sequence number. A command that was already applied returns its original result, if that result
+   * is still cached.
    *
    * @param cluster sends the commands to the cluster
    * @param id the id of the session
@@ -125,7 +126,8 @@ public final class Session<C, R> {
   }
 
   /**
-   * Applies a command exactly once and returns its result. Retries until the timeout.
+   * Submits a command and returns a future for its result. The session retries until the timeout,
+   * and the cluster deduplicates the retries, so a successful command was applied exactly once.
    *
    * <p>The future fails with a {@link RejectedException} if the command was certainly not applied
    * and never will be, and with an {@link OutcomeUnknownException} if it may have been applied. In
@@ -180,8 +182,8 @@ public final class Session<C, R> {
   }
 
   /**
-   * Closes the session. No command of the session is applied afterwards. The future completes
-   * normally even if the session has expired already.
+   * Closes the session. Once the future has completed normally, the cluster rejects all further
+   * commands of the session. The future completes normally even if the session has expired already.
    */
   public CompletableFuture<@Nullable Void> close() {
     return after(attempt(new SessionCommand.Close<>(id)), reply -> null);
@@ -192,7 +194,8 @@ public final class Session<C, R> {
   }
 
   /**
-   * Works like {@code thenApply}, but does not wrap exceptions, because callers check their type.
+   * Works like {@code thenApply}, but does not wrap exceptions in a {@code CompletionException},
+   * because callers check the exception type.
    */
   private static <T, U extends @Nullable Object> CompletableFuture<U> after(
       CompletableFuture<T> outcome, Function<T, U> then) {

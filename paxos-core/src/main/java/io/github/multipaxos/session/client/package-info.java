@@ -4,7 +4,7 @@
  * it may have been applied.
  *
  * <p>This is the only session code that uses clocks and threads. {@link
- * io.github.multipaxos.session} defines what a session is. Read {@link
+ * io.github.multipaxos.session} contains the replicated server side. Read {@link
  * io.github.multipaxos.session.client.Session} first.
  *
  * @since 0.1.0

@@ -22,7 +22,7 @@ final class AppendPath {
   }
 
   /**
-   * Starts writing appends.
+   * Starts the scheduler, which writes the queued appends.
    *
    * @param name the base name of the log's threads
    */
@@ -35,7 +35,7 @@ final class AppendPath {
     commit.reportSyncs(listener);
   }
 
-  /** Appends the records. Blocks while too many bytes are waiting to be written. */
+  /** Queues the records for writing. Blocks while too many bytes are waiting to be written. */
   void append(List<LogRecord> records, Runnable whenDurable) {
     if (queue.add(records, whenDurable)) {
       scheduler.wake();
@@ -56,8 +56,8 @@ final class AppendPath {
 
   /**
    * Rejects further appends, stops the scheduler, and writes the waiting appends and a final
-   * durability marker (fence). Returns false if records could not be written because there is no
-   * segment for them.
+   * durability marker (fence). Returns false if records could not be written because the next
+   * segment file could not be created.
    */
   boolean finish() {
     queue.close();

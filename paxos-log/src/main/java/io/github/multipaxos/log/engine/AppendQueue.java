@@ -22,7 +22,7 @@ final class AppendQueue {
   }
 
   /**
-   * One call of {@link io.github.multipaxos.spi.DurableLog#append}.
+   * The queued arguments of one call to {@link io.github.multipaxos.spi.DurableLog#append}.
    *
    * @param records the records to write; may be empty
    * @param bytes the approximate size of the records
@@ -31,9 +31,9 @@ final class AppendQueue {
   record QueuedAppend(List<LogRecord> records, long bytes, Runnable whenDurable) {}
 
   /**
-   * Adds an append to the end of the queue. Blocks while the append would exceed the size limit. An
-   * append that alone exceeds the limit is accepted once all earlier appends are durable. Returns
-   * false, and adds nothing, if the queue is closed.
+   * Adds an append to the end of the queue. Blocks while adding it would push the total size of
+   * non-durable appends over the limit. An append that alone exceeds the limit is accepted once all
+   * earlier appends are durable. Returns false, and adds nothing, if the queue is closed.
    */
   synchronized boolean add(List<LogRecord> records, Runnable whenDurable) {
     long bytes = 0;

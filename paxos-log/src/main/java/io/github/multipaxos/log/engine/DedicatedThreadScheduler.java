@@ -21,9 +21,9 @@ import org.jspecify.annotations.Nullable;
 final class DedicatedThreadScheduler implements LogScheduler {
 
   /**
-   * The duration above which an inline write (a write on the calling thread) counts as slow. Slow
-   * writes suspend inline writing for a while. The threshold is far below the heartbeat interval,
-   * because an inline write can delay heartbeats.
+   * The duration above which an inline write (a write on the calling thread) counts as slow. After
+   * slow writes, the scheduler temporarily leaves all writes to the writer thread. The threshold is
+   * far below the heartbeat interval, because an inline write can delay heartbeats.
    */
   private static final long SLOW_WRITE_NANOS = 5_000_000;
 

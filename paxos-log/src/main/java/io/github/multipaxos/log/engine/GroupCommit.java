@@ -21,9 +21,9 @@ import org.slf4j.Logger;
  * Makes appends durable by group commit: takes all waiting appends, writes them together, syncs
  * once, and then runs their callbacks in order (rule D1).
  *
- * <p>After a failed write or sync it writes nothing more (rule D2). If the next segment cannot be
- * created, for instance because the disk is full, it keeps the appends that it has taken from the
- * queue, and writes them later.
+ * <p>After a failed write or sync this class permanently stops writing (rule D2). If the next
+ * segment cannot be created, for instance because the disk is full, it keeps the appends that it
+ * has taken from the queue, and writes them later.
  */
 final class GroupCommit implements LogScheduler.Work {
 
@@ -191,8 +191,8 @@ final class GroupCommit implements LogScheduler.Work {
   }
 
   /**
-   * Syncs everything and writes a fence (a marker that all earlier data is durable), unless the log
-   * already ends with one.
+   * Syncs the log and writes a fence (a marker that all earlier data is durable). Does nothing if
+   * the log already ends with a fence, is stalled, or has failed.
    */
   void fence() {
     if (hasFailed || isFenced || isStalled()) {

@@ -14,8 +14,8 @@ import java.util.List;
 import org.slf4j.Logger;
 
 /**
- * Log compaction: removes old segments whose slots a snapshot covers (rule L8). Only one thread at
- * a time may compact; any thread may call {@link #mayLack}.
+ * Compacts the log by removing old segments that are covered by a snapshot (rule L8). Only one
+ * thread at a time may compact; any thread may call {@link #mayLack}.
  */
 final class LogCompactor {
 
@@ -57,9 +57,9 @@ final class LogCompactor {
    *
    * <p>Before any segment is removed, the number of the first retained segment is written to the
    * identity file. If the process crashes after that, the obsolete segments that are left over are
-   * deleted when the log is next opened. Removed segments are kept for reuse, or deleted. The pool
-   * of reusable files is capped at the number of segments that this compaction removes plus one, so
-   * that the directory does not grow beyond the peak size of the log.
+   * deleted when the log is next opened. Removed segments are kept for reuse, or deleted. If this
+   * compaction removes n segments, the pool of reusable files is capped at n + 1, so that the
+   * directory does not grow beyond the peak size of the log.
    *
    * @throws ShortageException if some files could not be deleted; the next compaction that removes
    *     a segment retries them
