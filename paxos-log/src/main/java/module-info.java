@@ -1,4 +1,4 @@
-/** A durable log in segmented, checksummed files. */
+/** A durable Paxos log, stored in checksummed segment files. */
 @SuppressWarnings("module") // the targets of the qualified exports are compiled later
 module io.github.multipaxos.log {
   requires transitive io.github.multipaxos.core;

@@ -1,4 +1,4 @@
-/** A transport over Netty. */
+/** A TCP transport for Paxos messages, implemented with Netty. */
 @SuppressWarnings("module") // the test kit is compiled later
 module io.github.multipaxos.transport.netty {
   requires transitive io.github.multipaxos.core;

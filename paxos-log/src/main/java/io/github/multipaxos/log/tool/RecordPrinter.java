@@ -13,8 +13,8 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
- * Prints log records, one per line. Prints each finding, such as damage, between the records where
- * it was found.
+ * Prints log records, one per line. Prints findings, such as a corrupt record, at their position
+ * among the records.
  */
 final class RecordPrinter implements LogVisitor {
 

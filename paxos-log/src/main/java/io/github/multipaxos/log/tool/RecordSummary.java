@@ -76,7 +76,7 @@ record RecordSummary(
     return decree.toString();
   }
 
-  /** Returns the commands of the decree. */
+  /** Returns the commands in the record's decree; empty if the record has no command batch. */
   List<Command> commands() {
     return decree instanceof CommandBatch batch ? batch.commands() : List.of();
   }

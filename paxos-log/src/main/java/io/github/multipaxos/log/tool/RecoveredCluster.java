@@ -13,8 +13,8 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * Writes the history of a cluster that has lost its quorum to the log of a new one. The directories
- * of the old cluster are only read.
+ * Writes the history of a cluster that has lost its quorum to the log of a new cluster. The
+ * directories of the old cluster are only read.
  *
  * @param history the history merged from the surviving members
  * @param progress receives periodic progress lines

@@ -31,8 +31,8 @@ import java.util.zip.CheckedInputStream;
  * clients derive from slots are never used twice: a session id of the old cluster is never assigned
  * to another client, and fencing tokens only increase. If the current time in microseconds does not
  * exceed the backup's slot number, then the clock is wrong now or was wrong at an earlier restore.
- * In that case slot numbers start at the backup's slot plus {@link #SLOTS_TO_SKIP}, which is
- * further than the old cluster can have advanced.
+ * In that case slot numbers start at the backup's slot plus {@link #SLOTS_TO_SKIP}, a slot that the
+ * old cluster cannot have reached.
  *
  * @param file the backup, which was verified
  * @param slot the slot of the first snapshot

@@ -22,8 +22,8 @@ final class SnapshotStatistics implements LogVisitor {
   }
 
   /**
-   * Returns the snapshot counts for the summary line of {@code log verify}; empty if no snapshot is
-   * intact or being fetched.
+   * Returns the snapshot counts for the summary line of {@code log verify}; empty if there is
+   * neither an intact snapshot nor a partially fetched one.
    */
   String summary() {
     long intact = complete.stream().filter(SnapshotFileInfo::isIntact).count();
@@ -52,7 +52,7 @@ final class SnapshotStatistics implements LogVisitor {
     return slot == 0 ? "none" : "slot " + slot;
   }
 
-  /** Returns the progress of the snapshot that is being fetched. */
+  /** Returns the progress of the incoming snapshot transfer as text, or {@code "none"}. */
   String fetching() {
     return partial.isEmpty() ? "none" : state(partial.get(0));
   }

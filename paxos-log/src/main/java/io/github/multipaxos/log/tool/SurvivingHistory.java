@@ -19,10 +19,11 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
- * The history with which a cluster continues after it has permanently lost its quorum. It starts
- * with the longest chosen prefix of any surviving member. The slots above that prefix hold the
- * decrees that a new leader would propose again if the survivors were a quorum (rules P3 and M4).
- * The decrees above the prefix may or may not have been chosen.
+ * The sequence of decrees that disaster recovery merges from the surviving members of a cluster
+ * that has permanently lost its quorum. It starts with the longest chosen prefix of any surviving
+ * member. The slots above that prefix hold the decrees that a new leader would propose again if the
+ * survivors were a quorum (rules P3 and M4). The decrees above the prefix may or may not have been
+ * chosen.
  */
 final class SurvivingHistory {
 
@@ -88,8 +89,9 @@ final class SurvivingHistory {
   }
 
   /**
-   * Returns the highest-ballot vote in each slot above the chosen prefix. Votes with a ballot of an
-   * earlier epoch (configuration) are ignored, because they can no longer be chosen.
+   * Returns the highest-ballot vote in each slot above the chosen prefix. A decree that a survivor
+   * knows to be chosen outranks every vote. Votes with a ballot of an earlier epoch (configuration)
+   * are ignored, because they can no longer be chosen.
    */
   private SortedMap<Long, Vote> votes() {
     SortedMap<Long, Vote> votes = new TreeMap<>();
@@ -139,8 +141,8 @@ final class SurvivingHistory {
   }
 
   /**
-   * Returns whether a higher-ballot vote in a later slot shows that a configuration change (stop
-   * sign) was not chosen (rule M4).
+   * Returns whether a later slot holds a vote with a higher ballot than {@code sign}, the vote for
+   * a configuration change (stop sign). If so, that change was not chosen (rule M4).
    */
   private static boolean isVoid(Vote sign, SortedMap<Long, Vote> later) {
     return later.values().stream().anyMatch(vote -> vote.ballot().isAbove(sign.ballot()));
@@ -181,8 +183,8 @@ final class SurvivingHistory {
   }
 
   /**
-   * Returns whether the survivors are a quorum and can continue without a recovery, so that nothing
-   * is lost.
+   * Returns whether the survivors still form a quorum, in which case no recovery is needed. A
+   * survivor whose data directory is rejected by a peer does not count.
    */
   boolean isQuorum() {
     SortedSet<NodeId> nodes = new TreeSet<>();

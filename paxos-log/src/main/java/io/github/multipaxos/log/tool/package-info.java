@@ -6,7 +6,7 @@
  * log and on the log of a running node. {@link io.github.multipaxos.log.inspect.LogInspection}
  * reads the log and finds the damage; this package formats the output.
  *
- * <p>Read {@code FileCommands} first. The text for a new kind of record belongs in {@code
+ * <p>Read {@code FileCommands} first. To print a new kind of log record, add it to {@code
  * RecordSummary}.
  */
 @NullMarked

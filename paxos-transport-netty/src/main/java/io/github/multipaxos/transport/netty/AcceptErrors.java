@@ -6,8 +6,9 @@ import io.netty.channel.ChannelInboundHandlerAdapter;
 
 /**
  * Logs why a connection could not be accepted, for instance because the process has too many open
- * files. Netty pauses accepting for a second after such an error. Without this handler, Netty would
- * log the error synchronously, so a slow log appender would block the event loop.
+ * files. Netty stops accepting connections for one second after such an error. Without this
+ * handler, Netty would log the error synchronously, so a slow log appender would block the event
+ * loop.
  */
 final class AcceptErrors extends ChannelInboundHandlerAdapter {
 

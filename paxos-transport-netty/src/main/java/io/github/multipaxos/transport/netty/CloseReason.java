@@ -26,8 +26,8 @@ record CloseReason(Kind kind, String detail) {
      */
     DIRECTORY_REJECTED,
     /**
-     * The peer refused the connection, because this node's hello expected a different data
-     * directory than the peer has. The peer may belong to another cluster.
+     * The peer refused the connection, because its data directory is not the one that this node has
+     * recorded for it. The peer may belong to another cluster.
      */
     STRANGER,
     /** The handshake took too long. */
@@ -46,7 +46,7 @@ record CloseReason(Kind kind, String detail) {
     /** This transport was closed. */
     CLOSED;
 
-    /** Returns the kind for a connection that the peer refused. */
+    /** Maps the reason in a peer's refusal to a kind of close reason. */
     static Kind of(Refusal.Reason reason) {
       if (reason.isPermanent()) {
         return DIRECTORY_REJECTED;

@@ -31,8 +31,8 @@ import org.slf4j.Logger;
 
 /**
  * A TCP connection that this node opened or accepted. Runs the handshake, decodes frames, and
- * closes the connection when it times out. A {@link Handler} processes the frames of the peer, so
- * this class does not depend on queues or on other connections.
+ * closes the connection when it times out. A {@link Handler} processes the received frames, so this
+ * class does not depend on queues or on other connections.
  *
  * <p>All methods are called by the event loop.
  */
@@ -49,13 +49,13 @@ final class Connection extends ChannelInboundHandlerAdapter {
     /** Called for each frame that arrives after the handshake, except keep-alive frames. */
     void received(Connection connection, Frame frame) throws MalformedFrameException;
 
-    /** Called when the socket becomes writable again, but only after the handshake. */
+    /** Called when the socket becomes writable again. Not called during the handshake. */
     void writable(Connection connection);
 
     /** Called once when an established TCP connection closes, even if its handshake failed. */
     void closed(Connection connection, CloseReason reason);
 
-    /** Handles an {@link Error} on the connection, such as an {@link OutOfMemoryError}. */
+    /** Called when an {@link Error}, such as an {@link OutOfMemoryError}, is thrown. */
     default void errorThrown(Throwable error) {}
   }
 
@@ -202,7 +202,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
         .ifPresentOrElse(this::refuse, () -> handshake.opening().ifPresent(this::send));
   }
 
-  /** Refuses a peer because only one of the two nodes uses TLS. */
+  /** Refuses the peer because one node uses TLS and the other does not. */
   void refuseEncryption() {
     refuse(handshake.encryptionDiffers());
   }
@@ -343,7 +343,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
     deadline = open.eventLoop().schedule(() -> open.close(), millis, TimeUnit.MILLISECONDS);
   }
 
-  /** Closes the connection. If it is closed already, keeps the first reason. */
+  /** Closes the connection. Only the reason given in the first call is reported. */
   void close(CloseReason.Kind kind, String detail) {
     if (closeReason == null) {
       closeReason = new CloseReason(kind, detail);

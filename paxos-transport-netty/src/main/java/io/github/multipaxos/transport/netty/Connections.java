@@ -26,7 +26,9 @@ final class Connections {
 
   private static final int BACKLOG = 128;
 
-  /** Limits the encoded bytes that are buffered while the socket is not writable. */
+  /**
+   * A channel becomes unwritable above 512 KiB of unsent data, and writable again below 256 KiB.
+   */
   private static final WriteBufferWaterMark WATER_MARK =
       new WriteBufferWaterMark(256 << 10, 512 << 10);
 

@@ -20,8 +20,8 @@ import org.slf4j.Logger;
  * Keeps a connection to one peer open, and sends the messages of the peer's {@link SendQueue} on
  * it. While there is no connection, it retries with exponential backoff. To renew a TLS connection
  * before its certificates expire, it opens a second connection. It switches to the second
- * connection as soon as the peer has read everything that was sent on the first. Therefore no
- * message is lost or reordered.
+ * connection as soon as the peer has read everything that was sent on the first. The switch
+ * therefore does not lose or reorder messages.
  *
  * <p>All methods are called by the event loop.
  */
@@ -88,9 +88,9 @@ final class Dialler implements Connection.Handler {
   }
 
   /**
-   * Sets the address that the peer advertised in its handshake. Connection attempts alternate
-   * between the advertised address and the configured address, which may be outdated. The handshake
-   * verifies the identity of the node that answers.
+   * Sets the address that the peer advertised in its handshake. The address in the member list may
+   * be outdated, so connection attempts alternate between the two addresses. The handshake verifies
+   * the identity of the node that answers.
    */
   void setAdvertisedAddress(Member address) {
     advertised = address.equals(member) ? null : address;
@@ -146,7 +146,10 @@ final class Dialler implements Connection.Handler {
     }
   }
 
-  /** Retries at once if a retry is scheduled. Called when the peer has connected to this node. */
+  /**
+   * Runs the scheduled connection attempt, if any, without waiting for the backoff delay. Called
+   * when the peer connects to this node or its address changes.
+   */
   void retryNow() {
     if (retry != null && retry.cancel(false)) {
       dial();
@@ -168,7 +171,7 @@ final class Dialler implements Connection.Handler {
     return renewing;
   }
 
-  /** Opens a second connection, which will replace the first. */
+  /** Starts a TLS renewal: opens a new connection that will replace the current one. */
   void renew() {
     renewing = true;
     connect();
@@ -328,8 +331,8 @@ final class Dialler implements Connection.Handler {
   }
 
   /**
-   * Stops reconnecting, writes the queued messages that fit without waiting, and drops the rest.
-   * The {@link PeerLink} closes the connection.
+   * Stops reconnecting, writes the queued messages that fit into the channel's write buffer, and
+   * drops the rest. The {@link PeerLink} closes the connection.
    */
   void close() {
     closed = true;

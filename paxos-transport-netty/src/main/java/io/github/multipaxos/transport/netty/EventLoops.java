@@ -113,8 +113,8 @@ record EventLoops(
 
   /**
    * Runs a task, logs any exception from it, and passes any {@link Error} to {@code onError}. Netty
-   * cancels a periodic task that throws, so without this wrapper the node would send no more
-   * keep-alive frames, and lose its connections.
+   * cancels a periodic task that throws, so without this wrapper one exception could stop all
+   * keep-alive frames, and idle connections would time out.
    */
   private void run(Runnable task) {
     try {

@@ -17,9 +17,9 @@ final class ListenAddress {
   private ListenAddress() {}
 
   /**
-   * Returns {@code configured} if present. Otherwise returns the member's port on all interfaces,
-   * or on just the loopback interface if this node's address in the member list is a loopback
-   * address.
+   * Returns the address to bind to: {@code configured} if present, with port 0 replaced by the port
+   * of {@code self}. The default is that port on all interfaces. If {@code self} has a loopback
+   * address, the default is that address only.
    */
   static InetSocketAddress of(Member self, Optional<InetSocketAddress> configured) {
     if (configured.isPresent()) {

@@ -14,8 +14,9 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Handles the connections that this node accepts, and passes their messages to the node once the
- * handshake has succeeded. The number of connections without a completed handshake is limited.
+ * Handles the connections that this node accepts, and delivers the messages received on them to
+ * this node once the handshake has succeeded. The number of connections without a completed
+ * handshake is limited.
  *
  * <p>All methods are called by the event loop.
  */
@@ -113,7 +114,7 @@ final class Listener implements Connection.Handler {
 
   /**
    * Closes the connection that {@code newer} replaces. A peer sends messages on the newer
-   * connection only when it has closed the earlier one. The first message on {@code newer}
+   * connection only after it has closed the earlier one. The first message on {@code newer}
    * therefore proves that the earlier connection is dead, even if its socket still looks open.
    */
   private void closeRenewed(Connection newer) {
@@ -143,8 +144,8 @@ final class Listener implements Connection.Handler {
   }
 
   /**
-   * Logs connections that were closed for an unusual reason. {@link PeerLink} reports peers that
-   * disconnect and reconnect.
+   * Logs connections that were closed for an unusual reason. {@link PeerLink} reports ordinary
+   * disconnects and reconnects.
    */
   private void report(Connection connection, @Nullable Peer peer, CloseReason reason) {
     boolean isExpected =

@@ -83,16 +83,16 @@ public record NettyOptions(
     return builder().build();
   }
 
-  /** Returns these settings with encrypted and authenticated connections. */
+  /** Returns a copy of these settings that uses mutual TLS for all connections. */
   public NettyOptions withTls(Tls tls) {
     return with(Optional.of(tls), trustedNetwork);
   }
 
   /**
-   * Returns these settings with plain-text connections from other machines allowed. Use it only on
-   * a network that only trusted machines can reach. Without TLS, a node listens only on loopback
-   * addresses unless this is set. The reason is that anyone who can reach its port can read and
-   * change the state of the cluster.
+   * Returns a copy of these settings that allows plain-text connections from other machines. Use it
+   * only on a trusted network: without TLS, anyone who can reach a node's port can read and change
+   * the state of the cluster. With neither TLS nor this setting, a node fails to start unless its
+   * listen address is a loopback address.
    */
   public NettyOptions onTrustedNetwork() {
     return with(tls, true);
@@ -149,7 +149,7 @@ public record NettyOptions(
 
     /**
      * Sets how many bytes of messages may be queued for one peer. 16 MiB by default. With a higher
-     * value, fewer messages to a slow peer are dropped and have to be retransmitted. A lower value
+     * value, fewer messages to a slow peer are dropped, so fewer need retransmission. A lower value
      * saves memory.
      */
     public Builder outboundBytes(long outboundBytes) {
@@ -220,10 +220,10 @@ public record NettyOptions(
      * Sets how long the event loop polls for work before it sleeps. 0 by default: the event loop
      * sleeps as soon as it has no work. At most 100 ms.
      *
-     * <p>With 1 ms, the event loop keeps polling while messages arrive, and need not be woken for
-     * each one. This shortens the latency of a single command by roughly a tenth. Polling uses only
-     * spare CPU time, because the loop yields to other threads after each poll. A loop without
-     * traffic still sleeps.
+     * <p>With 1 ms, the event loop stays awake under steady traffic, which saves a thread wake-up
+     * per message. This shortens the latency of a single command by roughly a tenth. Polling uses
+     * only spare CPU time, because the loop yields to other threads after each poll. An idle event
+     * loop sleeps regardless of this setting.
      */
     public Builder spin(Duration spin) {
       this.spin = spin;

@@ -18,14 +18,16 @@ import org.jspecify.annotations.Nullable;
 /**
  * Sends and receives messages over TCP, in the format that {@code wire.proto} defines.
  *
- * <p>Memory use is bounded. Each peer takes at most {@link NettyOptions#outboundBytes} for queued
- * messages, as much again for encoded ones, and a few times {@link NettyOptions#maxFrameBytes} for
- * the frame that is being received. All connections without a completed handshake together take
- * less than a megabyte, or less than 20 megabytes with TLS.
+ * <p>Memory use is bounded. For each peer, the transport uses at most {@link
+ * NettyOptions#outboundBytes} for queued messages, the same amount for their encoded form, and a
+ * few times {@link NettyOptions#maxFrameBytes} for the frame that is being received. All
+ * connections without a completed handshake together take less than a megabyte, or less than 20
+ * megabytes with TLS.
  *
  * <p>With {@link NettyOptions#withTls}, connections are encrypted and both ends are authenticated.
- * Without it, anyone who can reach the port can act as a member, so a node then listens only on
- * loopback addresses, unless {@link NettyOptions#onTrustedNetwork} declares the network trusted.
+ * Without it, anyone who can reach the port can act as a member, so the transport refuses to listen
+ * on a non-loopback address unless {@link NettyOptions#onTrustedNetwork} declares the network
+ * trusted.
  */
 public final class NettyTransport implements Transport {
 

@@ -115,7 +115,7 @@ final class Network {
   }
 
   /**
-   * Returns whether the node is connected and has sent anything in the last three keep-alive
+   * Returns whether the given peer is connected and has sent anything in the last three keep-alive
    * intervals. Connections of a dead process may stay open, but a live process sends at least one
    * frame in every keep-alive interval.
    */
@@ -184,7 +184,7 @@ final class Network {
     }
   }
 
-  /** Returns how long the certificate of this node is still valid; empty without TLS. */
+  /** Returns the time until this node's certificate expires; empty without TLS. */
   Optional<Duration> certificateValidity() {
     return Optional.ofNullable(tls).map(TlsSockets::validity);
   }

@@ -16,7 +16,7 @@ import org.slf4j.Logger;
 /**
  * Manages the two connections with one peer: this node sends on the one that it opened, and
  * receives on the one that the peer opened. The peer counts as connected while both exist and lead
- * to the same process. If one connection is missing, no messages are sent on the other one.
+ * to the same peer process. If one connection is missing, no messages are sent on the other one.
  * Otherwise a peer could receive the heartbeats of a leader but not send messages to it: the peer
  * would follow that leader, and lose every proposal that it forwards.
  *
@@ -48,9 +48,9 @@ final class PeerLink {
   }
 
   /**
-   * Registers the outbound connection after its handshake. Also notifies the local node that the
-   * peer has durably recorded the local node's identity: the peer does so before it answers a
-   * hello.
+   * Registers the outbound connection after its handshake. A peer answers a hello only after it has
+   * written the sender's identity to disk. This method therefore also reports that the peer has
+   * confirmed this node's data directory.
    */
   void dialled(Connection connection, Peer peer) {
     receiver.confirmed(node);
@@ -108,10 +108,10 @@ final class PeerLink {
   }
 
   /**
-   * Reports that the peer has permanently rejected this node's data directory or release. Called
-   * only for a connection that this node opened, because this node chose the address of the other
-   * end. A rejection on an inbound connection is not trusted, because any program could have sent
-   * it.
+   * Reports that the peer has permanently rejected this node's data directory or software release.
+   * Called only for outbound connections, on which the rejection comes from the peer's known
+   * address. A rejection on an inbound connection is not trusted, because any program could have
+   * sent it.
    */
   void rejected(String detail) {
     receiver.rejected(node, detail);

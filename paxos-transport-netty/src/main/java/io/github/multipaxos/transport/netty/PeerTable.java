@@ -16,8 +16,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * The peers of this node: the other members, and <em>guests</em>. A guest is a node of the same
  * cluster that has connected to this node but is not a member: it has not been added yet, or was
- * removed. This node connects back, so that the guest can learn the current members, and removes
- * the guest from the table when it disconnects.
+ * removed. This node connects back, so that the guest can learn the current members, and keeps the
+ * guest in the table until the guest disconnects.
  *
  * <p>Any thread may call {@link #get}; the other methods are called by the event loop.
  */
@@ -114,8 +114,8 @@ final class PeerTable {
   }
 
   /**
-   * Handles the close of an inbound connection: removes the peer if it is a guest and has no other
-   * inbound connection.
+   * Called after an inbound connection has closed. Removes the peer if it is a guest and has no
+   * other inbound connection.
    */
   void onInboundClosed(NodeId node) {
     PeerState state = states.get(node);

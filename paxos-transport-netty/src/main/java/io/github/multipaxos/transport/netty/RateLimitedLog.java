@@ -9,10 +9,10 @@ import org.slf4j.event.Level;
 
 /**
  * Writes at most one log line of each kind per interval, and counts the suppressed ones. Otherwise
- * any program that can connect to a node could fill its disk with log lines.
+ * any program that can connect to a node could fill the node's disk with log lines.
  *
  * <p>A kind is a rate-limiting key that the caller chooses. Keep the number of kinds small, because
- * they do not expire from memory. Not thread-safe.
+ * their entries are never evicted. Not thread-safe.
  */
 final class RateLimitedLog {
 
@@ -43,8 +43,8 @@ final class RateLimitedLog {
   }
 
   /**
-   * Logs a condition that is usually transient: the first time at level INFO, and as a warning if
-   * it still exists after an interval.
+   * Logs a condition that is usually transient. The first call for a kind logs at INFO. Later calls
+   * log at WARN, at most once per interval.
    */
   void infoThenWarn(String kind, String line) {
     write(kinds.containsKey(kind) ? Level.WARN : Level.INFO, kind, line);

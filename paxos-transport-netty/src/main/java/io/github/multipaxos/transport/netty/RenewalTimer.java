@@ -9,9 +9,9 @@ import org.jspecify.annotations.Nullable;
  * Decides when the connection to one peer is renewed (replaced by a new TLS connection), so that
  * both nodes authenticate again. A connection could otherwise outlive its certificates. Of the two
  * nodes' certificates, the one that expires first sets the schedule. The connection is renewed in
- * the last third of that certificate's lifetime, by which time a replacement certificate is usually
- * installed. The exact time is random, so that a cluster does not renew all connections at the same
- * time.
+ * the last third of that certificate's lifetime, when a replacement certificate has usually been
+ * installed already. The exact time is random, so that a cluster does not renew all connections at
+ * the same time.
  */
 final class RenewalTimer {
 
@@ -27,7 +27,7 @@ final class RenewalTimer {
   }
 
   /**
-   * Schedules the renewal of a new connection.
+   * Sets the time at which a newly opened TLS connection will be renewed.
    *
    * @param isRenewal whether the new connection replaces an earlier one. If both have the same
    *     certificates, the new connection is not renewed again
@@ -38,8 +38,8 @@ final class RenewalTimer {
   }
 
   /**
-   * Returns a random time between 25% and 75% of the renewal period. This period is the last third
-   * of the certificate's lifetime, excluding any part that has already passed.
+   * Returns a random time between 25% and 75% of the way through the renewal period. This period is
+   * the last third of the certificate's lifetime, excluding any part that has already passed.
    */
   private Instant time(TlsSession session, Instant now) {
     Instant from = session.lastThird().isBefore(now) ? now : session.lastThird();

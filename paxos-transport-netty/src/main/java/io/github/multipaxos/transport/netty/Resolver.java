@@ -24,8 +24,8 @@ final class Resolver implements AutoCloseable {
   private final ThreadPoolExecutor executor;
 
   /**
-   * Creates a resolver. Each lookup has a thread of its own, so there are at most as many threads
-   * as peers. A thread ends after a second without work.
+   * Creates a resolver. Each lookup in progress has its own thread, and each peer needs only one
+   * lookup at a time. A thread ends after a second without work.
    */
   Resolver(String threadName, Lookup lookup) {
     this.lookup = lookup;

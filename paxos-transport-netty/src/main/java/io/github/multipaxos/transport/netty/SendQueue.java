@@ -88,8 +88,8 @@ final class SendQueue {
   }
 
   /**
-   * Returns and clears a flag that is set when a message with a decree is dropped because the
-   * peer's wire protocol version cannot carry it.
+   * Returns whether, since the last call, a message was dropped because it contained a decree that
+   * the peer's wire protocol version cannot encode.
    */
   synchronized boolean takeDroppedNewerDecree() {
     boolean hasDropped = hasDroppedNewerDecree;

@@ -16,9 +16,9 @@ import org.jspecify.annotations.Nullable;
  * A message in the send queues of one or more peers, which share its encoded form. The message is
  * encoded once, when it is first sent to a peer.
  *
- * <p>References are counted. A thread that adds the message to a queue calls {@link #retain}. The
- * event loop later calls either {@link #take} or {@link #release} once for each {@code retain}. The
- * buffer is released when the count reaches zero.
+ * <p>The frame is reference-counted. A thread that adds the message to a queue calls {@link
+ * #retain}. The event loop later calls either {@link #take} or {@link #release} once for each
+ * {@code retain}. The buffer is released when the count reaches zero.
  */
 final class SharedFrame {
 
@@ -50,7 +50,7 @@ final class SharedFrame {
     return version;
   }
 
-  /** Returns whether the message may be large: it contains commands or part of a snapshot. */
+  /** Returns whether the message is of a type that can carry commands or snapshot data. */
   boolean isBulk() {
     return isBulk(message instanceof Relayed relayed ? relayed.message() : message);
   }
@@ -93,7 +93,7 @@ final class SharedFrame {
     return last ? whole : whole.retainedDuplicate();
   }
 
-  /** Removes one reference without taking the message. */
+  /** Removes one reference without returning the encoded message. */
   void release() {
     if (references.decrementAndGet() == 0 && encoded != null) {
       encoded.release();

@@ -6,9 +6,9 @@ import java.time.Duration;
 import java.util.function.LongSupplier;
 
 /**
- * Makes an event loop poll for work for some time before it sleeps. While messages arrive
- * frequently, waking the thread would usually take longer than polling until the next one. After
- * each empty poll, the thread yields the CPU to other threads.
+ * Makes an event loop poll for work for some time before it sleeps. When messages arrive
+ * frequently, polling avoids the latency of waking the thread for each message. After each empty
+ * poll, the thread yields the CPU to other threads.
  *
  * <p>Polling backs off exponentially. If a polling period finds no work, the loop skips the next
  * polling period and sleeps at once. Each further unsuccessful period doubles the number of skipped

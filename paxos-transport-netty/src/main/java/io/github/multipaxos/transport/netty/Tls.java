@@ -30,9 +30,9 @@ public record Tls(
   }
 
   /**
-   * Returns settings for certificates in PEM files. They are read when the node starts, and every
-   * 10 seconds after that. Changed files take effect for new connections once they are consistent:
-   * the key matches the certificate, and a trusted CA has issued the certificate.
+   * Returns settings for certificates in PEM files. The files are read when the node starts, and
+   * every 10 seconds after that. Changed files take effect for new connections once they are
+   * consistent: the key matches the certificate, and a trusted CA has issued the certificate.
    *
    * @param certificateChain the certificate of this node, followed by intermediate certificates.
    *     Its subject alternative names must include the URI {@code paxos://CLUSTER/NODE}, or the
@@ -46,14 +46,14 @@ public record Tls(
   }
 
   /**
-   * Returns these settings with a custom predicate that decides whether a certificate belongs to a
-   * node.
+   * Returns a copy of these settings with a custom predicate that decides whether a certificate
+   * belongs to a node.
    */
   public Tls withNames(BiPredicate<X509Certificate, ClaimedNode> names) {
     return new Tls(files, names, reload);
   }
 
-  /** Returns these settings with the given reload interval. */
+  /** Returns a copy of these settings with the given reload interval. */
   public Tls withReload(Duration reload) {
     return new Tls(files, names, reload);
   }

@@ -7,8 +7,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Checks the first byte on an accepted connection, which differs between TLS and plain text.
- * Refuses the peer if only one of the two nodes uses TLS. The refusal is in plain text: a peer
- * without TLS can read it, and a peer with TLS detects that it is not a TLS message.
+ * Refuses the peer if one node uses TLS and the other does not. The refusal is in plain text: a
+ * peer without TLS can read it, and a peer with TLS detects that it is not a TLS message.
  */
 final class TlsDetector extends ChannelInboundHandlerAdapter {
 

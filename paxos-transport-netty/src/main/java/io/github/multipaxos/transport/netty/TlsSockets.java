@@ -82,7 +82,7 @@ final class TlsSockets implements AutoCloseable {
     }
   }
 
-  /** Returns how long the certificate of this node is still valid. */
+  /** Returns the time until this node's certificate expires. */
   Duration validity() {
     return credentials.validity();
   }

@@ -3,7 +3,10 @@ package io.github.multipaxos.transport.netty;
 import io.github.multipaxos.spi.Traffic;
 import java.util.concurrent.atomic.AtomicLong;
 
-/** Counts the bytes exchanged with a peer. The event loop counts, and any thread may read. */
+/**
+ * Counts the bytes exchanged with a peer. Only the event loop updates the counters; any thread may
+ * read them.
+ */
 final class TrafficCounter {
 
   private final AtomicLong sent = new AtomicLong();

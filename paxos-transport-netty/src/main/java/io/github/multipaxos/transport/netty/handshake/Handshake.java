@@ -18,9 +18,9 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One node's part in the handshake of one connection. The node that opens the connection sends the
- * first frame, see {@link #opening}. Each node passes the first frame that it receives to {@link
- * #receive}, and acts on the outcome. Both nodes run the same checks on each other.
+ * Runs this node's side of the handshake on one connection. The node that opens the connection
+ * sends the first frame, see {@link #opening}. Each node passes the first frame that it receives to
+ * {@link #receive}, and acts on the outcome. Both nodes run the same checks on each other.
  */
 public final class Handshake {
 
@@ -52,10 +52,10 @@ public final class Handshake {
   }
 
   /**
-   * Sets the certificate of the peer, which TLS has verified. Called before any frame is exchanged,
-   * if this node uses TLS. Returns a refusal if the certificate has expired or, on an outbound
-   * connection, does not belong to the dialled node. Expiry is checked here because TLS skips that
-   * check when a peer resumes an earlier session.
+   * Sets the certificate of the peer, which TLS has verified. Called only on TLS connections,
+   * before any frame is exchanged. Returns a refusal if the certificate has expired or, on an
+   * outbound connection, does not belong to the dialled node. Expiry is checked here because TLS
+   * skips that check when a peer resumes an earlier session.
    */
   public Optional<Refusal> authenticate(X509Certificate presented) {
     certificate = presented;
@@ -78,7 +78,7 @@ public final class Handshake {
             + ", unlike the other side; start all members with TLS, or none");
   }
 
-  /** Returns the frame to send first: a hello, if this node opened the connection. */
+  /** Returns this node's hello on an outbound connection; empty on an inbound one. */
   public Optional<Frame> opening() {
     return Optional.ofNullable(target).map(this::hello);
   }
@@ -144,10 +144,10 @@ public final class Handshake {
 
   /**
    * Handles a refusal by the peer. If the peer rejects this node's data directory as an outdated or
-   * cloned copy, this node persists the rejection (rule N3). Otherwise repeated restarts could
-   * raise the copy's boot count to the value that the peer has recorded, and the peer would then
-   * accept the copy. A refusal on an inbound connection is not persisted, because any program may
-   * have sent it.
+   * cloned copy, this node persists the rejection (rule N3). Without that record, repeated restarts
+   * could raise the copy's boot count to the value that the peer has recorded, and the peer would
+   * then accept the copy. A refusal on an inbound connection is not persisted, because any program
+   * may have sent it.
    */
   public void refusedByPeer(Refusal refusal) {
     if (target != null && refusal.reason().isCopy()) {

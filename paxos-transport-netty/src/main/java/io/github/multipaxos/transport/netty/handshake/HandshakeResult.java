@@ -8,8 +8,8 @@ import java.util.Optional;
 public sealed interface HandshakeResult {
 
   /**
-   * The two nodes may exchange messages, once this node has {@linkplain Handshake#persistIdentity
-   * recorded} the identity of the peer.
+   * The handshake succeeded. The two nodes may exchange messages after this node has {@linkplain
+   * Handshake#persistIdentity recorded} the identity of the peer.
    *
    * @param peer the peer
    * @param reply this node's hello on an inbound connection; empty on an outbound one

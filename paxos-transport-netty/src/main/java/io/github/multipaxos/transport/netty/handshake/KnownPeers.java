@@ -18,8 +18,8 @@ import java.util.function.Supplier;
  * directory was replaced, rolled back or cloned, because that peer may have forgotten its promises
  * and votes (rule N3).
  *
- * <p>A refusal applies only to the connection that presented the identity. If a hello sent before a
- * peer's restart arrives late, refusing it therefore does not affect the restarted peer.
+ * <p>A refusal applies only to the connection that presented the identity. A delayed hello from
+ * before a peer's restart can therefore be refused without locking out the restarted peer.
  *
  * <p>Not thread-safe.
  */
@@ -63,7 +63,7 @@ public final class KnownPeers {
     return memory.of(node).map(KnownPeer::incarnation).orElse(0L);
   }
 
-  /** Records durably that a peer rejects this node's data directory permanently. */
+  /** Records durably that a peer has permanently rejected this node's data directory. */
   void reject() {
     memory.reject();
   }

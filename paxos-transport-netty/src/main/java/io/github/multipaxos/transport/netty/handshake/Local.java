@@ -36,8 +36,8 @@ public record Local(
     Optional<BiPredicate<X509Certificate, NodeId>> names) {
 
   /**
-   * Returns the newest wire protocol version that this node supports. It is capped at the node's
-   * feature level, so that a simulated node can imitate an earlier release.
+   * Returns the newest wire protocol version that this node supports. It is capped at the highest
+   * feature level that the node supports, so that a simulated node can imitate an earlier release.
    */
   int version() {
     return Math.min(ProtocolVersion.NEWEST, supported.level());

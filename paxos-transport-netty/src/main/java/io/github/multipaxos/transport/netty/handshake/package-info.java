@@ -1,6 +1,7 @@
 /**
  * The handshake: the two nodes identify themselves at the start of each connection. A node refuses
- * a peer with which it must not exchange messages, and tells it the reason and what to check.
+ * a peer with which it must not exchange messages, and sends it the reason, with advice for the
+ * operator.
  *
  * <p>This package takes frames and returns frames. It uses no sockets or threads, and reads the
  * clock only to check certificate expiry, so the simulator runs the same handshake over simulated

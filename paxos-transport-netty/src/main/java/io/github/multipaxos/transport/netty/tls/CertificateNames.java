@@ -28,9 +28,9 @@ public final class CertificateNames {
 
   /**
    * Returns whether the certificate belongs to a node. If the certificate contains URIs of the form
-   * {@code paxos://CLUSTER/NODE}, one of them must be that of the node. If it has no URI of that
-   * form, it must contain the node's host from the member list, as a DNS name without wildcards or
-   * as an IP address.
+   * {@code paxos://CLUSTER/NODE}, one of them must name the claimed cluster and node id. If it has
+   * no URI of that form, it must contain the node's host from the member list, as a DNS name
+   * without wildcards or as an IP address.
    */
   public static boolean match(X509Certificate certificate, ClaimedNode claimed) {
     List<String> nodes = names(certificate, URI).filter(uri -> uri.startsWith(SCHEME)).toList();

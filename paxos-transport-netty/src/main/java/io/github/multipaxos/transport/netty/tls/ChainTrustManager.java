@@ -10,7 +10,7 @@ import javax.net.ssl.X509ExtendedTrustManager;
 import javax.net.ssl.X509TrustManager;
 
 /**
- * Accepts every certificate that a trusted authority has issued, whatever names it contains. The
+ * Validates a certificate chain against the trusted CAs, but does not verify host names. The
  * default trust manager of the JDK would compare the names with the host of the connection.
  */
 final class ChainTrustManager extends X509ExtendedTrustManager {

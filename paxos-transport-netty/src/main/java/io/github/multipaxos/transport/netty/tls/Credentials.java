@@ -22,7 +22,8 @@ import javax.net.ssl.X509TrustManager;
 
 /**
  * A private key, its certificate, and the trusted certificate authorities (CAs). {@link #parse}
- * checks that they belong together. Immutable.
+ * checks that the key matches the certificate and that a trusted CA issued the certificate.
+ * Immutable.
  */
 public final class Credentials {
 
@@ -122,7 +123,10 @@ public final class Credentials {
     return trust;
   }
 
-  /** Validates the chain as peers will, both as a server and as a client certificate. */
+  /**
+   * Checks that this node's certificate chain is valid for both server and client authentication,
+   * because peers check it in both roles.
+   */
   private static void checkChain(
       List<X509Certificate> chain, TrustManagerFactory trust, Instant now)
       throws GeneralSecurityException {

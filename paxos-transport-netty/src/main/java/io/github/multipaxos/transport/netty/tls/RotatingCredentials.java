@@ -11,10 +11,10 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 
 /**
- * Reads credentials from three files, and reloads them when the files are replaced. The three files
- * take effect atomically: two consecutive reads must return the same contents, and these must be
- * valid and belong together. Otherwise the previous credentials stay in use, and a warning says
- * why.
+ * Reads credentials from three files, and reloads them when the files are replaced. Changes take
+ * effect together, once two consecutive reloads have read the same contents and those contents pass
+ * validation. Until then, the previous credentials stay in use. Unreadable or invalid files cause a
+ * warning.
  *
  * <p>Thread-safe. The owner calls {@link #reload} periodically, on a thread that may block on disk
  * I/O.
@@ -44,7 +44,8 @@ public final class RotatingCredentials {
   /**
    * Reads the files for the first time. If {@code isOwn} rejects the certificate, logs a warning
    * but still uses it, because peers may know this node under a different name. Reloading is
-   * stricter: a certificate that {@code isOwn} accepts is never replaced by one that it rejects.
+   * stricter: if {@code isOwn} accepts the current certificate, it must also accept the
+   * replacement.
    *
    * @param isOwn returns whether a certificate belongs to this node
    * @throws InvalidCredentialsException if the contents cannot be used
@@ -81,14 +82,14 @@ public final class RotatingCredentials {
     return current;
   }
 
-  /** Returns how long the certificate is still valid; negative if it has expired. */
+  /** Returns the time until the current certificate expires; negative if it has expired. */
   public Duration validity() {
     return Duration.between(clock.instant(), current.certificate().getNotAfter().toInstant());
   }
 
   /**
-   * Reloads the files. Changed contents take effect once two consecutive reads agree and the
-   * contents are valid.
+   * Reloads the files. Changed contents take effect once two consecutive calls have read the same
+   * valid contents.
    */
   public synchronized void reload() {
     try {

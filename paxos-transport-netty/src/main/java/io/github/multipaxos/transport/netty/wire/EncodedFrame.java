@@ -6,7 +6,7 @@ import java.util.zip.CRC32C;
 
 /**
  * A frame that is ready to be written to a buffer, with its encoded size. The payloads of its
- * message are not copied before the frame is written.
+ * message are copied only when the frame is written.
  */
 public final class EncodedFrame {
 
@@ -67,7 +67,10 @@ public final class EncodedFrame {
     target.putInt(bodyStart - Integer.BYTES, checksumOf(target, bodyStart, end));
   }
 
-  /** Computes the checksum of a range. Position and limit of the buffer stay the same. */
+  /**
+   * Computes the checksum of the bytes between two offsets. Position and limit of the buffer stay
+   * the same.
+   */
   private static int checksumOf(ByteBuffer buffer, int from, int to) {
     int position = buffer.position();
     int limit = buffer.limit();

@@ -89,8 +89,8 @@ final class FieldMeasure implements FieldSink {
   }
 
   /**
-   * Returns the number of bytes of a varint: one for each group of seven bits, and at least one.
-   * Uses no division.
+   * Returns the size of {@code value} as a varint: one byte per seven significant bits, and at
+   * least one. Uses no division.
    */
   private static int varintBytes(long value) {
     return (Long.SIZE * 10 - Long.numberOfLeadingZeros(value) * 9) >>> 6;

@@ -73,8 +73,8 @@ class FieldReader {
   }
 
   /**
-   * Leaves a submessage, skipping its unread fields. A later wire protocol version may have added
-   * them.
+   * Leaves a submessage, skipping any unread fields, such as those added by a later wire protocol
+   * version.
    */
   void leaveRest(int outer) {
     at = limit;

@@ -25,16 +25,16 @@ public final class FrameDecoder {
   /**
    * Creates a decoder for bodies of up to {@code maxBodyBytes}. The number of submessages
    * (commands, decrees, votes and so on) in a body is limited to {@code max(64, maxBodyBytes /
-   * 16)}. This bounds memory use: an empty submessage takes two bytes on the wire and fifty in
-   * memory.
+   * 16)}. This bounds memory use: an empty submessage takes two bytes on the wire but about fifty
+   * bytes in memory.
    */
   public FrameDecoder(int maxBodyBytes) {
     this.maxSubmessages = Math.max(64, maxBodyBytes / 16);
   }
 
   /**
-   * Decodes one body. The payloads of its commands refer to the array, which must not be modified
-   * afterwards.
+   * Decodes one frame body. The decoded command payloads are views of {@code body}, so the caller
+   * must not modify the array afterwards.
    *
    * @throws MalformedFrameException if the bytes are not a valid frame in a wire protocol version
    *     that this release supports

@@ -8,7 +8,7 @@ import java.nio.ByteOrder;
 import java.util.List;
 import java.util.SortedMap;
 
-/** Encodes frames. {@link MessageEncoder} encodes those that contain a message. */
+/** Encodes frames. {@link MessageEncoder} encodes the frames that contain a Paxos message. */
 final class FrameEncoder {
 
   private static final int MAX_VARINT32_BYTES = 5;

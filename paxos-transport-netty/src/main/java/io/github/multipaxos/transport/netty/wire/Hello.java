@@ -7,7 +7,7 @@ import java.util.List;
 
 /**
  * The first frame on a connection: identifies the sender and the node to which it wants to connect.
- * Contains the values as they were received; the handshake checks them.
+ * The handshake, not this class, validates the values.
  *
  * @param version the newest protocol version that the sender supports
  * @param oldestVersion the oldest protocol version that the sender supports

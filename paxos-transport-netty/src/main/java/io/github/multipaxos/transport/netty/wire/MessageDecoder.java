@@ -26,10 +26,9 @@ import java.util.List;
 import java.util.SortedMap;
 
 /**
- * Decodes messages, with one method for each kind, in the order of the schema. Fields must be read
- * in the order of the schema. Java evaluates arguments from left to right, so fields are read
- * directly in a constructor call if its parameters are in schema order; otherwise the values are
- * read into variables first.
+ * Decodes Paxos messages, with one method per message type. Fields must be read in schema order. If
+ * a constructor's parameters are in that order, the fields are read directly in its argument list,
+ * which Java evaluates from left to right. Otherwise they are read into local variables first.
  */
 final class MessageDecoder {
 

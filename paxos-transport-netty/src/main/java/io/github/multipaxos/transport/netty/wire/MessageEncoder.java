@@ -24,8 +24,8 @@ import io.github.multipaxos.model.Decree;
 import io.github.multipaxos.transport.netty.proto.Wire;
 
 /**
- * Encodes frames that contain a message, with one method for each kind of message, in the order of
- * the schema.
+ * Encodes frames that contain a Paxos message. There is one method per message type, and the
+ * methods are listed in schema order.
  */
 final class MessageEncoder {
 

@@ -16,10 +16,10 @@ import io.github.multipaxos.model.Versions;
  */
 public final class ProtocolVersion {
 
-  /** The newest version that this release supports. */
+  /** The newest wire protocol version that this release supports. */
   public static final int NEWEST = 2;
 
-  /** The oldest version that this release supports. */
+  /** The oldest wire protocol version that this release supports. */
   public static final int OLDEST = 1;
 
   /**

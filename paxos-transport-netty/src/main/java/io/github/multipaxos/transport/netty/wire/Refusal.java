@@ -23,7 +23,7 @@ public record Refusal(Reason reason, String detail) implements Frame {
      * the refusing node's list of initial members.
      */
     UNKNOWN_NODE(Wire.Refusal.Code.UNKNOWN_NODE_VALUE),
-    /** The connection was meant for another node, or another node answered. */
+    /** The connection reached a different node than the one that was dialled. */
     WRONG_TARGET(Wire.Refusal.Code.WRONG_TARGET_VALUE),
     /** Both nodes have the same id. */
     OWN_ID(Wire.Refusal.Code.OWN_ID_VALUE),
@@ -106,10 +106,10 @@ public record Refusal(Reason reason, String detail) implements Frame {
 
     /**
      * Returns whether the refused data directory is a copy or an older version of the directory
-     * that the other node knows. The refused node must persist this refusal: otherwise repeated
-     * restarts could raise its boot count until the peer accepts it. A directory that was recreated
-     * from scratch does not count as a copy: it has a new random id (incarnation), so the peer
-     * always refuses it.
+     * that the refusing node has recorded. The refused node must persist this refusal: otherwise
+     * repeated restarts could raise its boot count until the peer accepts it. A directory that was
+     * recreated from scratch does not count as a copy: it has a new random id (incarnation), so the
+     * peer always refuses it.
      */
     public boolean isCopy() {
       return isPermanent() && this != OTHER_INCARNATION && this != TOO_OLD;

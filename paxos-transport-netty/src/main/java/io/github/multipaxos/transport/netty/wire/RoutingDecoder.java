@@ -29,7 +29,7 @@ final class RoutingDecoder {
     };
   }
 
-  /** Decodes the header of a relayed message, and the message after it. */
+  /** Decodes a relayed message: first the routing header, then the wrapped message. */
   static Message relayed(ValueReader in) throws MalformedFrameException {
     int outer = in.enter();
     NodeId from = in.node(Wire.Relay.FROM_FIELD_NUMBER);
@@ -63,9 +63,9 @@ final class RoutingDecoder {
   }
 
   /**
-   * Decodes an {@link Introduction}, which carries a node's identity. The decoded values are
-   * validated by their own constructors, which check for instance that the boot history is not
-   * longer than the boot count.
+   * Decodes an {@link Introduction}, which carries a node's identity. Validation is left to the
+   * constructors of the decoded values. For example, they reject a boot history with more entries
+   * than the boot count.
    */
   private static Message introduction(ValueReader in) throws MalformedFrameException {
     ClusterId cluster = new ClusterId(in.text(Wire.Introduction.CLUSTER_FIELD_NUMBER));

@@ -9,7 +9,7 @@ import io.github.multipaxos.model.Vote;
 import io.github.multipaxos.transport.netty.proto.Wire;
 import java.util.List;
 
-/** Encodes the values that messages contain, each as one field of the enclosing message. */
+/** Encodes message fields with a composite type, such as ballots, decrees and commands. */
 final class ValueEncoder {
 
   private ValueEncoder() {}

@@ -16,7 +16,7 @@ import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** Reads the values that messages contain, and rejects invalid ones. */
+/** Reads and validates message fields such as slots, ballots, decrees and commands. */
 final class ValueReader extends FieldReader {
 
   private NodeId latest = NodeId.NOBODY; // reused: most commands of a batch have the same origin
@@ -61,8 +61,8 @@ final class ValueReader extends FieldReader {
   }
 
   /**
-   * Reads a feature level and a command version from the fields with these numbers. Each defaults
-   * to 1 if its field is omitted.
+   * Reads a feature level from field number {@code level} and a command version from field number
+   * {@code commands}. An omitted field means 1.
    */
   Versions versions(int level, int commands) throws MalformedFrameException {
     return new Versions(
