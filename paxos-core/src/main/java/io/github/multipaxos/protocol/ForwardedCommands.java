@@ -17,9 +17,10 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Holds the commands that other nodes have forwarded to this node as their leader: the commands
- * that wait for a slot, and the ids of all commands received in the ballot. The leader queues or
- * refuses a command when it first arrives, and ignores retransmissions (rule C2). The ids are kept
- * after the leadership has ended, so that delayed duplicates are still recognized.
+ * that wait for a slot, and the ids of all commands received in this node's latest ballot as
+ * leader. The leader queues or refuses a command when it first arrives, and ignores retransmissions
+ * (rule C2). The ids are kept after the leadership has ended, so that delayed duplicates are still
+ * recognized.
  */
 final class ForwardedCommands {
 

@@ -42,9 +42,10 @@ final class Freshness {
   }
 
   /**
-   * Returns whether the state at {@link #slot} is at most {@code staleTicks} old for a read that
-   * arrives in {@code tick}. The age is rounded up by one tick, because the read index request may
-   * have been sent at the start of its tick, and the read may arrive at the end of the current one.
+   * Returns whether the latest read index is recent enough for a read that arrives in {@code tick}:
+   * the index was requested at most {@code staleTicks} ticks earlier. The age is rounded up by one
+   * tick, because the read index request may have been sent at the start of its tick, and the read
+   * may arrive at the end of the current one.
    */
   boolean isWithin(long staleTicks, long tick) {
     return slot >= 0 && tick + 1 - requestTick <= staleTicks;

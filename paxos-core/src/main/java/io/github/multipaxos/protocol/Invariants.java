@@ -100,8 +100,8 @@ final class Invariants {
   }
 
   /**
-   * Advances the expected commit index over slots that are applied directly from the log, and
-   * therefore do not appear in {@link Effects#chosen} (rule L11).
+   * Exempts slots that are applied directly from the log from the check for gaps, because they do
+   * not appear in {@link Effects#chosen} (rule L11).
    */
   private void resume(Effects effects) {
     for (StorageTask task : effects.storageTasks()) {

@@ -19,8 +19,8 @@ final class LeaderPlacement {
 
   /**
    * How long a leader may lack direct links to a quorum before it steps down, in election timeouts.
-   * Stepping down is the fallback: a leadership transfer cannot complete as long as the entries in
-   * flight cannot be committed.
+   * Stepping down is the fallback: a leadership transfer must first commit the entries in flight,
+   * and an isolated leader may be unable to do so.
    */
   private static final int STEP_DOWN_TIMEOUTS = 6;
 
@@ -69,7 +69,8 @@ final class LeaderPlacement {
 
   /**
    * Returns whether this leader has lacked direct links to a quorum for so long that it should
-   * transfer leadership. Returns true only once until the links recover or the node is re-elected.
+   * transfer leadership. Returns true at most once per period of isolation; a re-election starts a
+   * new period.
    */
   boolean shouldTransfer(long tick) {
     boolean should = !hasTransferred && isIsolatedFor(TRANSFER_TIMEOUTS, tick);

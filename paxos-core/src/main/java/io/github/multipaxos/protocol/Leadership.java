@@ -137,8 +137,8 @@ final class Leadership implements Proposing {
   }
 
   /**
-   * Returns whether a decree that a peer reports as chosen proves that a newer leader exists. It
-   * does unless this leader has the same decree in flight in that slot (rule P12).
+   * Returns whether a decree that a peer reports as chosen proves that a newer leader exists. The
+   * result is false only if this leader has the same decree in flight in that slot (rule P12).
    */
   boolean isRefutedBy(long slot, Decree chosen) {
     return !chosen.equals(open.decree(slot));
@@ -155,8 +155,8 @@ final class Leadership implements Proposing {
   }
 
   /**
-   * Handles a read index request. Responds at once if the request allows a lease read and this
-   * leader holds a lease; otherwise a heartbeat round must confirm leadership first (rules R1 and
+   * Handles a read index request. Responds at once if the request allows a lease read and {@link
+   * #isLeased} is true; otherwise a heartbeat round must confirm leadership first (rules R1 and
    * R4).
    */
   void onReadIndexRequest(NodeId from, ReadIndexRequest request, long chosenThrough, long tick) {
@@ -212,8 +212,8 @@ final class Leadership implements Proposing {
   }
 
   /**
-   * Records the feature level and command version that a member supports. Ignores a report that was
-   * sent to an earlier leader (rule M11).
+   * Records the feature level and command version that a member supports. Ignores a report that is
+   * addressed to the leader of another ballot (rule M11).
    */
   void onSupported(NodeId from, SupportedVersions reported, long tick) {
     if (reported.ballot().equals(ballot)) {
@@ -268,8 +268,8 @@ final class Leadership implements Proposing {
   }
 
   /**
-   * Broadcasts the commit index at the end of a step, if it has advanced and no other message has
-   * carried it. During a leadership transfer, also sends {@code TimeoutNow} once no slot is in
+   * Broadcasts the commit index at the end of a step, unless followers have already been sent its
+   * current value. During a leadership transfer, also sends {@code TimeoutNow} once no slot is in
    * flight.
    */
   void announce(long chosenThrough, long tick) {

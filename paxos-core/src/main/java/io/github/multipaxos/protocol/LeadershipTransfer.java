@@ -47,7 +47,7 @@ final class LeadershipTransfer {
    * would have no leader until the target had caught up. This node remains the leader if no other
    * member can take over.
    *
-   * @param wanted the target; {@link NodeId#NOBODY} for the member with the highest commit index
+   * @param wanted the target; {@link NodeId#NOBODY} to select the most up-to-date suitable member
    * @param absent members to exclude if no target is named
    */
   void start(NodeId wanted, Set<NodeId> absent, long tick) {
@@ -90,8 +90,8 @@ final class LeadershipTransfer {
   }
 
   /**
-   * Returns whether another member can lead at once: it has responded recently, has direct links to
-   * a quorum, and is not far behind (rule E7).
+   * Returns whether another member could take over as leader now: that member has responded
+   * recently, has direct links to a quorum, and is not far behind (rule E7).
    */
   boolean hasSuccessor(long tick) {
     return isPossible(tick) && !bestReadyPeer(SortedSets.empty(), tick).equals(NodeId.NOBODY);
@@ -119,7 +119,10 @@ final class LeadershipTransfer {
     return isFarBehind(mostUpToDate) ? NodeId.NOBODY : mostUpToDate;
   }
 
-  /** Returns whether the given member could lead at once; see {@link #hasSuccessor}. */
+  /**
+   * Returns whether the given member could take over as leader now, by the criteria of {@link
+   * #hasSuccessor}.
+   */
   boolean isReady(NodeId node, long tick) {
     return config.membership().mayLead(node)
         && !isolated.contains(node)

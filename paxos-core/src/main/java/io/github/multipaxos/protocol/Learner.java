@@ -99,9 +99,10 @@ final class Learner {
    * which this node has voted in that leader's ballot, because an older vote may be for another
    * decree.
    *
-   * <p>Scans only the slots above the same leader's previous announcement, because every accept and
-   * heartbeat carries a commit index and a lagging node may have very many uncommitted votes. Lower
-   * slots were handled by an earlier call, or by {@link #onVote}.
+   * <p>Scans only the slots above the same leader's previous commit index. A full scan would be too
+   * slow, because every accept and heartbeat carries a commit index and a lagging node may have
+   * very many uncommitted votes. Lower slots were handled by an earlier call, or by {@link
+   * #onVote}.
    *
    * @param votes this node's votes above the commit index
    */
@@ -159,9 +160,10 @@ final class Learner {
   }
 
   /**
-   * Checks that a new leader has not missed committed entries, once its first no-op in {@code
-   * barrierSlot} is committed (rule L12). Everything committed by earlier leaders must precede that
-   * no-op. A violation means that some member has lost votes or promises that it had persisted.
+   * Checks that a new leader has not missed committed entries (rule L12). Called once the leader's
+   * first no-op, in {@code barrierSlot}, is committed. Everything committed by earlier leaders must
+   * precede that no-op. A violation means that some member has lost votes or promises that it had
+   * persisted.
    */
   void onBarrier(Ballot ballot, long barrierSlot) {
     long through = chosenBallots.throughBelow(ballot);
@@ -189,8 +191,8 @@ final class Learner {
 
   /**
    * Commits a decree fetched from a peer. Appends the decree to the log even if this node voted for
-   * it (rule L4). Otherwise recovery would assume that the decree was chosen in the ballot of that
-   * vote, which may be wrong (rule L12).
+   * it (rule L4). Without that log record, recovery would assume that the decree was chosen in the
+   * ballot of this node's vote, which may be wrong (rule L12).
    */
   void learnFromPeer(long slot, Decree decree) {
     if (!hasDecree(slot)) {
@@ -251,8 +253,8 @@ final class Learner {
   }
 
   /**
-   * Installs a snapshot, which replaces every decree up to its slot (rule L7). Votes and decrees
-   * above it stay as they are.
+   * Installs a snapshot, which replaces every decree up to its slot (rule L7). Votes and decrees in
+   * later slots are kept.
    *
    * <p>The state machine must restore the snapshot before it applies decrees from the log: in slots
    * that the snapshot covers, the log may have votes for decrees that were never chosen.
@@ -308,8 +310,9 @@ final class Learner {
 
   /**
    * Persists the commit index lazily, so that it survives a restart. The commit index is appended
-   * together with other log records, which costs no extra sync. If there are none, it is appended
-   * alone once it has been unchanged for a heartbeat interval.
+   * together with other log records, which costs no extra sync. If the step writes no other
+   * records, the commit index is appended only after it has been unchanged for a heartbeat
+   * interval.
    */
   void persistPrefixIfDue(long tick) {
     if (chosenThrough > seenThrough) {

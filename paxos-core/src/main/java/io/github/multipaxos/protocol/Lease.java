@@ -7,7 +7,8 @@ import java.util.TreeMap;
  * Tracks the leader lease: the period in which a leader can be sure that no other node leads (rule
  * R4). The lease begins at the <em>send</em> time of a heartbeat round that an accept quorum has
  * acknowledged. This is safe because each follower refuses other candidates for one lease duration
- * after it <em>receives</em> the heartbeat, which is always later.
+ * after it <em>receives</em> the heartbeat, so the follower's period starts no earlier than the
+ * lease.
  */
 final class Lease {
 

@@ -76,8 +76,8 @@ final class LeaseGuard {
   }
 
   /**
-   * Returns the ballot of the leader whose lease this node protects; {@link Ballot#NONE} if it is
-   * not known, because this node was restarted.
+   * Returns the ballot of the leader whose lease this node protects; {@link Ballot#NONE} for one
+   * lease duration after a restart, when that ballot is unknown.
    */
   Ballot guarded(long tick) {
     return tick < bootEndTick ? Ballot.NONE : guarded;

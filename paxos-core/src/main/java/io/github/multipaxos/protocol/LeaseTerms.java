@@ -18,8 +18,9 @@ public record LeaseTerms(long millis, int holdTicks, int guardTicks) {
   private static final long NANOS_PER_MILLI = 1_000_000;
 
   /**
-   * The lease duration divided by this number is the longest tolerated pause between two clock
-   * readings. A longer pause invalidates the lease, because the clock may have jumped.
+   * The ratio of the lease duration to the longest tolerated pause between two clock readings. A
+   * longer pause invalidates the lease, because the machine may have been suspended for longer than
+   * its clock shows.
    */
   private static final int GAPS_PER_LEASE = 4;
 
@@ -48,10 +49,10 @@ public record LeaseTerms(long millis, int holdTicks, int guardTicks) {
    * own clock, which is H / (1 - drift) in real time if that clock is slow. The leader may
    * therefore use its lease for H = D (1 - drift) / (1 + drift).
    *
-   * <p>Time is measured in whole ticks, so the leader overestimates the elapsed time and a follower
-   * underestimates it. The leader measures from the start of the tick in which it sent the
-   * heartbeat to the end of the current tick. A follower measures from the end of the tick in which
-   * it acknowledged the heartbeat to the start of the current tick.
+   * <p>Elapsed time is rounded to whole ticks in the safe direction: up on the leader, and down on
+   * a follower. The leader measures from the start of the tick in which it sent the heartbeat to
+   * the end of the current tick. A follower measures from the end of the tick in which it
+   * acknowledged the heartbeat to the start of the current tick.
    *
    * @param millis how long a follower refuses other candidates, by its own clock
    * @param drift the largest error of any clock's rate, as a fraction

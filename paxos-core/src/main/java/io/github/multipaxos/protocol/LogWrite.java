@@ -43,8 +43,8 @@ public final class LogWrite implements Runnable {
   }
 
   /**
-   * Carries out the effects that depend on the records. Called once, when these records and all
-   * earlier ones are durable; never called after a crash.
+   * Carries out the effects that were waiting for the log records to become durable. Called once,
+   * when these records and all earlier ones are durable; never called after a crash.
    */
   @Override
   public void run() {

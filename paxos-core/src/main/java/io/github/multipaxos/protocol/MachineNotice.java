@@ -41,8 +41,8 @@ public interface MachineNotice extends Notice {
    *
    * @param node the voter
    * @param aheadMillis how far its clock is ahead, in milliseconds; negative if it is behind
-   * @param isAgainstQuorum whether the clocks of a quorum agree with each other. If not, this
-   *     voter's clock may be the correct one
+   * @param isAgainstQuorum whether the clocks of a quorum agree with each other. If they disagree,
+   *     this voter's clock may be the correct one
    */
   record ClockDiffers(NodeId node, long aheadMillis, boolean isAgainstQuorum)
       implements MachineNotice {

@@ -20,8 +20,8 @@ import org.jspecify.annotations.Nullable;
 final class MembershipChange {
 
   /**
-   * How long joining members must stay caught up with the leader before they are promoted, in
-   * heartbeat intervals.
+   * How long joining members must stay caught up with the leader before they are promoted to
+   * voters, in heartbeat intervals.
    */
   private static final int STEADY_HEARTBEATS = 3;
 
@@ -35,7 +35,10 @@ final class MembershipChange {
   private boolean isWaitReported;
   private long behindTick;
 
-  /** A change that waits until enough voters of {@code next} are reachable and caught up. */
+  /**
+   * A requested membership change that waits until enough voters of {@code next} are reachable and
+   * caught up.
+   */
   private record PendingChange(NodeId from, ClusterConfiguration next, long tick) {}
 
   MembershipChange(
@@ -68,11 +71,11 @@ final class MembershipChange {
   /**
    * Handles a membership change request. A valid request waits until {@link #onTick} finds that
    * enough of the new voters are running and caught up to elect a leader and choose decrees.
-   * Without this wait, the new configuration could depend on a failed voter and never reach a
-   * quorum, or on a lagging voter and have no leader until that voter catches up.
+   * Without this wait, the new configuration could need a failed or lagging voter for its quorums,
+   * and would be unavailable until that voter has caught up.
    *
-   * <p>A request whose target epoch has already ended gets no answer: the requesting node lags, and
-   * will learn from the log whether its request took effect.
+   * <p>A request to create an epoch older than the current one is ignored: the requesting node
+   * lags, and will learn from the log whether its request took effect.
    */
   void onRequest(NodeId from, MembershipRequest request, long tick) {
     ClusterConfiguration next = request.next();

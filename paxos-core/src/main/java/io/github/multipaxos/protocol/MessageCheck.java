@@ -28,9 +28,9 @@ import org.jspecify.annotations.Nullable;
 final class MessageCheck {
 
   /**
-   * How far the slot of an {@code Accept} may be above the commit index in the same message. A
-   * correct leader never reaches this limit: it skips no slots, so it would have to hold this many
-   * uncommitted decrees in memory.
+   * The maximum number of slots by which an {@code Accept} may be ahead of the commit index that it
+   * carries. A correct leader never reaches this limit: it skips no slots, so it would have to hold
+   * this many uncommitted decrees in memory.
    */
   static final long MAX_SLOT_JUMP = 1L << 32;
 
@@ -67,8 +67,9 @@ final class MessageCheck {
   }
 
   /**
-   * Returns the sender's own ballot for a message from a leader or candidate, the sender's promised
-   * ballot for a nack or pre-vote response, and {@link Ballot#NONE} for other messages.
+   * Returns the ballot that the message shows its sender to have promised, or {@link Ballot#NONE}.
+   * A leader or candidate has promised its own ballot; a nack or pre-vote response states the
+   * promised ballot explicitly.
    */
   static Ballot promisedBySender(Message message) {
     Ballot owned = ballotOfSender(message);

@@ -27,7 +27,7 @@ public interface Notice {
     }
   }
 
-  /** The node starts phase 1 of an election with {@code ballot}. */
+  /** The node starts an election (phase 1 of Paxos) with {@code ballot}. */
   record Campaigns(Ballot ballot) implements Notice {
     @Override
     public String toString() {
@@ -264,7 +264,7 @@ public interface Notice {
   }
 
   /**
-   * The joining members have caught up, but they cannot vote yet: without the {@code missing}
+   * The joining members have caught up, but their promotion is delayed: without the {@code missing}
    * voters, the next epoch could not elect a leader or choose decrees (rule M8).
    *
    * @param missing the voters that do not respond or have not caught up

@@ -20,9 +20,9 @@ final class OpenSlots {
   private static final long RESEND_BYTES = 1L << 20;
 
   /**
-   * The longest time between two retransmissions of a slot, in retransmission timeouts. The
-   * interval doubles after each retransmission, up to this limit. Without this backoff, a slow
-   * network would be flooded with retransmissions.
+   * The longest time between two retransmissions of a slot's decree, as a multiple of the
+   * retransmission timeout. The interval doubles after each retransmission, up to this limit.
+   * Without this backoff, a slow network would be flooded with retransmissions.
    */
   private static final int MAX_TIMEOUTS = 4;
 
@@ -33,7 +33,7 @@ final class OpenSlots {
   private long sentBytes;
 
   /**
-   * Creates an empty set of slots.
+   * Creates a tracker with no slots in flight.
    *
    * @param maxSentBytes the limit on bytes in flight; may be exceeded by at most one decree
    */
@@ -64,7 +64,8 @@ final class OpenSlots {
   }
 
   /**
-   * A decree to send to one voter: a retransmission, or a delayed first transmission.
+   * A decree to send to one voter: a retransmission, or a first transmission that was deferred
+   * because too many bytes were in flight.
    *
    * @param to the voter that has not responded
    * @param slot the slot

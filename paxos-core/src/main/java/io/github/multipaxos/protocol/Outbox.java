@@ -58,8 +58,8 @@ final class Outbox {
 
   /**
    * Delivers a message to the node itself within the step, without waiting for the disk. A
-   * candidate delivers its own {@link Message.Prepare} this way, so that its promise is appended to
-   * the log in the same step and is durable before the prepare is sent to any peer.
+   * candidate delivers its own {@link Message.Prepare} this way. Its promise is thus appended to
+   * the log in the same step, and becomes durable before the prepare is sent to any peer.
    */
   void deliverToSelf(Message message) {
     local.add(message);
@@ -146,8 +146,8 @@ final class Outbox {
   }
 
   /**
-   * Returns {@code list} if it has elements, otherwise {@code List.of()}. An empty {@code list}
-   * thus never leaves the outbox and can be reused, which saves most allocations in a typical step.
+   * Returns {@code list} if it has elements, otherwise {@code List.of()}. The outbox can thus reuse
+   * its empty lists in the next step, which saves most allocations in a typical step.
    */
   private static <T> List<T> orEmpty(List<T> list) {
     return list.isEmpty() ? List.of() : list;

@@ -25,7 +25,7 @@ public sealed interface Outcome {
   }
 
   /**
-   * The command may have been chosen, or may still be.
+   * The command may have been chosen, or may be chosen later.
    *
    * @param sequence the sequence number of the proposal
    * @param reason why the outcome is not known
@@ -37,8 +37,8 @@ public sealed interface Outcome {
     /** The deadline passed after the command was proposed or forwarded. */
     DEADLINE,
     /**
-     * The leader that had the command was replaced, and the new leader refused it because its queue
-     * is full.
+     * An earlier leader may have proposed the command, and the new leader refused the retry because
+     * its queue is full.
      */
     LEADER_CHANGED,
     /** The node is shutting down. */

@@ -44,8 +44,8 @@ final class PeerProgress {
   }
 
   /**
-   * Records that a voter acknowledged a heartbeat round, which proves that it had promised no
-   * higher ballot at that time (rule R2).
+   * Records that a voter acknowledged a heartbeat round, which proves that the voter had not yet
+   * promised a ballot above this leader's (rule R2).
    *
    * @param chosenThrough the voter's commit index
    * @param ownThrough the leader's commit index

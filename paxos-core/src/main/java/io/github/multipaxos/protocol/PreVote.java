@@ -10,8 +10,8 @@ import java.util.TreeSet;
 
 /**
  * The pre-vote state: checks that a prepare quorum would promise a new ballot before this node
- * starts phase 1 with it (rule E1). A partitioned node therefore never raises its ballot, and does
- * not disrupt the leader when the partition heals.
+ * starts phase 1 with it (rule E1). A node that cannot reach a quorum therefore does not raise its
+ * ballot, and does not disrupt the leader when the partition heals.
  */
 final class PreVote implements Proposing {
 

@@ -25,7 +25,10 @@ final class PreferredLeader {
    */
   private static final int MAX_TIMEOUTS = 3 << 10;
 
-  /** The backoff is reset once no transfer has started for this many times the current backoff. */
+  /**
+   * The time without a leadership transfer after which the backoff is reset, as a multiple of the
+   * current backoff.
+   */
   private static final int STABLE_WAITS = 4;
 
   private final Membership membership;

@@ -54,10 +54,10 @@ final class Preparation implements Proposing {
   }
 
   /**
-   * Returns the prepare for a voter whose promise is missing or incomplete: it requests the first
-   * range of slots that the voter has not reported yet (rule P2). After the first page of a
-   * promise, the prepare skips the slots that any voter has reported as chosen: the votes in those
-   * slots are not needed (rule P5), and might not fit into this node's memory.
+   * Returns the {@code Prepare} to send to a voter whose promise is missing or incomplete. It
+   * requests votes from the first slot that the voter has not reported yet (rule P2). After the
+   * first page of a promise, the prepare skips the slots that any voter has reported as chosen: the
+   * votes in those slots are not needed (rule P5), and might not fit into this node's memory.
    */
   Prepare prepareFor(NodeId voter) {
     PromisePages promised = pages.get(voter);
@@ -98,8 +98,8 @@ final class Preparation implements Proposing {
   }
 
   /**
-   * Returns whether a promise that spans several messages (pages) is incomplete, and a new page has
-   * arrived within the last election timeout.
+   * Returns whether this candidate is still receiving a promise that spans several messages
+   * (pages). The result is false if no new page has arrived within the last election timeout.
    */
   boolean isReceivingPages(long tick) {
     return !pages.isEmpty() && pageTick != Long.MIN_VALUE && tick - pageTick < electionTicks;
@@ -127,8 +127,8 @@ final class Preparation implements Proposing {
 
   /**
    * Returns a notice if a quorum has promised, but this candidate cannot lead because too many of
-   * those voters may have lost their vote in the same slot (rule A8). The notice is returned once
-   * per election.
+   * those voters may have lost their vote in the same slot (rule A8). The notice is returned at
+   * most once per election.
    */
   Optional<Notice> faultToReport(long prefix) {
     if (isFaultReported || !membership.isPrepareQuorum(promisers.all())) {
@@ -167,10 +167,10 @@ final class Preparation implements Proposing {
    * (stop signs).
    *
    * <p>A configuration change cannot have been chosen if a later slot has a vote in a higher
-   * ballot: the leader of that ballot proposed in the later slot only after ruling out that the
-   * change was chosen. In that case the configuration change is replaced by a no-op (rule M4). A
-   * configuration change that is not replaced ends the epoch: nothing can have been chosen in later
-   * slots, so their votes are ignored (rule M5).
+   * ballot. Had the change been chosen, the leader of that ballot would have found it in phase 1
+   * and proposed nothing after it. A change that is ruled out this way is replaced by a no-op (rule
+   * M4). A configuration change that is not replaced ends the epoch: nothing can have been chosen
+   * in later slots, so their votes are ignored (rule M5).
    */
   SortedMap<Long, Vote> votesToRecover() {
     TreeMap<Long, Vote> recovered = new TreeMap<>(highestVotes);
@@ -193,7 +193,10 @@ final class Preparation implements Proposing {
     return tick >= endTick;
   }
 
-  /** Returns whether it is time to send the prepare again, and if so, marks it as sent. */
+  /**
+   * Returns whether it is time to send the prepare again, and if so, restarts the retransmission
+   * timer.
+   */
   boolean isDue(long tick, int retransmitTicks) {
     boolean isDue = tick - sentTick >= retransmitTicks;
     if (isDue) {

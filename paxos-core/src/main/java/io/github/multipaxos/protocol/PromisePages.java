@@ -9,9 +9,9 @@ import java.util.TreeMap;
  * Reassembles an acceptor's promise that is split over several messages (pages), each of which
  * reports the votes in a range of slots (rule P2).
  *
- * <p>The votes in a page cannot become outdated: after the promise the acceptor no longer votes in
- * a lower ballot, and the candidate has not proposed anything yet. Pages can therefore be combined
- * in any order, even if they respond to different retransmissions of the prepare.
+ * <p>During phase 1, the acceptor casts no new vote at or below the candidate's ballot: its promise
+ * rules out lower ballots, and the candidate has not proposed anything yet. Pages can therefore be
+ * combined in any order, even if they respond to different retransmissions of the prepare.
  */
 final class PromisePages {
 
@@ -21,7 +21,7 @@ final class PromisePages {
   private long chosenThrough;
   private long faultyThrough;
 
-  /** Creates an empty promise, whose pages must cover every slot from {@code firstSlot} on. */
+  /** Starts reassembling a promise that must cover every slot from {@code firstSlot} on. */
   PromisePages(long firstSlot) {
     this.firstSlot = firstSlot;
   }

@@ -51,8 +51,8 @@ final class PromiseQuorum {
 
   /**
    * Returns whether the acceptors that have lost no vote at or above {@code slot} form a prepare
-   * quorum. If so, {@link #firstUnknown} can stop scanning, even if another acceptor reports a very
-   * large range of lost votes.
+   * quorum. This check saves {@link #firstUnknown} from scanning a very large range of lost votes
+   * slot by slot.
    */
   private boolean isQuorumIntactFrom(long slot) {
     Set<NodeId> intact = new TreeSet<>();

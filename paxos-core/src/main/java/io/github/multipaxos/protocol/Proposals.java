@@ -39,8 +39,8 @@ final class Proposals {
   private final Deque<Pending> waiting = new ArrayDeque<>();
 
   /**
-   * Commands to resubmit after a leader change, by sequence number. They are sent before those in
-   * {@link #waiting}.
+   * Commands to resubmit after a leader change, by sequence number. They are sent before the new
+   * commands in {@link #waiting}.
    */
   private final SortedMap<Long, Pending> retries = new TreeMap<>();
 
@@ -51,8 +51,8 @@ final class Proposals {
 
   /**
    * The newest retransmitted command, used to detect message loss: once it is committed, older
-   * commands that are still pending count as lost. {@code probeTick} is the tick in which the
-   * command was last sent before that retransmission.
+   * commands that are still pending count as lost. {@code probeTick} is the tick of the command's
+   * previous transmission.
    */
   private @Nullable Pending probe;
 
@@ -115,8 +115,8 @@ final class Proposals {
   }
 
   /**
-   * Dequeues and returns the command that {@link #peekWaiting} has returned, and marks it as
-   * submitted to the leader of {@code ballot}.
+   * Dequeues the next waiting command, marks it as submitted to the leader of {@code ballot}, and
+   * returns it. Call only after {@link #peekWaiting} has returned a command.
    */
   Command submit(Ballot ballot, long tick) {
     Pending pending = retries.isEmpty() ? waiting.remove() : retries.remove(retries.firstKey());
@@ -171,7 +171,10 @@ final class Proposals {
     }
   }
 
-  /** Handles the refusal of forwarded commands (rule C3). */
+  /**
+   * Handles a leader's refusal of forwarded commands: fails them if the leader is overloaded, and
+   * otherwise queues them for a retry (rule C3).
+   */
   void onRefused(Refused refused) {
     for (CommandId id : refused.ids()) {
       Pending pending = id.boot() == boot ? bySequence.get(id.sequence()) : null;
@@ -262,11 +265,11 @@ final class Proposals {
    * Returns commands to be forwarded again to the leader of {@code ballot}, in batches of about
    * {@code batchBytes}. The leader ignores duplicates (rule C2).
    *
-   * <p>A command that has waited for a retransmission interval may still be queued at the leader,
-   * or may have been lost. To avoid needless traffic, only the newest batch of overdue commands is
-   * forwarded again at first. The leader handles commands in arrival order. Once the retransmitted
-   * batch is chosen, all older commands that are still pending therefore count as lost, and are
-   * forwarded again at once.
+   * <p>A command is overdue if it is not chosen one retransmission interval after it was sent. It
+   * may still be queued at the leader, or may have been lost. To avoid needless traffic, only the
+   * newest batch of overdue commands is forwarded again at first. The leader handles commands in
+   * arrival order. Once the retransmitted batch is chosen, all older commands that are still
+   * pending therefore count as lost, and are forwarded again at once.
    */
   List<List<Command>> overdue(Ballot ballot, long tick, long batchBytes) {
     boolean areLost = lostThroughTick != NOTHING_LOST;
@@ -293,8 +296,9 @@ final class Proposals {
   }
 
   /**
-   * Returns the commands submitted in {@code ballot} up to {@code throughTick}, in batches. Updates
-   * {@link #overdueTick} for the commands that were submitted later.
+   * Returns the commands last sent to the leader of {@code ballot} in or before {@code
+   * throughTick}, in batches. Updates {@link #overdueTick} for the commands that were submitted
+   * later.
    */
   private List<List<Pending>> sentThrough(long throughTick, Ballot ballot, long batchBytes) {
     List<List<Pending>> batches = new ArrayList<>();

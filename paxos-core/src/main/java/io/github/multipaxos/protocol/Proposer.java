@@ -18,7 +18,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * The proposer role of Paxos: campaigns for leadership, and proposes decrees while this node leads.
  * It is always in one of four states: {@link Following}, {@link PreVote}, {@link Preparation} or
- * {@link Leadership}. This class handles the transitions; the state classes do the work.
+ * {@link Leadership}. This class handles the transitions; each state class implements the behaviour
+ * in its state.
  */
 final class Proposer {
 
@@ -240,8 +241,8 @@ final class Proposer {
   }
 
   /**
-   * Returns whether a nack ends this node's leadership or campaign (rule P10). It does if it
-   * rejects this node's current ballot and reports a higher promised ballot.
+   * Returns whether a nack ends this node's leadership or campaign (rule P10). To do so, the nack
+   * must reject this node's current ballot and report a higher promised ballot.
    */
   boolean isDeposedBy(Nack nack) {
     onBallotSeen(nack.promised());
@@ -261,8 +262,8 @@ final class Proposer {
   }
 
   /**
-   * Sends the prepare or the pre-vote request again to the voters that have not granted it (rule
-   * P11).
+   * Retransmits the prepare or pre-vote request, after a timeout, to the voters that have not
+   * granted it (rule P11).
    */
   void retransmit(long chosenThrough, long tick) {
     if (state instanceof Preparation preparation

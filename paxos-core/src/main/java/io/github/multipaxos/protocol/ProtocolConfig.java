@@ -7,10 +7,10 @@ import io.github.multipaxos.model.NodeId;
  * The configuration of a protocol core.
  *
  * @param self the node on which the protocol core runs
- * @param boot how often the node has been started with its data directory; distinguishes this
+ * @param boot how many times the node has been started with its data directory; distinguishes this
  *     process's requests from those sent before a restart
- * @param membership the initial members; in the copies that the protocol core passes to its
- *     components, the current members
+ * @param membership the initial members. The protocol core gives its components a copy of this
+ *     configuration that has the current members instead
  * @param timing the intervals and timeouts
  * @param limits the limits on proposals, messages and queues
  * @param seed the seed for random election timeouts; differs between nodes

@@ -114,7 +114,7 @@ public final class ProtocolCore {
     }
   }
 
-  /** Sends a membership request to the leader. Drops it if no leader is known; the node retries. */
+  /** Sends a membership request to the leader, if one is known. The requester retries otherwise. */
   private void requestMembers(MembershipRequest request) {
     if (!leader().equals(Ballot.NONE)) {
       outbox.send(leader().node(), request);
@@ -286,7 +286,7 @@ public final class ProtocolCore {
 
   // Queries
 
-  /** Returns whether this node is a leader, a candidate or a follower. */
+  /** Returns this node's current role: leader, candidate or follower. */
   public Role role() {
     return roles.proposer().role();
   }
@@ -301,7 +301,7 @@ public final class ProtocolCore {
     return epoch.configuration();
   }
 
-  /** Returns the highest ballot promised. */
+  /** Returns the highest ballot that this node has promised. */
   public Ballot promised() {
     return acceptor.promised();
   }
@@ -337,7 +337,7 @@ public final class ProtocolCore {
     return roles.proposer().leadership();
   }
 
-  /** Returns the size of the decrees above the commit index that are in memory, in bytes. */
+  /** Returns the total size in bytes of the in-memory decrees above the commit index. */
   public long heldBytes() {
     return learner.ahead().bytesWith(acceptor.votes());
   }

@@ -19,8 +19,8 @@ public record ProtocolLimits(
     long transferBytesPerTick) {
 
   /**
-   * The upper limit for the votes in one promise message, in bytes. It equals the largest command
-   * size that can be configured.
+   * The upper limit on the total size of the votes in one promise message, in bytes. It equals the
+   * largest command size that can be configured.
    */
   private static final long MAX_PAGE_BYTES = 8L << 20;
 

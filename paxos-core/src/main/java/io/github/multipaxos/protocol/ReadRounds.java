@@ -8,10 +8,9 @@ import java.util.List;
 
 /**
  * Implements the leader's side of the read index protocol. The read index is the leader's commit
- * index when the request arrives. The response is sent once a quorum has acknowledged a heartbeat
- * sent after the request arrived. The acknowledgements prove that no newer leader had committed
- * further entries when the request arrived (rule R2). All waiting requests share one heartbeat
- * round.
+ * index when the request arrives. The leader then sends a heartbeat, and responds once a quorum has
+ * acknowledged it. The acknowledgements prove that no newer leader had committed further entries
+ * when the request arrived (rule R2). All waiting requests share one heartbeat round.
  */
 final class ReadRounds {
 
@@ -68,8 +67,8 @@ final class ReadRounds {
   }
 
   /**
-   * Returns whether to send a heartbeat at once: reads are waiting, and no heartbeat for reads is
-   * in flight.
+   * Returns whether to send a heartbeat at once: reads are waiting, and no earlier reads still
+   * await the acknowledgements of their heartbeat.
    */
   boolean needsRound() {
     return inFlight.isEmpty() && !waiting.isEmpty();
@@ -77,8 +76,7 @@ final class ReadRounds {
 
   /**
    * Begins a heartbeat round and returns its number. The waiting read index requests are assigned
-   * to this round, unless earlier requests still await confirmation; in that case they wait for a
-   * later round.
+   * to this round only if no earlier requests still await confirmation.
    */
   long beginRound() {
     round++;

@@ -9,8 +9,8 @@ import java.util.List;
 import java.util.TreeMap;
 
 /**
- * Holds the reads of this node's own clients until they may run. One instance handles the reads
- * that may use a lease, and a second one handles the rest.
+ * Holds the reads of this node's own clients until they may run. A node has two instances: one for
+ * the reads that may use a lease, and one for all other reads.
  *
  * <p>All waiting reads share one read index request to the leader, and run once the local commit
  * index has reached the returned index. A read changes nothing, so an unanswered request is simply

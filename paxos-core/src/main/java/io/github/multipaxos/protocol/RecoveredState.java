@@ -22,7 +22,7 @@ public final class RecoveredState {
   private final Votes votes;
   private final TreeMap<Long, Decree> learnt = new TreeMap<>();
 
-  /** The slots whose decrees are missing from the log, whether committed or not. */
+  /** The slots (committed or not) whose decrees the log lacks, because of damage or a snapshot. */
   private final SlotSet gaps = new SlotSet();
 
   /**
@@ -99,8 +99,8 @@ public final class RecoveredState {
    * Replays a vote. If an earlier record marks the slot as chosen, the slot's decree is treated as
    * missing and will be fetched again (rule D5). A node never votes in a slot that it knows to be
    * chosen (rule A7), so the earlier record must have been temporarily unreadable when the node
-   * voted. Without that fetch, the log would return the vote's decree, which may differ from the
-   * chosen one.
+   * voted. The log now returns the vote's decree for the slot, and it may differ from the chosen
+   * one.
    */
   private void onVote(LogRecord.Voted voted) {
     boolean isSettled = voted.slot() <= settledThrough;
@@ -140,8 +140,8 @@ public final class RecoveredState {
 
   /**
    * Replays a record that summarizes the highest ballot and slot in the log before it. The first
-   * intact summary after damaged records limits the ballots and slots that they can have contained
-   * (rule D6).
+   * intact summary after damaged records gives an upper bound on the ballots and slots in those
+   * records (rule D6).
    */
   private void onReached(LogRecord.Reached reached) {
     raise(reached.promised());
@@ -204,8 +204,9 @@ public final class RecoveredState {
 
   /**
    * Returns whether the snapshot's slot is above the commit index recorded in the log. This happens
-   * after a crash before the log was synced or a {@link LogRecord.Installed} record was written.
-   * For the extra slots, the log may hold decrees that were never chosen (rule L7).
+   * if the node crashed after storing the snapshot, but before the matching commit index or {@link
+   * LogRecord.Installed} record was durable. Between the two slots, the log may hold decrees that
+   * were never chosen (rule L7).
    */
   public boolean isSnapshotAhead() {
     return isSnapshotAhead;
@@ -258,7 +259,7 @@ public final class RecoveredState {
 
   /**
    * Returns the last slot up to {@link #settledThrough} whose decree the log lacks, because a
-   * snapshot replaced it or because it is lost; 0 if it lacks none.
+   * snapshot replaced the decree or its record was damaged; 0 if there is no such slot.
    */
   public long lacksThrough() {
     return gaps.lastThrough(settledThrough);

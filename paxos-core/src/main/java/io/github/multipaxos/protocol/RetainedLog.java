@@ -31,8 +31,8 @@ final class RetainedLog {
   private long firstRetained;
 
   /**
-   * The slot of a witness's newest snapshot, while the witness needs a newer one to compact its
-   * log; otherwise {@link Long#MAX_VALUE}.
+   * The slot that a fetched snapshot must exceed to let this witness compact its log; {@link
+   * Long#MAX_VALUE} if this node needs no snapshot for compaction.
    */
   private long dueAbove = Long.MAX_VALUE;
 
@@ -93,7 +93,7 @@ final class RetainedLog {
     return firstRetained;
   }
 
-  /** Records a peer's commit index. If it is higher than the local one, this node will catch up. */
+  /** Records a peer's commit index. This node will catch up if the peer is ahead of it. */
   void onPrefix(NodeId peer, long chosenThrough) {
     catchUp.onPrefix(peer, chosenThrough);
   }
@@ -167,7 +167,10 @@ final class RetainedLog {
     }
   }
 
-  /** Schedules fetching a snapshot newer than {@code newestSlot} from the leader (rule L14). */
+  /**
+   * Schedules the download of a snapshot beyond {@code newestSlot} from the leader, so that this
+   * witness can compact its log (rule L14).
+   */
   void onSnapshotDue(long newestSlot) {
     dueAbove = newestSlot;
   }
@@ -212,8 +215,8 @@ final class RetainedLog {
   }
 
   /**
-   * Returns whether this node lags by more than the leader's limit of slots in flight. If so, the
-   * node is a poor candidate, because it must catch up before it can lead (rule E3).
+   * Returns whether this node lags by more than {@link ProtocolLimits#windowSlots} slots. If so,
+   * the node is a poor candidate, because it must catch up before it can lead (rule E3).
    */
   boolean isFarBehind() {
     return catchUp.targetSlot() - learner.chosenThrough() > windowSlots;

@@ -10,7 +10,8 @@ public final class SafetyViolation extends RuntimeException {
   private static final long serialVersionUID = 1L;
 
   /**
-   * Creates an exception whose detail message should name the slots, ballots and decrees involved.
+   * Creates an exception with a detail message, which should name the slots, ballots and decrees
+   * involved.
    */
   public SafetyViolation(String message) {
     super(message);

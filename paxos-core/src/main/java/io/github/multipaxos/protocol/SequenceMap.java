@@ -11,8 +11,8 @@ import org.jspecify.annotations.Nullable;
  * removed in about the same order.
  *
  * <p>The low bits of a key determine its index in an array, so consecutive keys are adjacent. If an
- * old entry still occupies that index, the new one goes into an overflow map. An entry in the array
- * needs no allocation, which matters at hundreds of thousands of proposals per second.
+ * old entry still occupies that index, the new one goes into an overflow map. Adding an entry to
+ * the array allocates no object, which matters at hundreds of thousands of proposals per second.
  *
  * @param <V> the type of the values
  */

@@ -10,7 +10,7 @@ import java.util.Set;
  * Detects that this leader's own disk slows the cluster down (rule E6). Samples one slot at a time,
  * and compares the time until this node's own vote is durable with the time until a quorum of other
  * nodes has voted. Leadership is transferred only if the local disk hangs or is much slower in many
- * consecutive samples, and only to a voter that is much faster, so that leadership does not move
+ * consecutive samples. The target must be a much faster voter, so that leadership does not move
  * back and forth.
  */
 final class SlowDiskDetector {

@@ -10,14 +10,14 @@ import java.util.TreeSet;
 
 /**
  * Fetches a snapshot from a peer, part by part (rule L9). Requests one part at a time, after the
- * previous one has been stored, and limits the bytes per tick, so that memory, network and disk are
- * never overloaded.
+ * previous one has been stored, and limits the bytes per tick, to bound the load on memory, network
+ * and disk.
  *
  * <p>If a restart of this node or the peer interrupts a download, the download resumes where it
  * stopped, provided that some peer still has the same snapshot. Without resumption, frequent
- * restarts could keep a large download from ever completing. This node waits only a limited time
- * for an unresponsive peer that may have the snapshot: as long as it would take to download the
- * already stored bytes again.
+ * restarts could keep a large download from ever completing. If only unresponsive peers may still
+ * have the snapshot, this node waits for them before it starts over with another snapshot. The wait
+ * is limited to the time needed to download the stored bytes again.
  */
 final class SnapshotFetch {
 
@@ -46,7 +46,8 @@ final class SnapshotFetch {
   private final TreeSet<NodeId> lacking = new TreeSet<>();
 
   /**
-   * Whether this node is a witness that downloads the snapshot to compact its log, not to catch up.
+   * Whether this node is a witness that downloads the snapshot to compact its log rather than to
+   * catch up.
    */
   private boolean isInBackground;
 
@@ -90,7 +91,8 @@ final class SnapshotFetch {
 
   /**
    * Begins to fetch a snapshot from a peer: the rest of a snapshot that is partly stored, or the
-   * peer's newest snapshot. Does nothing if a fetch is in progress or has just failed.
+   * peer's newest snapshot. Does nothing if a fetch is in progress or the backoff after the
+   * previous fetch has not ended.
    */
   void begin(NodeId peer, long tick) {
     isInBackground = false; // even if a fetch is already in progress
@@ -124,10 +126,10 @@ final class SnapshotFetch {
   }
 
   /**
-   * Handles a part of a snapshot, and requests that it be stored. If the received part belongs to a
-   * snapshot other than the requested one, the sender no longer has the requested snapshot. This
-   * node then switches to the sender's snapshot, unless it is worth waiting for another peer that
-   * may still have the requested one.
+   * Handles a received part of a snapshot, and creates a task to store it if it is needed. If the
+   * received part belongs to a snapshot other than the requested one, the sender no longer has the
+   * requested snapshot. This node then switches to the sender's snapshot, unless it is still
+   * waiting for another peer that may have the requested one (see {@link #isWorthWaiting}).
    *
    * @param knownThrough the slot that a snapshot must exceed to be useful to this node
    */

@@ -16,7 +16,7 @@ final class StopSigns {
 
   /**
    * The configuration changes found in the log, by slot. A later log record for the same slot
-   * replaces or removes the entry.
+   * replaces the map entry, or removes it if the new decree is not a configuration change.
    */
   private final TreeMap<Long, StopSign> inLog;
 

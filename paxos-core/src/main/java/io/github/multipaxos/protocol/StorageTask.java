@@ -5,9 +5,9 @@ import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.model.SnapshotId;
 
 /**
- * A snapshot or log task that a step requests. It does not run on the protocol thread. The tasks of
- * a step must start in order: the state machine must restore a snapshot before it applies the log
- * entries that follow the snapshot (rule L7).
+ * An I/O operation on a snapshot or the log, requested by a protocol step. It does not run on the
+ * protocol thread. The tasks of a step must start in order: the state machine must restore a
+ * snapshot before it applies the log entries that follow the snapshot (rule L7).
  */
 public sealed interface StorageTask {
 

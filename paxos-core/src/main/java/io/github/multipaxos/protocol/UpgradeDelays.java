@@ -5,8 +5,8 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 
 /**
- * Reports the members that block a cluster upgrade (rule M11). Reports a set of members once, after
- * it has blocked the upgrade for the configured upgrade delay. Shorter waits are normal in a
+ * Reports the members that block a cluster upgrade (rule M11). Emits one notice when the same
+ * members have blocked the upgrade for the configured upgrade delay. Shorter waits are normal in a
  * rolling upgrade.
  */
 final class UpgradeDelays {
@@ -22,7 +22,9 @@ final class UpgradeDelays {
     this.outbox = outbox;
   }
 
-  /** Records which members currently block the upgrade. */
+  /**
+   * Records which members currently block the upgrade, and reports them if the delay has passed.
+   */
   void onTick(SortedSet<NodeId> now, long tick) {
     if (!now.equals(members)) {
       members = now;

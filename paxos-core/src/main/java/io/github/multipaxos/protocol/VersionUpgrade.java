@@ -11,9 +11,10 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * Decides when the leader upgrades the cluster to a newer feature level or command version: when
- * all members have supported it for the configured delay (rule M11). A member that does not respond
- * may be running an older release, and therefore counts as supporting only the versions in use.
+ * Decides when the leader upgrades the cluster to a newer feature level or command version. An
+ * upgrade is due once all members have supported the newer value for the configured delay (rule
+ * M11). A member that does not respond may be running an older release, and therefore counts as
+ * supporting only the versions in use.
  */
 final class VersionUpgrade {
 
@@ -30,8 +31,9 @@ final class VersionUpgrade {
   private long sinceTick;
 
   /**
-   * The latest supported versions that a member has reported. Each report carries the number of the
-   * heartbeat round that it responds to, so that a report that arrives out of order can be ignored.
+   * A member's most recent report of the feature level and command version that it supports. Each
+   * report carries the number of the heartbeat round that it responds to, so that a report that
+   * arrives out of order can be ignored.
    */
   private record VersionReport(long round, long tick, Versions versions) {}
 
@@ -75,7 +77,7 @@ final class VersionUpgrade {
 
   /**
    * Returns the upgraded configuration of the next epoch, if all members have supported newer
-   * versions for long enough. Called in every tick while no member joins or leaves.
+   * versions for long enough. Called in every tick unless a membership change is in progress.
    */
   Optional<ClusterConfiguration> due(long tick) {
     SortedMap<NodeId, Versions> supported = supported(tick);
@@ -96,7 +98,7 @@ final class VersionUpgrade {
   /**
    * Returns the members that do not support the feature level or command version of {@code next}.
    * Members that the change removes are checked too: committing the change may need their votes,
-   * and an older release cannot decode it.
+   * and an older release cannot decode the change.
    */
   SortedSet<NodeId> tooOld(ClusterConfiguration next, long tick) {
     SortedSet<NodeId> tooOld = new TreeSet<>();

@@ -41,8 +41,8 @@ final class VoterClocks {
   }
 
   /**
-   * Records a reading of a peer's wall clock, from a promise or a heartbeat acknowledgement in this
-   * node's own ballot.
+   * Records a reading of a peer's wall clock. Readings arrive in the promises and heartbeat
+   * acknowledgements for this node's current ballot.
    */
   void onReading(NodeId from, long wallMillis) {
     if (!from.equals(config.self()) && config.membership().voters().contains(from)) {
@@ -51,8 +51,7 @@ final class VoterClocks {
   }
 
   /**
-   * Returns the highest time T such that the wall clocks of a prepare quorum all show at least T
-   * (rule T1).
+   * Returns the latest time that the wall clocks of a prepare quorum have all reached (rule T1).
    */
   long quorumMillis() {
     long[] readings = new long[config.membership().quorums().votes()]; // 1970 if unknown
@@ -75,7 +74,9 @@ final class VoterClocks {
     return end;
   }
 
-  /** Starts measuring elapsed time when this node becomes the leader. */
+  /**
+   * Called when this node becomes the leader. The elapsed time of its first batch counts from now.
+   */
   void lead() {
     stampedMillis = slowMillis();
   }
@@ -93,17 +94,17 @@ final class VoterClocks {
   }
 
   /**
-   * Returns the monotonic time slowed by 1%. The cluster's replicated clock advances at this rate
-   * while it is ahead of real time, so real time gradually catches up with it (rule T2).
+   * Returns 99% of the monotonic clock's reading, in milliseconds. The cluster's replicated clock
+   * advances at this rate while it is ahead of real time, so real time gradually catches up with it
+   * (rule T2).
    */
   private long slowMillis() {
     return clock.monotonicMillis() - clock.monotonicMillis() / 100;
   }
 
   /**
-   * Reports the voters whose wall clocks differ too much from {@link #quorumMillis} (rule T3).
-   * After a report, the voter is not reported again until its clock has returned to within the
-   * tolerance and then left it again.
+   * Reports the voters whose wall clocks differ too much from {@link #quorumMillis} (rule T3). A
+   * voter is reported once each time its clock goes out of tolerance.
    */
   void compare() {
     long quorumMillis = quorumMillis();
