@@ -28,9 +28,9 @@ import java.util.zip.CRC32C;
  * from a backup.
  *
  * @param cluster the cluster that the backup belongs to
- * @param node the node that took it
+ * @param node the node that took the backup
  * @param slot the last slot whose commands are reflected in the backup
- * @param taken when it was taken, by the clock of that node
+ * @param taken when the backup was taken, by the wall clock of {@code node}
  * @param bytes the length of the state after this header, in bytes
  * @param checksum the CRC-32C of the state after this header
  */
@@ -164,7 +164,7 @@ public record Backup(
   }
 
   /**
-   * Reads a file completely and verifies its checksums.
+   * Reads a whole backup file, verifies its checksums, and returns its header.
    *
    * @throws IOException if the file is not a backup, or is incomplete or damaged; the message names
    *     the file
@@ -193,7 +193,7 @@ public record Backup(
   }
 
   /**
-   * Copies the content from a stream whose header has been read.
+   * Copies the state that follows the header, and verifies its length and checksum.
    *
    * @throws IOException if the content is incomplete or damaged
    */

@@ -20,8 +20,8 @@ public interface Codec<T> {
 
   /**
    * Decodes a command from the remaining bytes of a read-only buffer. An exception stops the node,
-   * as an exception in {@link StateMachine#apply} does. Every replica decodes the same bytes, so
-   * all of them stop.
+   * as an exception in {@link StateMachine#apply} does. Every replica decodes the same bytes, so a
+   * command that cannot be decoded stops all replicas.
    */
   T decode(ByteBuffer bytes);
 

@@ -39,8 +39,8 @@ public sealed interface Consistency {
    * measured by the clock of this node only.
    *
    * <p>Costs no messages if this node obtained a read index from the leader within the last {@code
-   * age}; otherwise the read is a {@link #LINEARIZABLE} read. The node therefore sends at most one
-   * read index request per {@code age}, however many reads there are.
+   * age}; otherwise the read is a {@link #LINEARIZABLE} read. Frequent reads therefore share one
+   * read index until it is older than {@code age}.
    *
    * @throws IllegalArgumentException if the age is negative
    */

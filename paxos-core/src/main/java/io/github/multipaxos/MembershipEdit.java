@@ -69,7 +69,7 @@ public final class MembershipEdit {
 
   /**
    * Adds a voter, which must be running and must have been started with {@link
-   * PaxosNode.Builder#joinsAs}. It starts voting once it has caught up.
+   * PaxosNode.Builder#joinsAs}. The new member starts voting once it has caught up with the log.
    *
    * @param id an id higher than that of any current or former member; or that of a learner or a
    *     witness, which becomes a voter with a state machine
@@ -235,14 +235,16 @@ public final class MembershipEdit {
   }
 
   /**
-   * Sets the quorum sizes, in votes. Their sum must exceed the total number of votes. With a small
-   * accept quorum, writes are faster and continue with fewer running voters, but more voters must
-   * be up to replace a failed leader. Both quorums are majorities by default; custom sizes remain
-   * in effect until they are set again or reset by {@link #majorityQuorums}.
+   * Sets the sizes of the prepare and accept quorums, in weighted votes. The sum of the two sizes
+   * must exceed the total weight of all voters, so that the quorums intersect. With a small accept
+   * quorum, writes are faster and continue with fewer running voters, but more voters must be up to
+   * replace a failed leader. Both quorums are majorities by default; custom sizes remain in effect
+   * until they are set again or reset by {@link #majorityQuorums}.
    *
-   * <p>An acknowledged command is on the disks of an accept quorum, and perhaps on no other. With
-   * {@code accept} = 1, the loss of one disk can therefore lose acknowledged commands. The other
-   * members then cannot elect a leader either, because the prepare quorum needs every voter.
+   * <p>An acknowledged command may be stored only on the members of one accept quorum. With {@code
+   * accept} = 1, the loss of one disk can therefore lose acknowledged commands. That setting also
+   * makes an election impossible while any voter is down, because the prepare quorum needs every
+   * voter.
    *
    * @param prepare the size of the phase 1 quorum, which elects a leader
    * @param accept the size of the phase 2 quorum, which commits a command
@@ -266,8 +268,9 @@ public final class MembershipEdit {
   /**
    * Upgrades the cluster to the newest feature level and command version that the requesting node
    * supports, without waiting for {@link PaxosConfig#upgradeDelay}. All members must be running and
-   * support these versions too. The same change cannot add members, because their supported
-   * versions are not known yet. Afterwards no member can be rolled back to an older release.
+   * support these versions too. A change that upgrades the cluster cannot also add members, because
+   * their supported versions are not known yet. After the upgrade, no member can be rolled back to
+   * an older release.
    */
   public MembershipEdit upgrade() {
     isUpgrade = true;

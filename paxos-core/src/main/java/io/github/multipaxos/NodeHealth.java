@@ -12,8 +12,8 @@ import java.util.Locale;
  * The health of a node, for liveness and readiness probes and for operators.
  *
  * <p><b>Live</b> means that the node is running and processing events; restart a process that is
- * not live. Liveness never depends on other nodes, because restarting this node would not repair
- * them.
+ * not live. A failure of another node never affects this node's liveness, because restarting this
+ * node would not fix it.
  *
  * <p><b>Ready</b> means that the node knows a leader, is not far behind and can write to its disk,
  * so it can serve clients.
@@ -25,7 +25,7 @@ import java.util.Locale;
  */
 public record NodeHealth(boolean isLive, boolean isReady, List<String> reasons) {
 
-  /** A node that has processed no events for this long is not live. */
+  /** A node that has processed no events for longer than this is not live. */
   public static final Duration MAX_SINCE_ITERATION = Duration.ofSeconds(30);
 
   /**
@@ -122,8 +122,8 @@ public record NodeHealth(boolean isLive, boolean isReady, List<String> reasons) 
   }
 
   /**
-   * Returns those of the given nodes that may be down. Excludes a node whose handshake with this
-   * node was refused, because that node is evidently running.
+   * Filters {@code nodes} to those that the operator may need to start. Excludes a node whose
+   * handshake with this node was refused, because that node is evidently running.
    */
   private static List<NodeId> startable(Collection<NodeId> nodes, NodeStatus status) {
     return nodes.stream()
@@ -132,8 +132,8 @@ public record NodeHealth(boolean isLive, boolean isReady, List<String> reasons) 
   }
 
   /**
-   * Adds a reason for each refused connection. An operator must fix these even if the cluster still
-   * has a quorum.
+   * Adds a reason for each refused connection. An operator must fix the cause of a refusal even if
+   * the cluster still has a quorum.
    */
   private static void addRefusals(NodeStatus status, List<String> reasons) {
     status

@@ -9,8 +9,8 @@ package io.github.multipaxos;
  * may arrive before {@code start()} has returned.
  *
  * <p>An exception thrown by a listener is logged, and the listener still receives the next event. A
- * listener that blocks delays only later events. At most 1,024 events are queued; beyond that the
- * oldest are dropped, and their number is logged.
+ * listener that blocks delays the delivery of later events, but not the protocol. At most 1,024
+ * events are queued; beyond that the oldest are dropped, and their number is logged.
  */
 @FunctionalInterface
 public interface NodeListener {

@@ -18,8 +18,8 @@ import java.util.TreeSet;
 /**
  * A point-in-time view of a node, for health checks and metrics.
  *
- * <p>Slot numbers are those that the protocol thread last published. {@code appliedSlot} may be
- * lower than {@code chosenSlot}, but never higher.
+ * <p>The slot numbers may be slightly stale: they are the values that the protocol thread last
+ * published. {@code appliedSlot} may be lower than {@code chosenSlot}, but never higher.
  *
  * @param identity the node's id, cluster and data directory
  * @param role the node's role
@@ -88,18 +88,20 @@ public record NodeStatus(
   }
 
   /**
-   * Returns the members that block a cluster upgrade, because they run an older release than other
-   * members or do not answer. Only the leader tracks this; on other nodes the set is empty.
+   * Returns the members that block a cluster upgrade: those not known to support a version that
+   * another member supports, because they run an older release or do not respond. Only the leader
+   * tracks this; on other nodes the set is empty.
    */
   public SortedSet<NodeId> delayingUpgrade() {
     return members.delayingUpgrade(supported);
   }
 
   /**
-   * Returns how many more voters may fail without the cluster losing its quorum; -1 if it has no
-   * quorum now. Counts the voters with which this node is connected, and this node if it can vote.
-   * A connected peer is counted even if its disk is full, which this node cannot detect, so query
-   * all nodes and use the lowest value.
+   * Returns how many more voters may fail without the cluster losing its quorum; -1 if the voters
+   * that this node can reach do not form a quorum, or if none of them may lead. Counts the voters
+   * with which this node is connected, and this node if it can vote. A connected peer is counted
+   * even if its disk is full, because this node cannot detect that. For monitoring, use the lowest
+   * value that any node reports.
    */
   public int spareVoters() {
     Membership membership = members.membership();

@@ -30,7 +30,7 @@ public interface NodeTimings {
 
   /**
    * Reports how long appended records were queued before the log began to write them, typically
-   * behind an earlier sync. Called once they are durable.
+   * behind an earlier sync. Called after the records have become durable.
    *
    * @param nanos the time from the append to the start of the write
    */
@@ -46,8 +46,8 @@ public interface NodeTimings {
   void synced(long nanos, long bytes);
 
   /**
-   * Reports how long a chosen slot waited to be applied. The node times only one waiting slot at a
-   * time, so slots that queue behind it are not reported.
+   * Reports how long a chosen slot waited to be applied. The values are samples: while the node
+   * measures the wait of one slot, it does not measure the slots queued behind it.
    *
    * @param nanos how long the slot was queued, after this node had learnt that it was chosen
    */

@@ -26,7 +26,7 @@ import java.time.Duration;
  * @param inboxBytes how many bytes of messages from peers may be queued before the node stops
  *     reading from the network (back-pressure)
  * @param applyQueueBytes how many bytes of chosen decrees may wait in memory for the state machine;
- *     the others are read back from the log when they are needed
+ *     decrees beyond this limit are read back from the log when they are needed
  * @param applyApart whether commands and queries always run on the apply thread. If false, they run
  *     on the protocol thread as long as recent calls were fast
  * @param snapshotBytes how many bytes the log may grow on disk after a snapshot before the node
@@ -236,7 +236,7 @@ public record PaxosConfig(
     }
 
     /**
-     * Sets the maximum size of decrees in flight; default 8 MiB. A larger window raises the
+     * Sets the maximum total size of decrees in flight; default 8 MiB. A larger window raises the
      * throughput of large commands when latency is high, but uses more memory.
      */
     public Builder windowBytes(long windowBytes) {
@@ -254,8 +254,8 @@ public record PaxosConfig(
     }
 
     /**
-     * Sets the maximum size of a command; default 1 MiB. Larger commands are rejected. Raise the
-     * limit with care: replicating a large command delays the commands queued behind it.
+     * Sets the maximum size of a command; default 1 MiB. Commands above the limit are rejected.
+     * Raise the limit with care: replicating a large command delays the commands queued behind it.
      */
     public Builder maxCommandBytes(int maxCommandBytes) {
       this.maxCommandBytes = maxCommandBytes;
@@ -327,8 +327,8 @@ public record PaxosConfig(
     }
 
     /**
-     * Sets the duration of leader leases; default zero, which disables them. A longer lease
-     * survives longer gaps between heartbeats, but delays the replacement of a crashed leader.
+     * Sets the duration of leader leases; default zero, which disables them. A longer lease stays
+     * valid over longer gaps between heartbeats, but delays the replacement of a crashed leader.
      */
     public Builder leaseDuration(Duration leaseDuration) {
       this.leaseDuration = leaseDuration;

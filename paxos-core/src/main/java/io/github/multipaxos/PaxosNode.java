@@ -33,8 +33,8 @@ import org.jspecify.annotations.Nullable;
  * threads. Chain the next step with {@code thenCompose}, and run longer work with the {@code
  * …Async} methods and an executor.
  *
- * <p>The state machine and queries must not propose or read through the node, and such calls are
- * rejected: every replica would repeat a call from {@code apply}, also on log replay.
+ * <p>The state machine and queries must not propose or read through the node; such calls are
+ * rejected. A call from {@code apply} would run on every replica, and again on each log replay.
  *
  * @param <C> the command type
  * @param <R> the result type
@@ -91,9 +91,9 @@ public final class PaxosNode<C, R> implements AutoCloseable {
    *
    * <p>The future fails with a {@link RejectedException} if the command was certainly not applied,
    * and with an {@link OutcomeUnknownException} if it may have been applied or may still be
-   * applied. It fails with no other exception, and at the latest about 0.1 seconds after the
-   * timeout. A codec exception is thrown directly by this method. The library retries until the
-   * timeout, across leader changes, and applies the command at most once.
+   * applied. The future fails with no other exception, and completes no later than about 0.1
+   * seconds after the timeout. A codec exception is thrown directly by this method. The library
+   * retries until the timeout, across leader changes, and applies the command at most once.
    *
    * @param command the command; encoded before this method returns
    * @param timeout how long to wait for the result
@@ -136,11 +136,12 @@ public final class PaxosNode<C, R> implements AutoCloseable {
 
   /**
    * Transfers leadership from this node to another member. The future completes when this node has
-   * learnt that {@code target} leads. Proposals made in the meantime wait. The future fails with a
-   * {@link RejectedException} if this node does not lead, if a later transfer supersedes it, if the
-   * target's log is too far behind, if too few voters answer to elect it, or if it did not become
-   * leader in time. It fails with an {@link IllegalArgumentException} if the target is not eligible
-   * to lead. After a failed transfer, the leader keeps leading unless another node was elected.
+   * learnt that {@code target} leads. New proposals wait until the transfer ends. The future fails
+   * with a {@link RejectedException} if this node does not lead, if a later transfer supersedes it,
+   * if the target's log is too far behind, if too few voters answer to elect it, or if it did not
+   * become leader in time. It fails with an {@link IllegalArgumentException} if the target is not
+   * eligible to lead. After a failed transfer, the leader keeps leading unless another node was
+   * elected.
    */
   public CompletableFuture<Void> transferLeadership(NodeId target) {
     return node.transferLeadership(target);
@@ -151,16 +152,16 @@ public final class PaxosNode<C, R> implements AutoCloseable {
    * node.changeMembers(to -> to.replace(3, 4, "host-d:7001"))} replaces member 3 with member 4.
    *
    * <p>The future completes when a quorum of the new configuration has all chosen decrees, so that
-   * removed members may be shut down. Learners may still lag then. New voters first catch up, which
-   * takes as long as sending them a snapshot; {@link #status} shows the progress. The cluster stays
-   * available, except for about two round trips when the voters change.
+   * removed members may be shut down. It does not wait for learners. New voters first catch up,
+   * which takes as long as sending them a snapshot; {@link #status} shows the progress. The cluster
+   * stays available, except for about two round trips when the voters change.
    *
-   * <p>The future fails with a {@link RejectedException} if nothing was changed: because too few of
-   * the new voters answer and have caught up, because another change came first, or because this
-   * node is not a member. It fails with an {@link OutcomeUnknownException} if this node closes, or
-   * cannot tell whether the members will change, for instance because it has found no leader for 60
-   * election timeouts; in this case, check {@link #status} before you repeat the request. A change
-   * that waits for a new member can be superseded by another one.
+   * <p>The future fails with a {@link RejectedException} if nothing was changed: because too few
+   * voters of the new configuration answer and have caught up, because another change came first,
+   * or because this node is not a member. It fails with an {@link OutcomeUnknownException} if this
+   * node closes, or cannot tell whether the members will change, for instance because it has found
+   * no leader for 60 election timeouts; in this case, check {@link #status} before you repeat the
+   * request. A change that waits for a new member can be superseded by another one.
    *
    * @param change edits the current members
    * @throws IllegalArgumentException if the target members are invalid, for instance because no
@@ -199,8 +200,8 @@ public final class PaxosNode<C, R> implements AutoCloseable {
 
   /**
    * Takes a backup of the replicated state, with every command whose result any client had received
-   * before this call. Works on every node that can {@link #snapshot}, while there is a leader. The
-   * caller may read the stream at any pace, such as with {@link Backup#save}, and must close it.
+   * before this call. Requires a leader, but works on any node that can {@link #snapshot}. Read the
+   * stream at any pace, for instance with {@link Backup#save}, and then close it.
    */
   public CompletableFuture<InputStream> backup() {
     return node.backup();
@@ -248,7 +249,7 @@ public final class PaxosNode<C, R> implements AutoCloseable {
    * {@link PaxosConfig#closeTimeout} for operations in flight, fails the remaining ones, and closes
    * the log and the transport.
    *
-   * <p>Returns when all of that is done, but waits no longer than 40 seconds for threads that are
+   * <p>Blocks until the node is closed, but waits no longer than 40 seconds for threads that are
    * stuck in disk I/O or application code. On one of the node's own threads, such as in a callback,
    * it only starts the shutdown, without a transfer of leadership, and returns at once. Further
    * calls have no effect.
@@ -299,8 +300,8 @@ public final class PaxosNode<C, R> implements AutoCloseable {
     }
 
     /**
-     * Sets the members of the cluster, as {@code 1=host:port,2=host:port,…}. Required, and the same
-     * on every node, except on one that {@link #joins}.
+     * Sets the members of the cluster, as {@code 1=host:port,2=host:port,…}. Required. All initial
+     * members must use the same list; a node that {@link #joins} later need not.
      */
     public Builder<C, R> members(String members) {
       return members(Members.parse(required(members, "members(…)")));
@@ -333,7 +334,7 @@ public final class PaxosNode<C, R> implements AutoCloseable {
 
     /**
      * Sets the log, in which the node stores its votes and snapshots durably. Required. The node
-     * closes it.
+     * closes it on shutdown.
      */
     public Builder<C, R> log(DurableLog log) {
       this.log = log;
@@ -342,7 +343,7 @@ public final class PaxosNode<C, R> implements AutoCloseable {
 
     /**
      * Sets the transport, by which the node exchanges messages with its peers. Required. The node
-     * closes it.
+     * closes it on shutdown.
      */
     public Builder<C, R> transport(Transport transport) {
       this.transport = transport;

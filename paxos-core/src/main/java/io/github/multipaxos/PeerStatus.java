@@ -24,8 +24,9 @@ public record PeerStatus(
     Traffic traffic) {
 
   /**
-   * Returns whether either this node or the member refuses the connection. If so, the member is
-   * running, and an operator must correct the configuration.
+   * Returns whether either this node or the member refuses the connection. A refusal means that the
+   * member is running but the handshake was rejected, so an operator must correct the
+   * configuration.
    */
   public boolean isRefused() {
     return problem.filter(ConnectionProblem::isRefusal).isPresent();

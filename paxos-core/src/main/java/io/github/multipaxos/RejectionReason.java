@@ -7,8 +7,8 @@ public enum RejectionReason {
   /** The encoded command is larger than {@link PaxosConfig#maxCommandBytes()}. */
   TOO_LARGE,
   /**
-   * A command timed out and no leader can have proposed it, or a read or leadership transfer timed
-   * out, for instance because there is no leader.
+   * The operation timed out, for instance because there is no leader. A command fails with this
+   * reason only if it is certain that no leader has proposed it.
    */
   DEADLINE,
   /**
@@ -29,7 +29,7 @@ public enum RejectionReason {
   WITNESS,
   /** The membership change was refused; the message says why. */
   MEMBERS_UNCHANGED,
-  /** The node was removed from the cluster. Use one of the members. */
+  /** The node was removed from the cluster. Send the operation to a current member. */
   REMOVED,
   /** The session has expired. Open a new one. */
   NO_SESSION,

@@ -5,8 +5,8 @@ import java.io.OutputStream;
 
 /**
  * The state of a state machine at one point in the log, ready to be written. {@link
- * StateMachine#snapshot} creates it between two batches of commands. Another thread writes it while
- * the state machine continues to apply commands.
+ * StateMachine#snapshot} creates it between two batches of commands. A background thread writes the
+ * snapshot to disk while the state machine continues to apply commands.
  */
 @FunctionalInterface
 public interface Snapshot {

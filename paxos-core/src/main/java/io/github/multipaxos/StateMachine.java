@@ -16,14 +16,14 @@ import java.io.InputStream;
  * thread, and may cost the node its leadership.
  *
  * <p><b>Divergence.</b> Replicas whose states differ are detected at run time. Every {@value
- * StateHash#EVERY_SLOTS} slots they compare a hash over the commands applied, the results of {@code
- * apply} and {@link #digest}. A replica that differs from the majority stops and reports the slot.
- * Without a {@code digest}, differing states are detected only when {@code apply} returns different
- * results. The following results are hashed: null, a string, a boxed primitive, an enum, an array,
- * or a record, list, set, map or optional of these. Results of other types are ignored. Only the
- * first 16 elements of a list or an array are hashed, but byte arrays are hashed in full. For a set
- * or map with more than 16 elements, only the size is hashed. If the results do not reflect the
- * state, implement {@code digest}.
+ * StateHash#EVERY_SLOTS} slots, the replicas compare a hash over the commands applied, the results
+ * of {@code apply} and {@link #digest}. A replica that differs from the majority stops and reports
+ * the slot. Without a {@code digest}, differing states are detected only when {@code apply} returns
+ * different results. The following results are hashed: null, a string, a boxed primitive, an enum,
+ * an array, or a record, list, set, map or optional of these. Results of other types are ignored.
+ * Only the first 16 elements of a list or an array are hashed, but byte arrays are hashed in full.
+ * For a set or map with more than 16 elements, only the size is hashed. If the results do not
+ * reflect the state, implement {@code digest}.
  *
  * @param <C> the command type, which a {@link Codec} serializes
  * @param <R> the result type; results are not serialized and need no codec
@@ -34,10 +34,10 @@ public interface StateMachine<C, R> {
    * Applies one command and returns its result. The result completes the future of the {@code
    * propose} call, on the node where that call was made.
    *
-   * <p>The result must depend only on the state, the command and {@code at}: no clock, no random
-   * numbers, no files, no iteration in hash order. For an invalid command, return an error result
-   * instead of throwing an exception. After an exception the state of the replica is unknown, so
-   * the node stops and reports the slot; the same happens on every replica.
+   * <p>The result and the new state must depend only on the state, the command and {@code at}: no
+   * clock, no random numbers, no files, no iteration in hash order. For an invalid command, return
+   * an error result instead of throwing an exception. After an exception the state of the replica
+   * is unknown, so the node stops and reports the slot; the same happens on every replica.
    *
    * <p>The caller uses the result on another thread. Return a copy or an immutable value, never an
    * object that later commands change.
@@ -71,8 +71,8 @@ public interface StateMachine<C, R> {
    * constant while the node runs.
    *
    * <p>Increase this version in each release that changes an existing digest, or the result of an
-   * existing command in the same state. Otherwise the first node that is upgraded differs from the
-   * others and stops.
+   * existing command in the same state. Otherwise the first upgraded node computes a different
+   * hash, is treated as diverged, and stops.
    */
   default int digestVersion() {
     return 0;
@@ -87,9 +87,9 @@ public interface StateMachine<C, R> {
    * the cluster's active version, which is raised only after all members support the new one. While
    * the old version is active, do not propose commands of the new version. During that time, keep
    * the behavior of existing commands and the snapshot format unchanged, because other nodes may
-   * still run the previous release. To choose the format of a snapshot, remember the {@code
-   * commandVersion} of the last call of {@code apply}. These rules allow a rolling upgrade without
-   * downtime, during which each node can be rolled back to the previous release.
+   * still run the previous release. Store {@link Moment#commandVersion} in each call of {@code
+   * apply}, and write snapshots in the format of the stored version. These rules allow a rolling
+   * upgrade without downtime, during which each node can be rolled back to the previous release.
    */
   default int newestCommandVersion() {
     return 1;
@@ -114,17 +114,18 @@ public interface StateMachine<C, R> {
    * Returns the state machine that holds the application's state. That is this object, or, for a
    * wrapper, the {@code innermost()} of the wrapped state machine.
    *
-   * <p>A node refuses to start with a state machine whose innermost object a node has already used,
-   * because it would apply the log a second time to the same state.
+   * <p>A node refuses to start if the returned object was used by an earlier node, because
+   * replaying the log would apply the commands to that object twice.
    */
   default StateMachine<?, ?> innermost() {
     return this;
   }
 
   /**
-   * Replaces the whole state with the state in a snapshot. Called when the node starts, on the
-   * starting thread and before any command is applied; and on the apply thread, when this replica
-   * catches up from a peer's snapshot. The checksum of the snapshot has been verified.
+   * Replaces the whole state with the state in a snapshot. If the node has a snapshot at startup,
+   * the thread that starts the node calls this method before any command is applied. The apply
+   * thread calls it when this replica catches up from a peer's snapshot. The checksum of the
+   * snapshot has been verified.
    *
    * @throws IOException if the snapshot cannot be read. The node then stops and reports the
    *     exception's message

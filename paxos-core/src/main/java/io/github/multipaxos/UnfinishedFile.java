@@ -20,8 +20,8 @@ import java.util.concurrent.ConcurrentHashMap;
  * it is complete.
  *
  * <p>A process that crashes leaves its temporary file behind, and the next write to the same target
- * deletes it. Files that are still being written are protected by a file lock, which is released
- * when the process exits.
+ * deletes it. Files that are still being written are protected from this cleanup by a file lock,
+ * which is released when the process exits.
  */
 final class UnfinishedFile implements Closeable {
 

@@ -15,8 +15,8 @@ public enum UnknownOutcomeReason {
    */
   RESULT_LOST,
   /**
-   * A membership change may or may not take effect: since the request, the membership or the leader
-   * has changed, a newer request has superseded it, or no leader was found.
+   * The outcome of a membership change is unknown. While the request was pending, the membership or
+   * the leader changed, a newer request superseded it, or no leader could be found.
    */
   MEMBERS_CHANGED,
   /**

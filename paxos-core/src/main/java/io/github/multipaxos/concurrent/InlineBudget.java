@@ -8,9 +8,9 @@ import java.util.function.LongSupplier;
  *
  * <p>After a task that exceeds the time limit, inline execution is suspended for a multiple of the
  * task's duration, and the worker runs the tasks. Slow tasks therefore take only a small fraction
- * of the calling thread's time. If a task exceeds the limit by far, the suspension grows with the
- * square of the task's duration, so a task that blocks for seconds can suspend inline execution for
- * hours. Used by one thread at a time.
+ * of the calling thread's time. If a task takes more than ten times the limit, the suspension grows
+ * with the square of the task's duration, so a task that blocks for seconds can suspend inline
+ * execution for hours. Used by one thread at a time.
  */
 public final class InlineBudget {
 

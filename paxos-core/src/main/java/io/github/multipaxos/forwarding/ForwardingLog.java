@@ -17,7 +17,7 @@ import java.util.function.Consumer;
 
 /**
  * Forwards every call to another log. A subclass overrides the methods whose behavior it changes,
- * for example to measure appends, or to fail in a test.
+ * for example to measure appends, or to inject failures in a test.
  *
  * <p>Extend this class instead of implementing the interface, so that the interface's default
  * methods are forwarded too. A subclass that changes {@link #append} usually has to change {@link

@@ -9,9 +9,9 @@ import org.slf4j.helpers.LegacyAbstractLogger;
 import org.slf4j.helpers.MessageFormatter;
 
 /**
- * A logger that never blocks its caller. An appender may block forever, for instance on a pipe that
- * no process reads. A node thread that called the appender directly would then stop processing
- * proposals.
+ * A logger that never blocks its caller. An appender of the logging backend may block forever, for
+ * instance when it writes to a pipe that no process reads. A node thread that called the appender
+ * directly would then stop processing proposals.
  *
  * <p>The calling thread formats each log line. One background thread, shared by all loggers, writes
  * the lines. At most 1,024 lines are queued; beyond that the oldest are dropped, and a warning

@@ -36,8 +36,8 @@ final class LogQueue {
 
   /**
    * Creates a daemon thread without the context class loader and the inheritable thread-locals of
-   * the calling thread, because the new thread may outlive the caller and would keep them from
-   * being garbage-collected.
+   * the calling thread. Inheriting them would leak memory, because the new thread may outlive the
+   * caller.
    */
   private static Thread thread(String name, Runnable task) {
     Thread thread = new Thread(null, task, name, 0, false);
@@ -65,7 +65,7 @@ final class LogQueue {
 
   /**
    * Waits, for at most {@code limit}, until the lines queued so far are written. Returns false on a
-   * timeout.
+   * timeout or an interrupt.
    */
   boolean flush(Duration limit) {
     CountDownLatch written = new CountDownLatch(1);

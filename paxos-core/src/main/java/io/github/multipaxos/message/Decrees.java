@@ -29,7 +29,7 @@ public record Decrees(
     this(firstSlot, decrees, chosenThrough, firstRetained, PrefixHash.NONE);
   }
 
-  /** Creates a response from a node that has never compacted its log, without a log hash. */
+  /** Creates a response without a prefix hash, for a sender whose log still starts at slot 1. */
   public Decrees(long firstSlot, List<Decree> decrees, long chosenThrough) {
     this(firstSlot, decrees, chosenThrough, 1);
   }

@@ -6,7 +6,8 @@ import java.util.List;
 
 /**
  * Forwards client commands from a follower to the leader. Only the leader of {@code ballot} may
- * propose the commands, and it does so at most once, even if the message is duplicated (rule C2).
+ * propose the commands, and it proposes each at most once, even if the message is duplicated (rule
+ * C2).
  *
  * @param ballot the ballot of the intended leader
  * @param commands at least one command, in the order in which the sender's clients proposed them

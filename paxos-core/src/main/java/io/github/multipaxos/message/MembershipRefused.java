@@ -3,8 +3,8 @@ package io.github.multipaxos.message;
 import io.github.multipaxos.model.CommandId;
 
 /**
- * Response to a {@link MembershipRequest} that the leader refuses. This leader has not proposed the
- * change.
+ * Tells the requester that the leader refuses its {@link MembershipRequest}. The refusing leader
+ * has not proposed the change.
  *
  * @param request the id of the request
  * @param reason an explanation for the operator; at most {@value #MAX_REASON} characters

@@ -57,7 +57,8 @@ public sealed interface Message {
   record PreVoteRequest(Ballot ballot, long attempt) implements Message {}
 
   /**
-   * Response to a {@link PreVoteRequest}. Granting a pre-vote does not bind the sender.
+   * Response to a {@link PreVoteRequest}. Granting a pre-vote is not a promise: the sender may
+   * still reject the ballot later.
    *
    * @param ballot the ballot of the request
    * @param attempt the pre-vote's sequence number, copied from the request
@@ -95,9 +96,10 @@ public sealed interface Message {
    * reports the entries that it has accepted (its votes) in a range of slots.
    *
    * <p>A large promise is split into several messages (pages), and counts towards the quorum only
-   * when its pages cover every slot (rule P2). The reported votes cannot change before the
-   * candidate leads, so pages may arrive in any order and may respond to different retransmissions
-   * of the prepare.
+   * when its pages cover every slot that the candidate must recover (rule P2). After promising, the
+   * sender casts no vote in a lower ballot, so a page cannot miss a later vote below {@code
+   * ballot}. The candidate may therefore combine pages in any order, even from responses to
+   * different retransmissions of the prepare.
    *
    * @param ballot the promised ballot, as in the {@link Prepare}
    * @param firstSlot the first slot that this page covers
@@ -183,8 +185,9 @@ public sealed interface Message {
   record Nack(Ballot rejected, Ballot promised) implements Message {}
 
   /**
-   * Announces the leader's chosen prefix (commit index). The receiver may treat its own entry in a
-   * slot as committed only if it accepted that entry in {@code ballot} (rule L1).
+   * Announces the leader's chosen prefix (commit index). For each slot in that prefix, the receiver
+   * may conclude that the decree it voted for is chosen only if it voted in {@code ballot};
+   * otherwise it fetches the decree (rule L1).
    *
    * @param ballot the leader's ballot
    * @param through every slot up to this one is chosen
@@ -198,8 +201,8 @@ public sealed interface Message {
    * @param ballot the leader's ballot
    * @param round the number of the heartbeat round in this ballot, starting at 1
    * @param barrierSlot the slot of the leader's first no-op. Lower slots may have been chosen in
-   *     earlier ballots, so the leader's commit index is up to date only once it has reached this
-   *     slot (rule C4)
+   *     earlier ballots, so the leader's commit index is up to date only after this no-op is chosen
+   *     (rule C4)
    * @param chosenThrough the leader's commit index, as in {@link Chosen}
    * @param agreed the state hash on which a majority of the replicas agrees (rule L10)
    */
@@ -239,8 +242,8 @@ public sealed interface Message {
   }
 
   /**
-   * Leadership transfer: asks the receiver to start an election at once. The leader has stopped
-   * proposing (rule E5).
+   * Leadership transfer: asks the receiver to start an election at once. The leader stops proposing
+   * before it sends this message (rule E5).
    *
    * @param ballot the leader's ballot
    */

@@ -6,7 +6,8 @@ import java.util.List;
 
 /**
  * Response to a {@link Forward}: the responding node refuses to propose the listed commands. The
- * reason indicates whether an earlier transmission of the commands may have been proposed.
+ * {@code reason} indicates whether the node may already have proposed them when it received an
+ * earlier copy of the {@code Forward}.
  *
  * @param ballot the ballot of the {@link Forward}
  * @param ids the ids of the rejected commands
@@ -24,8 +25,7 @@ public record Refused(Ballot ballot, List<CommandId> ids, Cause reason) implemen
   }
 
   /**
-   * Why commands were rejected, and whether an earlier transmission may have been proposed (rule
-   * C3).
+   * Why a node refused forwarded commands, and whether it may have proposed them earlier (rule C3).
    */
   public enum Cause {
     /**
@@ -39,8 +39,8 @@ public record Refused(Ballot ballot, List<CommandId> ids, Cause reason) implemen
      */
     NOT_LEADING,
     /**
-     * The sender of this message has no record of the ballot of the {@link Forward}, for instance
-     * after a restart, so it cannot rule out that it has proposed the commands.
+     * The sender of this message does not know whether it led in the ballot of the {@link Forward},
+     * for instance after a restart, so it cannot rule out that it has proposed the commands.
      */
     UNKNOWN_BALLOT
   }

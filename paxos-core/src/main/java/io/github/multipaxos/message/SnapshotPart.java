@@ -4,7 +4,7 @@ import io.github.multipaxos.model.Bytes;
 import io.github.multipaxos.model.SnapshotId;
 
 /**
- * Response to a {@link SnapshotRequest}: part of a snapshot, like InstallSnapshot.
+ * Response to a {@link SnapshotRequest}: one chunk of a snapshot, like Raft's InstallSnapshot.
  *
  * @param snapshot the snapshot to which the part belongs; {@link SnapshotId#NONE} if the sender has
  *     no readable snapshot. A sender that no longer has the requested snapshot sends the first part
