@@ -77,7 +77,7 @@ final class LogOpening {
 
   /**
    * Locks the directory, deletes leftover temporary files, and returns the names of all files that
-   * the directory contained, including the deleted ones.
+   * the directory contained before the deletion.
    */
   private List<String> acquireDirectory() throws IOException {
     directory.create();
@@ -95,8 +95,8 @@ final class LogOpening {
 
   /**
    * Opens the peers file, and creates it if it is missing. A directory created by an earlier
-   * release has no peers file. With a new file, the node does not vote until every other member has
-   * confirmed the identity of the node's data directory (rule N4).
+   * release has no peers file. If the file had to be created, the node does not vote until every
+   * other member has confirmed the identity of the node's data directory (rule N4).
    */
   private PeersFile openPeers(IdentityFile identity) throws IOException {
     if (!directory.list().contains(LogFormat.PEERS)) {

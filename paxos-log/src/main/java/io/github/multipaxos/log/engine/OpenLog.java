@@ -28,7 +28,8 @@ import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 
 /**
- * An open log. Delegates each call to one of its components, and is responsible for closing them.
+ * The write-ahead log of a node while it is open. Delegates each call to one of its components, and
+ * is responsible for closing them.
  *
  * <p>One thread appends; any thread may call the other methods.
  */
@@ -97,8 +98,8 @@ public final class OpenLog implements Closeable {
     }
 
     /**
-     * Opens the log, and creates it if the directory is empty. The parameters are those of {@link
-     * io.github.multipaxos.spi.DurableLog#open}.
+     * Opens the log, and creates it if the directory is empty. The parameters have the same meaning
+     * as in {@link io.github.multipaxos.spi.DurableLog#open}.
      *
      * @throws io.github.multipaxos.log.DamagedLogException if durable data is damaged, and no later
      *     intact frame gives an upper bound on the ballots and slots of the lost records
@@ -145,7 +146,7 @@ public final class OpenLog implements Closeable {
     appends.append(records, whenDurable);
   }
 
-  /** Appends records, and may write them on the calling thread. */
+  /** Appends records like {@link #append}, but may write and sync them on the calling thread. */
   public void appendNow(List<LogRecord> records, Runnable whenDurable) {
     appends.appendNow(records, whenDurable);
   }

@@ -35,8 +35,8 @@ final class SegmentWriter implements Closeable {
    * Creates a writer that appends to a recovered log.
    *
    * @param found the recovered log; everything in it is durable
-   * @param requestReserve starts preallocating the next segment; called when the current one is an
-   *     eighth full, and when an allocation fails for lack of resources
+   * @param requestReserve starts preallocating the next segment; called when the current segment is
+   *     one eighth full, and when an allocation fails for lack of resources
    */
   SegmentWriter(
       IdentityFile identity,
@@ -70,8 +70,8 @@ final class SegmentWriter implements Closeable {
 
   /**
    * Writes a batch to the end of the log, without a sync, and returns its position. A batch is
-   * never split between two segments; a batch that is longer than a segment gets a longer segment
-   * of its own.
+   * never split between two segments; a batch that exceeds the usual segment length is written to a
+   * new segment that is large enough for it.
    *
    * @throws ShortageException if a new segment is needed but cannot be created yet; nothing was
    *     written

@@ -35,9 +35,9 @@ import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads decrees or votes from the log. Each instance serves a single read. Opens the segment files
- * itself instead of using the open files of the log: Java closes a file if a thread is interrupted
- * while it reads from it, and the log must be able to continue writing.
+ * Reads decrees or votes from the log. Each instance is used for only one read request. It opens
+ * its own channels to the segment files, because interrupting a reading thread closes the channel,
+ * which would stop the log's writes if the channel were shared.
  *
  * @param <T> the type that is read: decrees or votes
  */
@@ -168,8 +168,8 @@ final class SlotReader<T> {
   }
 
   /**
-   * Opens a segment file. If it exists but cannot be opened, this is reported as a transient
-   * resource shortage, not as damage: the process may have run out of file descriptors.
+   * Opens a segment file. A failure to open an existing file is reported as a transient resource
+   * shortage, not as damage: the process may have run out of file descriptors.
    */
   private StorageFile open(String name, String path) throws IOException {
     try {

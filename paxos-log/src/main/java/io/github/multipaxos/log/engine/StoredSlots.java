@@ -8,7 +8,7 @@ import io.github.multipaxos.model.Vote;
 import java.io.IOException;
 import java.util.List;
 
-/** Reads decrees and votes back from the log, even during compaction. Any thread may call it. */
+/** Reads decrees and votes back from the log, even during compaction. Thread-safe. */
 final class StoredSlots {
 
   private final StorageDirectory directory;

@@ -3,7 +3,7 @@
  * segments.
  *
  * <p>One thread at a time writes; it has exclusive use of the {@code BatchEncoder} and the {@code
- * SegmentWriter}. Appends reach it through {@code AppendQueue}.
+ * SegmentWriter}. That thread takes the pending appends from {@code AppendQueue}.
  *
  * <p>Read {@code LogOpening} first, which creates and connects the components, then {@code
  * GroupCommit}.

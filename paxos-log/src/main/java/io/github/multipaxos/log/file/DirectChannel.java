@@ -19,10 +19,10 @@ import org.slf4j.Logger;
 
 /**
  * Writes whole blocks of an existing file with direct I/O ({@code O_DIRECT}), which bypasses the
- * page cache. If requested, each write is durable when it returns ({@code O_DSYNC}). Compared with
- * a buffered write followed by a sync, a durable direct write takes one system call instead of two.
- * It also takes half the CPU time, because the kernel neither copies the data to the cache nor
- * searches the cache for dirty pages.
+ * page cache. If the channel is opened with {@code isDurable}, each write is durable when it
+ * returns ({@code O_DSYNC}). Compared with a buffered write followed by a sync, a durable direct
+ * write takes one system call instead of two. A direct write also takes half the CPU time, because
+ * the kernel neither copies the data to the cache nor searches the cache for dirty pages.
  *
  * <p>Used on Linux only, because on other systems an {@code O_DSYNC} write gives a weaker
  * durability guarantee than a sync.
@@ -43,8 +43,8 @@ final class DirectChannel implements Closeable {
   }
 
   /**
-   * Returns the JDK's option for direct I/O; null if it has none. It is not part of Java SE, and
-   * some compilers reject an import of it, so it is looked up by name.
+   * Returns the JDK's option for direct I/O; null if this JDK has none. The option is looked up by
+   * name, because it is not part of Java SE and some compilers refuse to import it.
    */
   private static @Nullable OpenOption option() {
     try {
@@ -91,8 +91,8 @@ final class DirectChannel implements Closeable {
   }
 
   /**
-   * Returns whether the bytes can be written with direct I/O: they must be aligned to blocks in
-   * memory and in the file.
+   * Returns whether the bytes can be written with direct I/O: their memory address, file offset and
+   * length must be multiples of the block size.
    */
   boolean accepts(ByteBuffer source, long offset) {
     return source.isDirect()

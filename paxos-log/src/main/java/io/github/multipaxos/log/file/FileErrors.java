@@ -11,7 +11,10 @@ public final class FileErrors {
 
   private FileErrors() {}
 
-  /** Returns the reason without the path. Some exceptions have only the path as their message. */
+  /**
+   * Returns the reason for the error, without the path. For exceptions whose message is only the
+   * path, the reason is derived from the exception type.
+   */
   public static String reason(IOException e) {
     if (e instanceof NoSuchFileException) {
       return "no such file or directory";

@@ -8,8 +8,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /**
- * Explains file system errors and says what to do. The messages of Java's own exceptions often
- * contain only the path.
+ * Builds error messages that explain a file system error and tell the operator how to fix it. The
+ * messages of Java's own exceptions often contain only the path.
  */
 final class PathErrors {
 

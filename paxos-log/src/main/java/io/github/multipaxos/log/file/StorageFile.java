@@ -14,18 +14,18 @@ public interface StorageFile extends Closeable {
   long size() throws IOException;
 
   /**
-   * Reads from {@code offset} on until {@code target} is full or the file ends. Returns the number
-   * of bytes read, 0 at the end of the file.
+   * Reads the file, starting at {@code offset}, until {@code target} is full or the file ends.
+   * Returns the number of bytes read, 0 at the end of the file.
    */
   int read(ByteBuffer target, long offset) throws IOException;
 
-  /** Writes all remaining bytes of {@code source}, from {@code offset} on. */
+  /** Writes all remaining bytes of {@code source} at file position {@code offset}. */
   void write(ByteBuffer source, long offset) throws IOException;
 
   /**
-   * Writes all remaining bytes of {@code source}, from {@code offset} on, and makes them durable.
-   * This call does not guarantee that earlier writes become durable. After a failure any part of
-   * the bytes may have been written.
+   * Writes all remaining bytes of {@code source} at file position {@code offset}, and makes them
+   * durable. This call does not guarantee that earlier writes become durable. After a failure any
+   * part of the bytes may have been written.
    */
   default void writeDurably(ByteBuffer source, long offset) throws IOException {
     write(source, offset);
@@ -42,7 +42,8 @@ public interface StorageFile extends Closeable {
   /**
    * Syncs the file: everything written so far survives a power cut.
    *
-   * @param metadata whether metadata like timestamps must survive too; the length always does
+   * @param metadata whether metadata like timestamps must survive too; the file length is synced in
+   *     either case
    */
   void force(boolean metadata) throws IOException;
 }

@@ -5,8 +5,8 @@
  * <p>A write is durable only after {@link io.github.multipaxos.log.file.StorageFile#force}, unless
  * it is made with {@link io.github.multipaxos.log.file.StorageFile#writeDurably}. The creation,
  * renaming and deletion of a file are durable only after {@link
- * io.github.multipaxos.log.file.StorageDirectory#force}. Before that, there is no guarantee: the
- * sectors of a file may reach the disk in any order.
+ * io.github.multipaxos.log.file.StorageDirectory#force}. Until a file is synced, its written
+ * sectors may reach the disk in any order, or not at all.
  *
  * <p>Read {@link io.github.multipaxos.log.file.StorageDirectory} first; {@link
  * io.github.multipaxos.log.file.DiskDirectory} implements it on disk.

@@ -38,7 +38,7 @@ public final class DataDirectoryFiles {
     return PARTIAL.matcher(name).matches();
   }
 
-  /** Returns the numbers of the segments among the files, in ascending order. */
+  /** Returns the segment number of each segment file in {@code names}, in ascending order. */
   public static List<Long> segmentsIn(List<String> names) {
     List<Long> segments = new ArrayList<>();
     for (String name : names) {
@@ -66,7 +66,8 @@ public final class DataDirectoryFiles {
 
   /**
    * Throws if the directory contains files of an earlier log. Called when the identity file is
-   * missing. Creating a new log there would silently discard the node's earlier promises and votes.
+   * missing. Creating a new log in such a directory would silently discard the node's earlier
+   * promises and votes.
    */
   public static void refuseRemains(StorageDirectory directory, List<String> names)
       throws IOException {
@@ -86,7 +87,7 @@ public final class DataDirectoryFiles {
 
   /**
    * Throws if the directory for a new log contains unrelated files, because the configured path is
-   * then probably wrong. A directory that already has a log may contain any other files.
+   * then probably wrong. The check does not apply to a directory that already contains a log.
    */
   public static void refuseForeignFiles(StorageDirectory directory) throws IOException {
     List<String> names = directory.list();

@@ -27,12 +27,15 @@ public final class LogFormat {
   /** The suffix of temporary files, which are deleted when the log is opened. */
   public static final String UNFINISHED = ".tmp";
 
-  /** The suffix of a snapshot that is being fetched. The transfer is resumed after a restart. */
+  /**
+   * The file name suffix of a snapshot that is still being fetched from a peer. The transfer is
+   * resumed after a restart.
+   */
   public static final String PARTIAL = ".part";
 
   /**
-   * Matches snapshot names. The slot number in a name has 19 digits, which is enough for every
-   * {@code long} but also allows numbers above {@link Long#MAX_VALUE}.
+   * Matches snapshot names. The slot number in a name has 19 digits, so a matching name may contain
+   * a number above {@link Long#MAX_VALUE}.
    */
   private static final Pattern SNAPSHOT = Pattern.compile("snapshot-([0-9]{19})\\.bin");
 
@@ -84,7 +87,7 @@ public final class LogFormat {
   /**
    * Checks that this release can read a format version.
    *
-   * @throws UnsupportedFormatException if the file has the format of another release
+   * @throws UnsupportedFormatException if this release does not support the file's format version
    */
   public static void checkVersion(String path, int found, int supported) throws IOException {
     if (found != supported) {

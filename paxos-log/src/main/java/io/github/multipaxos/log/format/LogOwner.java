@@ -15,8 +15,7 @@ import java.util.zip.CRC32C;
 public record LogOwner(ClusterId cluster, NodeId node, long incarnation) {
 
   /**
-   * Returns a checksum of the cluster's name, which is mixed into the log's other checksums in
-   * place of the name.
+   * Returns a checksum of the cluster's name. The log salts its other checksums with this value.
    */
   public int clusterDigest() {
     CRC32C crc = new CRC32C();

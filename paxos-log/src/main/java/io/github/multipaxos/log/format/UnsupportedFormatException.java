@@ -20,7 +20,9 @@ public final class UnsupportedFormatException extends IOException {
     this.problem = "it has format " + found + ", but this release supports format " + supported;
   }
 
-  /** Returns the description of the problem, without path and advice. */
+  /**
+   * Returns the description of the problem, without the file path and the advice for the operator.
+   */
   public String problem() {
     return problem;
   }

@@ -23,7 +23,7 @@ import java.util.List;
  * <p>The caller first adds the records. When the position of the batch in the log is known, the
  * batch is {@linkplain #seal sealed}: its headers and checksums, which depend on that position, are
  * filled in. A frame is at most {@link SlotIndex#EXTENT_BYTES} long, unless a single record is
- * longer. This bounds the amount of data that must be read to retrieve one record.
+ * longer. This limit bounds the amount of data that must be read to retrieve one record.
  */
 public final class BatchEncoder {
 
@@ -136,9 +136,9 @@ public final class BatchEncoder {
 
   /**
    * Turns the batch into a fence, the marker that all earlier data is durable. A fence consists of
-   * two frames without records. Each contains the log's synced position and the {@link
-   * HighWaterMark}. The frames are in different blocks, so the highest promised ballot survives
-   * damage to one block.
+   * two frames without records. Each frame contains the position up to which the log is synced, and
+   * the {@link HighWaterMark}. The frames are in different blocks, so the highest promised ballot
+   * survives damage to one block.
    */
   public void addFence() {
     beginFrame();
@@ -158,9 +158,9 @@ public final class BatchEncoder {
   }
 
   /**
-   * Starts a frame, and writes the {@link HighWaterMark} of all earlier records at its beginning.
-   * If those records are damaged later, the mark gives recovery an upper bound on the lost ballots
-   * and slots (rule D6).
+   * Starts a frame whose payload begins with the {@link HighWaterMark} of all earlier records. If
+   * those records are damaged later, the mark gives recovery an upper bound on the lost ballots and
+   * slots (rule D6).
    */
   private void beginFrame() {
     endFrame();

@@ -44,7 +44,7 @@ public final class FaultTolerantReader {
         : new ScannedFrame(new SegmentOffset(segment.number(), offset), Integrity.UNREADABLE, null);
   }
 
-  /** Returns the frame header at {@code offset}; null if none is intact or readable there. */
+  /** Returns the frame header at {@code offset}; null if it is missing, damaged or unreadable. */
   public @Nullable FrameHeader header(long offset) {
     return read(() -> reader.header(offset));
   }

@@ -7,8 +7,8 @@ import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The header of a frame. A frame contains records that were synced together. The first sector of a
- * frame begins with a {@linkplain SectorStamps#stamp stamp}, like all sectors: eight bytes that
+ * The header of a frame. A frame contains records that were synced together. Every sector of a
+ * frame, including the first, begins with a {@linkplain SectorStamps#stamp stamp}: eight bytes that
  * identify the segment and offset for which the sector was written.
  *
  * @param version the format version of the frame
@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * @param recordCount the number of records; 0 in a fence (a durability marker)
  * @param sequence the frame's sequence number in the log, starting at 1
  * @param watermark everything before this position was durable when the frame was written
- * @param payloadChecksum the checksum of everything after the header
+ * @param payloadChecksum the checksum of the rest of the frame, after the header
  */
 public record FrameHeader(
     short version,

@@ -34,11 +34,11 @@ public final class LogFrameReader {
   public enum Integrity {
     /** The frame has correct checksums. */
     INTACT,
-    /** The first sector has not been written since this segment was allocated. */
+    /** The frame's first sector has not been written since this segment was allocated. */
     UNWRITTEN,
-    /** The header is intact, but some of the other sectors were never written. */
+    /** The header is intact, but some of the frame's later sectors were never written. */
     INCOMPLETE,
-    /** The first sector was written, but contains no intact header. */
+    /** The frame's first sector was written, but contains no intact header. */
     HEADER_DAMAGED,
     /** All sectors were written, but the checksum of the payload is wrong. */
     PAYLOAD_DAMAGED,
@@ -120,7 +120,8 @@ public final class LogFrameReader {
   }
 
   /**
-   * Loads bytes of the file into the read buffer if necessary, and returns their position in it.
+   * Loads bytes of the file into the read buffer if necessary, and returns their position in that
+   * buffer.
    */
   private int require(long offset, int bytes) throws IOException {
     long into = offset - windowStart;

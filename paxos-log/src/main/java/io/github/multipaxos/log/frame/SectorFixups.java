@@ -5,12 +5,13 @@ import java.nio.ByteBuffer;
 
 /**
  * Replaces the first eight bytes of each sector of a frame with a {@linkplain SectorStamps stamp},
- * and stores the replaced bytes (fixups) after the payload. {@link #restore} puts them back. NTFS
- * uses the same technique to detect torn multi-sector writes.
+ * and stores the replaced bytes (fixups) after the payload. {@link #restore} moves the replaced
+ * bytes back when the frame is read. NTFS uses the same technique to detect torn multi-sector
+ * writes.
  *
- * <p>The fixups begin at the next multiple of eight after the payload. If they extend into another
- * sector, they continue after that sector's stamp. A frame of one sector needs no fixups, because
- * its header contains the stamp.
+ * <p>The fixups begin at the next eight-byte boundary after the payload. If they extend into
+ * another sector, they continue after that sector's stamp. A frame of one sector needs no fixups,
+ * because its header contains the stamp.
  */
 final class SectorFixups {
 

@@ -66,7 +66,7 @@ final class SectorStamps {
   }
 
   /**
-   * Returns the segment's part of the 64-bit value that is hashed to produce a stamp. This part
+   * Returns the part of a sector stamp's 64-bit hash input that depends on the segment. This part
    * occupies the upper 32 bits, and the sector's offset occupies the lower 32 bits.
    */
   private long keyOf(long number) {

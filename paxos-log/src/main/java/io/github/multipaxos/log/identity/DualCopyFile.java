@@ -41,7 +41,10 @@ public final class DualCopyFile<C extends DualCopyFile.Copy> implements Closeabl
     ByteBuffer encode() throws IOException;
   }
 
-  /** Reads copy 0 or 1; returns null if it is damaged. */
+  /**
+   * Reads one of the two copies (number 0 or 1) of the file's content; returns null if it is
+   * damaged.
+   */
   @FunctionalInterface
   public interface CopyReader<C> {
     /**
@@ -147,8 +150,8 @@ public final class DualCopyFile<C extends DualCopyFile.Copy> implements Closeabl
   }
 
   /**
-   * Reads a copy. Returns null if it is damaged or cannot be read; in the latter case the cause is
-   * added to {@code unreadable}.
+   * Reads one copy of the content. Returns null if the copy is damaged or an I/O error occurs. An
+   * I/O error is also added to {@code unreadable}.
    */
   private static <C extends Copy> @Nullable C read(
       String path, StorageFile file, Layout<C> layout, int copy, IOException unreadable)
@@ -185,7 +188,7 @@ public final class DualCopyFile<C extends DualCopyFile.Copy> implements Closeabl
     return path;
   }
 
-  /** Returns the current content, ignoring unsynced writes. */
+  /** Returns the content of the last synced write, or else the content read on opening. */
   C newest() {
     return newest;
   }
@@ -208,7 +211,7 @@ public final class DualCopyFile<C extends DualCopyFile.Copy> implements Closeabl
    * Rewrites the content that was read when the file was opened, to make sure that it is durable
    * (rule D3). The previous process may have crashed before it synced the newer copy, so that only
    * the older copy is durable. This method therefore rewrites and syncs the newer copy before it
-   * overwrites the older one. A crash at any point therefore leaves one durable copy.
+   * overwrites the older one. In this order, a crash at any point leaves one durable copy.
    */
   void rewrite() throws IOException {
     if (!isOneDamaged) {
@@ -218,8 +221,9 @@ public final class DualCopyFile<C extends DualCopyFile.Copy> implements Closeabl
   }
 
   /**
-   * Overwrites one of the two copies, always the same one, without a sync. A power cut may revert
-   * or damage it. The other copy then still has the content of the last {@link #write(Copy)}.
+   * Overwrites one of the two copies without a sync. Every call overwrites the same copy. A power
+   * cut may undo the write or damage that copy. The other copy then still has the content of the
+   * last {@link #write(Copy)}.
    */
   void writeUnsynced(C copy) throws IOException {
     try {

@@ -11,7 +11,8 @@ import java.util.function.Predicate;
 
 /**
  * Records the identity of each known peer's data directory in a {@link PeersFile}. Thread-safe. The
- * log's own thread writes the file between its batches, so that no caller waits for the disk.
+ * log's own thread writes the file between two batches of log records, so that no caller waits for
+ * the disk.
  */
 public final class FilePeerMemory implements PeerMemory {
 
@@ -81,8 +82,8 @@ public final class FilePeerMemory implements PeerMemory {
   }
 
   /**
-   * Writes {@code copy} on the log's thread. Tasks run in order, and the write is skipped if this
-   * update or a newer one is already durable.
+   * Writes {@code copy} on the log's thread. The write is skipped if this update or a newer one is
+   * already durable.
    */
   private void write(PeersCopy copy, Runnable whenDurable) {
     logThread.accept(

@@ -16,7 +16,7 @@ import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One of the two copies in the identity file.
+ * The content of the identity file, which stores two copies of it.
  *
  * @param owner the node and data directory to which the log belongs
  * @param epoch the initial configuration: the epoch and the voters with which the log was created
@@ -32,7 +32,7 @@ public record IdentityCopy(
 
   private static final int HEADER_BYTES = 128;
 
-  /** The maximum number of voters that fit into one copy. */
+  /** The maximum number of voters that fit into the identity file. */
   static final int MAX_VOTERS = 127;
 
   /**
@@ -41,12 +41,12 @@ public record IdentityCopy(
    */
   private static final int MAX_WORDS = Boots.MAX_PROCESSES + 1 + MAX_VOTERS;
 
-  /** The maximum length of one copy. */
+  /** The maximum length of one encoded copy of the identity, in bytes. */
   static final int MAX_BYTES = HEADER_BYTES + MAX_WORDS * Long.BYTES;
 
   /**
-   * The distance between the copies, in bytes. It is large enough that no disk writes both copies
-   * in one operation.
+   * The distance between the two copies in the identity file, in bytes. It is large enough that no
+   * disk writes both copies in one operation.
    */
   static final int DISTANCE_BYTES = 1 << 14;
 

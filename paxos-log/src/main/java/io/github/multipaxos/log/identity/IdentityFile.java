@@ -65,7 +65,7 @@ public final class IdentityFile implements Closeable {
 
   /**
    * Opens the file and checks that it belongs to the given node. Does not fail if the voters differ
-   * from the stored ones; {@link #requireVoters} reports that.
+   * from the stored ones; {@link #requireVoters} reports the mismatch.
    */
   public static IdentityFile open(
       StorageDirectory directory, ClusterId cluster, NodeId node, Set<NodeId> voters)
@@ -100,9 +100,9 @@ public final class IdentityFile implements Closeable {
   }
 
   /**
-   * Checks that the log was opened with the voters that it was created with (rule N6). Called only
-   * if the log contains no ballot of a later epoch, because after a configuration change the voters
-   * come from the replicated configuration.
+   * Checks that the voters passed to {@link #open} equal the voters stored when the log was created
+   * (rule N6). Called only if all ballots in the log belong to epoch 0, because after a
+   * configuration change the voters come from the replicated configuration.
    */
   public void requireVoters() throws IOException {
     if (voterMismatch.isPresent()) {
@@ -149,14 +149,14 @@ public final class IdentityFile implements Closeable {
    * (rule N1).
    *
    * <p>The process sends nothing to its peers until both copies of the identity contain the new
-   * boot count. If it crashes before that, no other node has seen this boot count, so the next
-   * process may use it again or skip it.
+   * boot count. If the process crashes before both copies are written, no other node has seen this
+   * boot count, so the next process may use it again or skip it.
    */
   public synchronized void increaseBoot(long process, long lastSegment) throws IOException {
     copies.write(copies.newest().withBoot(process, lastSegment));
   }
 
-  /** Records durably that a new segment exists, so that its loss is detected. */
+  /** Records durably that a new segment exists, so that recovery notices if its file is missing. */
   public synchronized void setLastSegment(long lastSegment) throws IOException {
     copies.write(copies.newest().withLastSegment(lastSegment));
   }

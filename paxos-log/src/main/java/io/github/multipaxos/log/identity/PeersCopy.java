@@ -16,7 +16,7 @@ import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One of the two copies in the peers file.
+ * The content of the peers file, which stores two copies of it.
  *
  * @param incarnation the random id of the data directory to which the file belongs
  * @param generation a counter that increases with each update; the copy with the higher value is
@@ -34,7 +34,7 @@ public record PeersCopy(
     SortedMap<NodeId, KnownPeer> knownPeers)
     implements DualCopyFile.Copy {
 
-  /** The distance between the copies, and the maximum length of a copy, in bytes. */
+  /** The maximum length of one copy in bytes, which is also the file offset of the second copy. */
   static final int MAX_BYTES = 1 << 14;
 
   private static final int MAGIC = 0x4D505850; // "MPXP"
@@ -63,9 +63,9 @@ public record PeersCopy(
   }
 
   /**
-   * Returns this content with peers evicted to make room. Removes peers that match {@code
-   * isEvictable}, lowest id first, until at most half of {@code MAX_PEERS} remain or no peer
-   * matches.
+   * Returns a copy of this content with fewer peers, to make room for new ones. Removes peers that
+   * match {@code isEvictable}, lowest id first, until at most half of {@code MAX_PEERS} remain or
+   * no peer matches.
    */
   PeersCopy evicting(Predicate<NodeId> isEvictable) {
     TreeMap<NodeId, KnownPeer> fewer = new TreeMap<>(knownPeers);

@@ -13,8 +13,9 @@ import java.io.IOException;
 public final class PeersFile implements Closeable {
 
   /**
-   * The advice if the file is damaged. The file contains no promises or votes, so the node can
-   * create it again if the peers files of the other members are intact.
+   * The instructions for the operator if both copies in the peers file are damaged. The file
+   * contains no promises or votes, so the node can create it again if the peers files of the other
+   * members are intact.
    */
   private static final String REMEDY =
       "check the disk, then delete this file and start the node while all other members are"
@@ -37,7 +38,7 @@ public final class PeersFile implements Closeable {
   }
 
   /**
-   * Opens the file and checks that it belongs to the data directory. The content is written again
+   * Opens the file and checks that it belongs to this data directory. The content is written again
    * and synced before it is used (rule D3).
    */
   public static PeersFile open(StorageDirectory directory, LogOwner owner) throws IOException {
@@ -57,7 +58,7 @@ public final class PeersFile implements Closeable {
     }
   }
 
-  /** Returns the current content, ignoring unsynced writes. */
+  /** Returns the content of the last synced write, or else the content read on opening. */
   PeersCopy newest() {
     return copies.newest();
   }
@@ -67,7 +68,7 @@ public final class PeersFile implements Closeable {
     copies.write(copy);
   }
 
-  /** Writes the content without a sync. A power cut may revert it. */
+  /** Writes the content without a sync. A power cut may undo the write. */
   void writeUnsynced(PeersCopy copy) throws IOException {
     copies.writeUnsynced(copy);
   }

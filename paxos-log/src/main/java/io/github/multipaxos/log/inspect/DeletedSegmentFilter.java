@@ -6,7 +6,7 @@ import io.github.multipaxos.record.LogRecord;
 import java.io.IOException;
 
 /**
- * Suppresses findings about a segment that the running log deletes during the inspection.
+ * Suppresses findings about a segment that a running node deletes during the inspection.
  *
  * <p>The log renames a segment file before it reuses the file. If the segment's name has
  * disappeared, the log may be overwriting the file. The filter then drops the finding and ends the

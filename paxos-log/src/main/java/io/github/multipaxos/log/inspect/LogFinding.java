@@ -75,7 +75,8 @@ public record LogFinding(
   }
 
   /**
-   * Returns a copy of this finding that reports no data loss, for a damaged frame without records.
+   * Returns a copy of this finding that reports no data loss. Used for a damaged frame that
+   * contained no records.
    */
   LogFinding ofEmptyFrame() {
     return new LogFinding(kind, file, offset, bytes, problem, EMPTY_FRAME, false);

@@ -24,8 +24,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Reads a log that may be damaged or in use: its identity, segments, frames and records. The
- * inspection does not modify or lock the log. It continues after damage where possible. It uses 1
- * MiB of memory, or the size of the largest frame if that is more.
+ * inspection does not modify or lock the log. Where possible, it skips damaged data and continues.
+ * It uses 1 MiB of memory, or the size of the largest frame if that is more.
  */
 public final class LogInspection {
 
@@ -133,8 +133,9 @@ public final class LogInspection {
   }
 
   /**
-   * Reports the segments from {@code first} to {@code through} as missing. The advice is a
-   * parameter because a node can recover from missing segments only if its last segment exists.
+   * Reports the segments from {@code first} to {@code through} as missing. The caller chooses the
+   * advice for the operator, because a node can start without earlier segments, but not without its
+   * last one.
    */
   private void reportMissing(long first, long through, String advice, LogVisitor visitor) {
     if (first > through) {
@@ -151,8 +152,8 @@ public final class LogInspection {
   }
 
   /**
-   * Inspects one segment. Returns the sequence number of the first frame of the next segment, or
-   * {@link SegmentInspection#UNKNOWN}.
+   * Inspects one segment. Returns the sequence number expected for the first frame of the next
+   * segment, or {@link SegmentInspection#UNKNOWN}.
    */
   private long walk(long number, @Nullable LogOwner owner, long sequence, LogVisitor visitor)
       throws IOException {

@@ -22,13 +22,13 @@ public interface LogVisitor {
 
   /**
    * Called once with the epoch and the voters in the identity file. Not called if the file is
-   * missing or has no readable copy.
+   * missing, or if neither of the two copies of its content can be read.
    */
   default void epoch(Epoch epoch) {}
 
   /**
-   * Called once with the peers in the peers file. Not called if the file is missing or has no
-   * readable copy.
+   * Called once with the content of the peers file. Not called if the file is missing, or if
+   * neither of the two copies of its content can be read.
    */
   default void peers(PeersCopy recorded) {}
 

@@ -120,7 +120,10 @@ final class SegmentInspection {
     nextSequence = found.sequence() + 1;
   }
 
-  /** Reports a frame that is not intact. Returns false if the log ends there. */
+  /**
+   * Handles a position without an intact frame, and reports any damage or torn write. Returns false
+   * if the log ends at that position.
+   */
   private boolean reportDamage(ScannedFrame frame) {
     Diagnosis verdict = detector.classify(frame);
     if (verdict == Diagnosis.END_OF_LOG) {

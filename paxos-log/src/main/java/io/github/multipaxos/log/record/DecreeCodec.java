@@ -13,7 +13,7 @@ import java.nio.ByteBuffer;
 import java.util.List;
 
 /**
- * Encodes and decodes decrees for the log. Type codes from 4 on are reserved for new kinds of
+ * Encodes and decodes decrees for the log. Type codes 4 and above are reserved for new kinds of
  * decrees.
  */
 final class DecreeCodec {

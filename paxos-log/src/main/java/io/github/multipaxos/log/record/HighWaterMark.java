@@ -39,7 +39,7 @@ public final class HighWaterMark {
     to.putLong(reached.votedThrough()).putLong(reached.compactedThrough());
   }
 
-  /** Reads the high-water mark at the head of an intact frame. */
+  /** Reads the high-water mark at the start of an intact frame's payload. */
   public static Reached read(ByteBuffer from) throws MalformedRecordException {
     try {
       Ballot promised = new Ballot(from.getLong(), NodeId.of(from.getInt()));

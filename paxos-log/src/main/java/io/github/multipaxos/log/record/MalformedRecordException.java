@@ -3,8 +3,8 @@ package io.github.multipaxos.log.record;
 import java.io.IOException;
 
 /**
- * Thrown when intact bytes cannot be decoded. Since their checksum is correct, they were probably
- * written by another release.
+ * Thrown when a record cannot be decoded although its frame has a correct checksum. The record was
+ * probably written by another release.
  */
 public final class MalformedRecordException extends IOException {
 

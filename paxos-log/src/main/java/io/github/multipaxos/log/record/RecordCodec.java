@@ -15,7 +15,7 @@ import java.nio.ByteBuffer;
 
 /**
  * Encodes and decodes log records: a length, a type, and a body that depends on the type. Type
- * codes from 7 on are reserved for new kinds of records.
+ * codes 7 and above are reserved for new kinds of records.
  *
  * <p>Decoding is safe for any bytes: the result is a record or a {@link MalformedRecordException},
  * and the decoder allocates memory only in proportion to the size of the input.

@@ -157,8 +157,8 @@ public final class LogRecovery {
 
   /**
    * Replays a segment other than the last. The header of the next segment records the end offset of
-   * this segment. Every frame before that end was durable, so a bad frame there is reported as data
-   * loss, not as a torn write (rule D5).
+   * this segment. Every frame before that end was durable, so a frame that is not intact is
+   * reported as data loss, not as a torn write (rule D5).
    *
    * @param next the header of the next segment; null if it is damaged. In this case, the end of
    *     this segment is unknown, and recovery assumes that records were lost after its last intact
@@ -261,8 +261,8 @@ public final class LogRecovery {
   /**
    * Rewrites and syncs the frames that may never have been synced, without changing their bytes. A
    * sync alone is not enough: after a failed sync, the operating system may mark pages as clean
-   * although they never reached the disk. Unreadable sectors are skipped; they have been reported
-   * as lost.
+   * although they never reached the disk. Unreadable sectors are skipped; the replay has already
+   * reported their records as lost.
    */
   private static void rewrite(Segment last, SegmentScan scan) throws IOException {
     long end = scan.end();

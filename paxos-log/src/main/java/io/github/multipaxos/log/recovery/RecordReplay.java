@@ -85,8 +85,8 @@ final class RecordReplay {
   }
 
   /**
-   * Returns the highest ballot and slots of all replayed records. New appends keep updating this
-   * mark.
+   * Returns the high-water mark of the replayed records: their highest ballot, highest slot and
+   * highest compacted slot. New appends keep updating this mark.
    */
   HighWaterMark mark() {
     return mark;

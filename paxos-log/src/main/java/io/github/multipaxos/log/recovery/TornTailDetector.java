@@ -19,8 +19,8 @@ import org.jspecify.annotations.Nullable;
  * <p>The decisions rest on four facts:
  *
  * <ul>
- *   <li>The header of the next segment records the end offset of this segment. Everything before
- *       that end was durable.
+ *   <li>Each segment header records the end offset of the previous segment. Everything before that
+ *       offset was durable.
  *   <li>Each frame header records how far the log was synced when the frame was written (its
  *       watermark), which proves that everything before the watermark was durable.
  *   <li>A batch with an unwritten sector is treated as never synced, unless the next segment's
@@ -59,7 +59,7 @@ public final class TornTailDetector {
     TORN_WRITE,
     /**
      * The second frame of a fence (a two-frame durability marker) is damaged, and nothing was
-     * written after it. It contained no records, so nothing is lost (rule D6).
+     * written after it. The frame contained no records, so nothing is lost (rule D6).
      */
     DAMAGED_FENCE,
     /** Data that was, or may have been, durable is corrupt or missing. Its records are lost. */
@@ -75,7 +75,7 @@ public final class TornTailDetector {
      * header.
      */
     AS_STATED,
-    /** The last frames are missing. */
+    /** Frames are missing at the end of the segment. */
     FRAMES_MISSING,
     /**
      * The next segment's header disagrees with this segment about its end offset or its last
@@ -85,7 +85,7 @@ public final class TornTailDetector {
   }
 
   /**
-   * A summary of the sectors of a segment after the first damaged frame.
+   * The result of scanning the rest of a segment, from the first position without an intact frame.
    *
    * @param writtenEnd nothing after this offset has been written since this segment was allocated
    * @param proof the frame header with the highest watermark; null if there is no intact header
@@ -117,9 +117,9 @@ public final class TornTailDetector {
 
   /**
    * Returns the offset at which reading continues after a damaged frame: the end of the frame if
-   * its header is intact, and otherwise the next intact header. Only block boundaries are searched,
-   * because every frame begins at one. If no frame follows a damaged header, the result is {@link
-   * #limit} or greater.
+   * its header is intact, and otherwise the offset of the next intact header. Only block boundaries
+   * are searched, because every frame begins at one. If no frame follows a damaged header, the
+   * result is {@link #limit} or greater.
    */
   public long resumeAfter(ScannedFrame bad) {
     int blockBytes = segment.header().blockBytes();
@@ -153,9 +153,9 @@ public final class TornTailDetector {
   /**
    * Returns whether {@code at} directly follows the first frame of a fence (a two-frame durability
    * marker), and is in the last block that was written. The frame at {@code at} is then normally
-   * the second frame of this fence. If a power failure prevented that frame from being written, the
-   * log wrote a new fence at {@code at} when it was reopened. Either way the frame belongs to a
-   * fence, so damage to it loses no records.
+   * the second frame of this fence. It can also be the first frame of a new fence: if a power
+   * failure prevented the second frame from being written, the log wrote a new fence there when it
+   * was reopened. Either way the frame belongs to a fence, so damage to it loses no records.
    */
   private boolean isEndOfFence(SegmentOffset at) {
     int blockBytes = segment.header().blockBytes();
@@ -170,7 +170,10 @@ public final class TornTailDetector {
         && header.watermark().equals(before.at());
   }
 
-  /** Returns whether a later frame or the next segment proves that {@code at} was durable. */
+  /**
+   * Returns whether a later frame or the next segment proves that the data at {@code at} was
+   * durable.
+   */
   public boolean wasDurable(SegmentOffset at) {
     if (next != null) {
       return true;
@@ -206,7 +209,9 @@ public final class TornTailDetector {
         : "it was written completely";
   }
 
-  /** Discards the cached summary of the segment, so that the next call reads the file again. */
+  /**
+   * Discards the cached scan of the segment's tail, so that the tail is scanned again when needed.
+   */
   public void invalidate() {
     tail = null;
   }

@@ -29,10 +29,10 @@ final class AllocationBackoff {
   }
 
   /**
-   * Records a failed attempt and returns the delay before the next one. Reports the first failure
-   * to the listener, and every failure once the delay has reached its maximum. The report is
-   * repeated because the node may have become leader since the first report, and a leader that
-   * cannot extend its log must transfer leadership (rule E6).
+   * Records a failed attempt and returns the delay before the next one. Notifies the listener of
+   * the first failure. Further failures are reported only after the delay has reached its maximum.
+   * The report is repeated because the node may have become leader since the first report, and a
+   * leader that cannot extend its log must transfer leadership (rule E6).
    */
   Duration onFailed(String reason) {
     if (!isActive()) {

@@ -27,9 +27,9 @@ import org.slf4j.Logger;
  * update.
  *
  * <p>If there is no segment to reuse, a zero-filled file is preallocated in the background, so that
- * appends do not wait for it and a full disk is noticed early. If that fails, for instance because
- * the disk is full, the allocator retries until it succeeds, and appends stall once the current
- * segment is full.
+ * appends do not wait for it and a full disk is noticed early. If preallocation fails, for instance
+ * because the disk is full, the allocator retries until it succeeds, and appends stall once the
+ * current segment is full.
  */
 public final class SegmentAllocator {
 
@@ -78,9 +78,9 @@ public final class SegmentAllocator {
   }
 
   /**
-   * Preallocates a spare segment file (a reserve) if there is none. Reports a failure to the
-   * listener, and retries until it succeeds. If the current segment fills up before then, appended
-   * records wait in memory.
+   * Preallocates a spare segment file (a reserve) if there is none. If preallocation fails,
+   * notifies the listener and retries until a file is ready. If the current segment fills up first,
+   * appended records wait in memory.
    */
   public void fillReserve() {
     if (!backoff.isActive()) { // otherwise the next attempt is already scheduled
@@ -130,7 +130,7 @@ public final class SegmentAllocator {
     }
   }
 
-  /** Returns the length of the segment to prepare next; 0 if none is needed. */
+  /** Returns the length of the next spare file to preallocate; 0 if none is needed. */
   private long neededBytes() {
     lock.lock();
     try {
@@ -193,8 +193,8 @@ public final class SegmentAllocator {
   }
 
   /**
-   * Creates a file of zeros. Each file gets a unique name, because the previous file may still have
-   * its temporary name while it is being turned into a segment.
+   * Creates a zero-filled spare file. Each file gets a unique name, because the previous file may
+   * still have its temporary name while it is being turned into a segment.
    */
   private Reserve fill(long bytes) throws ShortageException {
     String name = "next-" + fills.incrementAndGet() + LogFormat.UNFINISHED;
@@ -236,9 +236,9 @@ public final class SegmentAllocator {
 
   /**
    * Keeps the file of a compacted segment for reuse, without erasing its content. Deletes the file
-   * instead if it is damaged, has an unusual length, or would exceed {@code limit}. Before this
-   * call, the identity file must state that the segment is not needed any more. The caller syncs
-   * the directory.
+   * instead if it is damaged, if its length is not the configured one, or if there are enough spare
+   * files. Before this call, the identity file must state that the segment is not needed any more.
+   * The caller must sync the directory afterwards.
    *
    * @param limit the maximum number of segments to keep for reuse, including those already kept
    */
@@ -358,7 +358,7 @@ public final class SegmentAllocator {
     }
   }
 
-  /** Stops the preparation of segments, and deletes the spare files. */
+  /** Stops preallocation, and deletes the spare files. */
   public void close() throws IOException {
     filler.close();
     lock.lock();

@@ -18,7 +18,7 @@ import java.util.zip.CRC32C;
  * @param segmentBytes the length of the segment
  * @param blockBytes the size of a block; frames begin at multiples of this size
  * @param previousEnd the offset at which the previous segment ends: everything before it is
- *     durable, and nothing after it belongs to the log
+ *     durable, and nothing after it in that file belongs to the log
  * @param firstSequence the sequence number of the first frame
  */
 public record SegmentHeader(
@@ -87,7 +87,10 @@ public record SegmentHeader(
     return header;
   }
 
-  /** Reads the header of a segment of any log. Checks only that the header is intact. */
+  /**
+   * Reads the header of a segment and checks that it is intact. Does not check which log or segment
+   * it belongs to.
+   */
   public static SegmentHeader parse(StorageFile file, String path) throws IOException {
     ByteBuffer from = ByteBuffer.allocate(BYTES);
     try {
@@ -116,7 +119,7 @@ public record SegmentHeader(
     return new SegmentHeader(owner, segment, segmentBytes, blockBytes, previousEnd, firstSequence);
   }
 
-  /** Returns this header with the given segment length. */
+  /** Returns a copy of this header with the given segment length. */
   public SegmentHeader withSegmentBytes(long bytes) {
     return new SegmentHeader(owner, segment, bytes, blockBytes, previousEnd, firstSequence);
   }

@@ -53,7 +53,8 @@ public final class SlotIndex {
    * Keeps a segment that contains an {@code Installed} record until the log is compacted through
    * {@code slot}, even if the segment has no decree for that slot. The record states that a peer's
    * snapshot replaced all slots through {@code slot} (rule L7). If both the record and the snapshot
-   * were lost, the node could mistake its old votes in these slots for the chosen decrees.
+   * were lost, the node could wrongly treat the decrees that it once voted for in these slots as
+   * chosen.
    */
   public synchronized void keepInstalled(long segment, long slot) {
     slotsOf(segment).all.add(slot);
@@ -105,7 +106,9 @@ public final class SlotIndex {
     return segments.get(segments.size() - 1);
   }
 
-  /** Returns the byte ranges of the log that may contain any of the slots, newest first. */
+  /**
+   * Returns the byte ranges of the log that may contain a slot of the given range, newest first.
+   */
   public synchronized List<Candidate> find(long firstSlot, long throughSlot) {
     List<Candidate> found = new ArrayList<>();
     for (int i = segments.size() - 1; i >= 0; i--) {
@@ -114,7 +117,10 @@ public final class SlotIndex {
     return found;
   }
 
-  /** Returns the total length of the byte ranges of the log that may contain any of the slots. */
+  /**
+   * Returns the total length of the byte ranges of the log that may contain a slot of the given
+   * range.
+   */
   public synchronized long bytes(long firstSlot, long throughSlot) {
     long bytes = 0;
     for (SegmentSlots segment : segments) {

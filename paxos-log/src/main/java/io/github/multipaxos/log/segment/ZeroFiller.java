@@ -9,8 +9,8 @@ import java.util.concurrent.CancellationException;
 
 /**
  * Creates zero-filled files for new segments. Writes in small chunks to minimize the effect on the
- * log's sync latency. Pauses between chunks as long as the file will still be ready before the
- * current segment is full.
+ * log's sync latency. Pauses between chunks, but only while it is on schedule to finish the file
+ * before the current segment is full.
  */
 final class ZeroFiller {
 
@@ -49,7 +49,7 @@ final class ZeroFiller {
     this.isUrgent = isUrgent;
   }
 
-  /** Cancels the current {@link #fill}, and all later ones. */
+  /** Cancels the running call of {@link #fill}, and makes later calls fail. */
   void close() {
     isClosed = true;
   }
@@ -86,8 +86,8 @@ final class ZeroFiller {
   }
 
   /**
-   * Returns whether filling is ahead of schedule. By the schedule, filling starts when the current
-   * segment is one eighth full, and ends when that segment is seven eighths full.
+   * Returns whether filling is ahead of schedule. The schedule assumes that filling starts when the
+   * current segment is one eighth full, and ends when that segment is seven eighths full.
    */
   private boolean isAhead(long filled) {
     return !isUrgent && filled > (usedBytes - segmentBytes / 8) / 3 * 4;

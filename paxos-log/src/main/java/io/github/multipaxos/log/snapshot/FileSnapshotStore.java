@@ -115,8 +115,8 @@ public final class FileSnapshotStore implements SnapshotStore {
   }
 
   /**
-   * Opens a snapshot file. If it exists but cannot be opened, this is reported as a transient
-   * resource shortage, not as damage: the process may have run out of file descriptors.
+   * Opens a snapshot file. A failure to open an existing file is reported as a transient resource
+   * shortage, not as damage: the process may have run out of file descriptors.
    */
   private StorageFile openFile(String name) throws IOException {
     try {

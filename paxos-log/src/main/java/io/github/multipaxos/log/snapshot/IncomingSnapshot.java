@@ -79,8 +79,8 @@ final class IncomingSnapshot {
 
   /**
    * Appends a part if it directly follows the bytes received so far. If the part belongs to another
-   * snapshot, first discards these bytes and starts a transfer of that snapshot. Returns how many
-   * bytes have been received.
+   * snapshot, first discards the bytes received so far and starts a transfer of that snapshot.
+   * Returns how many bytes have been received.
    */
   long add(SnapshotId to, long offset, Bytes part) throws IOException {
     if (!to.equals(snapshot)) {

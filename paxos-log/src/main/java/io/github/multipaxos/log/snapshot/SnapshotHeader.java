@@ -70,7 +70,7 @@ public record SnapshotHeader(ClusterId cluster, SnapshotId snapshot) {
   }
 
   /**
-   * Reads everything after the header, and returns whether it matches the checksum of {@code
+   * Returns whether the file's content after the header has the checksum stated in {@code
    * snapshot}.
    */
   public static boolean hasContentOf(SnapshotId snapshot, StorageFile file) throws IOException {

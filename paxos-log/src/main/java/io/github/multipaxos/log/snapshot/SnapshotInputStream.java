@@ -16,7 +16,8 @@ public final class SnapshotInputStream extends InputStream {
   private long loaded;
 
   /**
-   * Creates a stream of the content, which begins after the header. Closing it closes the file.
+   * Creates a stream of the snapshot's content, which begins after the file header. Closing the
+   * stream closes the file.
    *
    * @param bytes the length of the content
    */

@@ -7,7 +7,7 @@ import picocli.CommandLine;
 
 /**
  * The subcommands of {@code paxos} that work on files. Also defines the exit codes and the error
- * messages of all subcommands.
+ * handling shared by all subcommands.
  */
 public final class FileCommands {
 

@@ -10,8 +10,8 @@ import java.util.function.Consumer;
 
 /**
  * Annotates each finding with the slots that may be affected. Damaged data cannot be read, so its
- * slots are estimated from the decrees before and after it. Each finding is therefore delayed until
- * the next decree has been read.
+ * slots are estimated from the decrees before and after it. A finding is therefore reported only
+ * after the next decree has been read.
  */
 final class FindingLocator implements LogVisitor {
 
@@ -44,8 +44,8 @@ final class FindingLocator implements LogVisitor {
   }
 
   /**
-   * Reports the findings that are still delayed. Called when the inspection reaches the end of the
-   * log.
+   * Reports the findings that are still waiting for a following decree. Called when the inspection
+   * reaches the end of the log.
    */
   void finish() {
     passOn(0);

@@ -37,7 +37,7 @@ record LocatedFinding(LogFinding finding, long slotBefore, long slotAfter) {
         : between;
   }
 
-  /** Returns the finding for JSON output. */
+  /** Returns the finding as a map for JSON output. */
   Map<String, Object> data() {
     Map<String, Object> data = data(finding);
     data.put("next", finding.advice());

@@ -29,8 +29,8 @@ import java.util.stream.Stream;
 
 /**
  * Creates the data directory of the first member of a new cluster. The new cluster starts with the
- * data of an old cluster. It has a different name, so no member of the old one can connect to it,
- * and its first member has an id that has never been used.
+ * data of an old cluster. The new cluster has a different name, so no member of the old cluster can
+ * connect to it. Its first member has a node id that has never been used.
  *
  * <p>Everything is written to a temporary directory next to the target. The last step renames the
  * temporary directory to the target. If the process dies before the rename, the command can be
@@ -42,12 +42,12 @@ import java.util.stream.Stream;
  */
 record NewCluster(ClusterId cluster, NodeId node, Path target) {
 
-  /** The name of the file that describes the origin of the data. */
+  /** The name of the file that records where the new cluster's data was copied from. */
   static final String ORIGIN = "origin.txt";
 
   private static final String UNFINISHED = ".unfinished";
 
-  /** Makes the path absolute. */
+  /** Makes {@code target} absolute. */
   NewCluster {
     target = target.toAbsolutePath().normalize();
   }
@@ -75,7 +75,7 @@ record NewCluster(ClusterId cluster, NodeId node, Path target) {
   record HistoryEnd(long slot, ClusterConfiguration members, long nextEpoch) {}
 
   /**
-   * Checks that the directory can be created.
+   * Checks that the target directory does not exist yet.
    *
    * @throws IOException if it exists already
    */
@@ -86,7 +86,7 @@ record NewCluster(ClusterId cluster, NodeId node, Path target) {
   }
 
   /**
-   * Creates the data directory, and writes the history to it.
+   * Creates the data directory, and copies the old cluster's data into it.
    *
    * @param origin the text that follows the date and the user in the file {@link #ORIGIN}
    * @param warnings receives periodic warnings while the disk is full
