@@ -9,10 +9,10 @@ import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicLongArray;
 
 /**
- * Stores past values of the {@link RollingHash}, more sparsely for older slots (rule L13): for the
- * latest 127 slots, the latest 127 even slots, the latest 127 multiples of four, and so on. A node
- * can therefore compare the hash of its log with that of any peer, however far behind the peer is,
- * and needs only 32 KiB of memory.
+ * Stores past values of the {@link RollingHash}, more sparsely for older slots (rule L13). Keeps
+ * the hashes of the latest 127 slots, the latest 127 even slots, the latest 127 multiples of four,
+ * and so on. A node can therefore compare the hash of its log with that of any peer, however far
+ * behind the peer is, and needs only 32 KiB of memory.
  *
  * <p>Written by one thread at a time, and read by any.
  */
@@ -66,7 +66,10 @@ final class PrefixHashes {
     return distance < KEPT - 1 ? hash : 0;
   }
 
-  /** Returns the hash of the highest slot at or below {@code slot} whose hash is known. */
+  /**
+   * Returns the stored hash of the longest log prefix that ends at or before {@code slot}; {@link
+   * PrefixHash#NONE} if there is none.
+   */
   PrefixHash upTo(long slot) {
     for (int level = 0; level < LEVELS && slot >> level > 0; level++) {
       long multiple = slot >> level << level;

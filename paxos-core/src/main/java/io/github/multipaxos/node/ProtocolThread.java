@@ -23,8 +23,8 @@ import org.jspecify.annotations.Nullable;
 final class ProtocolThread {
 
   /**
-   * A placeholder for the tick at the head of each batch of events. It is replaced once the batch
-   * is complete, because the clock must be read after the inbox has been drained.
+   * A placeholder for the tick event that starts each batch of events. The real tick replaces it
+   * once the batch is complete, because the clock must be read after the inbox has been drained.
    */
   private static final Event.Tick NO_TIME = new Event.Tick(0, 0, 0);
 
@@ -159,8 +159,8 @@ final class ProtocolThread {
   }
 
   /**
-   * Returns whether the inbox has events and the loop can run, which it cannot while the log is
-   * unable to write. Called by the protocol thread.
+   * Returns whether the inbox has events and the loop can run. The loop is suspended while the log
+   * cannot write. Called by the protocol thread.
    */
   boolean hasEvents() {
     return !inbox.isEmpty() && loop.canRun();

@@ -24,9 +24,9 @@ import java.util.function.Supplier;
 import org.slf4j.Logger;
 
 /**
- * Reads records from the log on the reader thread: decrees for peers that missed them, and this
- * node's accepted entries (votes) for its phase 1 responses. Handles at most one request of each
- * kind per peer at a time, and drops further requests, which the peer retries if necessary.
+ * Reads log records for peers, on the reader thread. A lagging peer gets the decrees that it
+ * missed, and a candidate gets this node's accepted entries (votes). Handles at most one request of
+ * each kind per peer at a time, and drops further requests, which the peer retries if necessary.
  */
 final class ReadBacks {
 
@@ -78,10 +78,10 @@ final class ReadBacks {
   }
 
   /**
-   * Runs {@code reading} on the reader thread, and then runs the task that it returns, which sends
-   * the reply. Does nothing if the peer is already in {@code busy}. The peer is removed from {@code
-   * busy} before the reply is sent, because the peer may send its next request as soon as it has
-   * the reply.
+   * Runs {@code reading} on the reader thread, and then sends the reply by running the task that
+   * {@code reading} returns. Does nothing if the peer is already in {@code busy}. The peer is
+   * removed from {@code busy} before the reply is sent, because the peer may send its next request
+   * as soon as it has the reply.
    */
   private void execute(Set<NodeId> busy, NodeId peer, Supplier<Runnable> reading) {
     if (busy.add(peer)) {
@@ -137,8 +137,8 @@ final class ReadBacks {
   }
 
   /**
-   * Reads a range of slots. If that fails, reads only the first slot, so that the peer still gets
-   * the records that precede a damaged one.
+   * Reads a range of slots. If that fails, reads only the first slot, so that the peer still
+   * advances, one slot per request, up to the damaged record.
    */
   private static <T> List<T> read(long firstSlot, long throughSlot, RangeReader<T> log)
       throws IOException {
@@ -166,8 +166,8 @@ final class ReadBacks {
   }
 
   /**
-   * Sends decrees to a peer, with the hash of a prefix of the log that ends before the first of
-   * them. The peer compares the hash with that of its own log to detect divergence (rule L13).
+   * Sends decrees to a peer, together with the hash of this node's log up to an earlier slot. The
+   * peer compares the hash with that of its own log to detect divergence (rule L13).
    */
   private void send(ReadBack request, List<Decree> decrees, long firstRetained) {
     long first = request.firstSlot();

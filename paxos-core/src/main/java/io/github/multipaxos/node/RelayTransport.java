@@ -23,9 +23,9 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.slf4j.Logger;
 
 /**
- * Sends messages through other members where the direct link is broken (rules K1 to K3). The
- * protocol therefore does not depend on which links work: nodes reach each other as long as any
- * path connects them, only more slowly.
+ * Sends messages through other members where the direct link is broken (rules K1 to K3). Two nodes
+ * can therefore communicate as long as any path of working links connects them. To the protocol, a
+ * relayed message only appears slower.
  */
 final class RelayTransport extends ForwardingTransport {
 
@@ -56,7 +56,7 @@ final class RelayTransport extends ForwardingTransport {
    * @param peers what this node knows about its peers
    * @param heartbeatTicks how often this node advertises its routes
    * @param electionTicks the election timeout. A link counts as broken if no message arrives for
-   *     half of this time, so it is bypassed before a follower would start a pre-vote
+   *     half of this time, so that messages are rerouted before a follower would start a pre-vote
    */
   RelayTransport(
       Transport transport,
@@ -141,7 +141,7 @@ final class RelayTransport extends ForwardingTransport {
     transport.flush();
   }
 
-  /** Returns the members that lack direct links to a quorum; see {@link Routes#isolated}. */
+  /** Returns the members that are unsuitable as leader; see {@link Routes#isolated}. */
   SortedSet<NodeId> isolated() {
     return routes.isolated();
   }
@@ -213,10 +213,10 @@ final class RelayTransport extends ForwardingTransport {
     }
 
     /**
-     * Records the process id of a member that identified itself through a relay (rule K3). Ignores
-     * the introduction if this node has a direct link with the member. A working link shows that
-     * the member has not restarted, so any other process with its node id must be running on a copy
-     * of its data directory. That process is rejected when it connects directly.
+     * Records the process id of a member that identified itself through a relay (rule K3). Does
+     * nothing if this node has a direct link with the member. A working link shows that the member
+     * has not restarted, so any other process with its node id must be running on a copy of its
+     * data directory. That process is rejected when it connects directly.
      */
     private void onIntroduction(Identity presented) {
       NodeId node = presented.node();

@@ -17,9 +17,9 @@ import java.io.InputStream;
 import java.util.Optional;
 
 /**
- * The replicated state of a node: the application's state machine, the replicated clock, the
- * applied commands and the hashes. Changes only when a log entry is applied or a snapshot is
- * restored. Used by one thread at a time. On a witness, there is no state machine.
+ * The replicated state of a node: the application's state machine, the replicated clock, the ids of
+ * applied commands, and the hashes that detect divergence. Changes only when a log entry is applied
+ * or a snapshot is restored. Used by one thread at a time. On a witness, there is no state machine.
  *
  * @param <C> the command type
  * @param <R> the result type
@@ -40,7 +40,7 @@ final class ReplicatedState<C, R> {
   private volatile long slot;
 
   /**
-   * Creates a state that reports its calls of application code to {@code userCode}.
+   * Creates the initial state. Calls into application code are tracked by {@code userCode}.
    *
    * @param first the configuration of the first epoch; {@link ClusterConfiguration#UNKNOWN} if the
    *     node is in a later epoch, where the members come from the log instead of the settings
@@ -194,8 +194,8 @@ final class ReplicatedState<C, R> {
   }
 
   /**
-   * Returns whether this node is a witness. It has no state machine, so it can fetch snapshots but
-   * not take them.
+   * Returns whether this node is a witness. A witness has no state machine, so it downloads
+   * snapshots from peers instead of creating them.
    */
   boolean isWitness() {
     return isWitness;
@@ -244,8 +244,8 @@ final class ReplicatedState<C, R> {
   }
 
   /**
-   * Reads the part of a snapshot that holds the library's own state and precedes the application's
-   * state. Fails if the snapshot has a format that only a later release can read.
+   * Reads the library's own state from a snapshot, and stops where the application's state begins.
+   * Fails if the snapshot has a format that only a later release can read.
    */
   private static Checkpoint readCheckpoint(DataInputStream data) throws StateMachineFailure {
     try {

@@ -17,18 +17,19 @@ import org.jspecify.annotations.Nullable;
  * Hashes the results of {@code apply}, so that equal results have equal hashes in every process
  * (rule L10).
  *
- * <p>Covers null, strings, boxed primitives, enums by name, and arrays, records, lists, sets, maps
- * and optionals of these. All other objects have the hash 0, because their hash codes may differ
- * between processes, and a false alarm would stop a healthy node. If the state machine implements
- * {@code digest()}, its digest can still reveal divergence that these hashes miss. The hash
- * function for each class is chosen once and cached.
+ * <p>Supports null, strings, boxed primitives and enums (hashed by name). Also supports arrays,
+ * records, lists, sets, maps and optionals that contain supported values. All other objects have
+ * the hash 0, because their hash codes may differ between processes, and a spurious hash mismatch
+ * would stop a healthy node. If the state machine implements {@code digest()}, its digest can still
+ * reveal divergence that these hashes miss. The hash function for each class is chosen once and
+ * cached.
  */
 final class ResultHash {
 
   /**
    * The version of the algorithm that hashes results. Must not exceed 2<sup>28</sup>, and must be
-   * increased in a release that hashes any result differently. Nodes are upgraded one at a time,
-   * and hashes of different versions are not compared.
+   * increased in a release that hashes any result differently. Hashes of different versions are not
+   * compared, so a rolling upgrade is not mistaken for divergence.
    */
   static final int VERSION = 0;
 

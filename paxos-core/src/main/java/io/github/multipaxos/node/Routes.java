@@ -52,7 +52,7 @@ final class Routes {
     private volatile Reachability advertised = Reachability.NONE;
 
     /**
-     * The advertisement from which the current routes were computed; null if the link has timed out
+     * This member's advertisement as of the last route computation; null if the link has timed out
      * or was lost.
      */
     private @Nullable Reachability used;
@@ -153,8 +153,8 @@ final class Routes {
 
   /**
    * Adds a route if it is the shortest so far. After a node stops, the routes to it grow longer
-   * with each exchange of advertisements (the count-to-infinity problem). They are dropped once
-   * they have more hops than any route without a loop.
+   * with each exchange of advertisements (the count-to-infinity problem). A route is dropped once
+   * its hop count shows that it must contain a loop.
    */
   private void consider(SortedMap<NodeId, Route> found, NodeId to, NodeId via, int hops) {
     Route known = found.get(to);
@@ -167,11 +167,11 @@ final class Routes {
   }
 
   /**
-   * Returns the members that are unsuitable as leader, because they lack direct links to an accept
-   * quorum. A member that is reachable only through a relay is included, because its links are
-   * unknown. This node is included only if it lacks direct links to an accept quorum while one of
-   * its neighbours has them and may lead. Broken links therefore cause a leadership transfer only
-   * if there is a better-connected successor.
+   * Returns the reachable members that may not lead (witnesses and learners) or that lack direct
+   * links to an accept quorum. A member that is reachable only through a relay is included, because
+   * its links are unknown. This node is included only if it lacks direct links to an accept quorum
+   * while one of its neighbours has such links and may lead. Broken links therefore cause a
+   * leadership transfer only if there is a better-connected successor.
    */
   private SortedSet<NodeId> findIsolated(SortedSet<NodeId> direct, SortedSet<NodeId> reached) {
     SortedSet<NodeId> isolated = new TreeSet<>(reached);
@@ -194,9 +194,9 @@ final class Routes {
   }
 
   /**
-   * Returns the members that should not lead, because they lack direct links to an accept quorum
-   * (rule E7). This node is included only if one of its neighbours has direct links to an accept
-   * quorum and may lead.
+   * Returns the reachable members that are unsuitable as leader (rule E7): witnesses, learners, and
+   * members not known to have direct links to an accept quorum. This node is included only if it
+   * lacks such links and one of its neighbours is suitable.
    */
   SortedSet<NodeId> isolated() {
     return isolated;

@@ -23,10 +23,13 @@ final class SnapshotSchedule {
    */
   private static final int MIN_SIZE_CHECK_INTERVAL = 16;
 
-  /** The maximum space that a log is expected to use for a slot, in addition to its decree. */
+  /** The assumed upper bound on the log's overhead per slot, in bytes. */
   private static final int SLOT_OVERHEAD_BYTES = 1 << 15;
 
-  /** How often a failing snapshot is retried while the log grows by {@code everyBytes}. */
+  /**
+   * A failed snapshot is retried after {@code everyBytes / RETRIES_PER_LIMIT} bytes of further log
+   * growth.
+   */
   private static final int RETRIES_PER_LIMIT = 4;
 
   private final long everyBytes;
@@ -56,7 +59,10 @@ final class SnapshotSchedule {
     this.lastSlot = lastSlot;
   }
 
-  /** Requests a snapshot. All requests made before it starts are served by the same snapshot. */
+  /**
+   * Requests a snapshot. Requests are coalesced: the next snapshot that starts serves all waiting
+   * requests.
+   */
   synchronized CompletableFuture<Long> request() {
     if (closed != null) {
       return CompletableFuture.failedFuture(closed);
@@ -90,8 +96,8 @@ final class SnapshotSchedule {
   }
 
   /**
-   * Schedules the retry of a failed snapshot. Log growth is measured from the previous snapshot
-   * again, because nothing was compacted.
+   * Schedules the retry of a failed snapshot. Log growth is measured from the last successful
+   * snapshot again, because nothing was compacted.
    */
   private void onFailed() {
     writing = CompletableFuture.completedFuture(0L);
@@ -155,7 +161,7 @@ final class SnapshotSchedule {
     return waiting == null ? new CompletableFuture<>() : waiting;
   }
 
-  /** Fails pending and future snapshot requests, because the node is closing. */
+  /** Fails the pending snapshot requests and rejects new ones, because the node is closing. */
   void close(RejectedException why) {
     synchronized (this) {
       closed = why;

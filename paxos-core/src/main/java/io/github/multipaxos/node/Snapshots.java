@@ -40,8 +40,8 @@ import org.slf4j.Logger;
  * the protocol thread.
  *
  * <p>Two snapshots are kept, along with the log after the older one. If the newest one is damaged,
- * the node falls back to the older one (rule L8). A snapshot that a peer is fetching is kept in
- * addition.
+ * the node falls back to the older one (rule L8). A snapshot that a peer is fetching is not deleted
+ * either.
  */
 final class Snapshots {
 
@@ -50,9 +50,9 @@ final class Snapshots {
   private static final int BUFFER_BYTES = 64 << 10;
 
   /**
-   * The minimum time for which a snapshot is kept for a peer that has stopped requesting parts. If
-   * the download had been running for longer than this, the snapshot is kept for as long as the
-   * download had run: the peer may be restarting, and will need the rest.
+   * The minimum time for which a snapshot is kept for a peer that has stopped requesting parts. The
+   * peer may be restarting, and will then need the rest. If the download has already taken longer
+   * than this minimum, its duration so far is used instead.
    */
   private static final long MIN_PIN_NANOS = 10_000_000_000L;
 
@@ -86,8 +86,8 @@ final class Snapshots {
   private record Pin(SnapshotId snapshot, long firstNanos, long lastNanos) {
 
     /**
-     * Returns whether the peer has requested no part for so long that the snapshot need not be kept
-     * for it.
+     * Returns whether the peer's download has timed out, so that it no longer protects the snapshot
+     * from deletion.
      */
     boolean isExpired(long nanos) {
       return nanos - lastNanos >= Math.max(MIN_PIN_NANOS, lastNanos - firstNanos);
@@ -162,8 +162,8 @@ final class Snapshots {
   }
 
   /**
-   * Writes a snapshot in the background; the future completes with its slot. Called by the apply
-   * thread.
+   * Writes a snapshot in the background, then completes {@code written} with the last slot that the
+   * snapshot covers. Called by the apply thread.
    */
   void write(Checkpoint checkpoint, CompletableFuture<Long> written) {
     run(writer, () -> writeNow(checkpoint, written), "the node is closing", written);
@@ -211,8 +211,8 @@ final class Snapshots {
   }
 
   /**
-   * Fetches a newer snapshot for a witness, which cannot take its own (rule L14). The future
-   * completes with its slot. Called by the apply thread.
+   * Fetches a newer snapshot for a witness, which cannot create snapshots (rule L14). Completes
+   * {@code written} with the last slot that the snapshot covers. Called by the apply thread.
    */
   void fetch(CompletableFuture<Long> written) {
     fetched = written;
@@ -275,7 +275,7 @@ final class Snapshots {
     return compactThrough;
   }
 
-  /** Sends or stores a part of a snapshot, on the reader thread. */
+  /** Sends a snapshot part to a peer, or stores a received part, on the reader thread. */
   void perform(StorageTask task) {
     if (task instanceof StorageTask.SendPart part) {
       run(reader, () -> sendPart(part), "", null);
@@ -336,9 +336,9 @@ final class Snapshots {
   }
 
   /**
-   * Prepares to resume the snapshot transfers that the node's last stop interrupted. Protects the
-   * oldest snapshot from deletion for a while, because a peer may have been downloading it. Returns
-   * the progress of this node's own interrupted download.
+   * Prepares to resume the snapshot transfers that were running when the node last stopped.
+   * Protects the oldest snapshot from deletion for a while, because a peer may have been
+   * downloading it. Returns the progress of this node's own interrupted download.
    */
   PartialSnapshot resumeTransfers() throws IOException {
     List<SnapshotId> all = readable();

@@ -46,7 +46,7 @@ final class StartedMachines {
   }
 
   /**
-   * Adds a state machine that is about to be started.
+   * Registers a state machine that is about to be started.
    *
    * @throws IllegalStateException if it has been started before
    */
@@ -69,8 +69,8 @@ final class StartedMachines {
   }
 
   /**
-   * Allows a state machine whose start has failed to be started again, unless its state may have
-   * been changed.
+   * Unregisters a state machine after its node has failed to start, so that it can be reused. Does
+   * nothing if its state may have been changed.
    */
   static void removeUntouched(StateMachine<?, ?> machine) {
     STARTED.remove(new MachineKey(machine), false);

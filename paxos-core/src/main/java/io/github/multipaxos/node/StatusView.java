@@ -27,9 +27,9 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 
 /**
- * Publishes the connection status and the latest state of the protocol core to all threads. Reports
- * changes as events. If both this node's role and the leader change, the role change is reported
- * first.
+ * Makes the status of peer connections and the latest state of the protocol core readable by any
+ * thread. Reports changes as events. If both this node's role and the leader change, the role
+ * change is reported first.
  */
 final class StatusView {
 

@@ -21,8 +21,8 @@ import java.util.function.Function;
  * each of them runs only when the simulator calls the corresponding method. All methods are called
  * by one thread.
  *
- * <p>An unexpected exception (one caused by neither the disk nor the state machine) stops a {@link
- * ThreadedNode}. This class propagates it instead, so that the simulator detects the bug.
+ * <p>Unexpected exceptions (those caused by neither the disk nor the state machine) propagate to
+ * the caller, so that the simulator detects the bug. A {@link ThreadedNode} would stop instead.
  *
  * @param <C> the command type
  * @param <R> the result type
@@ -165,14 +165,17 @@ public final class SteppedNode<C, R> {
   }
 
   /**
-   * Queues the shutdown event. The next call of {@link #runOnce} fails all operations in flight; do
-   * not call it again after that.
+   * Queues the shutdown event. The next call of {@link #runOnce} fails all operations in flight;
+   * that call must be the last one.
    */
   public void endClose() {
     parts.inbox().put(new Event.Closing());
   }
 
-  /** Simulates a crash of the process: fails all operations in flight, and closes nothing. */
+  /**
+   * Simulates a crash of the process: fails all operations in flight, without closing the log or
+   * the transport.
+   */
   public void crash(String why) {
     parts.clientOperations().failAll(why);
     parts.epochs().close(why);

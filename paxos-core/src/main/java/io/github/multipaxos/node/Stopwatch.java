@@ -58,8 +58,9 @@ final class Stopwatch implements DurableLog.SyncListener {
   }
 
   /**
-   * Passes each registered {@link NodeTimings} to {@code call}. A receiver that throws is removed;
-   * its exception must not stop the node or keep a client from getting its result.
+   * Passes each registered {@link NodeTimings} to {@code call}. If one throws, it is unregistered
+   * and the exception is only logged, so that the node keeps running and the client still gets its
+   * result.
    */
   private void report(Consumer<NodeTimings> call) {
     for (NodeTimings receiver : receivers) {
@@ -126,7 +127,8 @@ final class Stopwatch implements DurableLog.SyncListener {
 
   /**
    * Begins to measure how long a chosen slot waits for the state machine. Samples one slot at a
-   * time, so that a backlog needs no memory. Called by the protocol thread.
+   * time, so that the measurement uses constant memory however many slots are waiting. Called by
+   * the protocol thread.
    */
   void onChosen(List<Effects.ChosenDecree> chosen) {
     if (waiting == null && !chosen.isEmpty() && !receivers.isEmpty()) {

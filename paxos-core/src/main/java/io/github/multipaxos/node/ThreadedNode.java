@@ -242,7 +242,7 @@ public final class ThreadedNode<C, R> implements AutoCloseable {
     publisher.add(listener);
   }
 
-  /** Adds a receiver of durations; see {@code PaxosNode}. */
+  /** Registers a callback for latency measurements; see {@code PaxosNode}. */
   public void addTimings(NodeTimings timings) {
     parts.clientOperations().stopwatch().add(timings);
   }
@@ -287,8 +287,8 @@ public final class ThreadedNode<C, R> implements AutoCloseable {
   }
 
   /**
-   * Returns whether the shutdown need not wait for a leadership transfer: this node does not lead,
-   * or no other node can lead.
+   * Returns whether the shutdown can proceed without a leadership transfer, because this node is
+   * not the leader or no other node can lead.
    */
   private boolean needsNoTransfer() {
     return parts.statusView().view().role() != Role.LEADER

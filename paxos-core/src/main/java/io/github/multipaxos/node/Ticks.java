@@ -17,8 +17,7 @@ final class Ticks {
   }
 
   /**
-   * Makes the current time tick 0. Called right before the node starts to run, and never after
-   * that.
+   * Starts counting ticks from 0. Called right before the node starts to run, and never after that.
    */
   void start() {
     startNanos = time.nanos();

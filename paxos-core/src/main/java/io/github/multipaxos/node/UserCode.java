@@ -5,9 +5,10 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Tracks when application code runs on a thread of this node: the state machine, a query, or a
- * callback of a future. This code must not block on an operation of the node, because that could
- * deadlock. When the code returns, the thread's context class loader is restored and its interrupt
- * flag is cleared. A pending interrupt would close the log's file channels at the next I/O.
+ * callback of a future. Application code must not wait there for a future that the node returned,
+ * because the blocked thread may be the one that has to complete the future. When application code
+ * returns, the thread's context class loader is restored and its interrupt flag is cleared. A
+ * pending interrupt would close the log's file channels at the next I/O.
  */
 final class UserCode {
 
@@ -18,7 +19,9 @@ final class UserCode {
   private final Activity snapshots = new Activity();
   private final Activity iterations = new Activity();
 
-  /** The stack trace of the first proposal made inside the state machine or a query. */
+  /**
+   * The stack trace of the first proposal or read attempted inside the state machine or a query.
+   */
   private final AtomicReference<@Nullable Throwable> proposedInside = new AtomicReference<>();
 
   private boolean hasReportedProposedInside; // used only by the watchdog thread
@@ -27,32 +30,32 @@ final class UserCode {
     this.node = node;
   }
 
-  /** Returns the activity that tracks calls to the state machine. */
+  /** Returns the tracker for calls to the state machine. */
   Activity stateMachine() {
     return stateMachine;
   }
 
-  /** Returns the activity that tracks queries. */
+  /** Returns the tracker for queries. */
   Activity queries() {
     return queries;
   }
 
   /**
-   * Returns the activity that tracks the callbacks of proposals and reads, which run on the thread
+   * Returns the tracker for the callbacks of proposals and reads. These callbacks run on the thread
    * that applies the commands.
    */
   Activity callbacks() {
     return callbacks;
   }
 
-  /** Returns the activity that tracks how long the application takes to write a snapshot. */
+  /** Returns the tracker for the application code that writes a snapshot. */
   Activity snapshots() {
     return snapshots;
   }
 
   /**
-   * Returns the activity that tracks iterations of the protocol thread, which may also run
-   * callbacks.
+   * Returns the tracker for the protocol thread's loop iterations. An iteration may also run
+   * application callbacks.
    */
   Activity iterations() {
     return iterations;
@@ -80,7 +83,7 @@ final class UserCode {
   }
 
   /**
-   * Returns the stack trace of the first proposal that was made inside the state machine or a
+   * Returns the stack trace of the first proposal or read attempted inside the state machine or a
    * query; null if there is none, or if an earlier call has returned it.
    */
   @Nullable Throwable takeProposedInside() {

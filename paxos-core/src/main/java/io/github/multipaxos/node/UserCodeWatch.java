@@ -20,8 +20,8 @@ final class UserCodeWatch {
   private static final int FIRST_REPORT = 8;
 
   /**
-   * The number of checks before a stalled snapshot is reported: 30 seconds. Higher than for other
-   * code, because a snapshot does not delay proposals or reads.
+   * The number of watchdog checks (about 30 seconds in total) before a stalled snapshot is
+   * reported. Higher than for other code, because a snapshot does not delay proposals or reads.
    */
   private static final int SNAPSHOT_REPORT = 300;
 

@@ -16,9 +16,9 @@ import org.slf4j.Logger;
 /**
  * Tracks which peers must still confirm this node's new data directory before the node may vote
  * (rule N4). Requiring these confirmations prevents a node that has lost its disk from voting again
- * under its old id. A peer confirms that it has never seen another directory under this node's id.
- * When all peers have done so, the node records this durably, and never asks for confirmations
- * again.
+ * under its old id. With its confirmation, a peer states that it has never seen another directory
+ * under this node's id. When all peers have confirmed, the node records this durably, and never
+ * asks for confirmations again.
  */
 final class VotingAdmission {
 

@@ -87,7 +87,8 @@ final class WatchedMachine<C, R> implements StateMachine<C, R> {
   }
 
   /**
-   * Reports each write as progress, so that the watchdog does not consider the snapshot stalled.
+   * Reports each write to the snapshot stream as progress, so that the watchdog does not consider
+   * the snapshot stalled.
    */
   private static final class WatchedOutput extends FilterOutputStream {
     private final Activity writing;

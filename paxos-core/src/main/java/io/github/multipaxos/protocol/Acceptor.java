@@ -57,8 +57,8 @@ final class Acceptor {
 
   /**
    * Begins an epoch: promises the lowest ballot of the epoch, so that this node never votes in an
-   * earlier epoch again (rule M2). Discards the votes of earlier epochs in slots after the
-   * configuration change, because those decrees can never be chosen.
+   * earlier epoch again (rule M2). Discards the votes that were cast in earlier epochs for slots
+   * after the configuration change, because their decrees can never be chosen there.
    */
   void enter(long epoch) {
     Ballot beginning = Ballot.lowestOf(epoch);
@@ -135,10 +135,10 @@ final class Acceptor {
   }
 
   /**
-   * Sends the next page of a promise with votes that were read from the log (rule A9). The read was
-   * asynchronous, so a vote is included only if this node has not cast a newer vote in the same
-   * slot in the meantime. Sends nothing if a higher ballot has been promised meanwhile; the
-   * candidate will repeat its request, and be refused.
+   * Sends the next page of a promise with votes that were read from the log (rule A9). The read is
+   * asynchronous, so the page ends before the first vote that a newer vote has replaced in the
+   * meantime. Sends nothing if a higher ballot has been promised meanwhile; the candidate will
+   * repeat its request, and be refused.
    */
   void onVotesRead(Event.VotesRead read, long chosenThrough, long firstRetained) {
     Ballot requested = read.prepare().ballot();
@@ -188,9 +188,9 @@ final class Acceptor {
 
   /**
    * Sends one page of a promise. The page also states the highest slot in which this node may have
-   * lost a vote (rule A8). Slots that are known to be committed but whose decrees are missing
-   * locally are reported as lost too. A vote that could not be read from the log is reported as
-   * lost in this response only, because the next prepare retries the read.
+   * lost a vote (rule A8). A committed slot whose decree is missing on this node also counts as a
+   * lost vote. A vote that could not be read from the log is reported as lost in this response
+   * only, because the next prepare retries the read.
    */
   private void sendPage(
       NodeId to,

@@ -7,9 +7,10 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Maps slots to the ballots of their latest votes. A stable leader fills consecutive slots in the
- * same ballot, so consecutive slots with the same ballot are stored as one run. The size therefore
- * grows with the number of leaders and gaps, not with the number of slots.
+ * Maps each slot to the ballot in which this node last voted in that slot. A stable leader fills
+ * consecutive slots in the same ballot, so consecutive slots with the same ballot are stored as one
+ * run. Memory use therefore grows with the number of leaders and gaps, not with the number of
+ * slots.
  */
 final class BallotRuns {
 

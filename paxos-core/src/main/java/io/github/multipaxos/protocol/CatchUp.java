@@ -47,7 +47,7 @@ final class CatchUp {
   private long probedTick;
 
   /**
-   * Creates an instance for a node that has just started.
+   * Creates the catch-up state of a node that has just started.
    *
    * @param settledThrough the slot up to which all slots are known to be chosen
    */
@@ -84,10 +84,10 @@ final class CatchUp {
 
   /**
    * Infers from a peer's fetch request that the peer has all slots before {@code firstSlot}. If the
-   * peer is unknown and ahead of this node, starts catching up from it. A node that is joining, or
-   * has missed a membership change, may not know any running member (rule M2). If the running
-   * members are witnesses or learners, which never campaign, their fetches may be the only messages
-   * that reveal them.
+   * peer is ahead of this node and is not yet in its list of peers, starts catching up from it. A
+   * node that is joining, or has missed a membership change, may not know any running member (rule
+   * M2). If the running members are witnesses or learners, which never campaign, their fetches may
+   * be the only messages from which this node can discover them.
    */
   void onFetch(NodeId peer, long firstSlot, long chosenThrough) {
     if (!peers.contains(peer) && firstSlot - 1 > chosenThrough) {
@@ -98,7 +98,7 @@ final class CatchUp {
 
   /**
    * Records a peer's commit index, and makes the peer the catch-up source if that index is the
-   * highest so far.
+   * highest so far or there is no source yet.
    */
   void onPrefix(NodeId peer, long chosenThrough) {
     boolean isFurthest = chosenThrough > targetSlot;
@@ -110,8 +110,8 @@ final class CatchUp {
   }
 
   /**
-   * Records a peer's commit index like {@link #onPrefix}, and requests the missing decrees without
-   * a grace period, because this node needs them to lead or to reach a newer configuration.
+   * Records a peer's commit index like {@link #onPrefix}, and makes the next fetch skip the grace
+   * period, because this node needs the missing decrees to lead or to reach a newer configuration.
    */
   void onPrefixNeeded(NodeId peer, long chosenThrough) {
     onPrefix(peer, chosenThrough);
@@ -134,8 +134,9 @@ final class CatchUp {
 
   /**
    * Selects the target of the next fetch after a response. If the response advanced the commit
-   * index, the next fetch goes to the same peer at once. Otherwise the fetch goes to the next peer;
-   * after the last peer in the list, it first waits for the retransmission timeout.
+   * index, the next fetch goes to the same peer at once. Otherwise the fetch goes to the next peer.
+   * After the last peer in the list, this node waits for the retransmission timeout before it
+   * starts again with the first.
    *
    * @param madeProgress whether the response has advanced the commit index
    */

@@ -46,8 +46,8 @@ final class ChosenAhead {
   }
 
   /**
-   * Adds slots whose chosen decrees are only in the log: the latest log record of each slot must
-   * contain the chosen decree.
+   * Marks a range of slots as chosen without loading their decrees into memory. The latest log
+   * record of each slot must contain the chosen decree.
    */
   void addInLog(long firstSlot, long throughSlot) {
     inLog.add(firstSlot, throughSlot);
@@ -62,8 +62,8 @@ final class ChosenAhead {
   }
 
   /**
-   * Returns the end of the range of consecutive chosen slots that starts at {@code slot} and whose
-   * decrees are only on disk; 0 if {@code slot} is not in such a range.
+   * Returns the last slot of the contiguous range, starting at {@code slot}, whose chosen decrees
+   * are stored only in the log. Returns 0 if {@code slot} is not in such a range.
    */
   long inLogThrough(long slot) {
     return inLog.contains(slot) ? inLog.throughOf(slot) : 0;

@@ -3,10 +3,10 @@ package io.github.multipaxos.protocol;
 import io.github.multipaxos.model.Ballot;
 
 /**
- * Tracks the highest slot committed in the latest ballot, and the highest slot committed in any
- * lower ballot, to detect a new leader that lacks committed entries (rule L12). A slot is tracked
- * only if this node is certain of the ballot that committed it: this node voted in that ballot, and
- * the ballot's leader counted a quorum or announced the commit.
+ * Helps to detect a new leader that lacks committed entries (rule L12). Tracks two slots: the
+ * highest one committed in the latest ballot, and the highest one committed in any lower ballot. A
+ * slot is tracked only if this node is certain of the ballot that committed it: this node voted in
+ * that ballot, and the ballot's leader counted a quorum or announced the commit.
  */
 final class ChosenBallots {
 

@@ -10,9 +10,9 @@ import io.github.multipaxos.model.NodeId;
 import java.util.List;
 
 /**
- * Handles the requests of clients, both those of this node and those that other nodes forward.
- * Routes each request to the leader, and ensures that it gets exactly one answer, at the latest
- * when its deadline expires (rules C1 and C5).
+ * Handles client requests, whether submitted on this node or forwarded by another node. Routes each
+ * request to the leader, and ensures that it gets exactly one answer, at the latest when its
+ * deadline expires (rules C1 and C5).
  */
 final class ClientRequests {
 
@@ -85,8 +85,8 @@ final class ClientRequests {
   }
 
   /**
-   * Emits newly chosen decrees for the state machine, and stops tracking and retrying this node's
-   * proposals that they contain.
+   * Emits newly chosen decrees for the state machine. If they contain commands proposed on this
+   * node, stops tracking and retrying those commands.
    */
   void onChosen(List<Effects.ChosenDecree> chosen) {
     for (Effects.ChosenDecree one : chosen) {
@@ -104,9 +104,9 @@ final class ClientRequests {
   }
 
   /**
-   * Allows the reads whose read index is committed to run (rule R3). Once a new leader's first
-   * no-op is committed, also resubmits the pending commands that were sent to earlier leaders (rule
-   * C4).
+   * Lets a waiting read run once the commit index has reached its read index (rule R3). Once a new
+   * leader's first no-op is committed, also resubmits the pending commands that were sent to
+   * earlier leaders (rule C4).
    */
   void onPrefix(long chosenThrough, Ballot leader, long barrierSlot) {
     reads.release(chosenThrough);

@@ -13,8 +13,8 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tracks the configuration (epoch) in effect after this node's last committed slot. The node
- * promises, votes and campaigns only in this epoch (rule M2).
+ * Tracks the configuration (epoch) in effect after this node's last committed slot. The node acts
+ * as acceptor or candidate only in this epoch (rule M2).
  */
 final class CurrentEpoch {
 
@@ -83,8 +83,9 @@ final class CurrentEpoch {
   }
 
   /**
-   * Returns whether this node should start an election at once: the configuration change named it
-   * as the next leader, and it has received no message from another candidate of the new epoch.
+   * Returns whether this node should start an election at once. This is the case if the
+   * configuration change named it as the next leader, and it has received no message from another
+   * candidate of the new epoch.
    */
   boolean isSuccessor() {
     return isSuccessor && !latest.isAbove(Ballot.lowestOf(configuration.epoch()));
@@ -107,8 +108,8 @@ final class CurrentEpoch {
    * Returns whether this node is a non-member that can stop polling peers for new log entries.
    * Polling stops only once this node knows of a committed entry in the current epoch, which proves
    * that the cluster works without this node. If the node is added later, the leader will contact
-   * it. Polling continues while other members are joining, because a local client may be waiting
-   * for that change to complete.
+   * it. Polling continues while a membership change is in progress, because a local client may be
+   * waiting for that change to complete.
    */
   boolean isOutsideCluster(long chosenThrough) {
     return !membership.all().contains(self)

@@ -13,10 +13,10 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Delays commit index announcements ({@code Chosen} messages, or watermarks) that no follower
- * urgently needs. If another proposal follows soon, the commit index is piggybacked on its {@code
- * Accept}. Otherwise the announcement is sent at the next tick. When commands arrive one at a time,
- * this saves one message to each peer per command.
+ * Delays commit index announcements that no follower urgently needs. These announcements are {@code
+ * Chosen} messages, also called watermarks. If another proposal follows soon, the commit index is
+ * piggybacked on its {@code Accept}. Otherwise the announcement is sent at the next tick. When
+ * commands arrive one at a time, this saves one message to each peer per command.
  *
  * <p>Delaying or dropping an announcement is safe, because the protocol tolerates the loss of any
  * message.
@@ -32,8 +32,8 @@ final class DeferredWatermarks {
   }
 
   /**
-   * Returns the messages to send now: those in {@code effects}, except for commit index
-   * announcements that can be deferred, plus the deferred announcements whose delay has ended.
+   * Returns the messages to send now. Starts from the messages in {@code effects}, holds back the
+   * commit index announcements that can wait, and adds earlier announcements that are now due.
    */
   List<Envelope<Message>> filter(Effects effects, long tick) {
     List<Envelope<Message>> messages = effects.messages();

@@ -15,8 +15,9 @@ import java.util.function.Predicate;
  * hashes of all followers, and broadcasts the majority's hash. A node stops if its hash {@linkplain
  * StateHash#contradicts contradicts} the majority's hash, even if it is the leader. Witnesses have
  * no state and are not counted. If the hashes differ and none of them has a majority, the leader
- * reports the divergence. It then stops, unless a reachable voter can still break the tie. Only the
- * hashes of the latest slots are kept; a lagging node is compared when it has caught up.
+ * reports the divergence. The leader then shuts down, unless a reachable voter can still break the
+ * tie. Only the hashes of the latest slots are kept; a lagging node's state is checked once the
+ * node has caught up.
  */
 final class DivergenceDetector {
 
@@ -62,8 +63,8 @@ final class DivergenceDetector {
   }
 
   /**
-   * Records a node's hash. Stops this node if all non-witness voters have reported a hash for the
-   * slot, and no majority of them is consistent with this node's own hash.
+   * Records a node's hash. Stops this node if every non-witness voter has reported a hash for the
+   * slot and the hashes consistent with this node's own do not form a majority.
    */
   void onReported(NodeId from, StateHash hash) {
     if (hash.slot() <= agreed.slot() || !membership.mayLead(from)) {
@@ -109,7 +110,7 @@ final class DivergenceDetector {
   /**
    * Shuts this node down if it has collected conflicting state hashes as the leader, and the
    * conflict cannot be resolved. Called on every tick. The leader continues as long as a reachable
-   * replica has yet to report its hash. Once all reachable replicas have reported without a
+   * replica has yet to report its hash. Once all reachable replicas have reported and no hash has a
    * majority, the leader shuts down after two election timeouts: its own state may lack
    * acknowledged commands, so reads could return wrong results. A divergence that lasts for one
    * election timeout is reported once.
@@ -153,7 +154,7 @@ final class DivergenceDetector {
 
   /**
    * Records the state hash on which a majority agrees. Stops this node if its own hash for the same
-   * slot is different.
+   * slot contradicts the majority's hash.
    */
   void onAgreed(StateHash hash) {
     if (hash.slot() > agreed.slot()) {

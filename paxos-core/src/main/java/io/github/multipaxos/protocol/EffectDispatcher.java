@@ -63,8 +63,8 @@ public final class EffectDispatcher {
   }
 
   /**
-   * Creates a dispatcher that sends every commit index announcement at once. For model checking, in
-   * which messages may arrive at any time: an additional delay before a message is sent would add
+   * Creates a dispatcher that sends every commit index announcement at once. Intended for the model
+   * checker, which already explores all message delays. Deferring announcements there would add
    * states, but no new behaviour.
    */
   public static EffectDispatcher withoutDelay(
@@ -117,8 +117,8 @@ public final class EffectDispatcher {
   }
 
   /**
-   * Submits a {@link LogWrite} if the step has produced log records, or has effects that must wait
-   * until earlier records are durable (rules D1, D4 and A9).
+   * Submits a {@link LogWrite} if the step has produced log records, has advanced the commit index,
+   * or has effects that must wait until earlier records are durable (rules D1, D4 and A9).
    */
   private void append(Effects effects) {
     long prefix = core.chosenThrough();

@@ -50,9 +50,9 @@ public interface EffectHandler {
   void perform(StorageTask task);
 
   /**
-   * Applies the chosen decrees, and runs the reads that were waiting for them. Decrees that a
-   * {@link StorageTask.Resume} covers are read from the log, and applied in slot order with the
-   * others.
+   * Applies the chosen decrees, and runs the reads that were waiting for them. If a {@link
+   * StorageTask.Resume} has requested a replay of slots from the log, their decrees are applied
+   * too, all in slot order.
    */
   void apply(Effects effects);
 

@@ -22,8 +22,8 @@ import java.util.List;
  * @param chosen newly chosen decrees, in slot order. The list skips slots only if an installed
  *     snapshot covers them, or if their decrees are applied directly from the log ({@link
  *     StorageTask.Resume})
- * @param reads the ids of the reads that may run when everything in {@code chosen}, of this step
- *     and of earlier ones, is applied
+ * @param reads the ids of the reads that may run once the chosen decrees of this step and of all
+ *     earlier steps are applied
  * @param leasedReads reads that wait for the same decrees as {@code reads}, and whose results are
  *     valid only if they finish before the lease expires
  * @param failedReads the ids of the reads that timed out, or failed because the node is closing

@@ -5,7 +5,7 @@ import io.github.multipaxos.model.NodeId;
 
 /**
  * Tracks which leader this node follows and when the last message from this leader arrived, and
- * determines when this node campaigns. Safety does not depend on these times.
+ * determines when this node campaigns. Safety does not depend on this timer.
  */
 final class ElectionTimer {
 
@@ -60,8 +60,8 @@ final class ElectionTimer {
   }
 
   /**
-   * Returns whether the leadership of {@code ballot} has ended: this node follows a later leader,
-   * or the leader of that ballot has reported that it no longer leads.
+   * Returns whether {@code ballot} is outdated: this node follows a later leader, or the leader of
+   * that ballot or a higher one has reported that it no longer leads.
    */
   boolean isStale(Ballot ballot) {
     return ballot.isBelow(leader) || !ballot.isAbove(resigned);
@@ -116,9 +116,9 @@ final class ElectionTimer {
   }
 
   /**
-   * Returns whether this node must refuse the pre-vote of a candidate (rule E2): within the last
-   * election timeout, this node has received a message from a different leader or has sent a
-   * promise to a different candidate.
+   * Returns whether this node must refuse the pre-vote of a candidate (rule E2). It must if, within
+   * the last election timeout, it has received a message from a leader or has promised a ballot.
+   * Messages from {@code candidate} itself and promises to it do not count.
    */
   boolean rejectsPreVote(long tick, NodeId candidate) {
     return isRecent(leader, lastContactTick, candidate, tick)

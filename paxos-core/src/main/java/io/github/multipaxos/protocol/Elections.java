@@ -58,8 +58,8 @@ final class Elections {
   }
 
   /**
-   * Follows the leader of {@code ballot} after a message from it, unless this node has promised a
-   * higher ballot.
+   * Follows the leader of {@code ballot}, from which a message has arrived. Does not follow it if
+   * this node has promised a higher ballot or knows that the sender no longer leads.
    */
   void onLeader(Ballot ballot, Ballot promised) {
     proposer.onBallotSeen(ballot); // rule P1: a heartbeat does not raise the promise
@@ -86,7 +86,7 @@ final class Elections {
   }
 
   /**
-   * Returns the slot of the current leader's first no-op, if that leader has {@code ballot} and the
+   * Returns the slot of the current leader's first no-op, if its ballot is {@code ballot} and the
    * no-op is committed.
    */
   OptionalLong chosenBarrier(Ballot ballot, long chosenThrough) {
@@ -149,8 +149,8 @@ final class Elections {
   }
 
   /**
-   * Handles a refusal of forwarded commands: stops following a node that reports that it does not
-   * lead.
+   * Stops following the leader if it has refused forwarded commands on the grounds that it no
+   * longer leads.
    */
   void onRefused(Refused refused) {
     if (refused.reason() != Refused.Cause.OVERLOADED) {
@@ -165,7 +165,7 @@ final class Elections {
   /**
    * Called after this node has answered a prepare. Abandons lower ballots, and resets the election
    * timeout so that the candidate has time to win (rules P10 and E2). Each request for a further
-   * page of the promise resets it again.
+   * page of the promise resets the timeout again.
    */
   void onPromised(Ballot promised, Message.Prepare prepare) {
     yieldTo(promised);
@@ -226,7 +226,7 @@ final class Elections {
   /**
    * Campaigns at once when a leader transfers its leadership to this node (rules E5 and R7). Skips
    * the pre-vote, and does not wait for the old leader's lease to expire, because that leader has
-   * revoked it.
+   * given up the lease.
    */
   void onTimeoutNow(Message.TimeoutNow timeoutNow, Ballot promised, long chosenThrough) {
     Ballot released = timeoutNow.ballot();
@@ -275,7 +275,7 @@ final class Elections {
   }
 
   /**
-   * Steps down, or forgets the known leader, after a long pause of this process: another leader may
+   * Becomes a follower with no known leader after a long pause of this process: another leader may
    * have been elected during the pause.
    */
   private void onPause(long ticks) {

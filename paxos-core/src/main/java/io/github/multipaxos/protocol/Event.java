@@ -17,8 +17,8 @@ import java.util.SortedSet;
 public sealed interface Event {
 
   /**
-   * The time has advanced. Ticks never go backwards. A tick that is an election timeout or more
-   * after the previous one shows that the process was paused.
+   * The time has advanced. Ticks never go backwards. A gap of at least one election timeout between
+   * two ticks is treated as a pause of the process.
    *
    * @param tick the number of ticks since the node started
    * @param monotonicMillis the milliseconds since the node started, by its monotonic clock
@@ -87,11 +87,11 @@ public sealed interface Event {
   record StaleReadRequested(long read, long deadlineTick, long staleTicks) implements ClientRead {}
 
   /**
-   * Reports which members should not lead, because they lack direct network links to a quorum (rule
-   * E7).
+   * Reports which members should not lead: witnesses, learners, and members that lack direct
+   * network links to an accept quorum (rule E7).
    *
-   * @param isolated the members that should not lead; includes this node only if another member has
-   *     direct links to a quorum
+   * @param isolated the members that should not lead; includes this node only if another member is
+   *     suitable as leader
    */
   record LinksChanged(SortedSet<NodeId> isolated) implements Event {
     /** Takes an unmodifiable copy of the set. */
@@ -142,8 +142,8 @@ public sealed interface Event {
    * @param snapshot the snapshot to which the part belongs
    * @param bytes how many bytes of the snapshot are stored so far; once all are, the snapshot has
    *     been verified and is durable
-   * @param isFailed whether a disk error or checksum mismatch caused the whole snapshot to be
-   *     discarded
+   * @param isFailed whether the whole snapshot was discarded because of a disk error or checksum
+   *     mismatch
    * @param configuration the cluster configuration as of the snapshot's slot, once the snapshot is
    *     complete
    */
