@@ -23,17 +23,24 @@
 (* oldest record first; a crash loses the queue. Memory is what the disk   *)
 (* and the queue say together, and knowledge of what is chosen.            *)
 (*                                                                         *)
+(* A stop sign is the last decree of an epoch. The voters of the next      *)
+(* epoch continue with the next slot. Nodes that are not voters only learn.*)
+(* With a single epoch there is no stop sign, and the members are fixed.   *)
+(*                                                                         *)
 (* Bugs switches rules off. Every switch is named after the rule or the    *)
 (* mutant it stands for, and marked by Bug("...") at the place of the rule.*)
 (***************************************************************************)
-EXTENDS Integers, FiniteSets, Sequences
+EXTENDS Integers, FiniteSets, Sequences, TLC
 
 CONSTANTS
-  Nodes,       \* the voters
+  Nodes,       \* the members of all epochs
+  Epochs,      \* Epochs[e]: the voters and quorum sizes of epoch e, see Majorities
   Owner,       \* Owner[b] may propose in ballot b. Ballots attempt.node are numbered in their order
+  Epoch,       \* Epoch[b]: the epoch of ballot b
   MaxSlot,     \* slots are 1..MaxSlot
   Commands,    \* decrees that clients ask for
   Noop,        \* the decree that changes nothing
+  Stop,        \* the stop sign. In epoch e it stands for the decree that contains Epochs[e + 1]
   None,        \* no decree
   FirstOwn,    \* what a leader may propose first of its own: {Noop}, by rule P8. Safety of the log
                \* does not depend on it, and is checked with more than that
@@ -49,17 +56,37 @@ ASSUME ~(Rot /\ Snapshots)
 Bug(name)    == name \in Bugs
 Ballots      == 1..Len(Owner)                              \* 0 is lower than all of them
 Slots        == 1..MaxSlot
-Decrees      == Commands \cup {Noop}
-Quorums      == {Q \in SUBSET Nodes : 2 * Cardinality(Q) > Cardinality(Nodes)}
+Decrees      == Commands \cup {Noop, Stop}
 Max(S)       == CHOOSE m \in S : \A other \in S : other <= m
 Min(S)       == CHOOSE m \in S : \A other \in S : m <= other
 NoVote       == [ballot |-> 0, decree |-> None]
 LostVote     == [ballot |-> -1, decree |-> None]           \* nobody knows whether: a faulty slot (A8)
-Blank        == [promised |-> 0, votes |-> [s \in Slots |-> NoVote],
+Blank        == [promised |-> 0, entered |-> 1, votes |-> [s \in Slots |-> NoVote],
                  learnt |-> [s \in Slots |-> None], prefix |-> 0,
                  snapshot |-> << >>, settled |-> 0, trusted |-> MaxSlot]
 Following    == [ballot |-> 0, leads |-> FALSE, slot |-> 0]
 NoRead       == [phase |-> "none", floor |-> 0, ballot |-> 0, index |-> 0]
+
+(* An epoch in which each voter has one vote, and a majority is a quorum in both phases. *)
+Majorities(voters) ==
+  LET size == Cardinality(voters) \div 2 + 1 IN
+  [weight |-> [n \in voters |-> 1], prepare |-> size, accept |-> size, witnesses |-> {}]
+
+FixedMembers == <<Majorities(Nodes)>>                      \* Epochs and Epoch, if nothing changes
+AllInFirst   == [b \in Ballots |-> 1]
+
+(* Rule M10. Weights and quorum sizes belong to the epoch. TLCEval(S) is S, computed only once. *)
+Voters           == [e \in DOMAIN Epochs |-> DOMAIN Epochs[e].weight]
+Weight(e, Q)     == Cardinality(UNION {{n} \X (1..Epochs[e].weight[n]) : n \in Q})
+Quorums(e, size) == TLCEval({Q \in SUBSET Voters[e] : Weight(e, Q) >= size})
+AcceptQuorums    == [b \in Ballots |-> Quorums(Epoch[b], Epochs[Epoch[b]].accept)]
+PrepareQuorums   == [b \in Ballots |->
+                       Quorums(Epoch[b], Epochs[Epoch[b]].prepare - (IF Bug("M10") THEN 1 ELSE 0))]
+
+ASSUME \A e \in DOMAIN Epochs : Epochs[e].prepare + Epochs[e].accept > Weight(e, Voters[e])
+
+(* Rule M1. A ballot is higher than every ballot of an earlier epoch. *)
+ASSUME Bug("M1") \/ \A b, c \in Ballots : Epoch[b] < Epoch[c] => b < c
 
 VARIABLES
   disk,        \* disk[n]: what the durable records of n say
@@ -97,8 +124,10 @@ Promised(b)    == [kind |-> "promised", ballot |-> b]
 Voted(s, b, d) == [kind |-> "voted", slot |-> s, ballot |-> b, decree |-> d]
 Learnt(s, d)   == [kind |-> "learnt", slot |-> s, decree |-> d]
 Prefix(s)      == [kind |-> "prefix", slot |-> s]     \* a note, see LogDecree and Crash
+Entered(e)     == [kind |-> "entered", epoch |-> e]   \* in the code: Promised(Ballot.beginning(e))
 
-(* What records say when r comes after those that say d. A vote promises its ballot too (A2). *)
+(* What records say when r comes after those that say d. A vote promises its ballot too (A2). Votes
+   that were lost before a node first entered an epoch are void (M6): their slots are not faulty. *)
 Fold(d, r) ==
   CASE r.kind = "promised" -> [d EXCEPT !.promised = Max({@, r.ballot})]
     [] r.kind = "voted"    -> [d EXCEPT
@@ -107,6 +136,9 @@ Fold(d, r) ==
                                 !.learnt[r.slot] = None]
     [] r.kind = "learnt"   -> [d EXCEPT !.learnt[r.slot] = r.decree]
     [] r.kind = "prefix"   -> [d EXCEPT !.prefix = r.slot]
+    [] r.kind = "entered"  -> [d EXCEPT
+                                !.entered = r.epoch,
+                                !.votes = [s \in Slots |-> IF @[s] = LostVote THEN NoVote ELSE @[s]]]
 
 RECURSIVE FoldAll(_, _)
 FoldAll(d, records) ==
@@ -117,7 +149,8 @@ Memory(n) == FoldAll(disk[n], queue[n])
 (* The decree that a log gives out for a slot: that of the latest record about it (L4). *)
 LogDecree(d, s) == IF d.learnt[s] # None THEN d.learnt[s] ELSE d.votes[s].decree
 
-PrefixOf(k) == Max({0} \cup {s \in Slots : \A t \in 1..s : k[t] # None})    \* rule L2
+PrefixOf(k) == CHOOSE p \in 0..MaxSlot :                                    \* rule L2
+                 (p = MaxSlot \/ k[p + 1] = None) /\ \A s \in 1..p : k[s] # None
 PrefixAt(n) == PrefixOf(known[n])
 
 (* Rule L7. How far a node knows slots to be chosen, though it may have lost what. *)
@@ -158,6 +191,30 @@ Sync(n) ==
   /\ UNCHANGED <<known, role, messages, crashes, seen, reading>>
 
 ---------------------------------------------------------------------------------
+(* Epochs. *)
+
+(* The epoch that a chosen prefix has reached: each stop sign in it ends one. *)
+EpochOf(k) == 1 + Cardinality({s \in Slots : k[s] = Stop /\ s <= PrefixOf(k)})
+EpochAt(n) == EpochOf(known[n])
+
+(* Rule M2. A node with the records d takes part in a ballot only as a voter of the ballot's epoch,
+   when its prefix has reached that epoch, and until it has promised the beginning of a later one. *)
+TakesPart(n, d, b) ==
+  /\ n \in Voters[Epoch[b]]
+  /\ Epoch[b] <= EpochAt(n) \/ Bug("M2")
+  /\ Epoch[b] >= d.entered
+
+(* Rule M2. A node that knows the decrees k promises the beginning of their epoch, unless its records
+   d contain that promise already. *)
+Entry(d, k) == IF EpochOf(k) > d.entered THEN <<Entered(EpochOf(k))>> ELSE << >>
+
+(* Rule M6. A vote of an earlier epoch is void in ballot b. Its record stays in the log. *)
+IsVoid(vote, b) == vote.ballot > 0 /\ Epoch[vote.ballot] < Epoch[b] /\ ~Bug("M6")
+
+(* A leader may end any epoch but the last at any time. Rules M8 and M11 only decide when it does. *)
+MayPropose(b, d) == d = Stop => Epoch[b] + 1 \in DOMAIN Voters
+
+---------------------------------------------------------------------------------
 (* Phase 1. *)
 
 Prepares(n, b) == role[n].ballot = b /\ ~role[n].leads
@@ -166,17 +223,19 @@ Leads(n, b)    == role[n].ballot = b /\ role[n].leads
 (* Nobody will look at the promises of a ballot that nobody prepares any more. *)
 PromisesWithout(b) == {p \in promises : p.ballot # b}
 
-(* Rule P10: a node that promises a higher ballot gives up its own. *)
-YieldTo(n, b) ==
-  IF role[n].ballot < b
-  THEN /\ role' = [role EXCEPT ![n] = Following]
-       /\ promises' = PromisesWithout(role[n].ballot)
-  ELSE UNCHANGED <<role, promises>>
+StepDown(n) == /\ role' = [role EXCEPT ![n] = Following]
+               /\ promises' = PromisesWithout(role[n].ballot)
 
-(* Rule P1. The Prepare leaves when the node's own promise is durable. *)
+(* Rule P10: a node that promises a higher ballot gives up its own. *)
+YieldTo(n, b) == IF role[n].ballot < b THEN StepDown(n) ELSE UNCHANGED <<role, promises>>
+
+(* Rule P1. The Prepare leaves when the node's own promise is durable.
+   Rule M9. A witness never campaigns. *)
 Campaign(n, b) ==
   /\ Owner[b] = n
   /\ b > Memory(n).promised
+  /\ Epoch[b] = EpochAt(n) /\ TakesPart(n, Memory(n), b)
+  /\ n \notin Epochs[Epoch[b]].witnesses
   /\ Put(n, <<Promised(b)>>)
   /\ role' = [role EXCEPT ![n] = [ballot |-> b, leads |-> FALSE, slot |-> PrefixAt(n) + 1]]
   /\ promises' = PromisesWithout(role[n].ballot)
@@ -186,6 +245,7 @@ Campaign(n, b) ==
 OnPrepare(n, b) ==
   /\ b \in prepared
   /\ b > Memory(n).promised
+  /\ TakesPart(n, Memory(n), b)
   /\ Put(n, <<Promised(b)>>)
   /\ YieldTo(n, b)
   /\ UNCHANGED <<known, proposed, announced, snapshots, crashes, seen, reading>>
@@ -198,12 +258,13 @@ SayPromise(n, b, prefix) ==
       candidate == Owner[b]
       isTold(s) == /\ s >= role[candidate].slot /\ s > prefix /\ ~Bug("M07")
                    /\ ~(d.votes[s] = LostVote /\ Bug("M15"))
+                   /\ ~IsVoid(d.votes[s], b)
       isLost(s) == s > prefix /\ s <= d.settled /\ ~Bug("L7")
   IN /\ d.promised = b
-     /\ prefix <= PrefixAt(n)
-     /\ SyncsLater \/ prefix = PrefixAt(n)    \* otherwise it has left at once
      /\ Prepares(candidate, b)
      /\ \A p \in promises : ~(p.from = n /\ p.ballot = b)
+     /\ IF SyncsLater THEN prefix <= PrefixAt(n) ELSE prefix = PrefixAt(n)   \* if sent at once
+     /\ TakesPart(n, d, b)
      /\ promises' = promises \cup
           {[from |-> n, ballot |-> b, prefix |-> prefix,
             votes |-> [s \in Slots |-> CASE isLost(s) -> LostVote
@@ -219,21 +280,29 @@ Adopted(P, s) ==
            wanted  == IF Bug("M12") THEN Min(ballots) ELSE Max(ballots)
        IN CHOOSE v \in told : v.ballot = wanted
 
-(* Rules P3, P4 and P8: what a new leader proposes at once, from the slot above its prefix on. *)
+(* Rule M4. A reported stop sign is void if a later slot has a vote of a higher ballot. *)
+IsVoidSign(P, s) ==
+  /\ Adopted(P, s).decree = Stop /\ ~Bug("M4")
+  /\ \E t \in Slots : t > s /\ Adopted(P, t).ballot > Adopted(P, s).ballot
+
+(* Rules P3, P4 and P8: what a new leader proposes at once, from the slot above its prefix on. Above a
+   stop sign that is not void it proposes neither reported votes (M5) nor its barrier (M3). *)
 Recovery(n, P, barrierDecree) ==
   LET first   == PrefixAt(n) + 1
-      told    == {s \in Slots : s >= first /\ Adopted(P, s) # NoVote
+      told    == {s \in Slots : s >= first /\ Adopted(P, s) # NoVote /\ ~IsVoidSign(P, s)
                                 /\ (Bug("M11") => s = first)}
-      barrier == Max({first} \cup {s + 1 : s \in told})
+      signs   == {s \in told : Adopted(P, s).decree = Stop}
+      again   == {s \in told : Bug("M5") \/ \A sign \in signs : s <= sign}
+      barrier == Max({first} \cup {s + 1 : s \in again})
   IN [barrier |-> barrier,
       decrees |-> [s \in Slots |->
-         CASE s \in told               -> Adopted(P, s).decree
-           [] s >= first /\ s < barrier /\ s \notin told -> Noop
-           [] s = barrier              -> barrierDecree
-           [] OTHER                    -> None]]
+         CASE s \in again               -> Adopted(P, s).decree
+           [] s >= first /\ s < barrier /\ s \notin again -> Noop
+           [] s = barrier /\ signs = {} -> barrierDecree
+           [] OTHER                     -> None]]
 
 (* Rule A8. A quorum has not lost the slot, and speaks of it. *)
-IsSpokenOf(P, s) == {p.from : p \in {q \in P : q.votes[s] # LostVote}} \in Quorums
+IsSpokenOf(P, s, b) == {p.from : p \in {q \in P : q.votes[s] # LostVote}} \in PrepareQuorums[b]
 
 (* Rule P12, of what it knew above a gap before it led. *)
 IsRefuted(n, decrees) == \E s \in Slots :
@@ -255,9 +324,10 @@ Lead(n, b, Q, barrierDecree) ==
       r == Recovery(n, P, barrierDecree)
   IN /\ Prepares(n, b)
      /\ {p.from : p \in P} = Q
+     /\ MayPropose(b, barrierDecree)
      /\ Bug("M08") \/ \A p \in P : p.prefix <= PrefixAt(n)
      /\ Settled(n) = PrefixAt(n)
-     /\ \A s \in Slots : s > PrefixAt(n) => IsSpokenOf(P, s)
+     /\ \A s \in Slots : s > PrefixAt(n) => IsSpokenOf(P, s, b)
      /\ proposed' = [proposed EXCEPT ![b] = r.decrees]
      /\ announced' = [announced EXCEPT ![b] = PrefixAt(n)]
      /\ role' = [role EXCEPT ![n] =
@@ -270,11 +340,14 @@ Lead(n, b, Q, barrierDecree) ==
 ---------------------------------------------------------------------------------
 (* Phase 2. *)
 
-(* Rule P6. The next slot gets this decree, and no other in this ballot. *)
+(* Rule P6. The next slot gets this decree, and no other in this ballot.
+   Rule M3. Nothing follows a stop sign in the same ballot. *)
 Propose(n, s, d) ==
   LET b == role[n].ballot IN
   /\ role[n].leads
   /\ s = 1 + Max({role[n].slot} \cup {t \in Slots : proposed[b][t] # None})
+  /\ MayPropose(b, d)
+  /\ Bug("M3") \/ \A t \in Slots : proposed[b][t] # Stop
   /\ proposed' = [proposed EXCEPT ![b][s] = d]
   /\ Put(n, OwnVotes(n, b, [t \in Slots |-> IF t = s THEN d ELSE None]))
   /\ UNCHANGED <<known, role, promises, announced, snapshots, crashes, seen, reading>>
@@ -286,6 +359,7 @@ Vote(n, s, b) ==
   /\ b >= m.promised
   /\ m.votes[s].ballot # b                             \* recorded when it was first cast
   /\ (known[n][s] = None /\ s > Settled(n)) \/ Bug("A7")
+  /\ TakesPart(n, m, b)
   /\ Put(n, <<Voted(s, b, proposed[b][s])>>)
   /\ YieldTo(n, b)
   /\ UNCHANGED <<known, proposed, announced, snapshots, crashes, seen, reading>>
@@ -296,25 +370,30 @@ Answer(n, s, b) ==
   /\ known[n][s] # None \/ s <= Settled(n)
   /\ disk[n].promised = b
   /\ <<n, s, b>> \notin accepted
+  /\ TakesPart(n, disk[n], b)
   /\ accepted' = accepted \cup {<<n, s, b>>}
   /\ UNCHANGED <<disk, queue, voted, prepared, given, known, role, messages, crashes, seen, reading>>
 
 ---------------------------------------------------------------------------------
 (* Learning. *)
 
-(* A node comes to know a decree. A leader announces its prefix at once (L1). *)
+(* A node comes to know a decree. A leader announces its prefix at once (L1).
+   Rules M1, M2. When a stop sign joins the prefix, the node gives up its ballot and writes two records:
+   first the prefix, then the promise of the next epoch. A crash may keep the first one alone. *)
 Learn(n, s, d, records, nextRole) ==
   LET k      == [known[n] EXCEPT ![s] = d]
       prefix == PrefixOf(k)
       note   == IF prefix > PrefixAt(n) THEN <<Prefix(prefix)>> ELSE << >>
+      entry  == Entry(Memory(n), k)
   IN /\ known[n][s] = None
      /\ known' = [known EXCEPT ![n] = k]
-     /\ Put(n, records \o note)
-     /\ role' = [role EXCEPT ![n] = nextRole]
+     /\ Put(n, records \o (IF Bug("order") THEN entry \o note ELSE note \o entry))
+     /\ IF EpochOf(k) > EpochAt(n) THEN StepDown(n)
+        ELSE role' = [role EXCEPT ![n] = nextRole] /\ UNCHANGED promises
      /\ announced' = IF nextRole.leads
                      THEN [announced EXCEPT ![nextRole.ballot] = prefix] ELSE announced
      /\ seen' = IF Reads THEN Max({seen, prefix}) ELSE 0
-     /\ UNCHANGED <<promises, proposed, snapshots, crashes, reading>>
+     /\ UNCHANGED <<proposed, snapshots, crashes, reading>>
 
 (* Rule P7. *)
 LearnByVotes(n, s) ==
@@ -323,7 +402,7 @@ LearnByVotes(n, s) ==
                    \/ (Bug("M13") /\ \E other \in Ballots : <<a, s, other>> \in accepted)
   IN /\ role[n].leads
      /\ proposed[b][s] # None
-     /\ \E Q \in Quorums : \A a \in Q : counts(a)
+     /\ \E Q \in AcceptQuorums[b] : \A a \in Q : counts(a)
      /\ Learn(n, s, proposed[b][s], << >>, role[n])
 
 (* Rule L1. A watermark is believed only where the own vote is of its very ballot. *)
@@ -377,6 +456,19 @@ MayLose(n, lost, kept) ==
                       \/ (disk[n].learnt[s] # None /\ s \notin kept)
   /\ \A s \in kept : disk[n].learnt[s] # None
 
+(* Rule M2. A prefix that has reached a stop sign is always written. Only damage can lose it. *)
+KeepsSigns(d, p) == ~Rot /\ ~Bug("mark") => \A s \in (p + 1)..d.prefix : LogDecree(d, s) # Stop
+
+(* A node starts with the records d and the decrees k. If the promise of its epoch did not become
+   durable, it writes that again (M2). *)
+Restart(n, d, k) ==
+  /\ crashes' = crashes + 1
+  /\ disk' = [disk EXCEPT ![n] = d]
+  /\ queue' = [queue EXCEPT ![n] = Entry(d, k)]
+  /\ known' = [known EXCEPT ![n] = k]
+  /\ StepDown(n)
+  /\ UNCHANGED <<accepted, voted, prepared, given, proposed, announced, snapshots, seen, reading>>
+
 Crash(n, p, lost, kept) ==
   LET d     == Damaged(n, lost, kept)
       votes == {d.votes[s].ballot : s \in Slots}
@@ -386,18 +478,11 @@ Crash(n, p, lost, kept) ==
                                   [] OTHER                        -> d.learnt[s]]
   IN
   /\ crashes < MaxCrashes
-  /\ p <= Marked(d)
-  /\ crashes' = crashes + 1
-  /\ queue' = [queue EXCEPT ![n] = << >>]
-  /\ disk' = [disk EXCEPT ![n] =
-       [d EXCEPT !.prefix = IF Snapshots THEN @ ELSE PrefixOf(k),
-                 !.settled = IF Rot THEN p ELSE @,
-                 !.promised = IF Bug("M01") \/ (Bug("D6") /\ lost # {})
-                              THEN Max({0} \cup votes) ELSE @]]
-  /\ known' = [known EXCEPT ![n] = k]
-  /\ role' = [role EXCEPT ![n] = Following]
-  /\ promises' = PromisesWithout(role[n].ballot)
-  /\ UNCHANGED <<accepted, voted, prepared, given, proposed, announced, snapshots, seen, reading>>
+  /\ p <= Marked(d) /\ KeepsSigns(d, p)
+  /\ Restart(n, [d EXCEPT !.prefix = IF Snapshots THEN @ ELSE PrefixOf(k),
+                          !.settled = IF Rot THEN p ELSE @,
+                          !.promised = IF Bug("M01") \/ (Bug("D6") /\ lost # {})
+                                       THEN Max({0} \cup votes) ELSE @], k)
 
 ---------------------------------------------------------------------------------
 (* Snapshots hold every decree up to a slot. Durable at once, and the log is compacted up to there,
@@ -421,21 +506,25 @@ TakeSnapshot(n) ==
   /\ UNCHANGED <<promises, proposed, announced, crashes, seen, reading>>
 
 (* Rule L7. What the log holds between the prefix and the snapshot may never have been chosen: should
-   the snapshot be lost, the log is trusted up to the prefix of now only. Votes above stay. *)
+   the snapshot be lost, the log is trusted up to the prefix of now only. Votes above stay.
+   Rule M2. Stop signs in the snapshot take the node to a later epoch. *)
 Install(n, all) ==
   LET slot == Len(all)
       d    == disk[n]
+      k    == [s \in Slots |-> IF s <= slot THEN all[s] ELSE known[n][s]]
       votes == [s \in Slots |-> IF s > slot /\ Bug("M55") THEN NoVote ELSE d.votes[s]] IN
   /\ Snapshots /\ queue[n] = << >>
   /\ slot > PrefixAt(n)
   /\ disk' = [disk EXCEPT ![n] = [d EXCEPT !.snapshot = all, !.settled = Max({@, slot}),
                                            !.trusted = Min({@, PrefixAt(n)}),
+                                           !.entered = Max({@, EpochOf(k)}),
                                            !.votes = votes]]
-  /\ known' = [known EXCEPT ![n] = [s \in Slots |-> IF s <= slot THEN all[s] ELSE @[s]]]
-  /\ role' = [role EXCEPT ![n] = IF @.leads THEN Following ELSE @]         \* rule P12
+  /\ known' = [known EXCEPT ![n] = k]
+  /\ IF role[n].leads \/ EpochOf(k) > EpochAt(n)                           \* rules P12 and M1
+     THEN StepDown(n) ELSE UNCHANGED <<role, promises>>
   /\ seen' = IF Reads THEN Max({seen, slot}) ELSE 0
   /\ UNCHANGED <<queue, accepted, voted, prepared, given>>
-  /\ UNCHANGED <<messages, crashes, reading>>
+  /\ UNCHANGED <<proposed, announced, snapshots, crashes, reading>>
 
 (* A crash, over which the snapshot is found damaged. *)
 LoseSnapshot(n) ==
@@ -444,13 +533,8 @@ LoseSnapshot(n) ==
       k == [s \in Slots |-> IF s <= t /\ s <= d.settled THEN LogDecree(d, s) ELSE d.learnt[s]] IN
   /\ Snapshots /\ d.snapshot # << >>
   /\ crashes < MaxCrashes
-  /\ crashes' = crashes + 1
-  /\ disk' = [disk EXCEPT ![n].snapshot = << >>, ![n].prefix = 0]
-  /\ queue' = [queue EXCEPT ![n] = << >>]
-  /\ known' = [known EXCEPT ![n] = [s \in Slots |-> IF s <= PrefixOf(k) THEN k[s] ELSE d.learnt[s]]]
-  /\ role' = [role EXCEPT ![n] = Following]
-  /\ promises' = PromisesWithout(role[n].ballot)
-  /\ UNCHANGED <<accepted, voted, prepared, given, proposed, announced, snapshots, seen, reading>>
+  /\ Restart(n, [d EXCEPT !.snapshot = << >>, !.prefix = 0],
+             [s \in Slots |-> IF s <= PrefixOf(k) THEN k[s] ELSE d.learnt[s]])
 
 ---------------------------------------------------------------------------------
 (* One linearizable read: at worst its client has, a moment before the leader hears of it, been told
@@ -470,36 +554,44 @@ Confirm(n, b) ==
   /\ Memory(n).promised <= b
   /\ b \in prepared /\ <<n, b>> \notin acks
   /\ (read.phase = "asked" /\ read.ballot = b) \/ (Bug("M30") /\ Leads(Owner[b], b))
+  /\ TakesPart(n, Memory(n), b)
   /\ acks' = acks \cup {<<n, b>>}
   /\ UNCHANGED <<onDisk, known, role, messages, crashes, seen, read>>
 
 AnswerRead(n) ==
   /\ read.phase = "asked"
   /\ Leads(n, read.ballot)
-  /\ Bug("M28") \/ \E Q \in Quorums : \A a \in Q \ {n} : <<a, read.ballot>> \in acks
+  /\ Bug("M28") \/ \E Q \in AcceptQuorums[read.ballot] : \A a \in Q \ {n} : <<a, read.ballot>> \in acks
   /\ read' = [read EXCEPT !.phase = "answered"]
   /\ UNCHANGED <<onDisk, known, role, messages, crashes, seen, acks>>
 
 ---------------------------------------------------------------------------------
-Next ==
+PromiseStep == \E n \in Nodes, b \in Ballots, p \in 0..MaxSlot : SayPromise(n, b, p)
+
+BallotStep ==
   \/ \E n \in Nodes, b \in Ballots : Campaign(n, b) \/ OnPrepare(n, b)
-  \/ \E n \in Nodes, b \in Ballots, p \in 0..MaxSlot : SayPromise(n, b, p)
-  \/ \E n \in Nodes, Q \in Quorums, d \in FirstOwn : /\ role[n].ballot # 0
-                                                     /\ Lead(n, role[n].ballot, Q, d)
-  \/ \E n \in Nodes, s \in Slots, d \in Commands : Propose(n, s, d)
+  \/ \E b \in Ballots : \E Q \in PrepareQuorums[b], d \in FirstOwn : Lead(Owner[b], b, Q, d)
+  \/ \E n \in Nodes, s \in Slots, d \in Commands \cup {Stop} : Propose(n, s, d)
   \/ \E n \in Nodes, s \in Slots, b \in Ballots : Vote(n, s, b) \/ Answer(n, s, b)
+
+LearnStep ==
   \/ \E n \in Nodes, s \in Slots : LearnByVotes(n, s) \/ GiveEarly(n, s)
   \/ \E n \in Nodes, s \in Slots, b \in Ballots : LearnByWatermark(n, s, b)
   \/ \E n \in Nodes, s \in Slots, d \in Decrees : LearnFromPeer(n, s, d)
+
+DiskStep ==
   \/ \E n \in Nodes : Sync(n)
   \/ \E n \in Nodes, p \in 0..MaxSlot : Crash(n, p, {}, {})
   \/ \E n \in Nodes, p \in 0..MaxSlot, lost \in SUBSET Slots : \E kept \in SUBSET lost :
        lost # {} /\ MayLose(n, lost, kept) /\ Crash(n, p, lost, kept)
   \/ \E n \in Nodes : TakeSnapshot(n) \/ LoseSnapshot(n)
   \/ \E n \in Nodes, all \in snapshots : Install(n, all)
+
+ReadStep ==
   \/ \E n \in Nodes : AskRead(n) \/ AnswerRead(n)
   \/ \E n \in Nodes, b \in Ballots : Confirm(n, b)
 
+Next == PromiseStep \/ BallotStep \/ LearnStep \/ DiskStep \/ ReadStep
 Spec == Init /\ [][Next]_vars
 
 ---------------------------------------------------------------------------------
@@ -507,10 +599,10 @@ Spec == Init /\ [][Next]_vars
 
 (* An accept quorum has voted in one ballot, durably. Not what any node claims, nor what it has lost
    since: a chosen decree stays chosen, even if no node knows it. *)
-IsChosenIn(s, b) == \E Q \in Quorums : \A a \in Q : <<a, s, b>> \in voted
+IsChosenIn(s, b) == \E Q \in AcceptQuorums[b] : \A a \in Q : <<a, s, b>> \in voted
 IsChosen(s, d)   == \E b \in Ballots : proposed[b][s] = d /\ IsChosenIn(s, b)
 
-(* At most one decree is ever chosen in a slot. *)
+(* At most one decree is ever chosen in a slot, in whichever epochs. *)
 Agreement == \A s \in Slots, b, c \in Ballots :
   b < c /\ proposed[b][s] # proposed[c][s] => ~(IsChosenIn(s, b) /\ IsChosenIn(s, c))
 
@@ -540,6 +632,20 @@ Sanity == \A n \in Nodes : LET m == Memory(n) IN
   /\ \A s \in Slots : m.votes[s].ballot <= m.promised
   /\ role[n].ballot # 0 => Owner[role[n].ballot] = n /\ m.promised = role[n].ballot
   /\ \A p \in promises : p.from = n => disk[n].promised >= p.ballot
+
+(* Nothing is chosen above a stop sign in the epoch that it ends. *)
+Sealed == \A s \in Slots, b \in Ballots : proposed[b][s] = Stop /\ IsChosenIn(s, b) =>
+  \A t \in (s + 1)..MaxSlot, c \in Ballots : Epoch[c] = Epoch[b] => ~IsChosenIn(t, c)
+
+(* When a decree is chosen in an epoch, a quorum of its voters of either kind knows all decrees of the
+   earlier epochs, also after crashes. The members that have left may be switched off. This invariant
+   and the next hold only if disks lose nothing that was durable. *)
+Kept == \A s \in Slots, b \in Ballots : Epoch[b] > 1 /\ IsChosenIn(s, b) =>
+  {n \in Voters[Epoch[b]] : EpochAt(n) >= Epoch[b]} \in AcceptQuorums[b] \cap PrepareQuorums[b]
+
+(* A node has promised the beginning of exactly the epoch that it has reached. The promise of a later
+   one would bar it from both. *)
+InOneEpoch == \A n \in Nodes : Memory(n).entered = EpochAt(n)
 
 (* A read sees whatever anybody knew when it was asked for. *)
 ReadsAreSafe == read.phase = "answered" => read.index >= read.floor

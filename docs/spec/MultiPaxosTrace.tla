@@ -11,7 +11,7 @@
 (* that of the last one is among them; otherwise the highest number is     *)
 (* that of the last event that could happen.                               *)
 (***************************************************************************)
-EXTENDS MultiPaxos, TLC
+EXTENDS MultiPaxos
 
 CONSTANT Events        \* the run: a sequence of events
 
@@ -71,7 +71,7 @@ OnDurable  == /\ Is("durable")
 OnLeads    == LET n == Now.node
                   b == Now.ballot
               IN /\ Is("leads")
-                 /\ \E Q \in Quorums : Lead(n, b, Q, Noop)
+                 /\ \E Q \in PrepareQuorums[b] : Lead(n, b, Q, Noop)
                  /\ \A s \in Slots : proposed'[b][s] =
                       IF s >= Now.slot /\ s < Now.slot + Len(Now.decrees)
                       THEN Now.decrees[s - Now.slot + 1] ELSE None

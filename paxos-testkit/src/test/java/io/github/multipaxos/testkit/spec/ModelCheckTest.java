@@ -6,11 +6,13 @@ import java.io.IOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
@@ -35,29 +37,29 @@ class ModelCheckTest {
 
   /** Returns the module that a configuration is for. */
   private static String module(String config) {
-    return switch (config) {
-      case "moves", "signs", "restarts", "weights" -> "EpochModels";
-      case "story" -> "EpochStory";
-      default -> "Models";
-    };
+    return config.equals("story") ? "Story" : "Models";
+  }
+
+  static List<String> withFixedMembers() {
+    return List.of("log", "disk", "ballots", "reads", "five", "snapshots", "rot");
+  }
+
+  static List<String> withStopSigns() {
+    return List.of(
+        "entering",
+        "joins",
+        "signreads",
+        "signs",
+        "moves",
+        "restarts",
+        "weights",
+        "signrot",
+        "signsnapshots",
+        "story");
   }
 
   @ParameterizedTest
-  @ValueSource(
-      strings = {
-        "log",
-        "disk",
-        "ballots",
-        "reads",
-        "five",
-        "snapshots",
-        "rot",
-        "moves",
-        "signs",
-        "restarts",
-        "weights",
-        "story"
-      })
+  @MethodSource({"withFixedMembers", "withStopSigns"})
   void everyInvariantHoldsInEveryState(String config) throws IOException {
     Tlc.Result result = new Tlc().check(folder, module(config), config);
 
@@ -91,8 +93,10 @@ class ModelCheckTest {
     "M15, rot, Agreement",
     "D5, rot, PrefixesAgree",
     "D6, rot, Agreement",
-    "M1, story, Agreement",
+    "M1 M6, story, Agreement",
     "M2, moves, Kept",
+    "mark, restarts, Kept",
+    "order, entering, InOneEpoch",
     "M3, moves, Sealed",
     "M4, signs, Sealed",
     "M5, signs, Sealed",
@@ -100,16 +104,38 @@ class ModelCheckTest {
   })
   void aRuleSwitchedOffBreaksItsInvariant(String bug, String config, String invariant)
       throws IOException {
-    String broken = config + "-" + bug;
-    String text = Files.readString(folder.resolve(config + ".cfg"));
-    Files.writeString(
-        folder.resolve(broken + ".cfg"),
-        text.replace("Bugs = {}", "Bugs = {\"" + bug + "\"}")
-            .replaceAll("INVARIANTS .*", "INVARIANTS " + invariant));
-
-    Tlc.Result result = new Tlc().check(folder, module(config), broken);
+    Tlc.Result result = check(config, invariant, bug.split(" "));
 
     SpecTable.model(config + " without the rule of " + bug, result);
     assertThat(result.violated()).as(result.output()).contains(invariant);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"M1", "M6"})
+  void oneOfTheTwoRulesAgainstVotesOfEarlierEpochsIsEnough(String bug) throws IOException {
+    Tlc.Result result = check("story", "Agreement", bug);
+
+    SpecTable.model("story without the rule of " + bug, result);
+    assertThat(result.isExhausted()).as(result.output()).isTrue();
+  }
+
+  /** The invariants would also hold in a configuration that gets stuck before its last epoch. */
+  @ParameterizedTest
+  @MethodSource("withStopSigns")
+  void theLastBallotCanChooseADecree(String config) throws IOException {
+    Tlc.Result result = check(config, "LastBallotIsIdle");
+
+    assertThat(result.violated()).as(result.output()).contains("LastBallotIsIdle");
+  }
+
+  /** Checks a single invariant of a configuration, with these rules switched off. */
+  private Tlc.Result check(String config, String invariant, String... bugs) throws IOException {
+    String names = bugs.length == 0 ? "" : "\"" + String.join("\", \"", bugs) + "\"";
+    String text = Files.readString(folder.resolve(config + ".cfg"));
+    Files.writeString(
+        folder.resolve("changed.cfg"),
+        text.replace("Bugs = {}", "Bugs = {" + names + "}")
+            .replaceAll("INVARIANTS .*", "INVARIANTS " + invariant));
+    return new Tlc().check(folder, module(config), "changed");
   }
 }

@@ -138,10 +138,13 @@ public final class TraceModule {
         CHECK_DEADLOCK FALSE
         CONSTANTS
           Nodes = {%s}
+          Epochs <- FixedMembers
           Owner <- RunOwner
+          Epoch <- AllInFirst
           MaxSlot = %d
           Commands = {%s}
           Noop = "noop"
+          Stop = stop
           None = "none"
           FirstOwn = {"noop"}
           SyncsLater = TRUE
