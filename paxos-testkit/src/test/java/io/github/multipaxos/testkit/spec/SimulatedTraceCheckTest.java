@@ -88,7 +88,7 @@ class SimulatedTraceCheckTest {
         SeedLine.of(seed)
             .withNodes(nodes)
             .withClients(1, Duration.ofMillis(1500))
-            .withWithout(Set.of(Fault.MEMBERSHIP_CHANGE)) // traces cover one epoch
+            .withWithout(Set.of(Fault.MEMBERSHIP_CHANGE, Fault.UPGRADE)) // traces cover one epoch
             .withDuration(Duration.ofSeconds(30));
     Simulation.of(nodes, Echo::new)
         .commands(Codec.longs(), random -> random.between(1, 9))

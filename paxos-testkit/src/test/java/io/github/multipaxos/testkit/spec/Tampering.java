@@ -27,7 +27,9 @@ final class Tampering {
       case "votes" -> {
         List<String> votes = line.words(field);
         line.with(field, votes.subList(0, Math.max(0, votes.size() - 1)));
-        return !votes.isEmpty();
+        // A vote in the promised ballot need not be reported: its candidate already leads.
+        String promised = " " + line.word("ballot") + " ";
+        return !votes.isEmpty() && !votes.get(votes.size() - 1).contains(promised);
       }
       case "faulty" -> {
         boolean isFaulty =

@@ -77,6 +77,9 @@ public final class Trace {
 
   /** Reports a step of a replica, before any of its effects have left the node. */
   public void stepped(NodeId node, Effects effects) {
+    if (isFull()) {
+      return;
+    }
     TracedNode traced = start(node);
     for (LogRecord record : effects.records()) {
       if (!isOwnVote(node, record) && !(record instanceof LogRecord.ChosenThrough)) {
@@ -187,6 +190,9 @@ public final class Trace {
 
   /** Reports that the oldest record of a node that was not durable has become durable. */
   public void durable(NodeId node, LogRecord record) {
+    if (isFull()) {
+      return;
+    }
     traced(node).onDurable(record);
     if (!(record instanceof LogRecord.ChosenThrough)) {
       event(record(TraceLine.of("durable", node).with("record", kind(record)), record));

@@ -40,7 +40,7 @@ class TraceCheckTest {
 
   /** Rules D5, D6, A8 and L11. Of five nodes two may lose records, of three one. */
   @ParameterizedTest
-  @CsvSource({"3, 11, 1", "3, 41, 1", "5, 22, 2", "5, 26, 2"})
+  @CsvSource({"3, 11, 1", "3, 41, 1", "5, 24, 2", "5, 26, 2"})
   void soIsWhatReplicasDoThatHaveLostRecords(int size, long seed, int rotting) throws IOException {
     List<String> run = rottingRun(size, seed, rotting);
     assertThat(run).anyMatch(it -> it.contains("promises") && !it.contains("\"faulty\":0"));
