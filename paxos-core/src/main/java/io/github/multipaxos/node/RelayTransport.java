@@ -171,6 +171,9 @@ final class RelayTransport extends ForwardingTransport {
       }
       if (message instanceof Reachability advertised) {
         routes.onAdvertisement(from, advertised);
+        if (!routes.members().contains(from)) { // this node may have missed a membership change
+          return receiver.receive(from, message);
+        }
       } else if (message instanceof Relayed relayed) {
         return receive(relayed);
       }

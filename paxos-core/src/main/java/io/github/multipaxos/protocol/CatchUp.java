@@ -45,6 +45,7 @@ final class CatchUp {
   private boolean skipsGracePeriod;
   private long requestTick;
   private long probedTick;
+  private final TreeSet<NodeId> unknownPeers = new TreeSet<>();
 
   /**
    * Creates the catch-up state of a node that has just started.
@@ -83,16 +84,18 @@ final class CatchUp {
   }
 
   /**
-   * Infers from a peer's fetch request that the peer has all slots before {@code firstSlot}. If the
-   * peer is ahead of this node and is not yet in its list of peers, starts catching up from it. A
-   * node that is joining, or has missed a membership change, may not know any running member (rule
-   * M2). If the running members are witnesses or learners, which never campaign, their fetches may
-   * be the only messages from which this node can discover them.
+   * Records a peer that treats this node as a member, but is not in this node's configuration. If
+   * this node has missed a membership change, that peer may be the only one it can reach (rule M2).
    */
-  void onFetch(NodeId peer, long firstSlot, long chosenThrough) {
-    if (!peers.contains(peer) && firstSlot - 1 > chosenThrough) {
-      peers.add(peer);
-      onPrefixNeeded(peer, chosenThrough + 1);
+  void onUnknownPeer(NodeId peer) {
+    unknownPeers.add(peer);
+  }
+
+  /** Adds an unknown peer to the sources of decrees if its commit index is ahead of this node's. */
+  void addIfAhead(NodeId peer, long peerThrough, long chosenThrough) {
+    if (!peers.contains(peer) && peerThrough > chosenThrough) {
+      onLaterEpoch(peer, chosenThrough);
+      source = peer;
     }
   }
 
@@ -125,10 +128,18 @@ final class CatchUp {
   void probe(boolean isLeaderKnown, long chosenThrough, long tick) {
     if (isLeaderKnown) {
       probedTick = tick;
-    } else if (tick - probedTick >= probeTicks && !isInFlight && !peers.isEmpty()) {
-      probedTick = tick;
-      rotate();
-      outbox.send(source, new Fetch(chosenThrough + 1, chosenThrough + 1));
+      unknownPeers.clear();
+    } else if (tick - probedTick >= probeTicks) {
+      Fetch next = new Fetch(chosenThrough + 1, chosenThrough + 1);
+      if (!isInFlight && !peers.isEmpty()) {
+        probedTick = tick;
+        rotate();
+        outbox.send(source, next);
+      }
+      while (!unknownPeers.isEmpty()) {
+        probedTick = tick;
+        outbox.send(unknownPeers.pollFirst(), next);
+      }
     }
   }
 

@@ -3,6 +3,7 @@ package io.github.multipaxos.protocol;
 import io.github.multipaxos.message.Decrees;
 import io.github.multipaxos.message.Fetch;
 import io.github.multipaxos.message.Message;
+import io.github.multipaxos.message.Reachability;
 import io.github.multipaxos.message.SnapshotPart;
 import io.github.multipaxos.message.SnapshotRequest;
 import io.github.multipaxos.model.ClusterConfiguration;
@@ -77,6 +78,8 @@ final class RetainedLog {
       onSnapshotRequest(from, request);
     } else if (message instanceof SnapshotPart part) {
       onSnapshotPart(from, part);
+    } else if (message instanceof Reachability) { // passed on only if the sender is not a member
+      catchUp.onUnknownPeer(from);
     } else {
       return false;
     }
@@ -103,7 +106,7 @@ final class RetainedLog {
     long prefix = learner.chosenThrough();
     long first = fetch.firstSlot();
     long through = Math.min(fetch.throughSlot(), prefix);
-    catchUp.onFetch(from, first, prefix);
+    catchUp.addIfAhead(from, first - 1, prefix);
     if (first > through) {
       outbox.send(from, new Decrees(first, List.of(), prefix, firstRetained));
     } else {
@@ -124,6 +127,7 @@ final class RetainedLog {
       }
       slot++;
     }
+    catchUp.addIfAhead(from, decrees.chosenThrough(), learner.chosenThrough());
     catchUp.onPrefix(from, decrees.chosenThrough());
     if (before + 1 < decrees.firstRetained() && learner.chosenThrough() == before) {
       catchUp.onLacking(from);

@@ -269,10 +269,22 @@ class CatchUpTest {
   @Test
   void fetchesFromAnUnknownPeerThatIsAhead() {
     NodeId unknown = NodeId.of(7);
-    catchUp.onFetch(unknown, 1, 0);
+    catchUp.addIfAhead(unknown, 0, 0);
     assertThat(pursue(0, 20)).isEmpty();
 
-    catchUp.onFetch(unknown, 9, 0);
+    catchUp.addIfAhead(unknown, 8, 0);
     assertThat(pursue(0, 30)).containsExactly(fetch(unknown, 1, 1));
+  }
+
+  @Test
+  void pollsUnknownPeersOnlyWhileItKnowsNoLeader() {
+    NodeId unknown = NodeId.of(7);
+    catchUp.onUnknownPeer(unknown);
+    catchUp.probe(true, 0, 1000);
+    assertThat(outbox.drain().messages()).isEmpty();
+
+    catchUp.onUnknownPeer(unknown);
+    catchUp.probe(false, 0, 2000);
+    assertThat(outbox.drain().messages()).contains(fetch(unknown, 1, 1));
   }
 }

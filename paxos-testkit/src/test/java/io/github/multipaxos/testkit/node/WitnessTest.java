@@ -47,6 +47,17 @@ class WitnessTest {
     change(cluster.node(1).changeMembers(to -> to.addWitness(3, cluster.addressOf(3))));
   }
 
+  /** Leaves the voters 1 and 2 and the witness 4. Node 2 is down, and knows only 1, 2 and 3. */
+  private void addWitnessWhileNode2IsDown() throws Exception {
+    cluster.join(3);
+    change(cluster.node(1).changeMembers(to -> to.add(3, cluster.addressOf(3))));
+    cluster.kill(2);
+    write(1, 3);
+    cluster.joinWitness(4);
+    change(cluster.node(1).changeMembers(to -> to.remove(3).addWitness(4, cluster.addressOf(4))));
+    cluster.kill(3);
+  }
+
   private static void change(CompletableFuture<?> change) throws Exception {
     change.get(60, TimeUnit.SECONDS);
   }
@@ -182,14 +193,19 @@ class WitnessTest {
 
   @Test
   void formsAQuorumWithAVoterThatHasMissedItsAddition() throws Exception {
-    cluster.join(3);
-    change(cluster.node(1).changeMembers(to -> to.add(3, cluster.addressOf(3))));
-    cluster.kill(2);
-    write(1, 3);
-    cluster.joinWitness(4);
-    change(cluster.node(1).changeMembers(to -> to.remove(3).addWitness(4, cluster.addressOf(4))));
-    cluster.kill(3);
+    addWitnessWhileNode2IsDown();
     cluster.kill(1);
+
+    cluster.restart(2);
+
+    write(2, 3);
+  }
+
+  @Test
+  void relaysForAVoterThatHasMissedItsAdditionAndHasNoOtherLink() throws Exception {
+    addWitnessWhileNode2IsDown();
+    write(1, 3);
+    cluster.network().loseIf(sent -> sent.from().value() <= 2 && sent.to().value() <= 2);
 
     cluster.restart(2);
 
