@@ -163,7 +163,7 @@ public record ClusterConfiguration(
    * members. If the change adds voters, they are {@link Kind#JOINING} in that epoch, and voters
    * that are to be removed are {@link Kind#LEAVING} until the new ones have caught up.
    *
-   * @param wanted the members when the change is complete
+   * @param wanted the target members and quorum sizes
    * @param by the id of the request
    * @throws IllegalArgumentException if there would be no voter, if only witnesses would vote, if a
    *     new member's id is not above {@link #lastId}, or if a voter would become a learner while

@@ -52,7 +52,10 @@ final class NoLeaderAlarm {
     return statusView.isMember() && statusView.view().leaderNode().isEmpty();
   }
 
-  /** Returns whether the warning is due. Called regularly, also while a leader is known. */
+  /**
+   * Returns whether the warning is due. Called periodically, even when a leader is known, which
+   * resets the timer.
+   */
   boolean isDue(boolean isMissing, long nowNanos) {
     if (!isMissing || nowNanos - lastCheckNanos > PAUSE.toNanos()) {
       reset(nowNanos);

@@ -163,7 +163,7 @@ public interface DurableLog extends AutoCloseable {
    * nor that {@code Compacted} record or any record after it, and the records that it replays must
    * stay contiguous.
    *
-   * @throws ShortageException if not everything could be deleted; the next call deletes the rest
+   * @throws ShortageException if not everything could be deleted; a later call deletes the rest
    * @throws IOException if the disk fails. In that case the node stops, although no required record
    *     is lost
    */

@@ -71,9 +71,9 @@ public interface Transport extends AutoCloseable {
   void flush();
 
   /**
-   * Continues reading after {@link Receiver#receive} returned false. Called by any thread, even
-   * when reading is not paused. If this method is called while {@code receive} is still running,
-   * and that {@code receive} then returns false, reading is not paused.
+   * Continues reading after {@link Receiver#receive} returned false. May be called by any thread,
+   * even when reading is not paused. If this method is called while {@code receive} is still
+   * running, and that {@code receive} then returns false, reading is not paused.
    */
   void resume();
 

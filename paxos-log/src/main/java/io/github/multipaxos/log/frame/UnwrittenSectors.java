@@ -28,8 +28,8 @@ final class UnwrittenSectors {
   }
 
   /**
-   * Returns whether the sector at {@code start} in the buffer and {@code offset} in the segment has
-   * not been written.
+   * Returns whether a sector is unwritten. {@code start} is its index in the buffer, and {@code
+   * offset} its position in the segment.
    */
   static boolean isUnwritten(ByteBuffer buffer, int start, SectorStamps stamps, long offset) {
     long first = buffer.getLong(start);

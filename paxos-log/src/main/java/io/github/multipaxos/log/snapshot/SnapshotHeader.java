@@ -12,7 +12,7 @@ import java.util.zip.CRC32C;
 /**
  * The header of a snapshot file.
  *
- * @param cluster the cluster to which the snapshot belongs; any node of the cluster may store it
+ * @param cluster the cluster to which the snapshot belongs; the file is not tied to one node
  * @param snapshot the id of the snapshot, whose length and checksum do not include this header
  */
 public record SnapshotHeader(ClusterId cluster, SnapshotId snapshot) {

@@ -22,7 +22,10 @@ record LockHolder(boolean isKnown, Optional<String> process) {
   private static final Pattern LOCK =
       Pattern.compile("\\d+: POSIX +ADVISORY +WRITE +(-?\\d+) +\\w+:\\w+:(\\d+) .*");
 
-  /** Finds the process that holds the lock file. */
+  /**
+   * Looks up the process that has locked {@code lockFile} in {@code lockList}, normally {@code
+   * /proc/locks}.
+   */
   static LockHolder of(Path lockFile, Path lockList) {
     try {
       String inode = String.valueOf(Files.getAttribute(lockFile, "unix:ino"));

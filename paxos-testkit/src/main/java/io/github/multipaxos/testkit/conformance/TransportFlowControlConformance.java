@@ -147,7 +147,7 @@ public interface TransportFlowControlConformance extends TransportFixture {
     }
   }
 
-  /** "Called by any thread, even when reading is not paused." */
+  /** "May be called by any thread, even when reading is not paused." */
   @Test
   default void acceptsResumeWhileReadingIsNotPaused() throws Exception {
     Members members = newMembers(2);

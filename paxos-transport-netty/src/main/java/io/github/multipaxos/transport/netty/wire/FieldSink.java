@@ -13,7 +13,7 @@ import io.github.multipaxos.model.Bytes;
  */
 interface FieldSink {
 
-  /** Adds a number of any type that protobuf encodes as a varint. */
+  /** Adds a varint field, without ZigZag encoding. */
   void number(int field, long value);
 
   /** Adds a {@code fixed64}. */
