@@ -131,7 +131,9 @@ final class MembershipChange {
     }
     ClusterConfiguration next = epoch.completed();
     SortedSet<NodeId> missing = missing(next, tick - steadyTicks);
-    if (canServeWithout(missing, next)) {
+    // A joining member that has answered once and then stopped must not replace a healthy voter.
+    boolean areJoiningReady = missing.stream().allMatch(epoch.configuration()::isVoter);
+    if (areJoiningReady && canServeWithout(missing, next)) {
       return Optional.of(stopSign(next, tick));
     }
     if (!isWaitReported && tick - behindTick >= steadyTicks + config.timing().electionTicks()) {

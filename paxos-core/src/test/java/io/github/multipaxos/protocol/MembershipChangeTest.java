@@ -243,4 +243,23 @@ class MembershipChangeTest {
         .singleElement()
         .isInstanceOf(Decree.StopSign.class);
   }
+
+  @Test
+  void doesNotPromoteAMemberThatStopsAfterItsFirstAnswer() {
+    cluster.elect(1);
+    cluster.addStranger();
+    change(1, Map.of(1, Kind.VOTER, 2, Kind.VOTER, 3, Kind.LEAVING, 4, Kind.JOINING));
+    ProtocolCore leader = cluster.node(1).core;
+    for (int i = 0;
+        i < ELECTION_TICKS && !leader.progress().behind().containsKey(NodeId.of(4));
+        i++) {
+      cluster.ticks(1);
+    }
+    assertThat(leader.progress().behind()).containsKey(NodeId.of(4));
+
+    cluster.isolate(4);
+    cluster.ticks(2 * ELECTION_TICKS);
+
+    assertThat(leader.configuration().isChanging()).isTrue();
+  }
 }
