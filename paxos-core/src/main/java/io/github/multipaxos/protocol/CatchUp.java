@@ -45,6 +45,7 @@ final class CatchUp {
   private boolean skipsGracePeriod;
   private long requestTick;
   private long probedTick;
+  private NodeId probed = NodeId.NOBODY; // not the source, which every response may change
   private final TreeSet<NodeId> unknownPeers = new TreeSet<>();
 
   /**
@@ -128,13 +129,14 @@ final class CatchUp {
   void probe(boolean isLeaderKnown, long chosenThrough, long tick) {
     if (isLeaderKnown) {
       probedTick = tick;
+      probed = source; // usually the leader, which is then polled last
       unknownPeers.clear();
     } else if (tick - probedTick >= probeTicks) {
       Fetch next = new Fetch(chosenThrough + 1, chosenThrough + 1);
       if (!isInFlight && !peers.isEmpty()) {
         probedTick = tick;
-        rotate();
-        outbox.send(source, next);
+        probed = peers.get((peers.indexOf(probed) + 1) % peers.size());
+        outbox.send(probed, next);
       }
       while (!unknownPeers.isEmpty()) {
         probedTick = tick;

@@ -287,4 +287,14 @@ class CatchUpTest {
     catchUp.probe(false, 0, 2000);
     assertThat(outbox.drain().messages()).contains(fetch(unknown, 1, 1));
   }
+
+  @Test
+  void pollsEveryPeerAlthoughOneAnswersWithoutDecrees() {
+    catchUp.probe(false, 0, 1000);
+    catchUp.onPrefix(NODE_2, 0);
+    catchUp.onDecrees(false);
+    catchUp.probe(false, 0, 2000);
+
+    assertThat(outbox.drain().messages()).containsExactly(fetch(NODE_2, 1, 1), fetch(NODE_3, 1, 1));
+  }
 }

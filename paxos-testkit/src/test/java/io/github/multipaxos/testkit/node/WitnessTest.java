@@ -205,7 +205,7 @@ class WitnessTest {
   void relaysForAVoterThatHasMissedItsAdditionAndHasNoOtherLink() throws Exception {
     addWitnessWhileNode2IsDown();
     write(1, 3);
-    cluster.network().loseIf(sent -> sent.from().value() <= 2 && sent.to().value() <= 2);
+    cluster.network().cutBoth(NodeId.of(1), NodeId.of(2));
 
     cluster.restart(2);
 
