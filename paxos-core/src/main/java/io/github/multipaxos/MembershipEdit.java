@@ -95,7 +95,8 @@ public final class MembershipEdit {
   /**
    * Adds a witness: a member that votes and stores the log, but has no state machine and never
    * leads. It must have been started with {@link PaxosNode#witness}. If the id is that of a voter,
-   * this voter becomes a witness; restart it with {@link PaxosNode#witness} after the change.
+   * this voter becomes a witness; restart it with {@link PaxosNode#witness} once its own status
+   * shows the change.
    *
    * @param id an id higher than that of any current or former member, or that of a current member,
    *     which becomes a witness
@@ -131,7 +132,7 @@ public final class MembershipEdit {
   /**
    * Removes a member, whether it is running or not. Its id cannot be reused.
    *
-   * @throws IllegalArgumentException if there is no such member
+   * @throws IllegalArgumentException if there is no such member, or if it is already leaving
    */
   public MembershipEdit remove(int id) {
     if (leaving.containsKey(NodeId.of(id)) && !members.containsKey(NodeId.of(id))) {
@@ -153,7 +154,8 @@ public final class MembershipEdit {
    * Replaces a member with a new one that has a different id. First start the new node with {@link
    * PaxosNode.Builder#joinsAs}. The new member inherits the voting weight and the priority of the
    * old member, and is a witness or a learner if the old member was one. The old member remains a
-   * voter until the new member has caught up.
+   * voter until the new member has caught up. Repeating a replacement that is in progress only
+   * updates the address.
    *
    * @param oldId the member to remove
    * @param newId an id higher than that of any current or former member

@@ -30,7 +30,7 @@ public sealed interface Message {
 
   /**
    * A message of the routing layer, which relays messages around broken network links. The
-   * consensus protocol never receives one (rule K1).
+   * consensus protocol receives only the route advertisements of non-members (rules K1 and M2).
    */
   sealed interface Routing extends Message permits Reachability, Relayed, Introduction {}
 
