@@ -144,9 +144,9 @@ final class Leadership implements Proposing {
     return !chosen.equals(open.decree(slot));
   }
 
-  void onHeartbeatAck(NodeId from, Message.HeartbeatAck ack, long tick) {
+  void onHeartbeatAck(NodeId from, Message.HeartbeatAck ack, long chosenThrough, long tick) {
     peers.onContact(from, tick);
-    peers.onConfirmed(from, ack.round(), ack.chosenThrough(), announcedThrough);
+    peers.onConfirmed(from, ack.round(), ack.chosenThrough(), chosenThrough);
     states.onReported(from, ack.state());
     if (config.timing().lease().isOn() && ack.guardMillis() >= config.timing().lease().millis()) {
       peers.onGuarded(from, ack.round());

@@ -232,11 +232,11 @@ final class Proposer {
     return leadership().filter(it -> it.isLeased(chosenThrough, tick)).map(Leadership::lease);
   }
 
-  void onHeartbeatAck(NodeId from, HeartbeatAck ack, long tick) {
+  void onHeartbeatAck(NodeId from, HeartbeatAck ack, long chosenThrough, long tick) {
     if (state instanceof Leadership leadership && leadership.ballot().equals(ack.ballot())) {
       clocks.onReading(from, ack.clockMillis());
       clocks.compare();
-      leadership.onHeartbeatAck(from, ack, tick);
+      leadership.onHeartbeatAck(from, ack, chosenThrough, tick);
     }
   }
 

@@ -181,7 +181,7 @@ public final class ProtocolCore {
     } else if (message instanceof Heartbeat heartbeat) {
       onHeartbeat(from, heartbeat);
     } else if (message instanceof Message.HeartbeatAck ack) {
-      roles.proposer().onHeartbeatAck(from, ack, clock.tick());
+      roles.proposer().onHeartbeatAck(from, ack, learner.chosenThrough(), clock.tick());
     } else if (message instanceof Refused refused) {
       clients.onRefused(refused);
       roles.elections().onRefused(refused);

@@ -261,7 +261,7 @@ class LeadershipTest {
 
   @Test
   void transfersLeadershipToTheFurthestPeerIfNoneIsNamed() {
-    leadership.onHeartbeatAck(NODE_3, new HeartbeatAck(BALLOT, 1, 7), 0);
+    leadership.onHeartbeatAck(NODE_3, new HeartbeatAck(BALLOT, 1, 7), 7, 0);
 
     leadership.transfer().start(NodeId.NOBODY, NOBODY_ABSENT, 0);
 
@@ -289,7 +289,18 @@ class LeadershipTest {
     leadership.onVote(NODE_2, 1, 5);
     assertThat(leadership.isQuorumActive(ELECTION_TICKS)).isTrue();
     assertThat(leadership.isQuorumActive(5 + ELECTION_TICKS)).isFalse();
-    leadership.onHeartbeatAck(NODE_3, new HeartbeatAck(BALLOT, 1, 0), 7);
+    leadership.onHeartbeatAck(NODE_3, new HeartbeatAck(BALLOT, 1, 0), 0, 7);
     assertThat(leadership.isQuorumActive(5 + ELECTION_TICKS)).isTrue();
+  }
+
+  /** Rule E5. A peer has reported slot 1 as chosen, so the leader cannot announce it (rule L1). */
+  @Test
+  void measuresLagFromItsCommitIndexEvenIfItHasAnnouncedLess() {
+    leadership.recover(new TreeMap<>(), 0);
+    leadership.announce(1, 0);
+
+    leadership.onHeartbeatAck(NODE_3, new HeartbeatAck(BALLOT, 1, 0), 1, 0);
+
+    assertThat(leadership.behind(0)).containsEntry(NODE_3, 1L);
   }
 }
