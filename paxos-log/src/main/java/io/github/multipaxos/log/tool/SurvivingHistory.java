@@ -142,10 +142,15 @@ final class SurvivingHistory {
 
   /**
    * Returns whether a later slot holds a vote with a higher ballot than {@code sign}, the vote for
-   * a configuration change (stop sign). If so, that change was not chosen (rule M4).
+   * a configuration change (stop sign). If so, that change was not chosen (rule M4). Votes of later
+   * epochs do not count, because they follow every chosen change. A later decree that is known to
+   * be chosen has no ballot; it counts, because dropping the change discards no commands.
    */
   private static boolean isVoid(Vote sign, SortedMap<Long, Vote> later) {
-    return later.values().stream().anyMatch(vote -> vote.ballot().isAbove(sign.ballot()));
+    return later.values().stream()
+        .map(Vote::ballot)
+        .filter(ballot -> ballot.equals(CHOSEN) || ballot.epoch() == sign.ballot().epoch())
+        .anyMatch(ballot -> ballot.isAbove(sign.ballot()));
   }
 
   List<Survivor> survivors() {

@@ -361,4 +361,23 @@ class RecoverCommandTest {
         .as(err.toString())
         .isZero();
   }
+
+  /** The node has voted in the next epoch, but has no record that the stop sign was chosen. */
+  @Test
+  void keepsAStopSignThatAVoteOfTheNextEpochFollows() throws IOException {
+    NodeId leader = NodeId.of(1);
+    StopSign sign = new StopSign(ClusterConfiguration.first(VOTERS).completed(node -> 1), leader);
+    Path left =
+        survivor(
+            2,
+            voted(3, 1, "void"),
+            new LogRecord.Voted(1, new Vote(new Ballot(2, leader), sign)),
+            new LogRecord.Voted(2, new Vote(Ballot.lowestOf(1).next(leader), decree("two"))));
+    List<Decree> decrees = new ArrayList<>();
+
+    assertThat(write(directory.resolve("new"), left)).as(err.toString()).isZero();
+
+    open(directory.resolve("new"), decrees);
+    assertThat(decrees).containsExactly(sign, decree("two"));
+  }
 }
