@@ -155,9 +155,11 @@ final class CommandRetry<C, R> {
    * unknown outcome if an earlier attempt may have been applied.
    */
   private PaxosException overallFailure(PaxosException last) {
-    return mayBeApplied && last instanceof RejectedException
+    return mayBeApplied && last instanceof RejectedException rejected
         ? new OutcomeUnknownException(
-            UnknownOutcomeReason.DEADLINE,
+            rejected.reason() == RejectionReason.STOPPED
+                ? UnknownOutcomeReason.STOPPED
+                : UnknownOutcomeReason.DEADLINE,
             "an earlier attempt may have been applied; the last attempt was rejected: "
                 + last.getMessage())
         : last;

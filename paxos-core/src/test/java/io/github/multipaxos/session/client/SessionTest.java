@@ -335,4 +335,19 @@ class SessionTest {
       assertThat(session.exec("a")).as(reason).isCompletedExceptionally();
     }
   }
+
+  @Test
+  void reportsThatTheNodeStoppedAfterAnAttemptWithUnknownOutcome() {
+    Session<String, String> session = open();
+    fail(false, UnknownOutcomeReason.LEADER_CHANGED);
+    reject(RejectionReason.STOPPED);
+
+    CompletableFuture<String> answer = session.exec("a");
+    timer.pass(Duration.ofMillis(70));
+
+    assertThat(failureOf(answer))
+        .isInstanceOfSatisfying(
+            OutcomeUnknownException.class,
+            it -> assertThat(it.reason()).isEqualTo(UnknownOutcomeReason.STOPPED));
+  }
 }
