@@ -2,6 +2,7 @@ package io.github.multipaxos.examples.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.multipaxos.model.Versions;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -18,6 +19,9 @@ class RollingUpgradeIT {
 
   /** The {@code kv-server.jar} of an earlier release. {@code .ci/upgrade-from} sets it. */
   private static final String EARLIER = "earlier.release";
+
+  /** The highest feature level that the earlier release supports. */
+  private static final String EARLIER_LEVEL = "earlier.level";
 
   @TempDir private Path directory;
 
@@ -43,13 +47,13 @@ class RollingUpgradeIT {
   void usesWhatAllMembersHaveSupportedForTheDelay() {
     try (KvCluster cluster = KvCluster.start(3, directory, "--upgrade-delay", "2s");
         KvWorkload workload = KvWorkload.start(cluster, 4)) {
-      awaitLevel(cluster, 2);
+      awaitLevel(cluster, Versions.NEWEST_LEVEL);
       CrashIT.awaitProgress(workload, 200);
 
       cluster.nodes().forEach(KvProcess::kill);
       cluster.startAll();
 
-      awaitLevel(cluster, 2);
+      awaitLevel(cluster, Versions.NEWEST_LEVEL);
       CrashIT.awaitProgress(workload, 200);
       CrashIT.verify(cluster, workload);
     }
@@ -79,20 +83,22 @@ class RollingUpgradeIT {
           .atMost(Duration.ofSeconds(60))
           .ignoreExceptionsInstanceOf(JedisException.class)
           .until(() -> KvCluster.request(cluster.node(2), List.of("UPGRADE")));
-      awaitLevel(cluster, 2);
+      awaitLevel(cluster, Versions.NEWEST_LEVEL);
 
       KvProcess late = cluster.node(3);
       late.terminate();
       late.use(earlier);
       late.start();
-      assertThat(late.awaitExit()).isNotZero();
-      assertThat(late.lastErrors()).contains("use the release that wrote it, or a later one");
+      if (Integer.getInteger(EARLIER_LEVEL, 1) < Versions.NEWEST_LEVEL) {
+        assertThat(late.awaitExit()).isNotZero();
+        assertThat(late.lastErrors()).contains("use the release that wrote it, or a later one");
 
-      late.use(KvProcess.JAR);
-      late.start();
+        late.use(KvProcess.JAR);
+        late.start();
+      }
       late.awaitReady();
       CrashIT.verify(cluster, workload);
-      System.out.println("upgraded, and refused the earlier release: " + workload);
+      System.out.println("upgraded: " + workload);
     }
   }
 }
