@@ -6,6 +6,7 @@ import io.github.multipaxos.model.Vote;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
+import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -16,10 +17,25 @@ import org.jspecify.annotations.Nullable;
 final class ChosenAhead {
 
   private final TreeMap<Long, Decree> decrees;
-  private final SlotSet inLog = new SlotSet();
+  private final SlotSet inLog;
 
-  ChosenAhead(SortedMap<Long, Decree> decrees) {
-    this.decrees = new TreeMap<>(decrees);
+  ChosenAhead() {
+    this(new TreeMap<>(), new SlotSet());
+  }
+
+  private ChosenAhead(TreeMap<Long, Decree> decrees, SlotSet inLog) {
+    this.decrees = decrees;
+    this.inLog = inLog;
+  }
+
+  /** Returns an independent copy. */
+  ChosenAhead copy() {
+    return new ChosenAhead(new TreeMap<>(decrees), inLog.copy());
+  }
+
+  /** Returns a view of the decrees that are in memory. */
+  SortedMap<Long, Decree> inMemory() {
+    return SortedMaps.readOnly(decrees);
   }
 
   boolean contains(long slot) {
@@ -67,6 +83,37 @@ final class ChosenAhead {
    */
   long inLogThrough(long slot) {
     return inLog.contains(slot) ? inLog.throughOf(slot) : 0;
+  }
+
+  /**
+   * Adds the chosen decree of a replayed log record, which supersedes earlier records of its slot.
+   * A configuration change (stop sign) always stays in memory, because the protocol must act on it
+   * as soon as it is committed (rule M2).
+   */
+  void replay(long slot, Decree decree, boolean keepsInMemory) {
+    remove(slot);
+    if (keepsInMemory || decree instanceof Decree.StopSign) {
+      add(slot, decree);
+    } else {
+      addInLog(slot, slot);
+    }
+  }
+
+  /** Removes a slot, and returns whether it was buffered. */
+  boolean remove(long slot) {
+    if (!contains(slot)) {
+      return false;
+    }
+    decrees.remove(slot);
+    inLog.remove(slot);
+    return true;
+  }
+
+  /** Visits all buffered slots, in ascending order. */
+  void forEachSlot(LongConsumer visitor) {
+    for (long slot = firstAbove(0); slot != Long.MAX_VALUE; slot = firstAbove(slot)) {
+      visitor.accept(slot);
+    }
   }
 
   void removeThrough(long slot) {

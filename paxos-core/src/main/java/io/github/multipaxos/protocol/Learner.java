@@ -41,7 +41,7 @@ final class Learner {
     this.chosenThrough = recovered.chosenThrough();
     this.settledThrough = recovered.settledThrough();
     this.persistedThrough = settledThrough;
-    this.ahead = new ChosenAhead(recovered.learnt());
+    this.ahead = recovered.ahead();
     this.gaps = recovered.gaps();
     this.storedThrough = recovered.storedThrough();
     this.chosenBallots = recovered.chosenBallots();

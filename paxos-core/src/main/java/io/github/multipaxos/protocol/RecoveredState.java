@@ -1,6 +1,5 @@
 package io.github.multipaxos.protocol;
 
-import io.github.multipaxos.collection.SortedMaps;
 import io.github.multipaxos.model.Ballot;
 import io.github.multipaxos.model.ClusterConfiguration;
 import io.github.multipaxos.model.Decree;
@@ -20,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 public final class RecoveredState {
 
   private final Votes votes;
-  private final TreeMap<Long, Decree> learnt = new TreeMap<>();
+  private final ChosenAhead learnt = new ChosenAhead();
 
   /** The slots (committed or not) whose decrees the log lacks, because of damage or a snapshot. */
   private final SlotSet gaps = new SlotSet();
@@ -43,13 +42,13 @@ public final class RecoveredState {
   private boolean isSnapshotAhead;
   private PartialSnapshot fetched = PartialSnapshot.NONE;
 
-  /** Creates an empty state with no memory limit for votes. */
+  /** Creates an empty state that keeps all decrees above the commit index in memory. */
   public RecoveredState() {
     this(Long.MAX_VALUE);
   }
 
   /**
-   * Creates an empty state.
+   * Creates an empty state that leaves decrees fetched from peers in the log.
    *
    * @param maxVoteBytes the maximum memory for uncommitted votes and their decrees, in bytes,
    *     during and after recovery. Decrees that do not fit are kept only in the log (rule A9)
@@ -70,7 +69,7 @@ public final class RecoveredState {
       gaps.remove(known.slot());
       stopSigns.onRecord(known.slot(), known.decree());
       if (known.slot() > settledThrough) {
-        learnt.put(known.slot(), known.decree());
+        learnt.replay(known.slot(), known.decree(), votes.isUnbounded());
       }
     } else if (record instanceof LogRecord.ChosenThrough mark) {
       votes.removeThrough(mark.slot(), this::onVotesChosen);
@@ -89,7 +88,7 @@ public final class RecoveredState {
       if (!gaps.isEmpty()) {
         gaps.remove(slot);
       }
-      if (!learnt.containsKey(slot)) {
+      if (!learnt.contains(slot)) {
         chosenBallots.add(ballot, slot);
       }
     }
@@ -104,7 +103,7 @@ public final class RecoveredState {
    */
   private void onVote(LogRecord.Voted voted) {
     boolean isSettled = voted.slot() <= settledThrough;
-    if (isSettled || learnt.remove(voted.slot()) != null) {
+    if (isSettled || learnt.remove(voted.slot())) {
       gaps.add(voted.slot(), voted.slot());
     }
     if (!isSettled) {
@@ -135,7 +134,7 @@ public final class RecoveredState {
     isReachedAwaited = true;
     votes.clear();
     gaps.add(settledThrough + 1, Long.MAX_VALUE);
-    learnt.keySet().forEach(gaps::remove);
+    learnt.forEachSlot(gaps::remove);
   }
 
   /**
@@ -176,7 +175,7 @@ public final class RecoveredState {
     if (throughSlot > settledThrough) {
       settledThrough = throughSlot;
       votes.removeThrough(throughSlot);
-      SortedMaps.removeThrough(learnt, throughSlot);
+      learnt.removeThrough(throughSlot);
     }
   }
 
@@ -337,8 +336,13 @@ public final class RecoveredState {
     return votes.copy();
   }
 
-  /** Returns the decrees above {@link #settledThrough} that are known to be chosen. */
+  /** Returns the chosen decrees above {@link #settledThrough} that are in memory. */
   public SortedMap<Long, Decree> learnt() {
-    return new TreeMap<>(learnt);
+    return new TreeMap<>(learnt.inMemory());
+  }
+
+  /** Returns a copy of the slots above {@link #settledThrough} that are known to be chosen. */
+  ChosenAhead ahead() {
+    return learnt.copy();
   }
 }

@@ -41,6 +41,11 @@ final class Votes {
     this.memoryBytes = inMemory.values().stream().mapToLong(Vote::bytes).sum();
   }
 
+  /** Returns whether there is no memory limit. */
+  boolean isUnbounded() {
+    return maxBytes == Long.MAX_VALUE;
+  }
+
   /** Returns an independent copy. */
   Votes copy() {
     return new Votes(maxBytes, new TreeMap<>(inMemory), inLog.copy());

@@ -16,11 +16,13 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.github.multipaxos.message.Message.Accepted;
 import io.github.multipaxos.model.Ballot;
 import io.github.multipaxos.model.ClusterConfiguration;
+import io.github.multipaxos.model.Decree.StopSign;
 import io.github.multipaxos.model.SnapshotId;
 import io.github.multipaxos.model.Vote;
 import io.github.multipaxos.record.LogRecord;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -306,6 +308,30 @@ class LearnerTest {
     assertThat(learner.hasDecree(slots)).isTrue();
     assertThat(learner.chosenThrough()).isZero();
     assertThat(held.visited).isLessThanOrEqualTo(slots);
+  }
+
+  /** Rules A9 and M2. The node crashed before it recorded the commit index, and lacks slot 1. */
+  @Test
+  void leavesRecoveredDecreesInTheLogExceptForStopSigns() {
+    StopSign sign =
+        new StopSign(ClusterConfiguration.first(Set.of(NODE_1)).completed(node -> 1), NODE_1);
+    RecoveredState recovered = new RecoveredState(1 << 16);
+    for (long slot = 2; slot <= 100; slot++) {
+      recovered.add(new LogRecord.Learnt(slot, slot == 50 ? sign : decree("d" + slot)));
+    }
+    Learner restarted = new Learner(config(1, 3), outbox, recovered);
+    assertThat(restarted.ahead().inMemory()).containsOnlyKeys(50L);
+    assertThat(restarted.isKnownChosen(100)).isTrue();
+    assertThat(restarted.gapThrough(100)).isEqualTo(1);
+
+    restarted.learnFromPeer(1, decree("d1"));
+
+    assertThat(restarted.takeChosen())
+        .extracting(Effects.ChosenDecree::slot)
+        .containsExactly(1L, 50L);
+    assertThat(outbox.drain().storageTasks())
+        .containsExactly(new StorageTask.Resume(2, 49), new StorageTask.Resume(51, 100));
+    assertThat(restarted.stopSigns().takeEnd()).isEqualTo(new StopSigns.EpochEnd(50, sign));
   }
 
   /** Counts the votes in every requested range. */
