@@ -23,8 +23,8 @@ public final class MembershipEdit {
   private final SortedMap<NodeId, ConfiguredMember> members;
 
   /**
-   * The voters that a change in progress is removing. Their settings are restored if an edit adds
-   * them back.
+   * The voters that a change in progress is removing. If an edit adds one of these voters back, it
+   * keeps its previous settings.
    */
   private final SortedMap<NodeId, ConfiguredMember> leaving = new TreeMap<>();
 
@@ -243,10 +243,10 @@ public final class MembershipEdit {
    * replace a failed leader. Both quorums are majorities by default; custom sizes remain in effect
    * until they are set again or reset by {@link #majorityQuorums}.
    *
-   * <p>An acknowledged command may be stored only on the members of one accept quorum. With {@code
-   * accept} = 1, the loss of one disk can therefore lose acknowledged commands. That setting also
-   * makes an election impossible while any voter is down, because the prepare quorum needs every
-   * voter.
+   * <p>An acknowledged command is guaranteed to be stored on one accept quorum, but not on any
+   * other member. With {@code accept} = 1, the loss of one disk can therefore lose acknowledged
+   * commands. With {@code accept} = 1, an election is also impossible while any voter is down,
+   * because the prepare quorum needs every voter.
    *
    * @param prepare the size of the phase 1 quorum, which elects a leader
    * @param accept the size of the phase 2 quorum, which commits a command

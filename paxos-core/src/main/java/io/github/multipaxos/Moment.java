@@ -8,8 +8,8 @@ package io.github.multipaxos;
  *     start at 1; the commands of one batch share a slot
  * @param timeMillis the replicated clock, in milliseconds since the Unix epoch. It follows the wall
  *     clocks of a majority of the nodes and never goes back. It is updated only when commands are
- *     applied. Between two batches of the same leader, it advances by at least 99 % of the elapsed
- *     time, even if the wall clocks are set back.
+ *     applied. While the leader stays the same, the replicated clock advances from one batch to the
+ *     next by at least 99 % of the elapsed time, even if the wall clocks are set back.
  * @param commandVersion the cluster's active command version at this slot, starting at 1; see
  *     {@link StateMachine#newestCommandVersion}
  */

@@ -122,8 +122,8 @@ public record NodeHealth(boolean isLive, boolean isReady, List<String> reasons) 
   }
 
   /**
-   * Filters {@code nodes} to those that the operator may need to start. Excludes a node whose
-   * handshake with this node was refused, because that node is evidently running.
+   * Filters {@code nodes} to those that the operator may need to start. Omits a node if either side
+   * has refused the connection, because a refusal shows that the node is already running.
    */
   private static List<NodeId> startable(Collection<NodeId> nodes, NodeStatus status) {
     return nodes.stream()

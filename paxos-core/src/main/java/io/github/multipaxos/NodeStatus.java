@@ -27,8 +27,8 @@ import java.util.TreeSet;
  * @param ballot the leader's ballot, or the highest ballot promised while no leader is known
  * @param chosenSlot the commit index: every slot up to this one is known to be chosen; 0 for none
  * @param knownSlot the highest commit index that this node knows of in the cluster, even if it has
- *     yet to fetch the decrees; refreshed every five ticks (0.1 seconds by default). A node that is
- *     up to date has applied this slot
+ *     yet to fetch the decrees; refreshed every five ticks (0.1 seconds by default). On a node that
+ *     is up to date, {@code appliedSlot} has reached {@code knownSlot}
  * @param appliedSlot the last slot applied to the state machine; 0 for none
  * @param snapshotSlot the slot of the newest snapshot on this node; 0 for none
  * @param transfer the snapshot that this node is downloading from a peer; empty if there is none
@@ -38,13 +38,14 @@ import java.util.TreeSet;
  *     joining or leaving. If this node is not among them, it was removed, or has not been added yet
  * @param peers what this node knows about each other member
  * @param supported the newest feature level and command version that each member supports,
- *     including this node; empty if this node does not lead. A member that does not respond is
- *     listed with the cluster's active versions
+ *     including this node; empty if this node does not lead. For a member that does not respond,
+ *     {@code supported} shows the versions that the cluster currently uses
  * @param awaited the members that have yet to confirm this node's new data directory. A member
- *     confirms it only if it has never seen this node's id with another directory. The node does
- *     not vote or lead until the set is empty
- * @param sinceIteration the time since the node last processed events. A healthy node does this at
- *     least once per tick; a long time means that the disk or a callback blocks the protocol thread
+ *     confirms the directory only if it has never seen this node's id with another directory. This
+ *     node does not vote or lead until {@code awaited} is empty
+ * @param sinceIteration the time since the node last processed events. A healthy node processes
+ *     events at least once per tick; a long time means that the disk or a callback is blocking the
+ *     protocol thread
  * @param shortage why the node rejects new commands, for instance because its disk is full; empty
  *     if it does not
  * @param damagedRecords how many damaged or missing records this node has found in its log since it

@@ -11,7 +11,7 @@ import java.time.Duration;
  *     ticks
  * @param heartbeat how often an idle leader sends heartbeats
  * @param electionTimeout the minimum time without messages from a leader after which a follower
- *     campaigns. The actual time is random, up to twice as long
+ *     campaigns. Each follower waits a random time between one and two election timeouts
  * @param retransmit how long a node waits for a reply before it sends a message again
  * @param operationTimeout the default timeout of proposals and reads
  * @param closeTimeout how long {@link PaxosNode#close()} waits for operations in flight
@@ -27,8 +27,9 @@ import java.time.Duration;
  *     reading from the network (back-pressure)
  * @param applyQueueBytes how many bytes of chosen decrees may wait in memory for the state machine;
  *     decrees beyond this limit are read back from the log when they are needed
- * @param applyApart whether commands and queries always run on the apply thread. If false, they run
- *     on the protocol thread as long as recent calls were fast
+ * @param applyApart whether commands and queries always run on the apply thread. If {@code
+ *     applyApart} is false, commands and queries run on the protocol thread as long as recent ones
+ *     were fast
  * @param snapshotBytes how many bytes the log may grow on disk after a snapshot before the node
  *     takes the next one and compacts the log; 0 to take snapshots only on request
  * @param transferBytesPerSecond the maximum rate at which the node downloads a snapshot from a peer

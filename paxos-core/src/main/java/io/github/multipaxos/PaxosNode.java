@@ -34,7 +34,8 @@ import org.jspecify.annotations.Nullable;
  * …Async} methods and an executor.
  *
  * <p>The state machine and queries must not propose or read through the node; such calls are
- * rejected. A call from {@code apply} would run on every replica, and again on each log replay.
+ * rejected. A proposal made inside {@code apply} would be repeated by every replica, and again on
+ * each log replay.
  *
  * @param <C> the command type
  * @param <R> the result type
@@ -215,7 +216,7 @@ public final class PaxosNode<C, R> implements AutoCloseable {
     node.addListener(required(listener, "a listener"));
   }
 
-  /** Adds a receiver for durations that the node measures from now on. */
+  /** Registers a callback that receives the node's latency measurements from now on. */
   public void addTimings(NodeTimings timings) {
     node.addTimings(required(timings, "a receiver of timings"));
   }

@@ -22,8 +22,9 @@ import java.io.InputStream;
  * different results. The following results are hashed: null, a string, a boxed primitive, an enum,
  * an array, or a record, list, set, map or optional of these. Results of other types are ignored.
  * Only the first 16 elements of a list or an array are hashed, but byte arrays are hashed in full.
- * For a set or map with more than 16 elements, only the size is hashed. If the results do not
- * reflect the state, implement {@code digest}.
+ * For a set or map with more than 16 elements, only the size is hashed. Implement {@code digest} if
+ * replicas with different states could still return the same results, for instance because {@code
+ * apply} always returns null.
  *
  * @param <C> the command type, which a {@link Codec} serializes
  * @param <R> the result type; results are not serialized and need no codec
@@ -85,11 +86,12 @@ public interface StateMachine<C, R> {
    * <p>Increase this version in a release that adds a command or a field, or changes the effect of
    * an existing command. {@link PaxosNode#commandVersion} and {@link Moment#commandVersion} return
    * the cluster's active version, which is raised only after all members support the new one. While
-   * the old version is active, do not propose commands of the new version. During that time, keep
-   * the behavior of existing commands and the snapshot format unchanged, because other nodes may
-   * still run the previous release. Store {@link Moment#commandVersion} in each call of {@code
-   * apply}, and write snapshots in the format of the stored version. These rules allow a rolling
-   * upgrade without downtime, during which each node can be rolled back to the previous release.
+   * the old version is active, do not propose commands of the new version. Until the new version is
+   * active, keep the behavior of existing commands and the snapshot format unchanged, because other
+   * nodes may still run the previous release. To know which snapshot format to write, save {@link
+   * Moment#commandVersion} in a field in each call of {@code apply}, and use the format of that
+   * version. These rules allow a rolling upgrade without downtime, during which each node can be
+   * rolled back to the previous release.
    */
   default int newestCommandVersion() {
     return 1;
@@ -111,8 +113,8 @@ public interface StateMachine<C, R> {
   Snapshot snapshot();
 
   /**
-   * Returns the state machine that holds the application's state. That is this object, or, for a
-   * wrapper, the {@code innermost()} of the wrapped state machine.
+   * Returns the state machine that holds the application's state. The default returns {@code this};
+   * a state machine that wraps another one returns the {@code innermost()} of the wrapped one.
    *
    * <p>A node refuses to start if the returned object was used by an earlier node, because
    * replaying the log would apply the commands to that object twice.

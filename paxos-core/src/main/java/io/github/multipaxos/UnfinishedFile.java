@@ -58,8 +58,8 @@ final class UnfinishedFile implements Closeable {
   }
 
   /**
-   * Creates and locks a temporary file. Returns empty if another process found the file before it
-   * was locked, and is deleting it as the leftover of a crash.
+   * Creates and locks a temporary file. Returns empty if, before the lock was taken, another
+   * process mistook the new file for the leftover of a crash and began to delete it.
    */
   private static Optional<UnfinishedFile> attempt(Path target) throws IOException {
     Path path = Files.createTempFile(target.getParent(), target.getFileName() + ".", EXTENSION);

@@ -14,16 +14,17 @@ import java.util.TreeMap;
  * once (rule C6). The set of applied commands is part of the replicated state: it is derived only
  * from the log, and is stored in every snapshot.
  *
- * <p>Memory use is bounded. For each proposing node, only the commands since its latest restart are
- * tracked, as a limited number of ranges of sequence numbers. A command that is too old to be
- * tracked is skipped, because it might be a duplicate.
+ * <p>Memory use is bounded. For each proposing node, this class stores the sequence numbers of the
+ * applied commands as a limited number of ranges, and only for that node's latest boot. A command
+ * that is too old to be tracked is skipped, because it might be a duplicate.
  */
 final class AppliedCommands {
 
   /**
-   * The maximum number of sequence number ranges per node. If there are more, the two oldest ranges
-   * are merged, so the commands in the gap between them are skipped as duplicates from then on.
-   * Most gaps between ranges come from rejected commands, which will never be applied anyway.
+   * The maximum number of sequence number ranges per node. When a node exceeds this limit, its two
+   * oldest ranges are merged; the sequence numbers between them then count as applied, so commands
+   * with those numbers are skipped. Most gaps between ranges come from rejected commands, which
+   * will never be applied anyway.
    */
   static final int MAX_RANGES = 65_536;
 

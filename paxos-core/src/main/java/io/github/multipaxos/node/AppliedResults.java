@@ -8,8 +8,8 @@ import org.jspecify.annotations.Nullable;
  * The hash is reset every {@link #SPAN_SLOTS} slots; such an interval is called a span.
  *
  * <p>Another release of the application may return different results for the same commands, and
- * another release of this library may hash them differently. If a node is upgraded in the middle of
- * a span, its result hash is therefore invalid until the next reset. After the next reset, the hash
+ * another release of this library may hash them differently. If a node is upgraded between two
+ * resets, its result hash is therefore invalid until the next reset. After the next reset, the hash
  * is comparable with those of all nodes that run the same version.
  */
 final class AppliedResults {
@@ -24,7 +24,7 @@ final class AppliedResults {
   /**
    * Creates the result hash of a state machine that has applied nothing yet.
    *
-   * @param hashing the version of the library's result hashing
+   * @param hashing the version of the library's hash algorithm, {@link ResultHash#VERSION}
    * @param application the state machine's {@code digestVersion()}
    */
   AppliedResults(int hashing, int application) {
@@ -36,7 +36,7 @@ final class AppliedResults {
    *
    * @param version the library's hashing version and the state machine's digest version, packed
    *     into one number
-   * @param isComplete whether the hash covers all results of the span
+   * @param isComplete whether the hash covers every result since its last periodic reset
    * @param hash the hash
    */
   record Mark(long version, boolean isComplete, long hash) {}
@@ -47,8 +47,9 @@ final class AppliedResults {
 
   /**
    * Resets the hash if {@code slot} begins a new interval of {@link #SPAN_SLOTS} slots. Must be
-   * called before the commands of each slot are applied. The hash is not reset at the end of an
-   * interval, because its final value must first be reported for comparison with other replicas.
+   * called before the commands of each slot are applied. The reset waits until the next interval
+   * begins, so that the final hash of the previous interval can still be read and compared with
+   * other replicas.
    */
   void begin(long slot) {
     if (slot % SPAN_SLOTS == 1) {
@@ -80,8 +81,8 @@ final class AppliedResults {
   }
 
   /**
-   * Restores the hash from a snapshot. If the stored hash was computed with a different {@link
-   * #version()}, it counts as incomplete until the next periodic reset.
+   * Restores the hash from a snapshot. If the snapshot's hash was computed with a different {@link
+   * #version()}, it is not used for divergence detection until the next periodic reset.
    */
   void reset(Mark mark) {
     isComplete = mark.isComplete() && mark.version() == version;

@@ -300,7 +300,7 @@ final class Applier<C, R> implements ReplicatedState.Outcomes<R> {
 
   /**
    * Notifies the protocol core of locally proposed commands that were applied directly from the
-   * log. The core may never have seen their decrees, and would otherwise keep retrying them (rule
+   * log. The core may not know that these commands were chosen, and would keep retrying them (rule
    * A9).
    */
   private void reportOwnCommands(List<Decree> decrees) {

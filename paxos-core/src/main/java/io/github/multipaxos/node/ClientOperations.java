@@ -187,8 +187,8 @@ final class ClientOperations<C, R> {
 
   /**
    * Submits a read, whose query runs once the local state is recent enough for the requested
-   * consistency level. A {@link Consistency#LOCAL} read bypasses the protocol thread: its id is
-   * passed directly to {@code local}.
+   * consistency level. A {@link Consistency#LOCAL} read bypasses the protocol thread: this method
+   * passes the read's operation number to the {@code local} callback, which queues the query.
    */
   <T> CompletableFuture<T> read(
       Consistency consistency, Function<Moment, T> query, Duration wanted, LongConsumer local) {

@@ -15,8 +15,8 @@ import java.util.function.Consumer;
  * @param events receives the events of the node, on several threads
  * @param observer is called after each step, on the protocol thread
  * @param appliesInline returns whether the protocol thread passes newly chosen decrees to {@link
- *     InlineApply}, which applies them or wakes the apply thread. If it returns false, the decrees
- *     stay queued until the simulator runs the applier
+ *     InlineApply}, which applies them or wakes the apply thread. Only a simulator returns false
+ *     from {@code appliesInline}; the decrees then stay queued until the simulator runs the applier
  */
 record Environment(
     FailStop failStop,

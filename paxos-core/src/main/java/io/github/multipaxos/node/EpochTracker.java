@@ -53,8 +53,8 @@ final class EpochTracker {
   private static final int LEADERLESS_TIMEOUTS = 60;
 
   /**
-   * Limits the size of a joining node's handshake: the data directory ids that the node has
-   * recorded for its peers are included only for node ids below this value.
+   * The exclusive upper bound on the ids of the peers whose data directories a joining node lists
+   * in its handshake. The bound keeps the handshake small.
    */
   private static final int NAMED_IDS = 64;
 
@@ -131,9 +131,10 @@ final class EpochTracker {
 
   /**
    * Returns the ids of the voters' data directories, which handshakes compare to detect a node of
-   * another cluster (rule N9). The ids come from the current configuration. Ids recorded in earlier
-   * handshakes are added if all initial members have confirmed this node's directory, or if this
-   * node is joining and so may have no configuration yet. Called by any thread.
+   * another cluster (rule N9). The ids come from the current configuration. This node adds the
+   * directory ids that it learnt in earlier handshakes in two cases: all initial members have
+   * confirmed its own directory, or it is joining and may have no configuration yet. Called by any
+   * thread.
    */
   VoterDirectories directories() {
     SortedMap<NodeId, Long> incarnations = new TreeMap<>();
@@ -229,8 +230,8 @@ final class EpochTracker {
 
   /**
    * Returns an error message if this node was started as a witness, but its current configuration
-   * requires it to have a state machine. Returns empty if {@code epoch} is not this node's current
-   * epoch, because a node that is catching up may still have an outdated configuration. Called by
+   * requires it to have a state machine. Skips the check unless this node is in the leader's {@code
+   * epoch}, because a node that is catching up may still have an outdated configuration. Called by
    * any thread.
    */
   Optional<String> missingStateMachine(long epoch) {
@@ -336,8 +337,8 @@ final class EpochTracker {
   }
 
   /**
-   * Checks that no two members have the same address. Otherwise the other nodes would treat one of
-   * the two as the replacement of the other, and would stop connecting to the replaced one.
+   * Checks that no two members have the same address. If two members shared an address, their peers
+   * would assume that one had replaced the other, and would stop connecting to the replaced one.
    */
   private static void requireDistinctAddresses(SortedMap<NodeId, ConfiguredMember> wanted) {
     SortedMap<String, NodeId> owners = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
@@ -376,10 +377,10 @@ final class EpochTracker {
 
   /**
    * Adds the data directory id (incarnation) of an initial member to its entry in a membership
-   * request. With its id in the configuration, the member can vote without waiting for all peers to
-   * confirm its directory (rule N4); a peer that this change removes might never do so. This node
-   * adds the id only if its own directory is confirmed, because it then knows the directory of
-   * every initial member that has voted.
+   * request. Once the configuration holds this id, the member may vote without its peers confirming
+   * the directory (rule N4), so it cannot get stuck waiting for a removed peer. The id is added
+   * only after all peers have confirmed this node's own directory: by then, this node knows the
+   * directory of every initial member that has voted.
    */
   private ConfiguredMember withDirectory(NodeId node, ConfiguredMember member) {
     boolean isUnnamed = member.kind() == Kind.VOTER && member.incarnation() == 0;

@@ -47,9 +47,10 @@ final class HistoryCheck {
 
   /**
    * Returns whether the peer no longer has the requested decrees, so that this node would have to
-   * fetch a snapshot. Installing a snapshot overwrites the local log hashes, so it must not happen
-   * while a comparison is still deferred. Until this node has applied enough of its own log to
-   * compare the hashes, it ignores responses that require a snapshot, and retries the fetch.
+   * fetch a snapshot. Installing a snapshot overwrites this node's log hashes, so the installation
+   * must wait until those hashes have been compared with the peer's. This node therefore ignores a
+   * response that requires a snapshot, and retries the fetch, until it has applied enough of its
+   * own log to compare its hash with the peer's.
    */
   private static boolean refersToSnapshot(Decrees decrees) {
     return decrees.decrees().isEmpty() && decrees.firstRetained() > decrees.firstSlot();

@@ -117,9 +117,9 @@ final class Inbox {
   }
 
   /**
-   * Moves waiting events into {@code events}, up to {@link #MAX_EVENTS_PER_ITERATION}. Called by
-   * the protocol thread, and by the watchdog thread when it shuts down the node, even if the
-   * protocol thread is stuck.
+   * Moves waiting events into {@code events}, up to {@link #MAX_EVENTS_PER_ITERATION}. Normally
+   * called by the protocol thread. During shutdown the watchdog thread calls it too, possibly
+   * before the protocol thread has ended.
    */
   synchronized void drainTo(NodeId self, List<Event> events) {
     for (int i = 0; i < MAX_EVENTS_PER_ITERATION; i++) {

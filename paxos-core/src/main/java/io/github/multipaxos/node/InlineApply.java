@@ -50,9 +50,9 @@ final class InlineApply {
 
   /**
    * Runs the applier once on the calling thread, unless the node has failed. If the applier throws,
-   * the node is marked as failed before the apply lock is released. Otherwise the next thread to
-   * take the lock would continue with a state machine in an undefined state, and might write that
-   * state to a snapshot.
+   * the node is marked as failed before the apply lock is released. If the lock were released
+   * first, another thread could continue with a state machine in an undefined state, and might
+   * write that state to a snapshot.
    */
   private boolean runOnce(String thread) {
     if (failStop.hasFailed()) {

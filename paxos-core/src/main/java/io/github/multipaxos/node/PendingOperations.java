@@ -17,8 +17,8 @@ import org.jspecify.annotations.Nullable;
  * operation completes it. Each operation is therefore completed once, even if several threads try.
  *
  * <p>An operation is stored in an array, at its number modulo the length of the array, without a
- * lock or an allocation. If an older operation still occupies that index, the newer one is stored
- * in a map.
+ * lock or an allocation. If an older operation still occupies the array element that a new
+ * operation needs, the new operation is stored in an overflow map.
  *
  * @param <O> the type of the operations
  */

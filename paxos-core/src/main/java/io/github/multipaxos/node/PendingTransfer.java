@@ -34,8 +34,9 @@ final class PendingTransfer {
 
   /**
    * Ends the pending transfer if the event reports a new leader: successfully if that leader is the
-   * target, and with a failure otherwise. Ignores leader changes with a ballot at or below the one
-   * passed to {@link #await}, such as a late event for this node's own election.
+   * target, and with a failure otherwise. Ignores a leader whose ballot is not above the ballot at
+   * the start of the transfer, because that event is stale: it may report this node's own election,
+   * for example.
    */
   synchronized void observe(NodeEvent event) {
     if (event instanceof NodeEvent.LeaderChanged changed

@@ -34,8 +34,8 @@ final class PrefixHashes {
   }
 
   /**
-   * Returns the highest level <i>n</i> such that {@code slot} is a multiple of 2<sup>n</sup>. The
-   * ring buffer of this level retains the slot's hash the longest.
+   * Returns the highest level <i>n</i> such that {@code slot} is a multiple of 2<sup>n</sup>. Of
+   * all the ring buffers, the one at level <i>n</i> is the last to evict the slot's hash.
    */
   private static int levelOf(long slot) {
     return Math.min(Long.numberOfTrailingZeros(slot), LEVELS - 1);
@@ -106,7 +106,10 @@ final class PrefixHashes {
     return read;
   }
 
-  /** Returns the slots whose hashes are kept when {@code newest} is the last slot, ascending. */
+  /**
+   * Returns, in ascending order, the slots whose hashes are still stored once the log has reached
+   * slot {@code newest}.
+   */
   private static SortedSet<Long> slotsKept(long newest) {
     SortedSet<Long> slots = new TreeSet<>();
     for (int level = 0; level < LEVELS; level++) {

@@ -23,8 +23,9 @@ import org.jspecify.annotations.Nullable;
 final class ProtocolThread {
 
   /**
-   * A placeholder for the tick event that starts each batch of events. The real tick replaces it
-   * once the batch is complete, because the clock must be read after the inbox has been drained.
+   * Reserves the first position in a batch of events for the tick event, which carries the current
+   * time. The real tick replaces it once the batch is complete, because the clock must be read
+   * after the inbox has been drained.
    */
   private static final Event.Tick NO_TIME = new Event.Tick(0, 0, 0);
 
@@ -168,8 +169,8 @@ final class ProtocolThread {
 
   /**
    * Returns the number of ticks since the last iteration of the loop; at most 1 unless the protocol
-   * thread is blocked. An iteration that was skipped because the log cannot write counts as an
-   * iteration. Called by any thread.
+   * thread is blocked. The count also restarts when the protocol thread wakes up but skips the loop
+   * because log writes are stalled. Called by any thread.
    */
   long ticksSinceIteration() {
     return Math.max(0, ticks.now() - lastTick.get());

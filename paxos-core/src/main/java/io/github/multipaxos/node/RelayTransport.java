@@ -38,9 +38,9 @@ final class RelayTransport extends ForwardingTransport {
   private final int electionTicks;
 
   /**
-   * The process id of each member, as this node has durably recorded it. A member draws a new
-   * random process id each time it starts. A relayed message is accepted only if it carries the
-   * recorded process id of its sender.
+   * The process id of each member (a random number, not an operating system PID), as this node has
+   * durably recorded it. A member draws a new random process id each time it starts. A relayed
+   * message is accepted only if it carries the recorded process id of its sender.
    */
   private final Map<NodeId, Long> processes = new ConcurrentHashMap<>();
 
@@ -129,8 +129,9 @@ final class RelayTransport extends ForwardingTransport {
   }
 
   /**
-   * Identifies this node to the members that it reaches only through a relay (rule K3). Repeated
-   * periodically, because a member may have been restarted.
+   * Identifies this node to the members that it reaches only through a relay (rule K3). This node
+   * sends its identity again periodically, because a receiver may have restarted since the last
+   * time.
    */
   private void introduce() {
     for (NodeId member : reported.hops().keySet()) {
@@ -217,9 +218,10 @@ final class RelayTransport extends ForwardingTransport {
 
     /**
      * Records the process id of a member that identified itself through a relay (rule K3). Does
-     * nothing if this node has a direct link with the member. A working link shows that the member
-     * has not restarted, so any other process with its node id must be running on a copy of its
-     * data directory. That process is rejected when it connects directly.
+     * nothing if this node has a direct link with the member. A working direct link shows that the
+     * member's known process is still running, so a second process with the same node id must be
+     * using a copy of the member's data directory. The second process is rejected as soon as it
+     * opens a direct connection to this node.
      */
     private void onIntroduction(Identity presented) {
       NodeId node = presented.node();

@@ -42,8 +42,9 @@ final class ReplicatedState<C, R> {
   /**
    * Creates the initial state. Calls into application code are tracked by {@code userCode}.
    *
-   * @param first the configuration of the first epoch; {@link ClusterConfiguration#UNKNOWN} if the
-   *     node is in a later epoch, where the members come from the log instead of the settings
+   * @param first the cluster's initial configuration, from the node's settings; {@link
+   *     ClusterConfiguration#UNKNOWN} if the membership has changed since then, in which case the
+   *     log supplies the members
    */
   ReplicatedState(NodeSettings<C, R> settings, UserCode userCode, ClusterConfiguration first) {
     this.isWitness = settings.isWitness();

@@ -52,8 +52,8 @@ final class Routes {
     private volatile Reachability advertised = Reachability.NONE;
 
     /**
-     * This member's advertisement as of the last route computation; null if the link has timed out
-     * or was lost.
+     * The route advertisement from this neighbour that the last route computation used; null if the
+     * link has timed out or was lost.
      */
     private @Nullable Reachability used;
   }
@@ -153,8 +153,8 @@ final class Routes {
 
   /**
    * Adds a route if it is the shortest so far. After a node stops, the routes to it grow longer
-   * with each exchange of advertisements (the count-to-infinity problem). A route is dropped once
-   * its hop count shows that it must contain a loop.
+   * with each exchange of advertisements (the count-to-infinity problem). A route with more hops
+   * than there are other members must contain a loop, and is dropped.
    */
   private void consider(SortedMap<NodeId, Route> found, NodeId to, NodeId via, int hops) {
     Route known = found.get(to);
@@ -170,8 +170,8 @@ final class Routes {
    * Returns the reachable members that may not lead (witnesses and learners) or that lack direct
    * links to an accept quorum. A member that is reachable only through a relay is included, because
    * its links are unknown. This node is included only if it lacks direct links to an accept quorum
-   * while one of its neighbours has such links and may lead. Broken links therefore cause a
-   * leadership transfer only if there is a better-connected successor.
+   * while one of its neighbours has such links and may lead. A leader with broken links therefore
+   * transfers leadership only if a better-connected member can take over.
    */
   private SortedSet<NodeId> findIsolated(SortedSet<NodeId> direct, SortedSet<NodeId> reached) {
     SortedSet<NodeId> isolated = new TreeSet<>(reached);
@@ -195,8 +195,8 @@ final class Routes {
 
   /**
    * Returns the reachable members that are unsuitable as leader (rule E7): witnesses, learners, and
-   * members not known to have direct links to an accept quorum. This node is included only if it
-   * lacks such links and one of its neighbours is suitable.
+   * members not known to have direct links to an accept quorum. The result includes this node only
+   * if it lacks direct links to an accept quorum and one of its neighbours is suitable as leader.
    */
   SortedSet<NodeId> isolated() {
     return isolated;

@@ -77,10 +77,10 @@ final class SnapshotSchedule {
 
   /**
    * Adds an applied slot to the estimate of how much the log has grown since the last snapshot. The
-   * estimate adds up the sizes of the decrees in memory, which differ from their sizes on disk:
-   * padding makes a single small decree far larger on disk, while a large batch is smaller there.
-   * The estimate is therefore corrected periodically with the size that the log reports. Querying
-   * that size searches the log's index, so it is done rarely until the estimate approaches the
+   * estimate is the sum of the decrees' sizes in memory, so it is inexact: on disk, a single small
+   * decree takes far more space because of padding, and a large batch takes less. The estimate is
+   * therefore corrected periodically with the size that the log reports. Asking the log for its
+   * size requires an index search, so the correction is rare until the estimate approaches the
    * snapshot threshold.
    */
   void onApplied(long slot, long decreeBytes) {
@@ -96,8 +96,8 @@ final class SnapshotSchedule {
   }
 
   /**
-   * Schedules the retry of a failed snapshot. Log growth is measured from the last successful
-   * snapshot again, because nothing was compacted.
+   * Schedules the retry of a failed snapshot. The failed snapshot freed no log space, so log growth
+   * is again counted from the last successful snapshot.
    */
   private void onFailed() {
     writing = CompletableFuture.completedFuture(0L);

@@ -51,8 +51,8 @@ final class Snapshots {
 
   /**
    * The minimum time for which a snapshot is kept for a peer that has stopped requesting parts. The
-   * peer may be restarting, and will then need the rest. If the download has already taken longer
-   * than this minimum, its duration so far is used instead.
+   * peer may be restarting, and will then resume its download. If the peer had been downloading for
+   * longer than this minimum, the snapshot is kept for as long as the download had run.
    */
   private static final long MIN_PIN_NANOS = 10_000_000_000L;
 
@@ -221,9 +221,9 @@ final class Snapshots {
 
   /**
    * Makes a downloaded snapshot the newest one of this witness, so that old snapshots and log
-   * segments can be deleted. The snapshot is not restored, because the witness's commit index has
-   * already reached the snapshot's slot. Stops the node instead if the snapshot's log hash does not
-   * match the local log.
+   * segments can be deleted. The witness does not need to restore the snapshot, because its own
+   * commit index has already reached the snapshot's slot. If the snapshot's log hash does not match
+   * the local log, the node stops.
    */
   void adopt(SnapshotId snapshot, HistoryCheck history, LongSupplier appliedThrough) {
     run(
@@ -373,8 +373,8 @@ final class Snapshots {
   }
 
   /**
-   * Deletes the snapshots before a slot. Called after a fetched snapshot was restored: older ones
-   * are useless then, because the log has a gap after them.
+   * Deletes the snapshots before a slot. Called after a peer's snapshot was restored. Older
+   * snapshots are then useless, because this node lacks the log entries that follow them.
    */
   void removeBefore(long slot) {
     run(

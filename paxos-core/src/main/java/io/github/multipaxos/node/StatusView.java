@@ -34,8 +34,8 @@ import java.util.function.Function;
 final class StatusView {
 
   /**
-   * The interval at which the progress of the members is updated, in ticks. This equals the default
-   * heartbeat interval, at which followers report their progress.
+   * The interval at which the progress of the members is updated, in ticks. Five ticks is the
+   * default heartbeat interval, and followers report their progress once per heartbeat.
    */
   private static final int PROGRESS_TICKS = 5;
 

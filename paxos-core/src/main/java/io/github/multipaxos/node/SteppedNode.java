@@ -40,9 +40,10 @@ public final class SteppedNode<C, R> {
    *
    * @param reader runs the tasks for which a {@link ThreadedNode} has background threads
    * @param observer is called after each step
-   * @param appliesInline called in each iteration that has work for the applier. If it returns
-   *     true, the iteration does the work inline, as a {@link ThreadedNode} with a fast state
-   *     machine does; otherwise the work waits for {@link #apply}
+   * @param appliesInline called in each iteration that has work for the applier. If {@code
+   *     appliesInline} returns true, the iteration runs the applier itself, as a {@link
+   *     ThreadedNode} with a fast state machine does; otherwise the applier runs only when the
+   *     simulator calls {@link #apply}
    * @throws IOException if the log cannot be opened or the node cannot listen on its address
    */
   public static <C, R> SteppedNode<C, R> start(

@@ -21,7 +21,8 @@ final class UserCodeWatch {
 
   /**
    * The number of watchdog checks (about 30 seconds in total) before a stalled snapshot is
-   * reported. Higher than for other code, because a snapshot does not delay proposals or reads.
+   * reported. The threshold is higher than for other application code, because writing a snapshot
+   * does not delay proposals or reads.
    */
   private static final int SNAPSHOT_REPORT = 300;
 

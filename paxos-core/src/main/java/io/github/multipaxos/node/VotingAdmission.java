@@ -52,8 +52,9 @@ final class VotingAdmission {
 
   /**
    * Checks that no peer has permanently rejected the data directory. Peers recognize an outdated
-   * copy of a directory by its low boot count. Each start increases that count, so without this
-   * check, repeated restarts could make the peers accept the copy.
+   * copy of a directory by its low boot count. Each start increases the boot count, so without this
+   * check, a node that is restarted often enough on an outdated copy could be accepted by its peers
+   * again.
    *
    * @throws IOException if a peer has rejected it
    */

@@ -17,9 +17,10 @@
  *       was stuck, reports application code that blocks another thread, and shuts the node down.
  * </ul>
  *
- * <p>The components do not depend on these threads. {@link io.github.multipaxos.node.ThreadedNode}
- * runs each component on its thread. {@link io.github.multipaxos.node.SteppedNode} has no threads:
- * a simulator drives each component step by step.
+ * <p>The node's components do not start these threads, and also work without them. {@link
+ * io.github.multipaxos.node.ThreadedNode} runs each component on its thread. {@link
+ * io.github.multipaxos.node.SteppedNode} has no threads: a simulator drives each component step by
+ * step.
  *
  * <p>The log and the transport have threads of their own. The transport's threads put messages into
  * the inbox. The log's thread sends the messages that must wait for a sync (vows), such as promises

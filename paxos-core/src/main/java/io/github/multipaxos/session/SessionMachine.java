@@ -172,9 +172,9 @@ public final class SessionMachine<C, R>
    *
    * <p>The digest combines the application's digest, the number of sessions and the number of
    * results ever cached; {@link #tableDigest} also covers the content of each session. If the
-   * application's state machine returns {@link #NO_DIGEST}, so does this method. A later release of
-   * the application can then introduce a digest without appearing to diverge from replicas that
-   * have none.
+   * application's state machine returns {@link #NO_DIGEST}, so does this method. Passing {@code
+   * NO_DIGEST} through lets the application add a digest in a rolling upgrade: replicas that have
+   * no digest yet are not reported as diverged.
    */
   @Override
   public long digest() {

@@ -31,7 +31,8 @@ public interface DurableLog extends AutoCloseable {
    * {@link LogRecord.Lost} in their place. After the {@code Lost} record, and before any record of
    * a later append, {@code replay} also receives a {@link LogRecord.Reached} with the highest
    * ballot and slot that the lost records could have contained (rules D5 and D6). If the log cannot
-   * determine that ballot and slot, this method must fail.
+   * determine the highest ballot and slot that the lost records could have contained, this method
+   * must fail.
    *
    * <p><b>Durability.</b> On return every replayed record is durable: records found only in the
    * page cache of the operating system have been synced again (rule D3). The tail of a write that a
@@ -39,13 +40,14 @@ public interface DurableLog extends AutoCloseable {
    *
    * <p><b>Identity.</b> The boot count of the returned identity is durable, and higher than the
    * boot count of any earlier call. This call also generates a random number that identifies this
-   * boot (the process number), and stores it durably. The identity also contains the process
-   * numbers of earlier boots, as many as {@link io.github.multipaxos.model.Boots} keeps (rule N1).
+   * boot (the process id, unrelated to the operating system's PID), and stores it durably. The
+   * identity also contains the process ids of earlier boots, as many as {@link
+   * io.github.multipaxos.model.Boots} keeps (rule N1).
    *
-   * <p><b>Voters.</b> A new log durably records the voters before this method returns. An existing
-   * log refuses to open with voters other than the recorded ones (rule N6). This check applies only
-   * in the first epoch; after a configuration change, the latest configuration in the log defines
-   * the voters.
+   * <p><b>Voters.</b> A new log durably records the voters before this method returns. Opening an
+   * existing log fails if {@code voters} differs from the voters that the log has recorded (rule
+   * N6). The {@code voters} argument is checked only until the first configuration change; after
+   * that, the latest configuration in the log defines the voters.
    *
    * @param cluster the cluster that the log must belong to
    * @param node the node that the log must belong to
@@ -89,8 +91,8 @@ public interface DurableLog extends AutoCloseable {
    * Appends records as {@link #append} does, for a caller that has nothing else to do and can wait
    * for the disk for a short time. If no other write is in progress and the disk has been fast
    * recently, the log may make the records durable and run all due callbacks on the calling thread
-   * before it returns. This saves two thread switches. The log must not assume that the disk will
-   * stay fast.
+   * before it returns. This saves two thread switches. If the disk becomes slow, the log must go
+   * back to writing on its own thread.
    */
   default void appendNow(List<LogRecord> records, Runnable whenDurable) {
     append(records, whenDurable);
@@ -148,24 +150,24 @@ public interface DurableLog extends AutoCloseable {
    * storage overhead may return 0, because the node counts the bytes of the decrees itself.
    *
    * <p>Called by any thread. The node calls this method more often as the next snapshot approaches,
-   * but at most once per 16 applied slots. Must not wait for the disk. To decide when to call
-   * again, the node assumes that a slot takes at most 32 KiB in addition to its decree.
+   * but at most once per 16 applied slots. Must not wait for the disk. To schedule its next call of
+   * this method, the node assumes that the log adds at most 32 KiB of overhead per slot.
    */
   long storedBytes(long firstSlot, long throughSlot);
 
   /**
-   * Allows the log to delete its records of all slots up to {@code throughSlot} (rule L8). Called
-   * only when the {@link LogRecord.Compacted} record for that slot is durable, as well as the
-   * promised ballot and the commit index that are written again after it. Called by any thread;
-   * blocks on disk I/O.
+   * Allows the log to delete its records of all slots up to {@code throughSlot} (rule L8). Before
+   * it calls this method, the node appends a {@link LogRecord.Compacted} record for that slot,
+   * appends its promised ballot and commit index again, and waits until all of these are durable.
+   * Called by any thread; blocks on disk I/O.
    *
-   * <p>The log decides how much it deletes, and when. It must not delete a record of a higher slot,
-   * nor that {@code Compacted} record or any record after it, and the records that it replays must
-   * stay contiguous.
+   * <p>The log decides how much it deletes, and when. The log must keep the records of slots above
+   * {@code throughSlot}, the {@code Compacted} record for {@code throughSlot}, and every record
+   * after that one. Deleting must leave no gap in the sequence of records that the log replays.
    *
    * @throws ShortageException if not everything could be deleted; a later call deletes the rest
-   * @throws IOException if the disk fails. In that case the node stops, although no required record
-   *     is lost
+   * @throws IOException if the disk fails. After a disk failure the node stops, even though a
+   *     failed compaction loses no record that is still needed
    */
   void compact(long throughSlot) throws IOException;
 
@@ -173,9 +175,9 @@ public interface DurableLog extends AutoCloseable {
   SnapshotStore snapshots();
 
   /**
-   * Returns the store for the identities of this node's peers. It is in the same data directory as
-   * the records, so both are always lost or copied together. Called after {@link #open}, by any
-   * thread.
+   * Returns the store for the identities of this node's peers. The store is in the same data
+   * directory as the log records, so that neither is lost or copied without the other. Called after
+   * {@link #open}, by any thread.
    */
   PeerMemory peers();
 
@@ -227,8 +229,8 @@ public interface DurableLog extends AutoCloseable {
      * and repeated periodically while the shortage lasts.
      *
      * <p>The node transfers leadership to another node (rule E6), and rejects new commands from its
-     * own clients until {@link #shortageEnded} is called. Meanwhile the log keeps retrying the
-     * allocation.
+     * own clients until {@link #shortageEnded} is called. During the shortage, the log keeps trying
+     * to obtain the missing resource.
      *
      * @param reason a sentence that names the file and says what went wrong
      */

@@ -11,9 +11,9 @@ import java.util.function.Predicate;
  * in every handshake.
  *
  * <p>Methods return without waiting for the disk and are called by several threads. An entry is
- * visible to {@link #of} at once, and is durable when its callback runs. Callbacks run as those of
- * {@link DurableLog#append} do, in the order of the calls. If the log can no longer guarantee
- * durability, it reports the failure and runs no further callback.
+ * visible to {@link #of} at once, and is durable when its callback runs. Callbacks run in the order
+ * of the calls, and follow the same rules as the callbacks of {@link DurableLog#append}. If the log
+ * can no longer guarantee durability, it reports the failure and runs no further callback.
  */
 public interface PeerMemory {
 
@@ -24,9 +24,9 @@ public interface PeerMemory {
    * Stores an entry for a peer, in place of the earlier one (rule N2). {@code whenDurable} runs
    * once the entry would survive a power failure. Storing an equal entry again costs no write.
    *
-   * <p>If only the position of the peer's log has changed, the entry is written without a sync
-   * (rule N8), because an extra sync would delay proposals. A power failure may revert such a
-   * change.
+   * <p>If only the highest durable ballot and slot that the peer has reported have changed, the
+   * entry is written without a sync (rule N8), because an extra sync would delay proposals. A power
+   * failure may revert such a change.
    */
   void put(KnownPeer recorded, Runnable whenDurable);
 
@@ -46,7 +46,7 @@ public interface PeerMemory {
 
   /**
    * Permanently records that this node may vote with this data directory. {@code whenDurable} runs
-   * once that is durable.
+   * once the right to vote is stored durably.
    */
   void admit(Runnable whenDurable);
 
@@ -55,8 +55,8 @@ public interface PeerMemory {
 
   /**
    * Records, permanently, that a peer rejects this node's data directory because it is a copy or an
-   * older version of the one that the peer knows. The rejection is durable at the latest when the
-   * log has been closed.
+   * older version of the one that the peer knows. The store may write the rejection later, but must
+   * make it durable by the time the log is closed.
    */
   void reject();
 }

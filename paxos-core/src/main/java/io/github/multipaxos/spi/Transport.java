@@ -32,8 +32,9 @@ public interface Transport extends AutoCloseable {
    * compares the identity of a peer with the entry in {@code peers}, and stores the identity there
    * durably before it sends the peer any message or accepts one from it (rules N2 and N3).
    *
-   * @param self the identity of this node, including its boot history. Each peer refuses the
-   *     connection if this identity conflicts with the one that the peer has stored for this node
+   * @param self the identity of this node, including its boot count and the random ids of its
+   *     recent boots. Each peer refuses the connection if this identity conflicts with the one that
+   *     the peer has stored for this node
    * @param members all members with their addresses, including this node
    * @param peers stores the identities of the peers
    * @param receiver receives messages and events, on threads of the transport
@@ -156,8 +157,9 @@ public interface Transport extends AutoCloseable {
 
     /**
      * Returns the random ids (incarnations) of the voters' data directories, where known. A network
-     * transport sends them to each peer when it connects, and refuses a peer whose ids for these
-     * directories show that it belongs to a different cluster (rule N9). Called by any thread.
+     * transport exchanges these ids with each peer when it connects, and refuses the peer if the
+     * comparison shows that the peer belongs to a different cluster (rule N9). Called by any
+     * thread.
      */
     default VoterDirectories directories() {
       return VoterDirectories.NONE;
@@ -203,14 +205,15 @@ public interface Transport extends AutoCloseable {
     void confirmed(NodeId peer);
 
     /**
-     * Called when {@code peer} rejects this node permanently. Either the peer knows a different or
-     * a newer data directory under this node's id (rule N3), or this node does not support the
-     * cluster's active feature level or command version (rule M11). The node stops, except that a
-     * voter may ignore a rejection by a non-voter. If this node's data directory was rejected as a
-     * copy or as outdated, the transport has already called {@link PeerMemory#reject}.
+     * Called when {@code peer} rejects this node permanently. There are two causes: the peer has
+     * seen this node's id with a different data directory or with a newer state of this directory
+     * (rule N3), or this node does not support the cluster's active feature level or command
+     * version (rule M11). The node stops, except that a voter may ignore a rejection by a
+     * non-voter. If this node's data directory was rejected as a copy or as outdated, the transport
+     * has already called {@link PeerMemory#reject}.
      *
-     * <p>Not called if this node has recorded a different data directory for the peer than the one
-     * that the peer presents, because such a peer may belong to another cluster (rule N7).
+     * <p>Not called if the rejecting peer's own data directory differs from the one that this node
+     * has recorded for it, because that peer may belong to another cluster (rule N7).
      *
      * @param detail a sentence from the peer that says what happened and what to do
      */

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
  */
 public interface LogCompactionConformance extends LogFixture {
 
-  /** "It must not delete a record of a higher slot." */
+  /** "The log must keep the records of slots above throughSlot." */
   @Test
   default void keepsRecordsAboveTheCompactedSlot() throws Exception {
     LogStorage storage = newStorage();
@@ -40,7 +40,7 @@ public interface LogCompactionConformance extends LogFixture {
         "compact must not delete a record of a higher slot");
   }
 
-  /** "Nor that Compacted record or any record after it." */
+  /** "The log must keep … the Compacted record … and every record after that one." */
   @Test
   default void keepsTheCompactedRecordAndAllLaterRecords() throws Exception {
     LogStorage storage = newStorage();
@@ -62,7 +62,7 @@ public interface LogCompactionConformance extends LogFixture {
         "compact must not delete a record after the Compacted record");
   }
 
-  /** "The records that it replays must stay contiguous." */
+  /** "Deleting must leave no gap in the sequence of records that the log replays." */
   @Test
   default void deletesOnlyTheOldestRecords() throws Exception {
     LogStorage storage = newStorage();

@@ -115,7 +115,7 @@ public interface LogOpeningConformance extends LogFixture {
     }
   }
 
-  /** "The identity also contains the process numbers of earlier boots." */
+  /** "The identity also contains the process ids of earlier boots." */
   @Test
   default void keepsTheProcessNumbersOfEarlierBoots() throws Exception {
     LogStorage storage = newStorage();
@@ -133,7 +133,7 @@ public interface LogOpeningConformance extends LogFixture {
   }
 
   /**
-   * "Draws a random number that identifies this boot": a copy of the log therefore gets another
+   * "Generates a random number that identifies this boot": a copy of the log therefore gets another
    * number, although it has the same boot count.
    */
   @Test
@@ -154,7 +154,7 @@ public interface LogOpeningConformance extends LogFixture {
     }
   }
 
-  /** "Is durable as well": also if the process crashes before it appends anything. */
+  /** "Stores it durably": also if the process crashes before it appends anything. */
   @Test
   default void makesTheProcessNumberDurableWhenItOpens() throws Exception {
     LogStorage storage = newStorage();
@@ -233,7 +233,7 @@ public interface LogOpeningConformance extends LogFixture {
     assertRefusesToOpen(LogProbe.CLUSTER, NodeId.of(2), LogProbe.VOTERS);
   }
 
-  /** "Refuses to open with voters other than the recorded ones." */
+  /** "Opening an existing log fails if voters differs" from the recorded voters. */
   @Test
   default void refusesToOpenWithOtherVoters() throws Exception {
     assertRefusesToOpen(LogProbe.CLUSTER, LogProbe.NODE, ids(1, 2, 4));

@@ -89,7 +89,7 @@ public interface PeerMemoryConformance extends LogFixture {
     }
   }
 
-  /** "Callbacks run … in the order of the calls." */
+  /** "Callbacks run in the order of the calls." */
   @Test
   default void runsCallbacksOfEntriesAfterThoseOfEarlierAppends() throws Exception {
     LogStorage storage = newStorage();

@@ -186,7 +186,10 @@ public interface TransportIdentityConformance extends TransportFixture {
     return ofRejected.isRejected();
   }
 
-  /** "Not called if this node has recorded a different data directory for the peer." */
+  /**
+   * "Not called if the rejecting peer's own data directory differs from the one that this node has
+   * recorded for it."
+   */
   @Test
   default void ignoresTheRejectionOfAnUnknownPeer() throws Exception {
     Members members = newMembers(3);
