@@ -8,7 +8,6 @@ import io.github.multipaxos.operations.OperationsOptions;
 import io.github.multipaxos.operations.OperationsServer;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.UncheckedIOException;
 import java.net.URL;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
@@ -52,11 +51,14 @@ public final class PaxosMetrics extends Paxos {
       scraper.scheduleAtFixedRate(() -> scrape(metrics), 1, 1, TimeUnit.SECONDS);
     }
 
-    private static void scrape(URL metrics) {
+    private void scrape(URL metrics) {
       try (InputStream in = metrics.openStream()) {
         in.readAllBytes();
       } catch (IOException e) {
-        throw new UncheckedIOException(e); // ends the task
+        if (!scraper.isShutdown()) { // a run without scrapes would report too high a rate
+          System.err.println("cannot read " + metrics + ": " + e);
+          System.exit(1);
+        }
       }
     }
 
