@@ -5,6 +5,7 @@ module io.github.multipaxos.operations {
   requires static info.picocli; // the paxos command
   requires static io.github.multipaxos.log;
   requires static io.github.multipaxos.transport.netty;
+  requires static io.prometheus.metrics.model; // in the constructor of the Prometheus registry
   requires static java.net.http;
   requires static transitive micrometer.core;
   requires static micrometer.registry.prometheus;

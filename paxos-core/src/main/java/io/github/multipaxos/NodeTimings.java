@@ -13,7 +13,10 @@ import org.jspecify.annotations.Nullable;
 public interface NodeTimings {
 
   /**
-   * Called when a proposal has succeeded or failed.
+   * Called when a proposal has succeeded or failed. Up to 32 successful proposals that are applied
+   * together share one end time, so this method may be called shortly after the future has
+   * completed. The duration then includes applying the rest of that group and running its
+   * callbacks.
    *
    * @param nanos the time from the call to the result
    * @param failure why it failed; null if it succeeded

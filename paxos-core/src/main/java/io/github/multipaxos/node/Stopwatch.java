@@ -23,6 +23,9 @@ final class Stopwatch implements DurableLog.SyncListener {
   /** A sentinel start time: the duration is not being measured. */
   private static final long OFF = Long.MIN_VALUE;
 
+  /** The maximum number of successful proposals that share one reading of the clock. */
+  static final int MAX_UNREPORTED = 32;
+
   private final TimeSource time;
   private final FlightRecording recording;
   private final List<NodeTimings> receivers = new CopyOnWriteArrayList<>();
@@ -32,6 +35,8 @@ final class Stopwatch implements DurableLog.SyncListener {
   private FlightEvents.@Nullable LogSync sync;
 
   // Used by the one thread that applies decrees.
+  private final long[] unreportedBegan = new long[MAX_UNREPORTED];
+  private int unreported;
   private long applyBegan = OFF;
   private FlightEvents.@Nullable Apply apply;
 
@@ -73,11 +78,36 @@ final class Stopwatch implements DurableLog.SyncListener {
     }
   }
 
-  /** Reports the duration of a proposal that ends now; {@code failure} is null for a success. */
+  /**
+   * Reports the duration of a proposal that ends now; {@code failure} is null for a success.
+   * Proposals succeed only between {@link #applyBegins} and {@link #applyEnds}. Successes are
+   * reported in groups, because reading the clock for each of them would lower the throughput.
+   */
   void proposalEnds(long beganNanos, @Nullable Throwable failure) {
-    if (!receivers.isEmpty()) {
+    if (receivers.isEmpty()) {
+      return;
+    }
+    if (failure != null) {
       long nanos = time.nanos() - beganNanos;
       report(it -> it.proposed(nanos, failure));
+      return;
+    }
+    unreportedBegan[unreported++] = beganNanos;
+    if (unreported == MAX_UNREPORTED) {
+      reportSuccesses();
+    }
+  }
+
+  private void reportSuccesses() {
+    if (unreported > 0) {
+      long now = time.nanos();
+      report(
+          it -> {
+            for (int i = 0; i < unreported; i++) {
+              it.proposed(now - unreportedBegan[i], null);
+            }
+          });
+      unreported = 0;
     }
   }
 
@@ -144,6 +174,7 @@ final class Stopwatch implements DurableLog.SyncListener {
 
   /** Reports the time since {@link #applyBegins}. Nothing is reported if no slot was applied. */
   void applyEnds(long slotBefore, long appliedThrough) {
+    reportSuccesses();
     if (appliedThrough <= slotBefore) {
       return;
     }

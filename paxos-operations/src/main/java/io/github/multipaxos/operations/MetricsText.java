@@ -22,11 +22,12 @@ final class MetricsText implements AutoCloseable {
     this.close = close;
   }
 
-  static MetricsText of(PaxosNode<?, ?> node, OperationsOptions options) {
+  static MetricsText of(PaxosNode<?, ?> node, OperationsOptions options, RequestThreads threads) {
     if (options.metrics().isPresent() || !hasMicrometer()) {
       return new MetricsText(options.metrics(), () -> {});
     }
     PrometheusMetrics metrics = new PrometheusMetrics(node, options.data());
+    threads.eachSecond(metrics::updateClock);
     return new MetricsText(Optional.of(metrics::scrape), metrics::close);
   }
 

@@ -66,8 +66,8 @@ public final class OperationsServer implements AutoCloseable {
     HttpServer server = listen(options.listen(), options.tls());
     EventHistory history = new EventHistory(InstantSource.system());
     node.addListener(history);
-    MetricsText metrics = MetricsText.of(node, options);
     RequestThreads threads = new RequestThreads(REQUEST_LIMIT);
+    MetricsText metrics = MetricsText.of(node, options, threads);
     SlotRates rates = new SlotRates(node.status().chosenSlot(), System.nanoTime());
     threads.eachSecond(() -> rates.add(node.status().chosenSlot(), System.nanoTime()));
     StatusReport report = new StatusReport(history, rates, options.data().map(DataDirectory::new));
