@@ -16,14 +16,15 @@ import org.jspecify.annotations.Nullable;
  * Runs the log's writes on a dedicated thread, and each background task on a new thread.
  *
  * <p>{@link #writeNow} writes on the calling thread instead, if no other write is running and
- * recent writes were fast. That saves a context switch per append.
+ * recent writes were fast. Writing on the calling thread saves a context switch per append.
  */
 final class DedicatedThreadScheduler implements LogScheduler {
 
   /**
    * The duration above which an inline write (a write on the calling thread) counts as slow. After
    * slow writes, the scheduler temporarily leaves all writes to the writer thread. The threshold is
-   * far below the heartbeat interval, because an inline write can delay heartbeats.
+   * far below the heartbeat interval, because a write on the calling thread can delay the node's
+   * heartbeats.
    */
   private static final long SLOW_WRITE_NANOS = 5_000_000;
 
@@ -152,8 +153,8 @@ final class DedicatedThreadScheduler implements LogScheduler {
   }
 
   /**
-   * Notifies the writer thread of an inline write, so that it calls {@link Work#onIdle} if no
-   * further write follows.
+   * Tells the writer thread that another thread has written to the log, so that the writer thread
+   * calls {@link Work#onIdle} if no further write follows.
    */
   private void noteWriteElsewhere() {
     if (!writtenElsewhere) {

@@ -56,10 +56,10 @@ final class LogCompactor {
    * Removes the segments that are not needed for slots above {@code throughSlot} (rule L8).
    *
    * <p>Before any segment is removed, the number of the first retained segment is written to the
-   * identity file. If the process crashes after that, the obsolete segments that are left over are
-   * deleted when the log is next opened. Removed segments are kept for reuse, or deleted. If this
-   * compaction removes n segments, the pool of reusable files is capped at n + 1, so that the
-   * directory does not grow beyond the peak size of the log.
+   * identity file. If the process crashes after the identity file is written, the remaining
+   * obsolete segments are deleted when the log is next opened. Removed segments are kept for reuse,
+   * or deleted. If this compaction removes n segments, the pool of reusable files is capped at n +
+   * 1, so that the directory does not grow beyond the peak size of the log.
    *
    * @throws ShortageException if some files could not be deleted; the next compaction that removes
    *     a segment retries them
@@ -93,8 +93,8 @@ final class LogCompactor {
   }
 
   /**
-   * Returns the numbers of the segments before {@code firstSegment}, oldest first. Removing them in
-   * this order leaves no gap if the process crashes midway.
+   * Returns the numbers of the segments before {@code firstSegment}, oldest first. Removing the
+   * oldest segment first leaves no gap in the segment numbers if the process crashes midway.
    */
   private static List<Long> before(long firstSegment, StorageDirectory directory)
       throws IOException {

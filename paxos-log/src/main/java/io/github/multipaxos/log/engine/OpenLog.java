@@ -37,8 +37,8 @@ public final class OpenLog implements Closeable {
 
   /**
    * How long the log must be idle before it writes a fence, the marker that all earlier data is
-   * durable. This is longer than the delay after which an idle node persists its commit index, so
-   * that a single fence covers both the last vote record and the commit index record.
+   * durable. An idle node appends its commit index after a shorter delay, so the log writes only
+   * one fence, after that record, instead of one before it and one after it.
    */
   static final Duration IDLE = Duration.ofSeconds(1);
 

@@ -97,7 +97,10 @@ public final class BatchEncoder {
     return compacts;
   }
 
-  /** Returns the highest slot of the batch's {@link Installed} records; 0 if there is none. */
+  /**
+   * Returns the highest slot for which the batch records the installation of a peer's snapshot
+   * ({@link Installed}); 0 if the batch has no such record.
+   */
   public long installedSlot() {
     return installedSlot;
   }
@@ -137,8 +140,8 @@ public final class BatchEncoder {
   /**
    * Turns the batch into a fence, the marker that all earlier data is durable. A fence consists of
    * two frames without records. Each frame contains the position up to which the log is synced, and
-   * the {@link HighWaterMark}. The frames are in different blocks, so the highest promised ballot
-   * survives damage to one block.
+   * the {@link HighWaterMark}. The two frames are in different blocks, so if one block is damaged,
+   * recovery can still read the log's highest ballot from the other.
    */
   public void addFence() {
     beginFrame();

@@ -9,9 +9,9 @@ import java.nio.ByteBuffer;
  * bytes back when the frame is read. NTFS uses the same technique to detect torn multi-sector
  * writes.
  *
- * <p>The fixups begin at the next eight-byte boundary after the payload. If they extend into
- * another sector, they continue after that sector's stamp. A frame of one sector needs no fixups,
- * because its header contains the stamp.
+ * <p>The fixups begin at the next eight-byte boundary after the payload. If the saved bytes extend
+ * into another sector, they continue after that sector's stamp. A frame of one sector needs no
+ * fixups, because its header contains the stamp.
  */
 final class SectorFixups {
 

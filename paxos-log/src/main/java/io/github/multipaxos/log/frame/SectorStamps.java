@@ -66,8 +66,9 @@ final class SectorStamps {
   }
 
   /**
-   * Returns the part of a sector stamp's 64-bit hash input that depends on the segment. This part
-   * occupies the upper 32 bits, and the sector's offset occupies the lower 32 bits.
+   * Returns the key of a segment: a checksum that is combined with a sector's offset and hashed to
+   * compute the sector's stamp. The key occupies the upper 32 bits of the result, which leaves the
+   * lower 32 bits for the offset.
    */
   private long keyOf(long number) {
     salt(number, 0);

@@ -151,7 +151,7 @@ public final class DualCopyFile<C extends DualCopyFile.Copy> implements Closeabl
 
   /**
    * Reads one copy of the content. Returns null if the copy is damaged or an I/O error occurs. An
-   * I/O error is also added to {@code unreadable}.
+   * I/O error is attached to {@code unreadable} as a suppressed exception.
    */
   private static <C extends Copy> @Nullable C read(
       String path, StorageFile file, Layout<C> layout, int copy, IOException unreadable)
@@ -188,7 +188,10 @@ public final class DualCopyFile<C extends DualCopyFile.Copy> implements Closeabl
     return path;
   }
 
-  /** Returns the content of the last synced write, or else the content read on opening. */
+  /**
+   * Returns the content of the last synced write; before the first synced write, the content that
+   * was read when the file was opened.
+   */
   C newest() {
     return newest;
   }
@@ -211,7 +214,8 @@ public final class DualCopyFile<C extends DualCopyFile.Copy> implements Closeabl
    * Rewrites the content that was read when the file was opened, to make sure that it is durable
    * (rule D3). The previous process may have crashed before it synced the newer copy, so that only
    * the older copy is durable. This method therefore rewrites and syncs the newer copy before it
-   * overwrites the older one. In this order, a crash at any point leaves one durable copy.
+   * overwrites the older one. Because the newer copy is synced first, a crash at any point leaves
+   * one durable copy.
    */
   void rewrite() throws IOException {
     if (!isOneDamaged) {

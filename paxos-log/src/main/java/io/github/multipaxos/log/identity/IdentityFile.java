@@ -101,8 +101,8 @@ public final class IdentityFile implements Closeable {
 
   /**
    * Checks that the voters passed to {@link #open} equal the voters stored when the log was created
-   * (rule N6). Called only if all ballots in the log belong to epoch 0, because after a
-   * configuration change the voters come from the replicated configuration.
+   * (rule N6). Called only while the log contains no ballot from after a configuration change (all
+   * are in epoch 0), because a change supersedes the initial voters.
    */
   public void requireVoters() throws IOException {
     if (voterMismatch.isPresent()) {

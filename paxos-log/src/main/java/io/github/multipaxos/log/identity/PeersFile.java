@@ -8,7 +8,8 @@ import java.io.IOException;
 
 /**
  * Stores the identity of each peer's data directory, to detect a peer that has lost its data. Also
- * stores whether the peers have confirmed or rejected this node's own directory.
+ * stores whether all other members have recorded the identity of this node's data directory, and
+ * whether a peer has permanently rejected that directory.
  */
 public final class PeersFile implements Closeable {
 
@@ -58,7 +59,10 @@ public final class PeersFile implements Closeable {
     }
   }
 
-  /** Returns the content of the last synced write, or else the content read on opening. */
+  /**
+   * Returns the content of the last synced write; before the first synced write, the content that
+   * was read when the file was opened.
+   */
   PeersCopy newest() {
     return copies.newest();
   }

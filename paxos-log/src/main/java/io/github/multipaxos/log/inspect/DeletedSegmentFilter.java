@@ -6,11 +6,12 @@ import io.github.multipaxos.record.LogRecord;
 import java.io.IOException;
 
 /**
- * Suppresses findings about a segment that a running node deletes during the inspection.
+ * Suppresses the problems (findings) reported for a segment that a running node deletes during the
+ * inspection.
  *
- * <p>The log renames a segment file before it reuses the file. If the segment's name has
- * disappeared, the log may be overwriting the file. The filter then drops the finding and ends the
- * inspection of this segment.
+ * <p>The log renames a segment file before it reuses the file. If no file has the segment's name
+ * any more, apparent damage may only mean that the log is overwriting the file with a new segment.
+ * The filter then drops the finding and ends the inspection of this segment.
  */
 final class DeletedSegmentFilter implements LogVisitor {
 

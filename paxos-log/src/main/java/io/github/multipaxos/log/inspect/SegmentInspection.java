@@ -61,8 +61,9 @@ final class SegmentInspection {
    *
    * @param next the header of the next segment, which states where this one ends; null if there is
    *     none or it is damaged
-   * @param hasOwnHeader whether the segment's own header is intact. If not, the block size is
-   *     unknown, so the inspection tries every sector and skips unwritten ones
+   * @param hasOwnHeader whether the segment's own header is intact. Without an intact header the
+   *     block size is unknown, so the inspection looks for a frame in every sector that has been
+   *     written
    * @param inUse whether a node may be writing to the log
    */
   record Context(@Nullable SegmentHeader next, boolean hasOwnHeader, boolean inUse) {}

@@ -160,9 +160,9 @@ public final class LogRecovery {
    * this segment. Every frame before that end was durable, so a frame that is not intact is
    * reported as data loss, not as a torn write (rule D5).
    *
-   * @param next the header of the next segment; null if it is damaged. In this case, the end of
-   *     this segment is unknown, and recovery assumes that records were lost after its last intact
-   *     frame
+   * @param next the header of the next segment; null if it is damaged. Without the next header, the
+   *     end of this segment is unknown, and recovery assumes that records were lost after its last
+   *     intact frame
    */
   private void replaySealed(long number, @Nullable SegmentHeader next) throws IOException {
     Segment sealed;

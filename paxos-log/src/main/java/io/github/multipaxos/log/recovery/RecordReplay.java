@@ -86,7 +86,8 @@ final class RecordReplay {
 
   /**
    * Returns the high-water mark of the replayed records: their highest ballot, highest slot and
-   * highest compacted slot. New appends keep updating this mark.
+   * highest compacted slot. The result is mutable: after recovery, the log updates it with each
+   * appended record.
    */
   HighWaterMark mark() {
     return mark;

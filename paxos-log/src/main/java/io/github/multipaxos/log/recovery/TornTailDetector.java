@@ -19,8 +19,8 @@ import org.jspecify.annotations.Nullable;
  * <p>The decisions rest on four facts:
  *
  * <ul>
- *   <li>Each segment header records the end offset of the previous segment. Everything before that
- *       offset was durable.
+ *   <li>Each segment header records the end offset of the previous segment. Everything in the
+ *       previous segment before this end offset was durable.
  *   <li>Each frame header records how far the log was synced when the frame was written (its
  *       watermark), which proves that everything before the watermark was durable.
  *   <li>A batch with an unwritten sector is treated as never synced, unless the next segment's
@@ -88,8 +88,9 @@ public final class TornTailDetector {
    * The result of scanning the rest of a segment, from the first position without an intact frame.
    *
    * @param writtenEnd nothing after this offset has been written since this segment was allocated
-   * @param proof the frame header with the highest watermark; null if there is no intact header
-   * @param proofOffset the offset of that frame
+   * @param proof the frame header that records the highest synced position (watermark); null if
+   *     there is no intact header
+   * @param proofOffset the offset of {@code proof} in the segment
    */
   private record Tail(long writtenEnd, @Nullable FrameHeader proof, long proofOffset) {}
 
@@ -152,10 +153,10 @@ public final class TornTailDetector {
 
   /**
    * Returns whether {@code at} directly follows the first frame of a fence (a two-frame durability
-   * marker), and is in the last block that was written. The frame at {@code at} is then normally
-   * the second frame of this fence. It can also be the first frame of a new fence: if a power
-   * failure prevented the second frame from being written, the log wrote a new fence there when it
-   * was reopened. Either way the frame belongs to a fence, so damage to it loses no records.
+   * marker), and is in the last block that was written. If the result is true, the frame at {@code
+   * at} is normally the second frame of that fence. The exception is a fence that a power failure
+   * interrupted after its first frame: the reopened log then began a new fence at {@code at}. In
+   * both cases the frame at {@code at} contains no records, so damage to it loses no data.
    */
   private boolean isEndOfFence(SegmentOffset at) {
     int blockBytes = segment.header().blockBytes();
@@ -217,8 +218,9 @@ public final class TornTailDetector {
   }
 
   /**
-   * Returns the summary of the sectors from {@code at} on. The first call scans the segment, and
-   * later calls return the cached summary, so callers must pass ascending positions.
+   * Scans the segment from {@code at} to its end, and returns a summary: where the written data
+   * ends, and which frame header records the highest synced position. The first call scans the
+   * segment, and later calls return the cached summary, so callers must pass ascending positions.
    */
   private Tail tailFrom(SegmentOffset at) {
     Tail known = tail;

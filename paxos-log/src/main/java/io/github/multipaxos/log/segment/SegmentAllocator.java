@@ -23,8 +23,8 @@ import org.slf4j.Logger;
 
 /**
  * Allocates segments. Segment files freed by compaction are kept as spares and reused without being
- * zeroed. Their disk space is already allocated, so syncing them needs no file system metadata
- * update.
+ * zeroed. The disk space of a reused file is already allocated, so syncing the file needs no file
+ * system metadata update.
  *
  * <p>If there is no segment to reuse, a zero-filled file is preallocated in the background, so that
  * appends do not wait for it and a full disk is noticed early. If preallocation fails, for instance
@@ -149,7 +149,7 @@ public final class SegmentAllocator {
 
   /**
    * Ends the background preallocation, unless the log is still waiting for a segment. Returns
-   * whether preallocation has ended. {@link #fillReserve} restarts it.
+   * whether preallocation has ended. {@link #fillReserve} restarts preallocation.
    */
   private boolean endUnlessAwaited() {
     lock.lock();
@@ -193,8 +193,8 @@ public final class SegmentAllocator {
   }
 
   /**
-   * Creates a zero-filled spare file. Each file gets a unique name, because the previous file may
-   * still have its temporary name while it is being turned into a segment.
+   * Creates a zero-filled spare file. Each spare file gets a unique temporary name, because the
+   * previous spare file may not have been renamed to a segment yet.
    */
   private Reserve fill(long bytes) throws ShortageException {
     String name = "next-" + fills.incrementAndGet() + LogFormat.UNFINISHED;

@@ -25,10 +25,10 @@ public final class SlotIndex {
   public record Extent(SegmentOffset at, int bytes) {}
 
   /**
-   * An extent and the slots that it may contain.
+   * A search result: a byte range of the log (extent), and the slots that it may contain.
    *
    * @param extent the extent
-   * @param slots a copy of its slots at the time of the search
+   * @param slots the slots that the extent may contain, copied at the time of the search
    */
   public record Candidate(Extent extent, SlotRanges slots) {}
 
@@ -42,8 +42,8 @@ public final class SlotIndex {
 
   /**
    * Marks a segment in which records were lost. The lost records may belong to any slot up to
-   * {@code throughSlot}. The segment is kept as long as one of these slots is needed, so that the
-   * next recovery detects the loss again.
+   * {@code throughSlot}. The segment is kept until the log is compacted through {@code
+   * throughSlot}, so that the next recovery detects the loss again.
    */
   public synchronized void mayHold(long segment, long throughSlot) {
     slotsOf(segment).all.add(throughSlot);
@@ -52,9 +52,9 @@ public final class SlotIndex {
   /**
    * Keeps a segment that contains an {@code Installed} record until the log is compacted through
    * {@code slot}, even if the segment has no decree for that slot. The record states that a peer's
-   * snapshot replaced all slots through {@code slot} (rule L7). If both the record and the snapshot
-   * were lost, the node could wrongly treat the decrees that it once voted for in these slots as
-   * chosen.
+   * snapshot replaced all slots through {@code slot} (rule L7). The node's own votes in these slots
+   * may be for decrees that were never chosen. If the snapshot is lost, the record prevents the
+   * node from treating those votes as chosen.
    */
   public synchronized void keepInstalled(long segment, long slot) {
     slotsOf(segment).all.add(slot);
@@ -74,7 +74,7 @@ public final class SlotIndex {
   /**
    * Protects a segment and all later ones from compaction, regardless of their slots. Each call
    * overrides the previous one. Called for the segment with the latest {@code Compacted} record,
-   * which must stay in the log.
+   * because recovery needs that record to know how far the log was compacted.
    */
   public synchronized void keepFrom(long segment) {
     keptFrom = segment;

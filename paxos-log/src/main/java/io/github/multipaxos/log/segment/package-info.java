@@ -7,7 +7,7 @@
  *
  * <p>Read {@link io.github.multipaxos.log.segment.SegmentHeader} first, then {@link
  * io.github.multipaxos.log.segment.SegmentAllocator}. {@link
- * io.github.multipaxos.log.segment.SlotIndex} finds slots.
+ * io.github.multipaxos.log.segment.SlotIndex} maps slots to their positions in the segments.
  */
 @NullMarked
 package io.github.multipaxos.log.segment;

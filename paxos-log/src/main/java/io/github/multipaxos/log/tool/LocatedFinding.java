@@ -7,7 +7,8 @@ import java.util.Locale;
 import java.util.Map;
 
 /**
- * A finding, with the slots of the nearest decrees before and after it.
+ * A problem found in the log (a finding), with the slots of the nearest decrees before and after
+ * it.
  *
  * @param finding the finding
  * @param slotBefore the slot of the last decree before it; 0 if there is none

@@ -42,8 +42,9 @@ record RestoredCluster(Path file, long slot, Consumer<String> progress)
     implements NewCluster.HistorySource {
 
   /**
-   * The number of slots to skip after the backup if the clock is wrong. It exceeds the number of
-   * slots that a cluster can use between a backup and its restore.
+   * The gap between the backup's slot and the restored cluster's first slot, used when the first
+   * slot cannot be derived from the current time. It exceeds the number of slots that a cluster can
+   * use between a backup and its restore.
    */
   private static final long SLOTS_TO_SKIP = 1L << 40;
 

@@ -199,8 +199,8 @@ final class Survivor implements LogVisitor {
 
   /**
    * Looks for evidence that the two survivors belong to different clusters (rules N3 and N9).
-   * Returns the id of a node for which they have recorded different data directory ids; empty if
-   * there is no such evidence.
+   * Returns the id of a node whose data directory the two survivors know under different random
+   * ids; empty if there is no such evidence.
    */
   Optional<NodeId> conflictWith(Survivor other) {
     SortedMap<NodeId, Long> known = other.incarnations();

@@ -271,8 +271,8 @@ final class Connection extends ChannelInboundHandlerAdapter {
 
   /**
    * Handles a frame that arrives while the identity of the peer is being written to disk. Only a
-   * refusal or a keep-alive is valid then: the peer must not send Paxos messages until both nodes
-   * have completed the handshake.
+   * refusal or a keep-alive is valid during the write: the peer must not send Paxos messages until
+   * both nodes have completed the handshake.
    */
   private void receiveWhileRecording(Frame frame) throws MalformedFrameException {
     if (frame instanceof Refusal refusal) {

@@ -9,8 +9,8 @@ import java.util.Optional;
 
 /**
  * Chooses the address that a node listens on. Peers connect to the address in the member list. The
- * node cannot simply bind to that address: it may be translated (NAT), and Debian resolves a
- * machine's own name to a loopback address.
+ * node cannot simply bind to its address in the member list: that address may be translated (NAT),
+ * and Debian resolves a machine's own name to a loopback address.
  */
 final class ListenAddress {
 
@@ -18,8 +18,8 @@ final class ListenAddress {
 
   /**
    * Returns the address to bind to: {@code configured} if present, with port 0 replaced by the port
-   * of {@code self}. The default is that port on all interfaces. If {@code self} has a loopback
-   * address, the default is that address only.
+   * of {@code self}. Without {@code configured}, the default is the port of {@code self} on all
+   * interfaces. If {@code self} has a loopback address, the default is that address only.
    */
   static InetSocketAddress of(Member self, Optional<InetSocketAddress> configured) {
     if (configured.isPresent()) {

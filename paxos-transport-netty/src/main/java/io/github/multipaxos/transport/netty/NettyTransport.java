@@ -25,9 +25,9 @@ import org.jspecify.annotations.Nullable;
  * megabytes with TLS.
  *
  * <p>With {@link NettyOptions#withTls}, connections are encrypted and both ends are authenticated.
- * Without it, anyone who can reach the port can act as a member, so the transport refuses to listen
- * on a non-loopback address unless {@link NettyOptions#onTrustedNetwork} declares the network
- * trusted.
+ * Without TLS, anyone who can reach the port can act as a member, so the transport refuses to
+ * listen on a non-loopback address unless {@link NettyOptions#onTrustedNetwork} declares the
+ * network trusted.
  */
 public final class NettyTransport implements Transport {
 

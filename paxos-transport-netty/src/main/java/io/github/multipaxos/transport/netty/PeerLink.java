@@ -49,8 +49,8 @@ final class PeerLink {
 
   /**
    * Registers the outbound connection after its handshake. A peer answers a hello only after it has
-   * written the sender's identity to disk. This method therefore also reports that the peer has
-   * confirmed this node's data directory.
+   * written the sender's identity to disk. A completed handshake therefore proves that the peer has
+   * recorded this node's data directory, and this method reports that confirmation to the node.
    */
   void dialled(Connection connection, Peer peer) {
     receiver.confirmed(node);
@@ -75,8 +75,8 @@ final class PeerLink {
   /**
    * Adds a connection that the peer opened. Closes any earlier inbound connection, because a peer
    * reconnects only after it has lost that one. However, an earlier TLS connection from the same
-   * peer process stays open, because the peer may be renewing it and its last messages may still be
-   * unread.
+   * peer process stays open: the peer may be replacing it only to authenticate again, so it may
+   * still hold unread messages.
    *
    * @return the earlier connection if it stays open, or null
    */

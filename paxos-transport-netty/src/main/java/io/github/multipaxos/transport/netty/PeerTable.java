@@ -24,8 +24,8 @@ import org.jspecify.annotations.Nullable;
 final class PeerTable {
 
   /**
-   * The maximum number of guests. The limit bounds memory use, and exceeds the number of members
-   * that are normally added or removed at a time.
+   * The maximum number of connected peers that are not members (guests). The limit bounds memory
+   * use, and exceeds the number of members that are normally added or removed at a time.
    */
   static final int MAX_GUESTS = 16;
 

@@ -10,9 +10,10 @@ import java.util.concurrent.atomic.AtomicLong;
  * and continues when the node calls {@link #resume}.
  *
  * <p>Another thread may call {@link #resume} between the moment when the node reports that it is
- * full and the moment when the event loop stops reading. That call would be lost, and reading would
- * stay paused. To prevent this, the gate counts the calls of {@code resume}. After pausing, the
- * event loop resumes at once if the count has changed.
+ * full and the moment when the event loop stops reading. A {@code resume} that arrives before the
+ * pause would have no effect, and reading would stay paused. To avoid missing a call of {@code
+ * resume}, the gate counts these calls. After pausing, the event loop resumes at once if the count
+ * shows that {@code resume} was called in the meantime.
  */
 final class ReadGate {
 

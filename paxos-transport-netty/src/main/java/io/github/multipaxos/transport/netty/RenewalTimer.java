@@ -7,11 +7,11 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Decides when the connection to one peer is renewed (replaced by a new TLS connection), so that
- * both nodes authenticate again. A connection could otherwise outlive its certificates. Of the two
- * nodes' certificates, the one that expires first sets the schedule. The connection is renewed in
- * the last third of that certificate's lifetime, when a replacement certificate has usually been
- * installed already. The exact time is random, so that a cluster does not renew all connections at
- * the same time.
+ * both nodes authenticate again. Without renewal, a connection could stay open after its
+ * certificates have expired. Of the two nodes' certificates, the one that expires first sets the
+ * schedule. The connection is renewed in the last third of that certificate's lifetime, when a
+ * replacement certificate has usually been installed already. The exact time is random, so that a
+ * cluster does not renew all connections at the same time.
  */
 final class RenewalTimer {
 
@@ -29,8 +29,8 @@ final class RenewalTimer {
   /**
    * Sets the time at which a newly opened TLS connection will be renewed.
    *
-   * @param isRenewal whether the new connection replaces an earlier one. If both have the same
-   *     certificates, the new connection is not renewed again
+   * @param isRenewal whether the new connection replaces an earlier one. If a renewal finds both
+   *     nodes' certificates unchanged, no further renewal is scheduled
    */
   void opened(@Nullable TlsSession session, boolean isRenewal, Instant now) {
     due = session == null || (isRenewal && session.equals(current)) ? null : time(session, now);

@@ -10,9 +10,9 @@ import java.util.function.LongSupplier;
  * frequently, polling avoids the latency of waking the thread for each message. After each empty
  * poll, the thread yields the CPU to other threads.
  *
- * <p>Polling backs off exponentially. If a polling period finds no work, the loop skips the next
- * polling period and sleeps at once. Each further unsuccessful period doubles the number of skipped
- * periods, up to {@link #MAX_SKIPPED}. An idle loop therefore hardly spins.
+ * <p>Polling backs off exponentially. If a polling period finds no work, the loop sleeps without
+ * polling the next time that it is idle. Each further unsuccessful period doubles the number of
+ * skipped periods, up to {@link #MAX_SKIPPED}. An idle loop therefore hardly spins.
  */
 final class SpinStrategy implements SelectStrategy {
 

@@ -99,8 +99,8 @@ final class TlsSockets implements AutoCloseable {
 
   /**
    * Creates a TLS handler that is not given the peer's address. Without the address, the JDK cannot
-   * resume an earlier TLS session as a client. This is intended, because resumption would skip
-   * certificate validation.
+   * resume an earlier TLS session as a client. Session resumption is unwanted, because it would
+   * skip certificate validation.
    */
   private SslHandler handler(SslContext context, Channel channel) {
     SslHandler handler = new BoundedSslHandler(context, channel, threads);

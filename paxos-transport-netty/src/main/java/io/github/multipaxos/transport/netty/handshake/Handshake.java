@@ -136,7 +136,8 @@ public final class Handshake {
 
   /**
    * Writes the identity of {@code peer} to disk, and runs {@code then} once it is durable (rule
-   * N2). This node must not answer the peer's hello or send it messages before that.
+   * N2). This node must not answer the peer's hello or send it messages until the identity is
+   * durable.
    */
   public void persistIdentity(Peer peer, Runnable then) {
     known.persist(peer, then);
@@ -144,10 +145,10 @@ public final class Handshake {
 
   /**
    * Handles a refusal by the peer. If the peer rejects this node's data directory as an outdated or
-   * cloned copy, this node persists the rejection (rule N3). Without that record, repeated restarts
-   * could raise the copy's boot count to the value that the peer has recorded, and the peer would
-   * then accept the copy. A refusal on an inbound connection is not persisted, because any program
-   * may have sent it.
+   * cloned copy, this node persists the rejection (rule N3). The peer recognizes an outdated copy
+   * by its low boot count, and each restart increments that count. If this node forgot the
+   * rejection, the peer could therefore accept the copy after enough restarts. A refusal on an
+   * inbound connection is not persisted, because any program may have sent it.
    */
   public void refusedByPeer(Refusal refusal) {
     if (target != null && refusal.reason().isCopy()) {

@@ -18,8 +18,9 @@ import java.util.function.Supplier;
  * directory was replaced, rolled back or cloned, because that peer may have forgotten its promises
  * and votes (rule N3).
  *
- * <p>A refusal applies only to the connection that presented the identity. A delayed hello from
- * before a peer's restart can therefore be refused without locking out the restarted peer.
+ * <p>A refusal affects only one connection; the peer's next connection is checked independently. A
+ * delayed hello from before a peer's restart can therefore be refused without locking out the
+ * restarted peer.
  *
  * <p>Not thread-safe.
  */
@@ -96,7 +97,8 @@ public final class KnownPeers {
 
   /**
    * Returns the refusal for a peer whose id is in use by another connected process. The refusal is
-   * not permanent: the old connection of a node that was restarted may still look alive.
+   * not permanent, because the apparent duplicate may be the peer's own connection from before a
+   * restart.
    */
   private static Refusal duplicate(NodeId node) {
     return new Refusal(

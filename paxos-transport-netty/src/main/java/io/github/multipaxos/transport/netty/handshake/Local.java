@@ -36,8 +36,9 @@ public record Local(
     Optional<BiPredicate<X509Certificate, NodeId>> names) {
 
   /**
-   * Returns the newest wire protocol version that this node supports. It is capped at the highest
-   * feature level that the node supports, so that a simulated node can imitate an earlier release.
+   * Returns the newest wire protocol version that this node supports. The version never exceeds the
+   * node's highest supported feature level, so a simulation can imitate an earlier release by
+   * lowering that level.
    */
   int version() {
     return Math.min(ProtocolVersion.NEWEST, supported.level());

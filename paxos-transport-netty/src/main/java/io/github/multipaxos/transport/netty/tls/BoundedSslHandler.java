@@ -13,8 +13,9 @@ import javax.net.ssl.SSLException;
 /**
  * Encrypts a connection, and limits the memory and CPU time that an unknown peer can use before it
  * has completed the TLS handshake. Without these limits, Netty would buffer all data that arrives
- * during an expensive step of the handshake. Netty would also run those steps for connections that
- * are already closed, and delay closing a connection until those steps had finished.
+ * during an expensive step of the handshake. Netty would also run expensive handshake steps for
+ * connections that are already closed, and delay closing a connection until those steps had
+ * finished.
  */
 public final class BoundedSslHandler extends SslHandler {
 

@@ -13,8 +13,8 @@ import org.slf4j.Logger;
 /**
  * Reads credentials from three files, and reloads them when the files are replaced. Changes take
  * effect together, once two consecutive reloads have read the same contents and those contents pass
- * validation. Until then, the previous credentials stay in use. Unreadable or invalid files cause a
- * warning.
+ * validation. The previous credentials stay in use until the changes take effect. Unreadable or
+ * invalid files cause a warning.
  *
  * <p>Thread-safe. The owner calls {@link #reload} periodically, on a thread that may block on disk
  * I/O.
@@ -44,8 +44,8 @@ public final class RotatingCredentials {
   /**
    * Reads the files for the first time. If {@code isOwn} rejects the certificate, logs a warning
    * but still uses it, because peers may know this node under a different name. Reloading is
-   * stricter: if {@code isOwn} accepts the current certificate, it must also accept the
-   * replacement.
+   * stricter: it never replaces a certificate that {@code isOwn} accepts with one that {@code
+   * isOwn} rejects.
    *
    * @param isOwn returns whether a certificate belongs to this node
    * @throws InvalidCredentialsException if the contents cannot be used

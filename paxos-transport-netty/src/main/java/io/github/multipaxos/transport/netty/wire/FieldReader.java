@@ -150,8 +150,8 @@ class FieldReader {
   }
 
   /**
-   * Reads a packed repeated varint field. Each number counts as one submessage towards {@code
-   * maxSubmessages}.
+   * Reads a packed repeated varint field. To bound memory use, each element counts towards the
+   * limit {@code maxSubmessages}.
    */
   long[] numbers(int field) throws MalformedFrameException {
     int end = packed(field);
@@ -168,8 +168,8 @@ class FieldReader {
   }
 
   /**
-   * Reads a repeated {@code fixed64}. Each number counts as one submessage towards {@code
-   * maxSubmessages}.
+   * Reads a repeated {@code fixed64}. To bound memory use, each element counts towards the limit
+   * {@code maxSubmessages}.
    */
   long[] fixed64s(int field) throws MalformedFrameException {
     int end = packed(field);

@@ -16,19 +16,19 @@ import java.util.List;
  * @param to the node to which the sender wants to connect
  * @param incarnation the random id of the sender's data directory
  * @param boot the boot count of the sender's data directory
- * @param process the random id of this boot, generated when the sender's process opened that
- *     directory
+ * @param process the random id of the sender's current boot, generated when the sender opened its
+ *     data directory
  * @param maxFrameBytes the largest frame body that the sender accepts
  * @param members the ids of the initial members of the cluster; empty if the sender joined later
- * @param earlierProcesses the {@code process} values of earlier boots, newest first, as many as the
- *     sender has stored
- * @param knownIncarnation the incarnation that the sender has recorded for node {@code to}; 0 if it
- *     has none
+ * @param earlierProcesses the random ids of the sender's earlier boots, newest first, as many as
+ *     the sender has stored
+ * @param knownIncarnation the random id that the sender has recorded for the data directory of node
+ *     {@code to}; 0 if it has none
  * @param opened the highest ballot and slot in the sender's log at startup
  * @param address {@code host:port}, the address on which the sender listens; empty if it is not
  *     known
  * @param supported the highest feature level and command version that the sender supports
- * @param directories the incarnations that the sender has recorded for the voters
+ * @param directories the random ids that the sender has recorded for the voters' data directories
  */
 public record Hello(
     int version,

@@ -27,8 +27,9 @@ import java.util.SortedMap;
 
 /**
  * Decodes Paxos messages, with one method per message type. Fields must be read in schema order. If
- * a constructor's parameters are in that order, the fields are read directly in its argument list,
- * which Java evaluates from left to right. Otherwise they are read into local variables first.
+ * a message's constructor takes its parameters in schema order, the fields are read directly in the
+ * argument list, which Java evaluates from left to right. If the constructor uses another order,
+ * the fields are read into local variables first.
  */
 final class MessageDecoder {
 

@@ -49,8 +49,8 @@ public record Refusal(Reason reason, String detail) implements Frame {
      */
     DIVERGED_DIRECTORY(Wire.Refusal.Code.DIVERGED_DIRECTORY_VALUE),
     /**
-     * The connecting node has recorded a different data directory for the node that it reached: the
-     * address may lead to another cluster.
+     * The refusing node's data directory is not the one that the connecting node has recorded for
+     * that node id. The dialled address may belong to a node of another cluster.
      */
     STRANGER(Wire.Refusal.Code.STRANGER_VALUE),
     /**
@@ -88,8 +88,8 @@ public record Refusal(Reason reason, String detail) implements Frame {
 
     /**
      * Returns whether the refusal is permanent, so that the refused node stops. A retry cannot
-     * help: either its data directory may lack promises that it has made (rule N3), or its release
-     * is too old (rule M11).
+     * help: either the refused node's data directory may lack promises that the node has made (rule
+     * N3), or the node's release is too old (rule M11).
      */
     public boolean isPermanent() {
       return switch (this) {
@@ -107,9 +107,9 @@ public record Refusal(Reason reason, String detail) implements Frame {
     /**
      * Returns whether the refused data directory is a copy or an older version of the directory
      * that the refusing node has recorded. The refused node must persist this refusal: otherwise
-     * repeated restarts could raise its boot count until the peer accepts it. A directory that was
-     * recreated from scratch does not count as a copy: it has a new random id (incarnation), so the
-     * peer always refuses it.
+     * repeated restarts could raise its boot count until the peer accepts it. Returns false for a
+     * directory that was recreated from scratch: the peer refuses its new random id (incarnation)
+     * regardless of the boot count, so that refusal need not be persisted.
      */
     public boolean isCopy() {
       return isPermanent() && this != OTHER_INCARNATION && this != TOO_OLD;

@@ -62,7 +62,7 @@ final class ValueReader extends FieldReader {
 
   /**
    * Reads a feature level from field number {@code level} and a command version from field number
-   * {@code commands}. An omitted field means 1.
+   * {@code commands}. Each of the two values defaults to 1 if its field is omitted.
    */
   Versions versions(int level, int commands) throws MalformedFrameException {
     return new Versions(
