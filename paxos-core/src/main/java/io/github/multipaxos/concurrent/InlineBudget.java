@@ -17,7 +17,10 @@ public final class InlineBudget {
   /** A slow task suspends inline execution for at least the task's duration times this factor. */
   static final long PAUSE_FACTOR = 20;
 
-  /** For tasks slower than this multiple of the limit, the suspension grows quadratically. */
+  /**
+   * If a task takes longer than this multiple of the time limit, inline execution is suspended for
+   * a time proportional to the square of the task's duration.
+   */
   static final long QUADRATIC_THRESHOLD = 10;
 
   private final long limitNanos;

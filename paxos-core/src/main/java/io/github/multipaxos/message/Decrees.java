@@ -12,9 +12,9 @@ import java.util.List;
  * @param chosenThrough the sender's commit index
  * @param firstRetained the first slot whose decree the sender still has. Lower slots are available
  *     only in a snapshot (rule L9)
- * @param prefix the sender's hash of all decrees before {@code firstSlot}. If the sender does not
- *     know that hash, it sends the hash of a shorter prefix. The receiver compares it with its own
- *     to detect diverged logs (rule L13)
+ * @param prefix the sender's hash of all decrees before {@code firstSlot}. If the sender has no
+ *     hash that ends exactly before {@code firstSlot}, it sends one that ends at an earlier slot.
+ *     The receiver compares the hash with its own to detect diverged logs (rule L13)
  */
 public record Decrees(
     long firstSlot, List<Decree> decrees, long chosenThrough, long firstRetained, PrefixHash prefix)

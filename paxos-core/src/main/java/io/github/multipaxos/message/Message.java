@@ -29,8 +29,10 @@ public sealed interface Message {
   sealed interface Vow extends Message permits Prepare, Promise, Accepted {}
 
   /**
-   * A message of the routing layer, which relays messages around broken network links. The
-   * consensus protocol receives only the route advertisements of non-members (rules K1 and M2).
+   * A message of the routing layer, which relays messages around broken network links. The routing
+   * layer handles these messages itself (rule K1). It passes a route advertisement on to the
+   * consensus protocol only if the sender is not a known member, because this node may then have
+   * missed a membership change (rule M2).
    */
   sealed interface Routing extends Message permits Reachability, Relayed, Introduction {}
 

@@ -9,7 +9,7 @@ package io.github.multipaxos.message;
  * @param requestId a sequence number that restarts with each boot. One request serves all reads
  *     that were waiting when it was sent
  * @param mayLease whether a leader that holds a lease may respond without asking a quorum (rule
- *     R4). Requests with and without this flag use separate {@code requestId} sequences
+ *     R4). The sender keeps two {@code requestId} counters, one for each value of {@code mayLease}
  */
 public record ReadIndexRequest(long boot, long requestId, boolean mayLease)
     implements Message.Client {

@@ -109,7 +109,7 @@ public record ClusterConfiguration(
 
   /**
    * Returns majority quorums for the members that will vote when the change is complete: voters and
-   * joining members. If there are no such members, returns the quorums for a total weight of 1.
+   * joining members. If no member will vote, both quorum sizes are 1.
    */
   public static Quorums majority(SortedMap<NodeId, ConfiguredMember> members) {
     int votes = 0;
@@ -214,8 +214,8 @@ public record ClusterConfiguration(
   /**
    * Returns the entry of a requested member in the next configuration: an existing voter remains a
    * voter, and a new voter starts as {@link Kind#JOINING}. An existing voter keeps its recorded
-   * data directory id (incarnation). If the configuration records no directory id for that voter,
-   * as for an initial member, the id is taken from {@code wanted}.
+   * data directory id (incarnation). An existing voter without a recorded directory id, such as an
+   * initial member, gets the directory id in {@code wanted}.
    */
   private ConfiguredMember nextEntry(NodeId node, ConfiguredMember wanted) {
     if (wanted.kind() != Kind.VOTER) {

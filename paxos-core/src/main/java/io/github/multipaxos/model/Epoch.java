@@ -31,7 +31,8 @@ public record Epoch(long number, SortedSet<NodeId> voters) {
    * Returns whether this node and a peer can belong to the same cluster, given the initial voters
    * that each has recorded (rule N5). Call this method only on the initial epoch recorded in this
    * node's data directory. A node that joined an existing cluster has recorded no initial voters.
-   * If this node joined later, its id must be higher than every id in {@code others}.
+   * If this node joined an existing cluster, its id must be higher than the id of every initial
+   * voter that the peer has recorded.
    *
    * @param self the id of this node
    * @param others the initial voters recorded in the peer's data directory; empty if it joined

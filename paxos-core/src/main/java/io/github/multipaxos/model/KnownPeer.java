@@ -49,10 +49,11 @@ public record KnownPeer(
    *
    * <p>Each start of a node increments the boot count in its data directory. If two processes
    * present the same boot count, one of them runs on a copy of the directory. A copy that has been
-   * restarted several times may present a higher boot count than {@link #boot()}. The copy is still
-   * detected if its history lists a process id other than {@link #process()} for that boot. The
-   * history has a limited length: once the recorded boot has dropped out of it, the history cannot
-   * distinguish a copy from a healthy node that has restarted many times.
+   * restarted several times may present a higher boot count than {@link #boot()}. A restarted copy
+   * is still detected if, in its boot history, boot number {@link #boot()} has a process id other
+   * than {@link #process()}. A boot history keeps only the latest boots, so this check misses a
+   * copy that has been restarted so often that its history no longer contains boot number {@link
+   * #boot()}.
    */
   public Optional<Amnesia> amnesiaOf(Identity presented) {
     if (presented.incarnation() != incarnation) {

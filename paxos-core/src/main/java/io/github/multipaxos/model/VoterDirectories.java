@@ -25,8 +25,9 @@ public record VoterDirectories(SortedMap<NodeId, Long> incarnations) {
   /**
    * Checks whether another node belongs to a different cluster, and if so, returns a voter for
    * which the two nodes have recorded different data directories. There is no conflict if the nodes
-   * agree on at least one voter's directory. One match is enough because ids can also differ within
-   * one cluster, after a voter has lost its disk and reconnected with a new directory.
+   * agree on at least one voter's directory. The directory ids need not all match: two nodes of the
+   * same cluster can record different ids for a voter that has lost its disk and reconnected with a
+   * new directory.
    *
    * @param known returns the directory id that the other node has recorded for a voter; 0 if it has
    *     none

@@ -187,10 +187,10 @@ final class Acceptor {
   }
 
   /**
-   * Sends one page of a promise. The page also states the highest slot in which this node may have
-   * lost a vote (rule A8). A committed slot whose decree is missing on this node also counts as a
-   * lost vote. A vote that could not be read from the log is reported as lost in this response
-   * only, because the next prepare retries the read.
+   * Sends one page of a promise. Each page states the highest slot in which this node may have lost
+   * a vote (rule A8). If this node knows that a slot is committed but lacks its decree, it reports
+   * its vote in that slot as lost. If reading a vote from the log has failed, this page reports the
+   * vote as lost; the next prepare retries the read.
    */
   private void sendPage(
       NodeId to,

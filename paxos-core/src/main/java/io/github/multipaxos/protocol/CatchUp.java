@@ -32,13 +32,12 @@ final class CatchUp {
   private long targetSlot;
   private NodeId source = NodeId.NOBODY;
 
-  /**
-   * The peer from which a snapshot is being downloaded. {@code prefixAtTransferStart} is this
-   * node's commit index when the download began.
-   */
+  /** The peer from which a snapshot is being downloaded. */
   private NodeId snapshotSource = NodeId.NOBODY;
 
+  /** This node's commit index when the snapshot download began. */
   private long prefixAtTransferStart;
+
   private long gapSlot;
   private long gapTick;
   private boolean isInFlight;
@@ -85,14 +84,18 @@ final class CatchUp {
   }
 
   /**
-   * Records a peer that treats this node as a member, but is not in this node's configuration. If
-   * this node has missed a membership change, that peer may be the only one it can reach (rule M2).
+   * Records a peer that is not in this node's configuration, although the peer regards this node as
+   * a member. If this node has missed a membership change, that peer may be the only one it can
+   * reach (rule M2).
    */
   void onUnknownPeer(NodeId peer) {
     unknownPeers.add(peer);
   }
 
-  /** Adds an unknown peer to the sources of decrees if its commit index is ahead of this node's. */
+  /**
+   * Starts fetching from a peer outside this node's configuration, if the peer has a higher commit
+   * index than this node.
+   */
   void addIfAhead(NodeId peer, long peerThrough, long chosenThrough) {
     if (!peers.contains(peer) && peerThrough > chosenThrough) {
       onLaterEpoch(peer, chosenThrough);
@@ -114,8 +117,9 @@ final class CatchUp {
   }
 
   /**
-   * Records a peer's commit index like {@link #onPrefix}, and makes the next fetch skip the grace
-   * period, because this node needs the missing decrees to lead or to reach a newer configuration.
+   * Records a peer's commit index like {@link #onPrefix}, and lets the next fetch start without the
+   * usual delay ({@link #GRACE_TICKS}). Used when this node needs the missing decrees to lead or to
+   * reach a newer configuration.
    */
   void onPrefixNeeded(NodeId peer, long chosenThrough) {
     onPrefix(peer, chosenThrough);
@@ -147,9 +151,9 @@ final class CatchUp {
 
   /**
    * Selects the target of the next fetch after a response. If the response advanced the commit
-   * index, the next fetch goes to the same peer at once. Otherwise the fetch goes to the next peer.
-   * After the last peer in the list, this node waits for the retransmission timeout before it
-   * starts again with the first.
+   * index, the next fetch goes to the same peer at once. If the response did not advance the commit
+   * index, this node tries the next peer. After the last peer in the list, this node waits for the
+   * retransmission timeout before it starts again with the first.
    *
    * @param madeProgress whether the response has advanced the commit index
    */

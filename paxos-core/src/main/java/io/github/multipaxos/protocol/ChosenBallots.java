@@ -3,10 +3,10 @@ package io.github.multipaxos.protocol;
 import io.github.multipaxos.model.Ballot;
 
 /**
- * Helps to detect a new leader that lacks committed entries (rule L12). Tracks two slots: the
- * highest one committed in the latest ballot, and the highest one committed in any lower ballot. A
- * slot is tracked only if this node is certain of the ballot that committed it: this node voted in
- * that ballot, and the ballot's leader counted a quorum or announced the commit.
+ * Helps to detect a new leader that lacks committed entries (rule L12). Tracks the highest slot
+ * committed by the latest leader, and the highest slot committed by any earlier leader. A slot is
+ * tracked only if this node is certain of the ballot that committed it: this node voted in that
+ * ballot, and the ballot's leader counted a quorum or announced the commit.
  */
 final class ChosenBallots {
 
@@ -44,8 +44,8 @@ final class ChosenBallots {
 
   /**
    * Returns the last slot known to be chosen in a ballot lower than {@code ballot}; 0 if there is
-   * none. Also returns 0 once a commit in a ballot above {@code ballot} has been recorded, because
-   * older ballots are not tracked separately.
+   * none. Also returns 0 if a ballot above {@code ballot} has already committed a slot, because
+   * this class does not keep enough history to answer for older ballots.
    */
   long throughBelow(Ballot ballot) {
     if (ballot.isAbove(latest)) {

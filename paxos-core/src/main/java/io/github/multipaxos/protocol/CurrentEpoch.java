@@ -73,7 +73,7 @@ final class CurrentEpoch {
    * Handles a message from an epoch that this node has not reached yet. Buffers a prepare until the
    * node reaches that epoch, so that the candidate need not send it again.
    *
-   * @param ballot the ballot that the sender uses or reports as promised
+   * @param ballot the ballot that the message shows its sender to have promised
    */
   void onEarly(Message message, Ballot ballot) {
     latest = latest.isBelow(ballot) ? ballot : latest;
@@ -92,8 +92,9 @@ final class CurrentEpoch {
   }
 
   /**
-   * Removes and returns the prepare that {@link #onEarly} has buffered. Returns empty, and removes
-   * nothing, if there is none or this node has not reached its epoch yet.
+   * Removes and returns the buffered prepare that arrived before this node had reached the
+   * prepare's epoch (see {@link #onEarly}). Returns empty, and removes nothing, if there is none or
+   * this node has not reached its epoch yet.
    */
   Optional<Prepare> takeEarly() {
     Prepare kept = early;

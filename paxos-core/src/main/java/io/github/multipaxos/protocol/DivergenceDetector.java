@@ -41,8 +41,9 @@ final class DivergenceDetector {
   private boolean isReported;
 
   /**
-   * The last tick in which a reachable voter could still resolve a conflict of state hashes by
-   * reporting its own.
+   * The tick from which the shutdown timeout for conflicting state hashes counts. The timeout
+   * restarts in every tick in which there is no conflict, or a reachable voter can still break the
+   * tie.
    */
   private long undecidableTick;
 
@@ -63,8 +64,8 @@ final class DivergenceDetector {
   }
 
   /**
-   * Records a node's hash. Stops this node if every non-witness voter has reported a hash for the
-   * slot and the hashes consistent with this node's own do not form a majority.
+   * Records a node's hash. Once all non-witness voters have reported a hash for the slot, stops
+   * this node unless a majority of the hashes is consistent with its own.
    */
   void onReported(NodeId from, StateHash hash) {
     if (hash.slot() <= agreed.slot() || !membership.mayLead(from)) {
@@ -96,8 +97,8 @@ final class DivergenceDetector {
   }
 
   /**
-   * Stores the replicas' state hashes in {@link #undecided} if any two of them conflict. Called
-   * when no hash has a majority.
+   * Records an unresolved conflict in {@link #undecided} if any two of the replicas' state hashes
+   * contradict each other. Called when no hash has a majority.
    */
   private void compareAll(SortedMap<NodeId, StateHash> hashes) {
     boolean isSame =

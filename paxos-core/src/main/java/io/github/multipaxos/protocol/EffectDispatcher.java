@@ -18,14 +18,14 @@ import org.jspecify.annotations.Nullable;
  *   <li>Storage tasks start in order, so that a snapshot is installed before the state machine
  *       applies the log entries that follow the snapshot (rule L7).
  *   <li>Chosen decrees are applied, and clients get their answers.
- *   <li>Decrees are read from the log for peers.
+ *   <li>Decrees that lagging peers have requested are read from the log and sent.
  *   <li>Records that no peer is waiting for are appended last, because the append may block on the
  *       disk.
  * </ol>
  *
  * <p>When the records of the step and all earlier records are durable, the {@link LogWrite} sends
- * the messages that waited for the sync, reads votes from the log, and starts a compaction of the
- * log.
+ * the messages that waited for the sync, reads any votes that a candidate has requested from the
+ * log, and starts any requested log compaction.
  *
  * <p>No other class decides on the order of effects. Running nodes, scenario tests and the model
  * checker differ only in their {@link EffectHandler}. Used by one thread. A protocol core that
@@ -64,8 +64,8 @@ public final class EffectDispatcher {
 
   /**
    * Creates a dispatcher that sends every commit index announcement at once. Intended for the model
-   * checker, which already explores all message delays. Deferring announcements there would add
-   * states, but no new behaviour.
+   * checker, which already explores all message delays. Delaying the announcements would give the
+   * model checker more states to explore, but no new behaviour.
    */
   public static EffectDispatcher withoutDelay(
       NodeId self, ProtocolCore core, RecoveredState recovered, EffectHandler handler) {

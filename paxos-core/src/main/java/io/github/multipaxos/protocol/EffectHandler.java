@@ -31,9 +31,9 @@ public interface EffectHandler {
 
   /**
    * Appends the records of {@code write} to the log, and calls {@link LogWrite#run} once they and
-   * all earlier records are durable. These callbacks run one at a time, in the order of the
-   * appends. The callback of a write without records also waits for all earlier records. The
-   * callback may run before this method returns.
+   * all earlier records are durable. The calls to {@code LogWrite.run} happen one at a time, in the
+   * order of the appends. Even if {@code write} has no records, {@code LogWrite.run} is called only
+   * when all earlier records are durable. {@code LogWrite.run} may run before this method returns.
    */
   void append(LogWrite write);
 

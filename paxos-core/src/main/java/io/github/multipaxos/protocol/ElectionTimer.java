@@ -82,8 +82,9 @@ final class ElectionTimer {
    * candidate is making progress, resets the election timeout so that the candidate has time to
    * win.
    *
-   * @param firstSlot the first slot for which the candidate requested votes. If it is higher than
-   *     in the previous request, the candidate is making progress
+   * @param firstSlot the first slot for which the candidate requested votes. A higher slot than in
+   *     the previous prepare shows progress: the candidate is requesting the next part of a large
+   *     promise
    */
   void onPromised(Ballot ballot, long firstSlot, long tick) {
     boolean isNextPage = promised.equals(ballot) && firstSlot > promisedFrom;
@@ -116,9 +117,9 @@ final class ElectionTimer {
   }
 
   /**
-   * Returns whether this node must refuse the pre-vote of a candidate (rule E2). It must if, within
-   * the last election timeout, it has received a message from a leader or has promised a ballot.
-   * Messages from {@code candidate} itself and promises to it do not count.
+   * Returns whether this node must refuse the pre-vote of a candidate (rule E2). This node refuses
+   * the pre-vote if, within the last election timeout, it has received a message from a leader or
+   * has promised a ballot. Messages from {@code candidate} itself and promises to it do not count.
    */
   boolean rejectsPreVote(long tick, NodeId candidate) {
     return isRecent(leader, lastContactTick, candidate, tick)

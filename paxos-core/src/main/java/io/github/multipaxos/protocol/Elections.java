@@ -86,8 +86,8 @@ final class Elections {
   }
 
   /**
-   * Returns the slot of the current leader's first no-op, if its ballot is {@code ballot} and the
-   * no-op is committed.
+   * Returns the slot of the current leader's first no-op; empty if the no-op is not committed yet,
+   * or if the leader's ballot is not {@code ballot}.
    */
   OptionalLong chosenBarrier(Ballot ballot, long chosenThrough) {
     long slot = timer.barrierSlot();
@@ -164,8 +164,8 @@ final class Elections {
 
   /**
    * Called after this node has answered a prepare. Abandons lower ballots, and resets the election
-   * timeout so that the candidate has time to win (rules P10 and E2). Each request for a further
-   * page of the promise resets the timeout again.
+   * timeout so that the candidate has time to win (rules P10 and E2). If the promise spans several
+   * messages, the request for each one resets the timeout again.
    */
   void onPromised(Ballot promised, Message.Prepare prepare) {
     yieldTo(promised);

@@ -179,7 +179,8 @@ public sealed interface Event {
    * Votes were read from the log, as requested by {@link Effects.VoteRead}.
    *
    * @param to the candidate that requested the promise
-   * @param prepare the request of the candidate. The votes are sent to it in a promise
+   * @param prepare the candidate's prepare, which this node answers with a promise that contains
+   *     the votes
    * @param firstSlot the slot of the first vote
    * @param votes the votes of consecutive slots; empty if the log has lost the vote in {@code
    *     firstSlot}

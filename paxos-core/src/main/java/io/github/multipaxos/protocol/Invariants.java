@@ -44,8 +44,8 @@ final class Invariants {
   }
 
   /**
-   * Checks that no vote has a higher ballot than the promised one (rule A2). Only the highest slot
-   * is inspected, so that the check stays cheap.
+   * Checks that no vote has a higher ballot than the promised one (rule A2). Only the vote in the
+   * highest slot is inspected, so that the check stays cheap.
    */
   private void votesAreWithinThePromise(ProtocolCore core) {
     long last = core.votes().last();

@@ -137,8 +137,9 @@ final class Leadership implements Proposing {
   }
 
   /**
-   * Returns whether a decree that a peer reports as chosen proves that a newer leader exists. The
-   * result is false only if this leader has the same decree in flight in that slot (rule P12).
+   * Returns whether a decree that a peer reports as chosen proves that a newer leader exists.
+   * Unless this leader has the same decree in flight in that slot, it must assume that a higher
+   * ballot chose the decree (rule P12).
    */
   boolean isRefutedBy(long slot, Decree chosen) {
     return !chosen.equals(open.decree(slot));

@@ -162,8 +162,8 @@ final class Learner {
   /**
    * Checks that a new leader has not missed committed entries (rule L12). Called once the leader's
    * first no-op, in {@code barrierSlot}, is committed. Everything committed by earlier leaders must
-   * precede that no-op. A violation means that some member has lost votes or promises that it had
-   * persisted.
+   * precede that no-op. If the new leader has missed committed entries, some member has lost votes
+   * or promises that it had persisted.
    */
   void onBarrier(Ballot ballot, long barrierSlot) {
     long through = chosenBallots.throughBelow(ballot);

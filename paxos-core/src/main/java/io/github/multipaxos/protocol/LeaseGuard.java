@@ -58,8 +58,8 @@ final class LeaseGuard {
    *
    * @param released the ballot of a leader that has given up its lease and asked the candidate to
    *     campaign. The leases of that ballot and of lower ballots no longer block the candidate. For
-   *     one lease duration after a restart, {@code released} is ignored, because this node may have
-   *     granted a lease in a higher ballot
+   *     one lease duration after a restart, this node refuses every candidate regardless of {@code
+   *     released}, because it may have granted a lease to a later leader before the restart
    */
   boolean refuses(NodeId candidate, Ballot released, long tick) {
     if (tick < bootEndTick) {

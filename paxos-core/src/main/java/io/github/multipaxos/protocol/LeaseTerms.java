@@ -18,9 +18,9 @@ public record LeaseTerms(long millis, int holdTicks, int guardTicks) {
   private static final long NANOS_PER_MILLI = 1_000_000;
 
   /**
-   * The ratio of the lease duration to the longest tolerated pause between two clock readings. A
-   * longer pause invalidates the lease, because the machine may have been suspended for longer than
-   * its clock shows.
+   * The lease duration divided by this number is the longest tolerated pause between two clock
+   * readings. A pause above that limit invalidates the lease, because the machine may have been
+   * suspended for longer than its clock shows.
    */
   private static final int GAPS_PER_LEASE = 4;
 

@@ -70,12 +70,12 @@ final class MembershipChange {
 
   /**
    * Handles a membership change request. A valid request waits until {@link #onTick} finds that
-   * enough of the new voters are running and caught up to elect a leader and choose decrees.
-   * Without this wait, the new configuration could need a failed or lagging voter for its quorums,
-   * and would be unavailable until that voter has caught up.
+   * enough of the new voters are running and caught up to elect a leader and choose decrees. If the
+   * change were proposed at once, the new configuration could need a failed or lagging voter for
+   * its quorums, and would be unavailable until that voter has caught up.
    *
-   * <p>A request to create an epoch older than the current one is ignored: the requesting node
-   * lags, and will learn from the log whether its request took effect.
+   * <p>A request is ignored if it is based on a configuration that is two or more epochs old: the
+   * requesting node lags, and will learn from the log whether its request took effect.
    */
   void onRequest(NodeId from, MembershipRequest request, long tick) {
     ClusterConfiguration next = request.next();

@@ -167,10 +167,10 @@ final class Preparation implements Proposing {
    * (stop signs).
    *
    * <p>A configuration change cannot have been chosen if a later slot has a vote in a higher
-   * ballot. Had the change been chosen, the leader of that ballot would have found it in phase 1
-   * and proposed nothing after it. A change that is ruled out this way is replaced by a no-op (rule
-   * M4). A configuration change that is not replaced ends the epoch: nothing can have been chosen
-   * in later slots, so their votes are ignored (rule M5).
+   * ballot. If the change had been chosen, every leader with a higher ballot would have found it in
+   * phase 1 and proposed nothing after it. A configuration change that cannot have been chosen is
+   * replaced by a no-op (rule M4). A configuration change that is not replaced ends the epoch:
+   * nothing can have been chosen in later slots, so their votes are ignored (rule M5).
    */
   SortedMap<Long, Vote> votesToRecover() {
     TreeMap<Long, Vote> recovered = new TreeMap<>(highestVotes);

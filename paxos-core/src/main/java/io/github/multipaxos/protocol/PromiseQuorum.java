@@ -51,8 +51,8 @@ final class PromiseQuorum {
 
   /**
    * Returns whether the acceptors that have lost no vote at or above {@code slot} form a prepare
-   * quorum. This check saves {@link #firstUnknown} from scanning a very large range of lost votes
-   * slot by slot.
+   * quorum. If these acceptors form a quorum, {@link #firstUnknown} can stop early instead of
+   * checking a very large range slot by slot.
    */
   private boolean isQuorumIntactFrom(long slot) {
     Set<NodeId> intact = new TreeSet<>();

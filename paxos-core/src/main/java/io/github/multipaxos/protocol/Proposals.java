@@ -51,11 +51,11 @@ final class Proposals {
 
   /**
    * The newest retransmitted command, used to detect message loss: once it is committed, older
-   * commands that are still pending count as lost. {@code probeTick} is the tick of the command's
-   * previous transmission.
+   * commands that are still pending count as lost.
    */
   private @Nullable Pending probe;
 
+  /** The tick in which {@link #probe} was last sent before its retransmission. */
   private long probeTick;
 
   /**
@@ -268,8 +268,8 @@ final class Proposals {
    * <p>A command is overdue if it is not chosen one retransmission interval after it was sent. It
    * may still be queued at the leader, or may have been lost. To avoid needless traffic, only the
    * newest batch of overdue commands is forwarded again at first. The leader handles commands in
-   * arrival order. Once the retransmitted batch is chosen, all older commands that are still
-   * pending therefore count as lost, and are forwarded again at once.
+   * arrival order, so older commands that are still pending when the retransmitted batch is chosen
+   * count as lost. The lost commands are then forwarded again at once.
    */
   List<List<Command>> overdue(Ballot ballot, long tick, long batchBytes) {
     boolean areLost = lostThroughTick != NOTHING_LOST;

@@ -241,8 +241,8 @@ final class Proposer {
   }
 
   /**
-   * Returns whether a nack ends this node's leadership or campaign (rule P10). To do so, the nack
-   * must reject this node's current ballot and report a higher promised ballot.
+   * Returns whether a nack ends this node's leadership or campaign (rule P10). A nack counts only
+   * if it rejects this node's current ballot and reports a higher promised ballot.
    */
   boolean isDeposedBy(Nack nack) {
     onBallotSeen(nack.promised());

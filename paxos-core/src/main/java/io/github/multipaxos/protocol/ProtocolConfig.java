@@ -9,8 +9,8 @@ import io.github.multipaxos.model.NodeId;
  * @param self the node on which the protocol core runs
  * @param boot how many times the node has been started with its data directory; distinguishes this
  *     process's requests from those sent before a restart
- * @param membership the initial members. The protocol core gives its components a copy of this
- *     configuration that has the current members instead
+ * @param membership the initial members. After a membership change, the protocol core uses a copy
+ *     of this record with the new members
  * @param timing the intervals and timeouts
  * @param limits the limits on proposals, messages and queues
  * @param seed the seed for random election timeouts; differs between nodes

@@ -114,7 +114,7 @@ public final class ProtocolCore {
     }
   }
 
-  /** Sends a membership request to the leader, if one is known. The requester retries otherwise. */
+  /** Sends a membership request to the leader. If no leader is known, the requester retries. */
   private void requestMembers(MembershipRequest request) {
     if (!leader().equals(Ballot.NONE)) {
       outbox.send(leader().node(), request);
@@ -129,7 +129,7 @@ public final class ProtocolCore {
     } while (enterNextEpoch());
   }
 
-  /** Switches to a newly committed configuration (rule M2). Returns false if there is none. */
+  /** Switches to a newly committed configuration, if any, and returns whether it did (rule M2). */
   private boolean enterNextEpoch() {
     StopSigns.EpochEnd end = learner.stopSigns().takeEnd();
     if (end == null || end.sign().next().epoch() <= epoch.configuration().epoch()) {

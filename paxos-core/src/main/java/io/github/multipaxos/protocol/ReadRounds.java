@@ -75,8 +75,9 @@ final class ReadRounds {
   }
 
   /**
-   * Begins a heartbeat round and returns its number. The waiting read index requests are assigned
-   * to this round only if no earlier requests still await confirmation.
+   * Begins a heartbeat round and returns its number. The new round confirms leadership for the
+   * waiting read index requests. If an earlier batch of requests is still in flight, the waiting
+   * requests stay queued for a later round instead.
    */
   long beginRound() {
     round++;

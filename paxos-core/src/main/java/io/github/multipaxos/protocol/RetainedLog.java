@@ -172,8 +172,8 @@ final class RetainedLog {
   }
 
   /**
-   * Schedules the download of a snapshot beyond {@code newestSlot} from the leader, so that this
-   * witness can compact its log (rule L14).
+   * Schedules a snapshot download from the leader, so that this node, a witness, can compact its
+   * log (rule L14). The snapshot's slot must be above {@code newestSlot}.
    */
   void onSnapshotDue(long newestSlot) {
     dueAbove = newestSlot;

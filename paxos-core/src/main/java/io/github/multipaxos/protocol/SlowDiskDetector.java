@@ -62,9 +62,10 @@ final class SlowDiskDetector {
   }
 
   /**
-   * Ends the sample if this node's own vote has not arrived within an election timeout. The disk
-   * counts as hung if a quorum of other nodes voted much sooner. Returns the targets for a
-   * leadership transfer, as {@link #onVote} does.
+   * Stops timing the sampled slot if this node's own vote is not durable within an election
+   * timeout. The local disk then counts as hung, provided that a quorum of other nodes voted in
+   * much less than an election timeout. Returns the targets for a leadership transfer, as {@link
+   * #onVote} does.
    */
   List<NodeId> onTick(long tick) {
     if (slot != 0 && tick - sinceTick >= hangTicks) {

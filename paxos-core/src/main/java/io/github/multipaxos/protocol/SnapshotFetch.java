@@ -15,15 +15,15 @@ import java.util.TreeSet;
  *
  * <p>If a restart of this node or the peer interrupts a download, the download resumes where it
  * stopped, provided that some peer still has the same snapshot. Without resumption, frequent
- * restarts could keep a large download from ever completing. If only unresponsive peers may still
- * have the snapshot, this node waits for them before it starts over with another snapshot. The wait
- * is limited to the time needed to download the stored bytes again.
+ * restarts could keep a large download from ever completing. If no responding peer has the partly
+ * downloaded snapshot, this node waits for the other peers before it starts over with another
+ * snapshot. This node waits no longer than it would take to repeat the partial download.
  */
 final class SnapshotFetch {
 
   /**
-   * The number of consecutive unanswered requests after which the download is aborted. Also used as
-   * the backoff after a part could not be stored, in retransmission intervals.
+   * The number of consecutive unanswered requests after which the download is aborted. Also the
+   * number of retransmission intervals to wait after a part of the snapshot could not be stored.
    */
   private static final int MAX_UNANSWERED = 8;
 
@@ -131,7 +131,8 @@ final class SnapshotFetch {
    * requested snapshot. This node then switches to the sender's snapshot, unless it is still
    * waiting for another peer that may have the requested one (see {@link #isWorthWaiting}).
    *
-   * @param knownThrough the slot that a snapshot must exceed to be useful to this node
+   * @param knownThrough a snapshot that ends at or before this slot contains nothing new for this
+   *     node, and is ignored
    */
   void onPart(NodeId from, SnapshotPart part, long knownThrough, long tick) {
     if (!from.equals(source) || isStoring) {

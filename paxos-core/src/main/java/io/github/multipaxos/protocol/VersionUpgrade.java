@@ -14,7 +14,7 @@ import java.util.TreeSet;
  * Decides when the leader upgrades the cluster to a newer feature level or command version. An
  * upgrade is due once all members have supported the newer value for the configured delay (rule
  * M11). A member that does not respond may be running an older release, and therefore counts as
- * supporting only the versions in use.
+ * supporting only the cluster's active versions.
  */
 final class VersionUpgrade {
 

@@ -94,9 +94,9 @@ final class VoterClocks {
   }
 
   /**
-   * Returns 99% of the monotonic clock's reading, in milliseconds. The cluster's replicated clock
-   * advances at this rate while it is ahead of real time, so real time gradually catches up with it
-   * (rule T2).
+   * Returns 99% of the monotonic clock's reading, in milliseconds. Batch timestamps use this slowed
+   * clock to measure elapsed time, so that correct wall clocks gradually catch up if the timestamps
+   * have run ahead of real time (rule T2).
    */
   private long slowMillis() {
     return clock.monotonicMillis() - clock.monotonicMillis() / 100;

@@ -18,9 +18,9 @@ import java.util.Optional;
  * directory, the node does not promise, vote, campaign or acknowledge heartbeats. It still learns
  * the leader's identity and the commit index from accepts and heartbeats.
  *
- * <p>A member that does not vote in the current epoch is restricted in the same way, except that it
- * acknowledges heartbeats, so that the leader knows how far the member has caught up.
- * Acknowledgements from non-voting members never count towards a quorum.
+ * <p>A non-voting member does not promise, vote or campaign either. It does acknowledge heartbeats,
+ * so that the leader knows how far the member has caught up. Acknowledgements from non-voting
+ * members never count towards a quorum.
  */
 final class VotingRight {
 
@@ -52,9 +52,9 @@ final class VotingRight {
   /**
    * Filters a received message. A node that may vote gets the message unchanged. On a node that may
    * not vote, an {@code Accept} is replaced by a message with only its commit index, and election
-   * requests are dropped. On a voter whose data directory is not confirmed yet, a heartbeat is also
-   * reduced to its commit index. Acknowledging it would assert that the node has never promised a
-   * higher ballot, which the node cannot know (rule R2).
+   * requests are dropped. Until its peers have confirmed its data directory, a voter takes only the
+   * commit index from a heartbeat, and does not acknowledge it. A heartbeat acknowledgement would
+   * assert that the node has never promised a higher ballot, which the node cannot know (rule R2).
    */
   Optional<Message> filter(Message message) {
     if (isGranted && epoch.isVoter()) {

@@ -72,9 +72,9 @@ public sealed interface LogRecord {
 
   /**
    * Records that a snapshot from a peer has replaced the decrees up to {@code slot}. The snapshot
-   * was durable before this record was written. For slots above the last {@link ChosenThrough} and
-   * up to {@code slot}, the log may still contain votes for decrees that were never chosen (rule
-   * L7).
+   * was durable before this record was written. The log may still contain votes for decrees that
+   * were never chosen, in slots that the snapshot covers but no earlier {@link ChosenThrough}
+   * record does (rule L7).
    *
    * @param slot the slot of the snapshot
    */
@@ -106,8 +106,8 @@ public sealed interface LogRecord {
    * appends one.
    *
    * @param promised the highest ballot in any earlier record
-   * @param votedThrough the highest slot in any earlier record. No higher slot had a vote or a
-   *     learnt decree
+   * @param votedThrough the highest slot in any earlier record, and thus an upper bound for the
+   *     slots of earlier votes and learnt decrees
    * @param compactedThrough the highest slot up to which the log was compacted
    */
   record Reached(Ballot promised, long votedThrough, long compactedThrough) implements LogRecord {
