@@ -8,8 +8,6 @@ module io.github.multipaxos.core {
   exports io.github.multipaxos;
   exports io.github.multipaxos.concurrent to
       io.github.multipaxos.log;
-  exports io.github.multipaxos.forwarding to
-      io.github.multipaxos.testkit;
   exports io.github.multipaxos.logging to
       io.github.multipaxos.log,
       io.github.multipaxos.transport.netty;

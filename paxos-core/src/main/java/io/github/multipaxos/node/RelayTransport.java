@@ -1,7 +1,5 @@
 package io.github.multipaxos.node;
 
-import io.github.multipaxos.forwarding.ForwardingReceiver;
-import io.github.multipaxos.forwarding.ForwardingTransport;
 import io.github.multipaxos.logging.AsyncLogger;
 import io.github.multipaxos.message.Introduction;
 import io.github.multipaxos.message.Message;
@@ -9,17 +7,24 @@ import io.github.multipaxos.message.Reachability;
 import io.github.multipaxos.message.Relayed;
 import io.github.multipaxos.model.Identity;
 import io.github.multipaxos.model.KnownPeer;
+import io.github.multipaxos.model.LogPosition;
 import io.github.multipaxos.model.Members;
 import io.github.multipaxos.model.Membership;
 import io.github.multipaxos.model.NodeId;
+import io.github.multipaxos.model.Versions;
+import io.github.multipaxos.model.VoterDirectories;
+import io.github.multipaxos.spi.ConnectionProblem;
 import io.github.multipaxos.spi.PeerMemory;
+import io.github.multipaxos.spi.Traffic;
 import io.github.multipaxos.spi.Transport;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ScheduledExecutorService;
 import org.slf4j.Logger;
 
 /**
@@ -27,10 +32,11 @@ import org.slf4j.Logger;
  * can therefore communicate as long as any path of working links connects them. To the protocol, a
  * relayed message only appears slower.
  */
-final class RelayTransport extends ForwardingTransport {
+final class RelayTransport implements Transport {
 
   private static final Logger LOG = AsyncLogger.of("io.github.multipaxos.node");
 
+  private final Transport transport;
   private final Identity self;
   private final PeerMemory peers;
   private final BrokenLinks brokenLinks;
@@ -65,7 +71,7 @@ final class RelayTransport extends ForwardingTransport {
       PeerMemory peers,
       int heartbeatTicks,
       int electionTicks) {
-    super(transport);
+    this.transport = transport;
     this.self = self;
     this.peers = peers;
     this.heartbeatTicks = heartbeatTicks;
@@ -158,10 +164,52 @@ final class RelayTransport extends ForwardingTransport {
     }
   }
 
+  @Override
+  public void setMembers(Members members) {
+    transport.setMembers(members);
+  }
+
+  @Override
+  public void flush() {
+    transport.flush();
+  }
+
+  @Override
+  public void resume() {
+    transport.resume();
+  }
+
+  @Override
+  public Optional<ScheduledExecutorService> eventLoop() {
+    return transport.eventLoop();
+  }
+
+  @Override
+  public Optional<Duration> certificateValidity() {
+    return transport.certificateValidity();
+  }
+
+  @Override
+  public Traffic traffic(NodeId peer) {
+    return transport.traffic(peer);
+  }
+
+  @Override
+  public Optional<ConnectionProblem> problem(NodeId peer) {
+    return transport.problem(peer);
+  }
+
+  @Override
+  public void close() {
+    transport.close();
+  }
+
   /** Receives messages for this node, and relays those for other members. */
-  private final class Relay extends ForwardingReceiver {
+  private final class Relay implements Receiver {
+    private final Receiver receiver;
+
     Relay(Receiver receiver) {
-      super(receiver);
+      this.receiver = receiver;
     }
 
     @Override
@@ -250,6 +298,46 @@ final class RelayTransport extends ForwardingTransport {
     public void disconnected(NodeId peer, String reason) {
       routes.onLost(peer);
       receiver.disconnected(peer, reason);
+    }
+
+    @Override
+    public LogPosition position() {
+      return receiver.position();
+    }
+
+    @Override
+    public SortedSet<NodeId> firstMembers() {
+      return receiver.firstMembers();
+    }
+
+    @Override
+    public VoterDirectories directories() {
+      return receiver.directories();
+    }
+
+    @Override
+    public Versions supported() {
+      return receiver.supported();
+    }
+
+    @Override
+    public Versions used() {
+      return receiver.used();
+    }
+
+    @Override
+    public void failed(Throwable error) {
+      receiver.failed(error);
+    }
+
+    @Override
+    public void confirmed(NodeId peer) {
+      receiver.confirmed(peer);
+    }
+
+    @Override
+    public void rejected(NodeId peer, String detail) {
+      receiver.rejected(peer, detail);
     }
   }
 }

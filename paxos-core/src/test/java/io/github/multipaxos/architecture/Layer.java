@@ -12,23 +12,12 @@ enum Layer {
   RECORD("record", "model", "collection"),
   PROTOCOL("protocol", "model", "message", "record", "collection"),
   SPI("spi", "model", "message", "record"),
-  FORWARDING("forwarding", "model", "message", "record", "spi"),
   LOGGING("logging"),
   CONCURRENT("concurrent"),
   /** The API for applications: the root package, except for the entry class. */
   API("", "model", "spi"),
   /** The only layer with threads. */
-  NODE(
-      "node",
-      "model",
-      "message",
-      "record",
-      "protocol",
-      "spi",
-      "forwarding",
-      "logging",
-      "concurrent",
-      ""),
+  NODE("node", "model", "message", "record", "protocol", "spi", "logging", "concurrent", ""),
   /** The entry class, the only class of the root package that uses the node layer. */
   DOOR("PaxosNode", "model", "spi", "", "node"),
   /** Built on the API, like any application. */

@@ -2,6 +2,7 @@ package io.github.multipaxos.examples.demo;
 
 import io.github.multipaxos.PaxosConfig;
 import io.github.multipaxos.examples.kv.KvNode;
+import io.github.multipaxos.examples.local.CuttableTransport;
 import io.github.multipaxos.log.FileLog;
 import io.github.multipaxos.model.Members;
 import io.github.multipaxos.model.NodeId;
@@ -31,7 +32,7 @@ final class DemoCluster implements AutoCloseable {
 
   private final SortedMap<NodeId, URI> pages = new TreeMap<>();
 
-  private record DemoNode(KvNode node, KillSwitch killSwitch, OperationsServer status) {}
+  private record DemoNode(KvNode node, CuttableTransport transport, OperationsServer status) {}
 
   DemoCluster(Members members, Path directory) {
     this.members = members;
@@ -45,14 +46,14 @@ final class DemoCluster implements AutoCloseable {
   /** Starts a node. A restarted node recovers from its existing log. */
   KvNode start(NodeId id) throws IOException {
     Path data = directory.resolve("node-" + id);
-    KillSwitch killSwitch = new KillSwitch(NettyTransport.create(), FileLog.in(data));
+    CuttableTransport transport = new CuttableTransport(NettyTransport.create());
     KvNode.Settings settings = new KvNode.Settings("demo", id.value(), members, CONFIG);
-    KvNode node = KvNode.start(settings, killSwitch.log(), killSwitch.transport(), event -> {});
+    KvNode node = KvNode.start(settings, FileLog.in(data), transport, event -> {});
     URI before = pages.get(id);
     OperationsOptions options = OperationsOptions.onPort(before == null ? 0 : before.getPort());
     OperationsServer status = node.serveStatus(options.withData(data));
     pages.put(id, status.page());
-    up.put(id, new DemoNode(node, killSwitch, status));
+    up.put(id, new DemoNode(node, transport, status));
     return node;
   }
 
@@ -62,11 +63,11 @@ final class DemoCluster implements AutoCloseable {
   }
 
   /** Simulates a crash of a node: it sends no last message and transfers no leadership. */
-  void kill(NodeId id) throws IOException {
+  void kill(NodeId id) {
     DemoNode victim = up.remove(id);
     victim.status().close();
-    victim.killSwitch().kill();
-    victim.node().close(); // stops its threads and fails pending calls; nothing is sent or written
+    victim.transport().cut();
+    victim.node().close(); // stops its threads and fails pending calls; nothing is sent
   }
 
   /** Returns the running nodes, ordered by id. */

@@ -1,5 +1,6 @@
 /**
- * Helpers to run a temporary cluster on one machine: free ports and a directory that is deleted.
+ * Helpers to run a temporary cluster on one machine: free ports, a directory that is deleted, and a
+ * transport that drops messages.
  */
 @NullMarked
 package io.github.multipaxos.examples.local;

@@ -2,6 +2,7 @@ package io.github.multipaxos.examples.register;
 
 import io.github.multipaxos.Codec;
 import io.github.multipaxos.PaxosConfig;
+import io.github.multipaxos.examples.local.CuttableTransport;
 import io.github.multipaxos.examples.local.Loopback;
 import io.github.multipaxos.log.FileLog;
 import io.github.multipaxos.model.Members;

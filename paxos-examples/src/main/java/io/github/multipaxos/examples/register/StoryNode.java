@@ -1,5 +1,6 @@
 package io.github.multipaxos.examples.register;
 
+import io.github.multipaxos.examples.local.CuttableTransport;
 import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.register.WriteOnceRegister;
 import java.time.Duration;

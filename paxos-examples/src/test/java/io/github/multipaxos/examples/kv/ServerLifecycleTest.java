@@ -6,22 +6,19 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.github.multipaxos.PaxosConfig;
 import io.github.multipaxos.examples.kv.resp.ClientOptions;
 import io.github.multipaxos.examples.local.Loopback;
-import io.github.multipaxos.forwarding.ForwardingLog;
 import io.github.multipaxos.log.FileLog;
 import io.github.multipaxos.log.FileLogOptions;
-import io.github.multipaxos.model.ClusterId;
-import io.github.multipaxos.model.Identity;
-import io.github.multipaxos.model.NodeId;
-import io.github.multipaxos.record.LogRecord;
+import io.github.multipaxos.spi.DurableLog;
+import io.github.multipaxos.spi.DurableLog.FailureListener;
 import io.github.multipaxos.transport.netty.NettyTransport;
 import java.io.IOException;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.Proxy;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.function.Consumer;
 import org.assertj.core.api.InstanceOfAssertFactories;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
@@ -93,7 +90,8 @@ class ServerLifecycleTest {
 
   @Test
   void reportsTheReasonOfAFailure() throws Exception {
-    FailingLog log = new FailingLog(directory.resolve("data"));
+    AtomicReference<FailureListener> listener = new AtomicReference<>();
+    DurableLog log = logThatReveals(listener);
     KvNode.Settings settings =
         new KvNode.Settings("test", 1, Loopback.members(1), PaxosConfig.defaults());
     try (ServerLifecycle server =
@@ -101,34 +99,24 @@ class ServerLifecycleTest {
             settings, log, NettyTransport.create(), ClientOptions.at("127.0.0.1", 0))) {
       assertThat(server.failure()).isNotDone();
 
-      log.fail("the disk is gone");
+      listener.get().failed("the disk is gone", new IOException("the disk is gone"));
 
       assertThat(server.failure().get(20, TimeUnit.SECONDS)).contains("the disk is gone");
     }
   }
 
-  /** A log that fails on demand. */
-  private static final class FailingLog extends ForwardingLog {
-    private final AtomicReference<FailureListener> listener = new AtomicReference<>();
-
-    FailingLog(Path directory) {
-      super(FileLog.in(directory, FileLogOptions.DEFAULT.withSegmentBytes(1 << 20)));
-    }
-
-    void fail(String reason) {
-      listener.get().failed(reason, new IOException(reason));
-    }
-
-    @Override
-    public Identity open(
-        ClusterId cluster,
-        NodeId node,
-        Set<NodeId> voters,
-        Consumer<LogRecord> replay,
-        FailureListener failure)
-        throws IOException {
-      listener.set(failure);
-      return log.open(cluster, node, voters, replay, failure);
-    }
+  /** Returns a log that reveals the listener with which the node opens it. */
+  private DurableLog logThatReveals(AtomicReference<FailureListener> listener) {
+    DurableLog log =
+        FileLog.in(directory.resolve("data"), FileLogOptions.DEFAULT.withSegmentBytes(1 << 20));
+    InvocationHandler handler =
+        (proxy, method, arguments) -> {
+          if (method.getName().equals("open")) {
+            listener.set((FailureListener) arguments[arguments.length - 1]);
+          }
+          return method.invoke(log, arguments);
+        };
+    Class<?>[] types = {DurableLog.class};
+    return (DurableLog) Proxy.newProxyInstance(getClass().getClassLoader(), types, handler);
   }
 }

@@ -1,14 +1,14 @@
 package io.github.multipaxos.testkit.conformance;
 
-import io.github.multipaxos.forwarding.ForwardingPeerMemory;
 import io.github.multipaxos.model.KnownPeer;
 import io.github.multipaxos.spi.PeerMemory;
 import io.github.multipaxos.testkit.memory.MemoryPeers;
+import io.github.multipaxos.testkit.proxy.Decorator;
 import java.util.ArrayList;
 import java.util.List;
 
 /** Simulates a {@link PeerMemory} on a disk that hangs: callbacks wait until {@link #resume}. */
-final class StalledPeerMemory extends ForwardingPeerMemory {
+final class StalledPeerMemory extends Decorator<PeerMemory> {
 
   private final List<Runnable> held = new ArrayList<>();
   private boolean isStalled = true;
@@ -37,13 +37,11 @@ final class StalledPeerMemory extends ForwardingPeerMemory {
     whenDurable.run();
   }
 
-  @Override
   public void put(KnownPeer met, Runnable whenDurable) {
-    peers.put(met, () -> runOrHold(whenDurable));
+    target.put(met, () -> runOrHold(whenDurable));
   }
 
-  @Override
   public void admit(Runnable whenDurable) {
-    peers.admit(() -> runOrHold(whenDurable));
+    target.admit(() -> runOrHold(whenDurable));
   }
 }

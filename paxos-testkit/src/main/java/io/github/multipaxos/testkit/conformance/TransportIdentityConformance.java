@@ -92,11 +92,13 @@ public interface TransportIdentityConformance extends TransportFixture {
   default void connectsOnlyOnceTheIdentityOfThePeerIsDurable() throws Exception {
     Members members = newMembers(3);
     StalledPeerMemory memory = new StalledPeerMemory();
-    try (PeerProbe one = start(members, 1, 10, bootHistory(1), memory);
+    try (PeerProbe one = start(members, 1, 10, bootHistory(1), memory.proxy());
         PeerProbe two = PeerProbe.start(this, members, 2);
         PeerProbe three = PeerProbe.start(this, members, 3)) {
       two.awaitConnection(three);
-      one.await(() -> memory.of(NodeId.of(2)).isPresent(), "node 1 stored the identity of node 2");
+      one.await(
+          () -> memory.proxy().of(NodeId.of(2)).isPresent(),
+          "node 1 stored the identity of node 2");
       for (int number = 0; number < 20; number++) {
         two.sendOnce(one.id(), SampleMessages.numbered(two.id(), number));
         two.sendUntilReceived(three, SampleMessages.numbered(two.id(), number));

@@ -49,8 +49,8 @@ final class ClusterDirectives {
   }
 
   private static void showNetwork(ScriptedCluster cluster) {
-    cluster.network().inFlight().forEach(packet -> cluster.show(packet, ""));
-    cluster.network().held().forEach(packet -> cluster.show(packet, "held"));
+    cluster.inFlight().forEach(packet -> cluster.show(packet, ""));
+    cluster.held().forEach(packet -> cluster.show(packet, "held"));
   }
 
   private static void show(ScriptedCluster cluster, ScriptedNode node) {

@@ -3,6 +3,7 @@ package io.github.multipaxos.testkit.scenario;
 import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.protocol.RecoveredState;
 import io.github.multipaxos.record.LogRecord;
+import io.github.multipaxos.testkit.network.Packet;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -18,8 +19,8 @@ final class ClusterViewer {
 
   ClusterView view() {
     List<ClusterView.PacketView> messages = new ArrayList<>();
-    addMessages(cluster.network().inFlight(), false, messages);
-    addMessages(cluster.network().held(), true, messages);
+    addMessages(cluster.inFlight(), false, messages);
+    addMessages(cluster.held(), true, messages);
     return new ClusterView(
         cluster.nodes().stream().map(ClusterViewer::node).toList(), messages, cuts());
   }

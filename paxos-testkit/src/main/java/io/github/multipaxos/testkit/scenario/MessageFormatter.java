@@ -21,6 +21,7 @@ import io.github.multipaxos.message.Refused;
 import io.github.multipaxos.message.SnapshotPart;
 import io.github.multipaxos.message.SnapshotRequest;
 import io.github.multipaxos.model.Ballot;
+import io.github.multipaxos.testkit.network.Packet;
 import java.util.stream.Collectors;
 
 /** Formats the content of messages for scenario output, without their kind. */
@@ -30,6 +31,13 @@ final class MessageFormatter {
 
   MessageFormatter(CommandNames names) {
     this.names = names;
+  }
+
+  /** Returns the line that scenario files show for a packet. */
+  String line(Packet packet) {
+    Message message = packet.message();
+    String link = packet.from() + "->" + packet.to();
+    return String.format("%-5s %-8s %s", link, ValueFormatter.kind(message), of(message));
   }
 
   String of(Message message) {

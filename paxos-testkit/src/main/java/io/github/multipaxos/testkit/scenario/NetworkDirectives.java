@@ -1,7 +1,8 @@
 package io.github.multipaxos.testkit.scenario;
 
 import io.github.multipaxos.model.NodeId;
-import io.github.multipaxos.testkit.scenario.ScriptedNetwork.Link;
+import io.github.multipaxos.testkit.network.Link;
+import io.github.multipaxos.testkit.network.Packet;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -29,7 +30,7 @@ final class NetworkDirectives {
   private static void deliver(ScenarioRun run, Words words) {
     boolean isTogether = words.take("together");
     ScriptedCluster cluster = run.cluster();
-    List<Packet> packets = select(cluster, words, cluster.network().inFlight());
+    List<Packet> packets = select(cluster, words, cluster.inFlight());
     if (isTogether && !packets.isEmpty()) {
       NodeId to = packets.get(0).to();
       if (packets.stream().anyMatch(packet -> !packet.to().equals(to))) {
@@ -42,18 +43,15 @@ final class NetworkDirectives {
   }
 
   private static void drop(ScenarioRun run, Words words) {
-    ScriptedNetwork network = run.cluster().network();
-    each(run, words, network.inFlight(), "lost", network::remove);
+    each(run, words, run.cluster().inFlight(), "lost", run.cluster()::remove);
   }
 
   private static void duplicate(ScenarioRun run, Words words) {
-    ScriptedNetwork network = run.cluster().network();
-    each(run, words, network.inFlight(), "twice", network::duplicate);
+    each(run, words, run.cluster().inFlight(), "twice", run.cluster()::duplicate);
   }
 
   private static void hold(ScenarioRun run, Words words) {
-    ScriptedNetwork network = run.cluster().network();
-    each(run, words, network.inFlight(), "held", network::hold);
+    each(run, words, run.cluster().inFlight(), "held", run.cluster()::hold);
   }
 
   private static void release(ScenarioRun run, Words words) {
@@ -61,11 +59,11 @@ final class NetworkDirectives {
     each(
         run,
         words,
-        cluster.network().held(),
+        cluster.held(),
         "released",
         packet -> {
           cluster.nodeUp(packet.to());
-          cluster.network().release(packet);
+          cluster.release(packet);
         });
   }
 

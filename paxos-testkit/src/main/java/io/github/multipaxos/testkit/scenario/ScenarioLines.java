@@ -5,6 +5,7 @@ import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.protocol.Effects;
 import io.github.multipaxos.protocol.Notice;
 import io.github.multipaxos.record.LogRecord;
+import io.github.multipaxos.testkit.network.Packet;
 
 /** Formats messages, records and notices as lines of scenario files, for use outside scenarios. */
 public final class ScenarioLines {
@@ -15,7 +16,7 @@ public final class ScenarioLines {
 
   /** Returns the line of a message, followed by its outcome in parentheses unless that is empty. */
   public static String message(NodeId from, NodeId to, Message message, String outcome) {
-    String line = new Packet(from, to, message).line(FORMATTER);
+    String line = FORMATTER.line(new Packet(from, to, message));
     return outcome.isEmpty() ? line : line + "  (" + outcome + ")";
   }
 

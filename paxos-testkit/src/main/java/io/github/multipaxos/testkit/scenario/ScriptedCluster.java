@@ -3,6 +3,9 @@ package io.github.multipaxos.testkit.scenario;
 import io.github.multipaxos.message.Message;
 import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.protocol.Event;
+import io.github.multipaxos.testkit.network.MessageNetwork;
+import io.github.multipaxos.testkit.network.Packet;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.SortedMap;
@@ -19,7 +22,9 @@ final class ScriptedCluster {
   private final AgreementChecker agreement;
   private final CommandNames names = new CommandNames();
   private final MessageFormatter formatter = new MessageFormatter(names);
-  private final ScriptedNetwork network = new ScriptedNetwork();
+  private final MessageNetwork network = MessageNetwork.connectionless();
+  private final List<Packet> inFlight = new ArrayList<>();
+  private final List<Packet> held = new ArrayList<>();
   private final SortedMap<NodeId, ScriptedNode> nodes = new TreeMap<>();
   private long reads;
 
@@ -55,7 +60,7 @@ final class ScriptedCluster {
     return formatter;
   }
 
-  ScriptedNetwork network() {
+  MessageNetwork network() {
     return network;
   }
 
@@ -89,18 +94,51 @@ final class ScriptedCluster {
     boolean isLost = network.isCut(from, to) || !node(to).isUp();
     show(packet, isLost ? "lost" : "");
     if (!isLost) {
-      network.add(packet);
+      inFlight.add(packet);
     }
+  }
+
+  /** Returns the packets in flight, oldest first. */
+  List<Packet> inFlight() {
+    return List.copyOf(inFlight);
+  }
+
+  /** Returns the held packets, oldest first. */
+  List<Packet> held() {
+    return List.copyOf(held);
+  }
+
+  /** Removes this packet, but not its copies. */
+  void remove(Packet packet) {
+    inFlight.removeIf(other -> other == packet);
+  }
+
+  /** Adds a copy directly behind this packet. */
+  void duplicate(Packet packet) {
+    Packet copy = new Packet(packet.from(), packet.to(), packet.message());
+    inFlight.add(inFlight.indexOf(packet) + 1, copy);
+  }
+
+  /** Holds the packet back until it is released, however long that takes. */
+  void hold(Packet packet) {
+    remove(packet);
+    held.add(packet);
+  }
+
+  /** Puts a held packet in flight again, behind all others. */
+  void release(Packet packet) {
+    held.removeIf(other -> other == packet);
+    inFlight.add(packet);
   }
 
   /** Prints the packet and its outcome. */
   void show(Packet packet, String outcome) {
-    String line = packet.line(formatter);
+    String line = formatter.line(packet);
     transcript.message(outcome.isEmpty() ? line : line + "  (" + outcome + ")");
   }
 
   void deliver(List<Packet> packets, ScriptedNode node) {
-    packets.forEach(network::remove);
+    packets.forEach(this::remove);
     node.step(
         packets.stream()
             .<Event>map(packet -> new Event.Received(packet.from(), packet.message()))
@@ -109,20 +147,20 @@ final class ScriptedCluster {
 
   /** Delivers all messages, oldest first, until none is in flight. */
   void settle() {
-    for (int delivered = 0; !network.inFlight().isEmpty(); delivered++) {
+    for (int delivered = 0; !inFlight.isEmpty(); delivered++) {
       if (delivered == SETTLE_PACKETS) {
         throw new UsageException("the cluster does not settle");
       }
-      Packet packet = network.inFlight().get(0);
+      Packet packet = inFlight.get(0);
       deliver(List.of(packet), node(packet.to()));
     }
   }
 
   /** Drops all messages in flight to a node that has crashed. */
   void loseAllTo(NodeId node) {
-    for (Packet packet : network.inFlight()) {
+    for (Packet packet : inFlight()) {
       if (packet.to().equals(node)) {
-        network.remove(packet);
+        remove(packet);
         show(packet, "lost");
       }
     }

@@ -1,6 +1,7 @@
 package io.github.multipaxos.testkit.scenario;
 
 import io.github.multipaxos.model.NodeId;
+import io.github.multipaxos.testkit.network.Packet;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -36,7 +37,7 @@ final class Selection {
     for (Packet packet : packets) {
       if (to.map(packet.to()::equals).orElse(true)
           && from.map(packet.from()::equals).orElse(true)
-          && List.of(packet.line(formatter).split("\\s+")).containsAll(traits)) {
+          && List.of(formatter.line(packet).split("\\s+")).containsAll(traits)) {
         selected.add(packet);
       }
     }

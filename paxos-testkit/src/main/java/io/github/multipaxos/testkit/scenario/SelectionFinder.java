@@ -1,5 +1,6 @@
 package io.github.multipaxos.testkit.scenario;
 
+import io.github.multipaxos.testkit.network.Packet;
 import java.util.ArrayList;
 import java.util.List;
 

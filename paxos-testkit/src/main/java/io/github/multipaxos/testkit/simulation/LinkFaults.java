@@ -1,6 +1,8 @@
 package io.github.multipaxos.testkit.simulation;
 
 import io.github.multipaxos.model.NodeId;
+import io.github.multipaxos.testkit.network.Link;
+import io.github.multipaxos.testkit.network.MessageNetwork;
 import java.util.Collection;
 
 /**
@@ -22,7 +24,7 @@ final class LinkFaults implements Links {
   private final RandomSource random;
   private final Timeline timeline;
   private final int size;
-  private final int[] cuts;
+  private final MessageNetwork network = MessageNetwork.connectionless();
   private final long[] clogs;
   private final boolean[] faultFree;
   private final long[] busyUntilNanos;
@@ -37,7 +39,6 @@ final class LinkFaults implements Links {
     this.timeline = timeline;
     this.size = size;
     int links = size * size;
-    this.cuts = new int[links];
     this.clogs = new long[links];
     this.faultFree = new boolean[links];
     this.busyUntilNanos = new long[links];
@@ -50,13 +51,18 @@ final class LinkFaults implements Links {
     this.meanDelayNanos = 100 * MICROS + (long) (degree * 100 * MILLIS);
   }
 
+  /** Returns the network whose links are cut. */
+  MessageNetwork network() {
+    return network;
+  }
+
   private int link(NodeId from, NodeId to) {
     return (from.value() - 1) * size + to.value() - 1;
   }
 
   @Override
   public boolean isCut(NodeId from, NodeId to) {
-    return cuts[link(from, to)] > 0;
+    return network.isCut(from, to);
   }
 
   @Override
@@ -108,13 +114,12 @@ final class LinkFaults implements Links {
 
   /** Adds a cut to a link. The link works again when all its cuts have been healed. */
   void cut(NodeId from, NodeId to) {
-    cuts[link(from, to)]++;
+    network.cut(new Link(from, to));
   }
 
   /** Removes one cut of a link, if it has any. */
   void heal(NodeId from, NodeId to) {
-    int link = link(from, to);
-    cuts[link] = Math.max(0, cuts[link] - 1);
+    network.healOnce(new Link(from, to));
   }
 
   /** Delays everything that is sent on a link until {@code untilNanos}. */
@@ -129,7 +134,7 @@ final class LinkFaults implements Links {
       for (NodeId to : among) {
         int link = link(from, to);
         faultFree[link] = true;
-        cuts[link] = 0;
+        network.heal(new Link(from, to));
         clogs[link] = 0;
       }
     }

@@ -16,7 +16,7 @@ final class Tiers {
       Faults faults,
       int nodes) {
     return switch (tier) {
-      case MODEL -> new MessageNetwork(timeline, random, linkFaults, faults, nodes);
+      case MODEL -> new SeededDelivery(timeline, random, linkFaults, faults, nodes);
       case FULL -> new StreamNetwork(timeline, random, linkFaults);
     };
   }

@@ -1,15 +1,17 @@
 package io.github.multipaxos.testkit.simulation;
 
-import io.github.multipaxos.forwarding.ForwardingLog;
 import io.github.multipaxos.model.ClusterId;
 import io.github.multipaxos.model.Decree;
 import io.github.multipaxos.model.Identity;
 import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.model.Vote;
 import io.github.multipaxos.record.LogRecord;
+import io.github.multipaxos.spi.DurableLog;
+import io.github.multipaxos.spi.DurableLog.FailureListener;
 import io.github.multipaxos.spi.PeerMemory;
 import io.github.multipaxos.spi.ShortageException;
 import io.github.multipaxos.spi.SnapshotStore;
+import io.github.multipaxos.testkit.proxy.Decorator;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -21,7 +23,7 @@ import java.util.function.Consumer;
  * Wraps a log. Reports what is written to it, what becomes durable, and what it finds when it is
  * opened.
  */
-final class WatchedLog extends ForwardingLog {
+final class WatchedLog extends Decorator<DurableLog> {
 
   private final NodeId node;
   private final Storage storage;
@@ -59,7 +61,6 @@ final class WatchedLog extends ForwardingLog {
     }
   }
 
-  @Override
   public Identity open(
       ClusterId cluster,
       NodeId node,
@@ -68,18 +69,18 @@ final class WatchedLog extends ForwardingLog {
       FailureListener listener)
       throws IOException {
     List<LogRecord> found = new ArrayList<>();
-    Identity identity = log.open(cluster, node, voters, found::add, watched(listener));
+    Identity identity = target.open(cluster, node, voters, found::add, watched(listener));
     memory.onFound(found);
     storage.tolerateRot(); // even if this process fails to start
     world.votingRights().onOpened(node);
     for (NodeId member : voters) { // notes that are found have been synced again
-      log.peers().of(member).ifPresent(met -> world.votingRights().onNoted(node, met));
+      target.peers().of(member).ifPresent(met -> world.votingRights().onNoted(node, met));
     }
-    if (log.peers().isAdmitted()) {
+    if (target.peers().isAdmitted()) {
       world.votingRights().onAdmitted(node);
     }
     if (found.stream().anyMatch(record -> !world.releases().canRead(node, record))) {
-      log.close();
+      target.close();
       throw new IOException("the log has a record of a cluster that has been upgraded to level 2");
     }
     found.forEach(replay);
@@ -109,14 +110,12 @@ final class WatchedLog extends ForwardingLog {
     };
   }
 
-  @Override
   public void append(List<LogRecord> records, Runnable whenDurable) {
-    log.append(records, watched(records, whenDurable));
+    target.append(records, watched(records, whenDurable));
   }
 
-  @Override
   public void appendNow(List<LogRecord> records, Runnable whenDurable) {
-    log.appendNow(records, watched(records, whenDurable));
+    target.appendNow(records, watched(records, whenDurable));
   }
 
   private Runnable watched(List<LogRecord> records, Runnable whenDurable) {
@@ -130,33 +129,28 @@ final class WatchedLog extends ForwardingLog {
     };
   }
 
-  @Override
   public List<Decree> read(long firstSlot, long throughSlot, long maxBytes) throws IOException {
     requireReadable();
     world.coverage().mark("log read back");
-    return log.read(firstSlot, throughSlot, maxBytes);
+    return target.read(firstSlot, throughSlot, maxBytes);
   }
 
-  @Override
   public List<Vote> readVotes(long firstSlot, long throughSlot, long maxBytes) throws IOException {
     requireReadable();
     world.coverage().mark("votes read back");
-    return log.readVotes(firstSlot, throughSlot, maxBytes);
+    return target.readVotes(firstSlot, throughSlot, maxBytes);
   }
 
-  @Override
   public void compact(long throughSlot) throws IOException {
     world.coverage().mark("log compacted");
-    log.compact(throughSlot);
+    target.compact(throughSlot);
   }
 
-  @Override
   public SnapshotStore snapshots() {
-    return new WatchedSnapshots(log.snapshots(), isReadable, world.coverage());
+    return new WatchedSnapshots(target.snapshots(), isReadable, world.coverage()).proxy();
   }
 
-  @Override
   public PeerMemory peers() {
-    return new WatchedPeers(node, log.peers(), world, callbacks);
+    return new WatchedPeers(node, target.peers(), world, callbacks).proxy();
   }
 }

@@ -1,16 +1,16 @@
 package io.github.multipaxos.testkit.simulation;
 
-import io.github.multipaxos.forwarding.ForwardingPeerMemory;
 import io.github.multipaxos.model.KnownPeer;
 import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.spi.PeerMemory;
+import io.github.multipaxos.testkit.proxy.Decorator;
 import java.util.function.Consumer;
 
 /**
  * Wraps a memory of peers. Reports what becomes durable in it, and runs callbacks only while the
  * process is not paused.
  */
-final class WatchedPeers extends ForwardingPeerMemory {
+final class WatchedPeers extends Decorator<PeerMemory> {
 
   private final NodeId node;
   private final World<?, ?> world;
@@ -23,10 +23,9 @@ final class WatchedPeers extends ForwardingPeerMemory {
     this.callbacks = callbacks;
   }
 
-  @Override
   public void put(KnownPeer met, Runnable whenDurable) {
-    boolean isSynced = peers.of(met.node()).filter(met::isSameProcess).isEmpty(); // rule N8
-    peers.put(
+    boolean isSynced = target.of(met.node()).filter(met::isSameProcess).isEmpty(); // rule N8
+    target.put(
         met,
         () -> {
           if (isSynced) {
@@ -39,10 +38,9 @@ final class WatchedPeers extends ForwardingPeerMemory {
         });
   }
 
-  @Override
   public void admit(Runnable whenDurable) {
     world.guard(() -> world.votingRights().onConfirmed(node, hasHandshakes()));
-    peers.admit(
+    target.admit(
         () -> {
           world.guard(() -> world.votingRights().onAdmitted(node));
           callbacks.accept(whenDurable);

@@ -1,9 +1,9 @@
 package io.github.multipaxos.testkit.simulation;
 
-import io.github.multipaxos.forwarding.ForwardingSnapshots;
 import io.github.multipaxos.model.Bytes;
 import io.github.multipaxos.model.SnapshotId;
 import io.github.multipaxos.spi.SnapshotStore;
+import io.github.multipaxos.testkit.proxy.Decorator;
 import java.io.IOException;
 import java.util.function.BooleanSupplier;
 
@@ -12,7 +12,7 @@ import java.util.function.BooleanSupplier;
  * either, and fail with an exception that the interface does not declare: catching up must go on
  * afterwards.
  */
-final class WatchedSnapshots extends ForwardingSnapshots {
+final class WatchedSnapshots extends Decorator<SnapshotStore> {
 
   private final BooleanSupplier isUsable;
   private final Coverage coverage;
@@ -23,12 +23,11 @@ final class WatchedSnapshots extends ForwardingSnapshots {
     this.coverage = coverage;
   }
 
-  @Override
   public long assemble(SnapshotId snapshot, long offset, Bytes part) throws IOException {
     if (!isUsable.getAsBoolean()) {
       coverage.mark("snapshot part not stored");
       throw new IllegalStateException("the simulated disk has no place for the part");
     }
-    return store.assemble(snapshot, offset, part);
+    return target.assemble(snapshot, offset, part);
   }
 }

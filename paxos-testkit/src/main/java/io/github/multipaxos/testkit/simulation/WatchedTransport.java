@@ -1,7 +1,5 @@
 package io.github.multipaxos.testkit.simulation;
 
-import io.github.multipaxos.forwarding.ForwardingReceiver;
-import io.github.multipaxos.forwarding.ForwardingTransport;
 import io.github.multipaxos.message.Decrees;
 import io.github.multipaxos.message.Message;
 import io.github.multipaxos.message.Message.Accept;
@@ -13,11 +11,13 @@ import io.github.multipaxos.model.Members;
 import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.spi.PeerMemory;
 import io.github.multipaxos.spi.Transport;
+import io.github.multipaxos.spi.Transport.Receiver;
+import io.github.multipaxos.testkit.proxy.Decorator;
 import io.github.multipaxos.transport.netty.wire.ProtocolVersion;
 import java.io.IOException;
 
 /** Wraps a transport. Compares the messages that a node sends with the content of the disks. */
-final class WatchedTransport extends ForwardingTransport {
+final class WatchedTransport extends Decorator<Transport> {
 
   private final NodeId node;
   private final DurableMemory memory;
@@ -38,31 +38,27 @@ final class WatchedTransport extends ForwardingTransport {
     this.wake = wake;
   }
 
-  @Override
   public void start(Identity self, Members members, PeerMemory peers, Receiver receiver)
       throws IOException {
-    transport.start(
+    target.start(
         self,
         members,
         peers,
-        new ForwardingReceiver(receiver) {
-          @Override
+        new Decorator<Receiver>(receiver) {
           public boolean receive(NodeId from, Message message) {
             world.guard(() -> requireKnown(from, message));
-            boolean hasRoom = super.receive(from, message);
+            boolean hasRoom = target.receive(from, message);
             wake.run();
             return hasRoom;
           }
 
-          @Override
           public void rejected(NodeId peer, String sentence) {
-            super.rejected(peer, sentence);
+            target.rejected(peer, sentence);
             wake.run();
           }
-        });
+        }.proxy());
   }
 
-  @Override
   public void send(NodeId to, Message message) {
     if (!(message instanceof Relayed relayed)) {
       says(to, message);
@@ -72,7 +68,7 @@ final class WatchedTransport extends ForwardingTransport {
       says(relayed.to(), relayed.message());
     }
     world.trace().add(node, to, message);
-    transport.send(to, message);
+    target.send(to, message);
   }
 
   /** Checks invariant I24: the node's release can decode what it receives. */

@@ -1,9 +1,9 @@
 package io.github.multipaxos.testkit.conformance;
 
-import io.github.multipaxos.forwarding.ForwardingLog;
 import io.github.multipaxos.model.Decree;
 import io.github.multipaxos.record.LogRecord;
 import io.github.multipaxos.spi.DurableLog;
+import io.github.multipaxos.testkit.proxy.Decorator;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -51,67 +51,61 @@ final class BrokenCompactions {
 
   /** Forgets where it is what it has kept. */
   static DurableLog losingTrack(DurableLog log) {
-    return new ForwardingLog(log) {
+    return new Decorator<DurableLog>(log) {
       private volatile boolean compacted;
 
-      @Override
       public void compact(long throughSlot) throws IOException {
-        super.compact(throughSlot);
+        target.compact(throughSlot);
         compacted = true;
       }
 
-      @Override
       public List<Decree> read(long firstSlot, long throughSlot, long maxBytes) throws IOException {
-        return compacted ? List.of() : super.read(firstSlot, throughSlot, maxBytes);
+        return compacted ? List.of() : target.read(firstSlot, throughSlot, maxBytes);
       }
-    };
+    }.proxy();
   }
 
   static DurableLog throwingForWhatHasGone(DurableLog log) {
-    return new ForwardingLog(log) {
+    return new Decorator<DurableLog>(log) {
       private volatile long gone;
 
-      @Override
       public void compact(long throughSlot) throws IOException {
-        super.compact(throughSlot);
+        target.compact(throughSlot);
         gone = throughSlot;
       }
 
-      @Override
       public List<Decree> read(long firstSlot, long throughSlot, long maxBytes) throws IOException {
         if (firstSlot <= gone) {
           throw new IOException("broken on purpose");
         }
-        return super.read(firstSlot, throughSlot, maxBytes);
+        return target.read(firstSlot, throughSlot, maxBytes);
       }
-    };
+    }.proxy();
   }
 
   static DurableLog compactingOnOneThread(DurableLog log) {
     Thread owner = Thread.currentThread();
-    return new ForwardingLog(log) {
-      @Override
+    return new Decorator<DurableLog>(log) {
       public void compact(long throughSlot) throws IOException {
         if (Thread.currentThread() != owner) {
           throw new IOException("broken on purpose");
         }
-        super.compact(throughSlot);
+        target.compact(throughSlot);
       }
-    };
+    }.proxy();
   }
 
   static DurableLog refusingLowerSlots(DurableLog log) {
-    return new ForwardingLog(log) {
+    return new Decorator<DurableLog>(log) {
       private volatile long through;
 
-      @Override
       public void compact(long throughSlot) throws IOException {
         if (throughSlot < through) {
           throw new IllegalArgumentException("broken on purpose");
         }
         through = throughSlot;
-        super.compact(throughSlot);
+        target.compact(throughSlot);
       }
-    };
+    }.proxy();
   }
 }

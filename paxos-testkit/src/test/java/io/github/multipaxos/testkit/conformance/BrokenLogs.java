@@ -1,6 +1,5 @@
 package io.github.multipaxos.testkit.conformance;
 
-import io.github.multipaxos.forwarding.ForwardingLog;
 import io.github.multipaxos.model.Ballot;
 import io.github.multipaxos.model.ClusterId;
 import io.github.multipaxos.model.Decree;
@@ -10,9 +9,11 @@ import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.model.Vote;
 import io.github.multipaxos.record.LogRecord;
 import io.github.multipaxos.spi.DurableLog;
+import io.github.multipaxos.spi.DurableLog.FailureListener;
 import io.github.multipaxos.spi.PeerMemory;
 import io.github.multipaxos.testkit.memory.MemoryDisk;
 import io.github.multipaxos.testkit.memory.MemoryLog;
+import io.github.multipaxos.testkit.proxy.Decorator;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -33,8 +34,7 @@ final class BrokenLogs {
 
   /** Returns another identity than the disk has. */
   static DurableLog misnaming(DurableLog log, UnaryOperator<Identity> misnamer) {
-    return new ForwardingLog(log) {
-      @Override
+    return new Decorator<DurableLog>(log) {
       public Identity open(
           ClusterId cluster,
           NodeId node,
@@ -42,15 +42,14 @@ final class BrokenLogs {
           Consumer<LogRecord> replay,
           FailureListener listener)
           throws IOException {
-        return misnamer.apply(super.open(cluster, node, voters, replay, listener));
+        return misnamer.apply(target.open(cluster, node, voters, replay, listener));
       }
-    };
+    }.proxy();
   }
 
   /** Replays something else than what was appended. */
   static DurableLog replaying(DurableLog log, UnaryOperator<List<LogRecord>> distortion) {
-    return new ForwardingLog(log) {
-      @Override
+    return new Decorator<DurableLog>(log) {
       public Identity open(
           ClusterId cluster,
           NodeId node,
@@ -59,11 +58,11 @@ final class BrokenLogs {
           FailureListener listener)
           throws IOException {
         List<LogRecord> found = new ArrayList<>();
-        Identity identity = super.open(cluster, node, voters, found::add, listener);
+        Identity identity = target.open(cluster, node, voters, found::add, listener);
         distortion.apply(found).forEach(replay);
         return identity;
       }
-    };
+    }.proxy();
   }
 
   static List<LogRecord> withoutTheLast(List<LogRecord> records) {
@@ -78,12 +77,11 @@ final class BrokenLogs {
 
   /** Returns a log that uses the given peer memory instead of its own. */
   static DurableLog knowing(DurableLog log, PeerMemory peers) {
-    return new ForwardingLog(log) {
-      @Override
+    return new Decorator<DurableLog>(log) {
       public PeerMemory peers() {
         return peers;
       }
-    };
+    }.proxy();
   }
 
   /** Reports each peer record as durable, but never returns one. */
@@ -120,8 +118,7 @@ final class BrokenLogs {
   }
 
   static DurableLog openingForAnybody(DurableLog log) {
-    return new ForwardingLog(log) {
-      @Override
+    return new Decorator<DurableLog>(log) {
       public Identity open(
           ClusterId cluster,
           NodeId node,
@@ -129,14 +126,13 @@ final class BrokenLogs {
           Consumer<LogRecord> replay,
           FailureListener listener)
           throws IOException {
-        return super.open(LogProbe.CLUSTER, LogProbe.NODE, voters, replay, listener);
+        return target.open(LogProbe.CLUSTER, LogProbe.NODE, voters, replay, listener);
       }
-    };
+    }.proxy();
   }
 
   static DurableLog openingForAnyVoters(DurableLog log) {
-    return new ForwardingLog(log) {
-      @Override
+    return new Decorator<DurableLog>(log) {
       public Identity open(
           ClusterId cluster,
           NodeId node,
@@ -144,14 +140,13 @@ final class BrokenLogs {
           Consumer<LogRecord> replay,
           FailureListener listener)
           throws IOException {
-        return super.open(cluster, node, LogProbe.VOTERS, replay, listener);
+        return target.open(cluster, node, LogProbe.VOTERS, replay, listener);
       }
-    };
+    }.proxy();
   }
 
   static DurableLog openingWhatIsOpen(MemoryDisk disk, DurableLog log) {
-    return new ForwardingLog(log) {
-      @Override
+    return new Decorator<DurableLog>(log) {
       public Identity open(
           ClusterId cluster,
           NodeId node,
@@ -160,14 +155,13 @@ final class BrokenLogs {
           FailureListener listener)
           throws IOException {
         disk.kill();
-        return super.open(cluster, node, voters, replay, listener);
+        return target.open(cluster, node, voters, replay, listener);
       }
-    };
+    }.proxy();
   }
 
   static DurableLog swallowingWhatReplayThrows(DurableLog log) {
-    return new ForwardingLog(log) {
-      @Override
+    return new Decorator<DurableLog>(log) {
       public Identity open(
           ClusterId cluster,
           NodeId node,
@@ -175,9 +169,9 @@ final class BrokenLogs {
           Consumer<LogRecord> replay,
           FailureListener listener)
           throws IOException {
-        return super.open(cluster, node, voters, record -> swallow(replay, record), listener);
+        return target.open(cluster, node, voters, record -> swallow(replay, record), listener);
       }
-    };
+    }.proxy();
   }
 
   private static void swallow(Consumer<LogRecord> replay, LogRecord record) {
@@ -194,89 +188,82 @@ final class BrokenLogs {
   }
 
   static DurableLog swappingTheFirstCallbacks(DurableLog log) {
-    return new ForwardingLog(log) {
+    return new Decorator<DurableLog>(log) {
       private Runnable first;
       private int appends;
 
-      @Override
       public void append(List<LogRecord> records, Runnable whenDurable) {
         appends++;
         if (appends == 1) {
           first = whenDurable;
-          super.append(records, () -> {});
+          target.append(records, () -> {});
         } else if (appends == 2) {
-          super.append(
+          target.append(
               records,
               () -> {
                 whenDurable.run();
                 first.run();
               });
         } else {
-          super.append(records, whenDurable);
+          target.append(records, whenDurable);
         }
       }
-    };
+    }.proxy();
   }
 
   static DurableLog overlappingCallbacks(DurableLog log) {
-    return new ForwardingLog(log) {
-      @Override
+    return new Decorator<DurableLog>(log) {
       public void append(List<LogRecord> records, Runnable whenDurable) {
-        super.append(records, () -> new Thread(whenDurable).start());
+        target.append(records, () -> new Thread(whenDurable).start());
       }
-    };
+    }.proxy();
   }
 
   static DurableLog vouchingBeforeItWrites(DurableLog log) {
-    return new ForwardingLog(log) {
-      @Override
+    return new Decorator<DurableLog>(log) {
       public void append(List<LogRecord> records, Runnable whenDurable) {
         runElsewhere(whenDurable);
-        super.append(records, () -> {});
+        target.append(records, () -> {});
       }
-    };
+    }.proxy();
   }
 
   static DurableLog vouchingBeforeItSyncs(DurableLog log) {
-    return new ForwardingLog(log) {
-      @Override
+    return new Decorator<DurableLog>(log) {
       public void append(List<LogRecord> records, Runnable whenDurable) {
-        super.append(records, () -> {});
+        target.append(records, () -> {});
         runElsewhere(whenDurable);
       }
-    };
+    }.proxy();
   }
 
   static DurableLog vouchingAtOnceForNothing(DurableLog log) {
-    return new ForwardingLog(log) {
-      @Override
+    return new Decorator<DurableLog>(log) {
       public void append(List<LogRecord> records, Runnable whenDurable) {
         if (records.isEmpty()) {
           runElsewhere(whenDurable);
         } else {
-          super.append(records, whenDurable);
+          target.append(records, whenDurable);
         }
       }
-    };
+    }.proxy();
   }
 
   static DurableLog syncingForNothing(DurableLog log) {
-    return new ForwardingLog(log) {
-      @Override
+    return new Decorator<DurableLog>(log) {
       public void append(List<LogRecord> records, Runnable whenDurable) {
         LogRecord filler = new LogRecord.Promised(Ballot.NONE);
-        super.append(records.isEmpty() ? List.of(filler) : records, whenDurable);
+        target.append(records.isEmpty() ? List.of(filler) : records, whenDurable);
       }
-    };
+    }.proxy();
   }
 
   /** Waits for the disk, and then runs the callback on the thread that appends. */
   static DurableLog waitingForTheDisk(DurableLog log) {
-    return new ForwardingLog(log) {
-      @Override
+    return new Decorator<DurableLog>(log) {
       public void append(List<LogRecord> records, Runnable whenDurable) {
         CompletableFuture<Void> durable = new CompletableFuture<>();
-        super.append(records, () -> durable.complete(null));
+        target.append(records, () -> durable.complete(null));
         try {
           durable.get();
           whenDurable.run();
@@ -284,14 +271,13 @@ final class BrokenLogs {
           Thread.currentThread().interrupt();
         }
       }
-    };
+    }.proxy();
   }
 
   /** Reads what {@code reading} makes of a table of all that was appended, durable or not. */
   static DurableLog readingFromATable(DurableLog log, boolean latest) {
     NavigableMap<Long, Decree> table = new TreeMap<>();
-    return new ForwardingLog(log) {
-      @Override
+    return new Decorator<DurableLog>(log) {
       public Identity open(
           ClusterId cluster,
           NodeId node,
@@ -299,13 +285,12 @@ final class BrokenLogs {
           Consumer<LogRecord> replay,
           FailureListener listener)
           throws IOException {
-        return super.open(cluster, node, voters, replay.andThen(this::note), listener);
+        return target.open(cluster, node, voters, replay.andThen(this::note), listener);
       }
 
-      @Override
       public void append(List<LogRecord> records, Runnable whenDurable) {
         records.forEach(this::note);
-        super.append(records, whenDurable);
+        target.append(records, whenDurable);
       }
 
       private void note(LogRecord record) {
@@ -320,11 +305,10 @@ final class BrokenLogs {
         table.merge(slot, decree, (earlier, later) -> latest ? later : earlier);
       }
 
-      @Override
       public List<Decree> read(long firstSlot, long throughSlot, long maxBytes) {
         return List.copyOf(table.subMap(firstSlot, true, throughSlot, true).values());
       }
-    };
+    }.proxy();
   }
 
   /** Does something to what is read. */
@@ -334,12 +318,11 @@ final class BrokenLogs {
   }
 
   static DurableLog reading(DurableLog log, Reading reading) {
-    return new ForwardingLog(log) {
-      @Override
+    return new Decorator<DurableLog>(log) {
       public List<Decree> read(long firstSlot, long throughSlot, long maxBytes) throws IOException {
         return reading.of(log, firstSlot, throughSlot, maxBytes);
       }
-    };
+    }.proxy();
   }
 
   interface VoteReading {
@@ -348,13 +331,12 @@ final class BrokenLogs {
   }
 
   static DurableLog readingVotes(DurableLog log, VoteReading reading) {
-    return new ForwardingLog(log) {
-      @Override
+    return new Decorator<DurableLog>(log) {
       public List<Vote> readVotes(long firstSlot, long throughSlot, long maxBytes)
           throws IOException {
         return reading.of(log, firstSlot, throughSlot, maxBytes);
       }
-    };
+    }.proxy();
   }
 
   static List<Vote> withTheLatestDecrees(
@@ -387,25 +369,22 @@ final class BrokenLogs {
 
   /** Never syncs and is gone without a word when it is closed. */
   static DurableLog leavingWithoutAWord(MemoryDisk disk) {
-    return new ForwardingLog(MemoryLog.stepped(disk)) {
-      @Override
+    return new Decorator<DurableLog>(MemoryLog.stepped(disk)) {
       public void close() {
         disk.kill();
       }
-    };
+    }.proxy();
   }
 
   static DurableLog keepingHold(DurableLog log) {
-    return new ForwardingLog(log) {
-      @Override
+    return new Decorator<DurableLog>(log) {
       public void close() {}
-    };
+    }.proxy();
   }
 
   static DurableLog listeningWith(
       DurableLog log, UnaryOperator<DurableLog.FailureListener> distortion) {
-    return new ForwardingLog(log) {
-      @Override
+    return new Decorator<DurableLog>(log) {
       public Identity open(
           ClusterId cluster,
           NodeId node,
@@ -413,17 +392,16 @@ final class BrokenLogs {
           Consumer<LogRecord> replay,
           FailureListener listener)
           throws IOException {
-        return super.open(cluster, node, voters, replay, distortion.apply(listener));
+        return target.open(cluster, node, voters, replay, distortion.apply(listener));
       }
-    };
+    }.proxy();
   }
 
   /** Does {@code then} with what is appended after a failure. */
   static DurableLog afterAFailure(DurableLog log, AfterFailure then) {
-    return new ForwardingLog(log) {
+    return new Decorator<DurableLog>(log) {
       private volatile boolean failed;
 
-      @Override
       public Identity open(
           ClusterId cluster,
           NodeId node,
@@ -436,18 +414,17 @@ final class BrokenLogs {
               failed = true;
               listener.failed(reason, cause);
             };
-        return super.open(cluster, node, voters, replay, noting);
+        return target.open(cluster, node, voters, replay, noting);
       }
 
-      @Override
       public void append(List<LogRecord> records, Runnable whenDurable) {
         if (failed) {
           then.append(records, whenDurable);
         } else {
-          super.append(records, whenDurable);
+          target.append(records, whenDurable);
         }
       }
-    };
+    }.proxy();
   }
 
   /** What a broken log does with an append that it should ignore. */

@@ -1,8 +1,9 @@
 package io.github.multipaxos.testkit.conformance;
 
-import io.github.multipaxos.forwarding.ForwardingLog;
+import io.github.multipaxos.spi.DurableLog;
 import io.github.multipaxos.spi.SnapshotStore;
 import io.github.multipaxos.testkit.memory.MemoryDisk;
+import io.github.multipaxos.testkit.proxy.Decorator;
 import java.time.Duration;
 
 /** Runs the suite on a broken store. Not a test by itself: {@link SnapshotSuiteTest} runs it. */
@@ -16,12 +17,11 @@ class BrokenStoreSubject implements SnapshotStoreConformance {
         new MemoryDisk(),
         (disk, log) -> {
           SnapshotStore store = broken.on(disk.snapshots());
-          return new ForwardingLog(log) {
-            @Override
+          return new Decorator<DurableLog>(log) {
             public SnapshotStore snapshots() {
               return store;
             }
-          };
+          }.proxy();
         });
   }
 

@@ -1,11 +1,12 @@
 package io.github.multipaxos.testkit.conformance;
 
-import io.github.multipaxos.forwarding.ForwardingSnapshots;
 import io.github.multipaxos.model.Bytes;
 import io.github.multipaxos.model.PartialSnapshot;
 import io.github.multipaxos.model.SnapshotId;
 import io.github.multipaxos.spi.SnapshotStore;
+import io.github.multipaxos.spi.SnapshotStore.Draft;
 import io.github.multipaxos.testkit.memory.MemorySnapshots;
+import io.github.multipaxos.testkit.proxy.Decorator;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.ArrayList;
@@ -19,134 +20,99 @@ final class BrokenStores {
   private BrokenStores() {}
 
   static SnapshotStore listing(SnapshotStore store, UnaryOperator<List<SnapshotId>> distortion) {
-    return new ForwardingSnapshots(store) {
-      @Override
+    return new Decorator<SnapshotStore>(store) {
       public List<SnapshotId> list() throws IOException {
-        return distortion.apply(new ArrayList<>(super.list()));
+        return distortion.apply(new ArrayList<>(target.list()));
       }
-    };
+    }.proxy();
   }
 
   /** Gives the snapshot its place before there is anything in it. */
   static SnapshotStore listingDrafts(SnapshotStore store) {
-    return new ForwardingSnapshots(store) {
-      @Override
+    return new Decorator<SnapshotStore>(store) {
       public Draft begin(long slot) throws IOException {
-        super.begin(slot).finish();
-        return super.begin(slot);
+        target.begin(slot).finish();
+        return target.begin(slot);
       }
-    };
+    }.proxy();
   }
 
   /** Knows only of what this process has taken itself. */
   static SnapshotStore forgettingOnReopening(SnapshotStore store) {
     List<SnapshotId> own = new ArrayList<>();
-    return new ForwardingSnapshots(store) {
-      @Override
+    return new Decorator<SnapshotStore>(store) {
       public List<SnapshotId> list() throws IOException {
-        return super.list().stream().filter(own::contains).toList();
+        return target.list().stream().filter(own::contains).toList();
       }
 
-      @Override
       public Draft begin(long slot) throws IOException {
-        return new ForwardingDraft(super.begin(slot)) {
-          @Override
+        return new Decorator<Draft>(target.begin(slot)) {
           public SnapshotId finish() throws IOException {
-            SnapshotId snapshot = super.finish();
+            SnapshotId snapshot = target.finish();
             own.add(snapshot);
             return snapshot;
           }
-        };
+        }.proxy();
       }
 
-      @Override
       public long assemble(SnapshotId snapshot, long offset, Bytes part) throws IOException {
-        long bytes = super.assemble(snapshot, offset, part);
+        long bytes = target.assemble(snapshot, offset, part);
         own.add(snapshot);
         return bytes;
       }
-    };
+    }.proxy();
   }
 
   static SnapshotStore keepingTheFirstOfASlot(SnapshotStore store) {
-    return new ForwardingSnapshots(store) {
-      @Override
+    return new Decorator<SnapshotStore>(store) {
       public Draft begin(long slot) throws IOException {
-        for (SnapshotId snapshot : list()) {
+        for (SnapshotId snapshot : target.list()) {
           if (snapshot.slot() == slot) {
-            return super.begin(slot + 1);
+            return target.begin(slot + 1);
           }
         }
-        return super.begin(slot);
+        return target.begin(slot);
       }
-    };
+    }.proxy();
   }
 
   static SnapshotStore drafting(SnapshotStore store, UnaryOperator<SnapshotStore.Draft> by) {
-    return new ForwardingSnapshots(store) {
-      @Override
+    return new Decorator<SnapshotStore>(store) {
       public Draft begin(long slot) throws IOException {
-        return by.apply(super.begin(slot));
+        return by.apply(target.begin(slot));
       }
-    };
-  }
-
-  /** Does what another draft does, but for what a broken one overrides. */
-  static class ForwardingDraft implements SnapshotStore.Draft {
-    private final SnapshotStore.Draft draft;
-
-    ForwardingDraft(SnapshotStore.Draft draft) {
-      this.draft = draft;
-    }
-
-    @Override
-    public void write(byte[] bytes, int offset, int count) throws IOException {
-      draft.write(bytes, offset, count);
-    }
-
-    @Override
-    public SnapshotId finish() throws IOException {
-      return draft.finish();
-    }
-
-    @Override
-    public void close() throws IOException {
-      draft.close();
-    }
+    }.proxy();
   }
 
   static SnapshotStore.Draft misnaming(SnapshotStore.Draft draft) {
-    return new ForwardingDraft(draft) {
-      @Override
+    return new Decorator<Draft>(draft) {
       public SnapshotId finish() throws IOException {
-        SnapshotId snapshot = super.finish();
+        SnapshotId snapshot = target.finish();
         return new SnapshotId(snapshot.slot(), snapshot.bytes(), 1);
       }
-    };
+    }.proxy();
   }
 
   static SnapshotStore.Draft writingFromTheFront(SnapshotStore.Draft draft) {
-    return new ForwardingDraft(draft) {
-      @Override
+    return new Decorator<Draft>(draft) {
       public void write(byte[] bytes, int offset, int count) throws IOException {
-        super.write(bytes, 0, count);
+        target.write(bytes, 0, count);
       }
-    };
+    }.proxy();
   }
 
   /** Goes by the slot alone. */
   static SnapshotStore openingAnyOfASlot(SnapshotStore store) {
-    return new ForwardingSnapshots(store) {
-      @Override
+    return new Decorator<SnapshotStore>(store) {
       public Optional<InputStream> open(SnapshotId snapshot) throws IOException {
-        for (SnapshotId other : list()) {
+        for (SnapshotId other : target.list()) {
           if (other.slot() == snapshot.slot()) {
-            return super.open(other);
+            return target.open(other);
           }
         }
-        return super.open(snapshot);
+        return target.open(snapshot);
       }
-    };
+    }.proxy();
   }
 
   /** Does something to a part that is read. */
@@ -156,13 +122,12 @@ final class BrokenStores {
   }
 
   static SnapshotStore reading(SnapshotStore store, PartReading reading) {
-    return new ForwardingSnapshots(store) {
-      @Override
+    return new Decorator<SnapshotStore>(store) {
       public Optional<Bytes> read(SnapshotId snapshot, long offset, int maxBytes)
           throws IOException {
         return reading.of(store, snapshot, offset, maxBytes);
       }
-    };
+    }.proxy();
   }
 
   static SnapshotStore readingOnOneThread(SnapshotStore store) {
@@ -183,12 +148,11 @@ final class BrokenStores {
   }
 
   static SnapshotStore assembling(SnapshotStore store, Assembling assembling) {
-    return new ForwardingSnapshots(store) {
-      @Override
+    return new Decorator<SnapshotStore>(store) {
       public long assemble(SnapshotId snapshot, long offset, Bytes part) throws IOException {
         return assembling.by(store, snapshot, offset, part);
       }
-    };
+    }.proxy();
   }
 
   /** Takes each part for the one that it was waiting for. */
@@ -227,12 +191,11 @@ final class BrokenStores {
   }
 
   static SnapshotStore hidingTheDownload(SnapshotStore store) {
-    return new ForwardingSnapshots(store) {
-      @Override
+    return new Decorator<SnapshotStore>(store) {
       public PartialSnapshot incompleteDownload() {
         return PartialSnapshot.NONE;
       }
-    };
+    }.proxy();
   }
 
   /** Says that a snapshot is there when its last part has come, and puts it together later. */
@@ -246,17 +209,16 @@ final class BrokenStores {
   }
 
   static SnapshotStore removing(SnapshotStore store, boolean anyOfTheSlot) {
-    return new ForwardingSnapshots(store) {
-      @Override
+    return new Decorator<SnapshotStore>(store) {
       public void remove(SnapshotId snapshot) throws IOException {
         if (anyOfTheSlot) {
-          for (SnapshotId other : list()) {
+          for (SnapshotId other : target.list()) {
             if (other.slot() == snapshot.slot()) {
-              super.remove(other);
+              target.remove(other);
             }
           }
         }
       }
-    };
+    }.proxy();
   }
 }

@@ -1,7 +1,6 @@
 package io.github.multipaxos.testkit.conformance;
 
 import io.github.multipaxos.PaxosConfig;
-import io.github.multipaxos.forwarding.ForwardingPeerMemory;
 import io.github.multipaxos.message.Message;
 import io.github.multipaxos.model.Boots;
 import io.github.multipaxos.model.Identity;
@@ -12,6 +11,7 @@ import io.github.multipaxos.spi.PeerMemory;
 import io.github.multipaxos.spi.Transport;
 import io.github.multipaxos.testkit.memory.MemoryNetwork;
 import io.github.multipaxos.testkit.memory.MemoryPeers;
+import io.github.multipaxos.testkit.proxy.Decorator;
 import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -356,19 +356,18 @@ final class BrokenTransports {
       @Override
       public void start(Identity self, Members members, PeerMemory peers, Receiver receiver)
           throws IOException {
-        super.start(self, members, new HastyPeers(peers), receiver);
+        super.start(self, members, new HastyPeers(peers).proxy(), receiver);
       }
     };
   }
 
-  private static final class HastyPeers extends ForwardingPeerMemory {
+  private static final class HastyPeers extends Decorator<PeerMemory> {
     HastyPeers(PeerMemory peers) {
       super(peers);
     }
 
-    @Override
     public void put(KnownPeer met, Runnable whenDurable) {
-      peers.put(met, () -> {});
+      target.put(met, () -> {});
       whenDurable.run();
     }
   }

@@ -1,6 +1,5 @@
 package io.github.multipaxos.testkit.conformance;
 
-import io.github.multipaxos.forwarding.ForwardingTransport;
 import io.github.multipaxos.message.Message;
 import io.github.multipaxos.model.Identity;
 import io.github.multipaxos.model.Members;
@@ -13,15 +12,16 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
 /** Forwards the calls of both sides of a transport, so that a broken one can change any of them. */
-class InterceptedTransport extends ForwardingTransport implements Transport.Receiver {
+class InterceptedTransport implements Transport, Transport.Receiver {
 
   final Set<NodeId> connected = ConcurrentHashMap.newKeySet();
+  private final Transport transport;
   private Identity self;
   private Members members;
   private Receiver receiver;
 
   InterceptedTransport(Transport transport) {
-    super(transport);
+    this.transport = transport;
   }
 
   Identity self() {
@@ -39,6 +39,31 @@ class InterceptedTransport extends ForwardingTransport implements Transport.Rece
     this.members = members;
     this.receiver = receiver;
     transport.start(self, members, peers, this);
+  }
+
+  @Override
+  public void setMembers(Members members) {
+    transport.setMembers(members);
+  }
+
+  @Override
+  public void send(NodeId to, Message message) {
+    transport.send(to, message);
+  }
+
+  @Override
+  public void flush() {
+    transport.flush();
+  }
+
+  @Override
+  public void resume() {
+    transport.resume();
+  }
+
+  @Override
+  public void close() {
+    transport.close();
   }
 
   /** Closes the transport behind this one, even if this one is broken and does not. */

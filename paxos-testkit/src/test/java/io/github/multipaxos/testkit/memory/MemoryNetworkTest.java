@@ -12,6 +12,8 @@ import io.github.multipaxos.model.Identity;
 import io.github.multipaxos.model.Members;
 import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.spi.Transport;
+import io.github.multipaxos.testkit.network.MessageNetwork;
+import io.github.multipaxos.testkit.network.Packet;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -191,14 +193,16 @@ class MemoryNetworkTest {
     for (int number = 1; number <= 20; number++) {
       sender.send(TWO, number(number));
     }
-    MemoryInbox inbox = new MemoryInbox(5 * number(1).bytes());
+    QueuedDelivery inbox =
+        new QueuedDelivery(small, MessageNetwork.withHandshakes(), 5 * number(1).bytes(), true);
+    inbox.endpoint().start(identity(2), MEMBERS, new MemoryPeers(), recorder(2));
     for (int number = 1; number <= 20; number++) {
-      inbox.addMessage(ONE, number(number));
+      inbox.add(new Packet(ONE, TWO, number(number)));
     }
     sender.close();
 
     int delivered = 0;
-    while (inbox.deliverNextTo(recorder(2))) {
+    while (inbox.deliverNext()) {
       delivered++;
     }
 

@@ -195,7 +195,9 @@ class FailStopTest {
   void answersEverybodyAndStopsEvenIfNeitherTransportNorLogCanBeClosed() {
     try (Cluster<Journal> cluster = Cluster.steady(3)) {
       TestMember<Journal> failing = cluster.testMember(3);
-      failing.transport(BadlyClosingTransport::new).log(FailStopTest::badlyClosing);
+      failing
+          .transport(it -> new BadlyClosingTransport(it).proxy())
+          .log(FailStopTest::badlyClosing);
       cluster.startLed();
       beforeItsNextVote(
           cluster,
@@ -221,7 +223,7 @@ class FailStopTest {
         () -> {
           throw new IllegalStateException("the log cannot be closed");
         });
-    return log;
+    return log.proxy();
   }
 
   private static void throwAtPoison(String command) {

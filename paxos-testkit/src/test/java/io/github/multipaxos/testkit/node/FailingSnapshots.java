@@ -1,13 +1,14 @@
 package io.github.multipaxos.testkit.node;
 
-import io.github.multipaxos.forwarding.ForwardingSnapshots;
 import io.github.multipaxos.model.Bytes;
 import io.github.multipaxos.model.SnapshotId;
 import io.github.multipaxos.spi.SnapshotStore;
+import io.github.multipaxos.spi.SnapshotStore.Draft;
+import io.github.multipaxos.testkit.proxy.Decorator;
 import java.io.IOException;
 
 /** A store on a disk that is full for as long as a test wants it to be. */
-final class FailingSnapshots extends ForwardingSnapshots {
+final class FailingSnapshots extends Decorator<SnapshotStore> {
 
   private final Observations<String> failures = new Observations<>();
   private volatile boolean isFull;
@@ -32,15 +33,13 @@ final class FailingSnapshots extends ForwardingSnapshots {
     }
   }
 
-  @Override
   public Draft begin(long slot) throws IOException {
     checkRoom("begin");
-    return store.begin(slot);
+    return target.begin(slot);
   }
 
-  @Override
   public long assemble(SnapshotId snapshot, long offset, Bytes part) throws IOException {
     checkRoom("assemble");
-    return store.assemble(snapshot, offset, part);
+    return target.assemble(snapshot, offset, part);
   }
 }

@@ -16,7 +16,7 @@ class HealingTest {
   @Test
   void aNodeThatCannotReadItsLogSaysThatItLacksWhatAPeerAsksForAndGoesOn() {
     try (Cluster<Journal> cluster = Cluster.steady(3)) {
-      cluster.testMember(Cluster.LEADER).log(plain -> log[0] = new SpyLog(plain));
+      cluster.testMember(Cluster.LEADER).log(plain -> (log[0] = new SpyLog(plain)).proxy());
       cluster.startLed();
       cluster.network().loseIf(this::look);
       cluster.isolate(NodeId.of(3));
@@ -52,7 +52,9 @@ class HealingTest {
     Gate gate = new Gate();
     try (Cluster<Journal> cluster = Cluster.steady(3)) {
       TestMember<Journal> testMember = cluster.testMember(3);
-      testMember.config(it -> it.applyQueueBytes(1)).log(plain -> log[0] = new SpyLog(plain));
+      testMember
+          .config(it -> it.applyQueueBytes(1))
+          .log(plain -> (log[0] = new SpyLog(plain)).proxy());
       cluster.startLed();
       testMember.machine().holdUp("held", gate);
       Answer.of(cluster.testMember(1).propose("held"));

@@ -20,7 +20,7 @@ final class Logs {
           plain -> {
             SpyLog spy = new SpyLog(plain);
             logs.put(testMember.id(), spy);
-            return spy;
+            return spy.proxy();
           });
     }
   }

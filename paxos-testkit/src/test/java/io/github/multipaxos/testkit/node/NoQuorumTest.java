@@ -132,7 +132,7 @@ class NoQuorumTest {
     Gate gate = new Gate();
     try (Cluster<Journal> cluster = Cluster.quick(1)) {
       SpyLog[] log = new SpyLog[1];
-      cluster.testMember(1).log(plain -> log[0] = new SpyLog(plain));
+      cluster.testMember(1).log(plain -> (log[0] = new SpyLog(plain)).proxy());
       cluster.start();
       cluster.testMember(1).write();
       log[0].beforeAppends(gate::pass);

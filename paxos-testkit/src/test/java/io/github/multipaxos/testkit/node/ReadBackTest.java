@@ -25,7 +25,7 @@ class ReadBackTest {
   void appliesNoOldVoteInPlaceOfADecreeThatIsChosenAndNotDurableYet() {
     try (Cluster<Journal> cluster = Cluster.steady(3)) {
       TestMember<Journal> slow = cluster.testMember(3);
-      slow.config(it -> it.applyQueueBytes(1)).log(plain -> log[0] = new SpyLog(plain));
+      slow.config(it -> it.applyQueueBytes(1)).log(plain -> (log[0] = new SpyLog(plain)).proxy());
       cluster.startLed();
       cluster.network().loseIf(this::look);
       fillTheQueueOf(slow, cluster);

@@ -19,7 +19,8 @@ class SlowMachineTest {
     SpyLog[] log = new SpyLog[1];
     try (Cluster<Journal> cluster = Cluster.steady(3)) {
       TestMember<Journal> slow = cluster.testMember(3);
-      slow.config(it -> it.applyQueueBytes(QUEUE_BYTES)).log(it -> log[0] = new SpyLog(it));
+      slow.config(it -> it.applyQueueBytes(QUEUE_BYTES))
+          .log(it -> (log[0] = new SpyLog(it)).proxy());
       cluster.testMember(Cluster.LEADER).config(it -> it.batchBytes(1000));
       cluster.startLed();
       slow.machine().holdUp("held", gate);

@@ -77,16 +77,16 @@ class SnapshotFailureTest {
       Logs logs = new Logs(cluster);
       cluster.testMember(1).config(it -> it.snapshotBytes(500));
       TestMember<Journal> testMember = cluster.start().testMember(1);
-      logs.of(testMember).snapshots().fill(true);
+      logs.of(testMember).failingSnapshots().fill(true);
 
-      while (logs.of(testMember).snapshots().failures().size() < 3) {
+      while (logs.of(testMember).failingSnapshots().failures().size() < 3) {
         testMember.write();
       }
       Answer answer = Answer.of(testMember.node().snapshot());
       assertThat(answer).isEqualTo(STORAGE);
       assertThat(testMember.node().status().snapshotSlot()).isZero();
       assertThat(logs.of(testMember).compactions().all()).isEmpty();
-      logs.of(testMember).snapshots().fill(false);
+      logs.of(testMember).failingSnapshots().fill(false);
       while (logs.of(testMember).compactions().size() == 0) {
         testMember.write();
       }
@@ -104,7 +104,7 @@ class SnapshotFailureTest {
       cluster.isolate(away.id());
       cluster.testMember(1).write();
       logs.compact(List.of(cluster.testMember(1), cluster.testMember(2)));
-      FailingSnapshots disk = logs.of(away).snapshots();
+      FailingSnapshots disk = logs.of(away).failingSnapshots();
 
       disk.fill(true);
       cluster.network().healAll();

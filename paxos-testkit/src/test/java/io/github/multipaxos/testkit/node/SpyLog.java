@@ -1,19 +1,21 @@
 package io.github.multipaxos.testkit.node;
 
-import io.github.multipaxos.forwarding.ForwardingLog;
 import io.github.multipaxos.model.ClusterId;
 import io.github.multipaxos.model.Decree;
 import io.github.multipaxos.model.Identity;
 import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.record.LogRecord;
 import io.github.multipaxos.spi.DurableLog;
+import io.github.multipaxos.spi.DurableLog.FailureListener;
+import io.github.multipaxos.spi.SnapshotStore;
+import io.github.multipaxos.testkit.proxy.Decorator;
 import java.io.IOException;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
 
 /** A log that records reads, and runs the hooks of a test before its own operations. */
-final class SpyLog extends ForwardingLog {
+final class SpyLog extends Decorator<DurableLog> {
 
   /** Decrees read back, and by which thread. */
   record ReadBack(String thread, long firstSlot, List<Decree> decrees) {
@@ -33,7 +35,7 @@ final class SpyLog extends ForwardingLog {
 
   SpyLog(DurableLog log) {
     super(log);
-    this.snapshots = new FailingSnapshots(log.snapshots());
+    this.snapshots = new FailingSnapshots(target.snapshots());
   }
 
   void beforeAppends(Runnable before) {
@@ -67,7 +69,6 @@ final class SpyLog extends ForwardingLog {
     return compactions;
   }
 
-  @Override
   public Identity open(
       ClusterId cluster,
       NodeId node,
@@ -75,7 +76,7 @@ final class SpyLog extends ForwardingLog {
       Consumer<LogRecord> replay,
       FailureListener listener)
       throws IOException {
-    return log.open(
+    return target.open(
         cluster,
         node,
         voters,
@@ -86,45 +87,43 @@ final class SpyLog extends ForwardingLog {
         });
   }
 
-  @Override
   public void append(List<LogRecord> records, Runnable whenDurable) {
     beforeAppends.run();
-    log.append(records, whenDurable);
+    target.append(records, whenDurable);
   }
 
-  @Override
   public void appendNow(List<LogRecord> records, Runnable whenDurable) {
     beforeAppends.run();
-    log.appendNow(records, whenDurable);
+    target.appendNow(records, whenDurable);
   }
 
-  @Override
   public List<Decree> read(long firstSlot, long throughSlot, long maxBytes) throws IOException {
     if (failsReads) {
       throw new IOException("segment is damaged at offset 4096");
     }
-    List<Decree> decrees = log.read(firstSlot, throughSlot, Math.min(maxBytes, maxReadBytes));
+    List<Decree> decrees = target.read(firstSlot, throughSlot, Math.min(maxBytes, maxReadBytes));
     readBacks.add(new ReadBack(Thread.currentThread().getName(), firstSlot, decrees));
     return decrees;
   }
 
-  @Override
   public void compact(long throughSlot) throws IOException {
-    log.compact(throughSlot);
+    target.compact(throughSlot);
     compactions.add(throughSlot);
   }
 
-  @Override
-  public FailingSnapshots snapshots() {
+  public SnapshotStore snapshots() {
+    return snapshots.proxy();
+  }
+
+  FailingSnapshots failingSnapshots() {
     return snapshots;
   }
 
-  @Override
   public void close() throws IOException {
     try {
       beforeClose.run();
     } finally {
-      log.close();
+      target.close();
     }
   }
 }

@@ -61,7 +61,7 @@ class StaleReadTest {
             plain -> {
               log[0] = new SpyLog(plain);
               log[0].maxReadBytes(1); // one decree at a time
-              return log[0];
+              return log[0].proxy();
             });
     return cluster.startLed();
   }

@@ -1,4 +1,4 @@
-package io.github.multipaxos.forwarding;
+package io.github.multipaxos.examples.local;
 
 import io.github.multipaxos.message.Message;
 import io.github.multipaxos.model.Identity;
@@ -12,22 +12,45 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.ScheduledExecutorService;
+import java.util.function.BiPredicate;
 
 /**
- * Forwards every call to another transport. A subclass overrides the methods whose behavior it
- * changes, for example to count messages, or to drop some in a test.
- *
- * <p>Extend this class instead of implementing the interface, so that the interface's default
- * methods are forwarded too.
+ * A transport that drops selected outgoing messages, as a real network may do with any message at
+ * any time.
  */
-public abstract class ForwardingTransport implements Transport {
+public final class CuttableTransport implements Transport {
 
-  /** The transport that receives the calls. */
-  protected final Transport transport;
+  private static final BiPredicate<NodeId, Message> NONE = (to, message) -> false;
+  private static final BiPredicate<NodeId, Message> ALL = (to, message) -> true;
 
-  /** Creates a transport that forwards to the given one. */
-  protected ForwardingTransport(Transport transport) {
+  private final Transport transport;
+  private volatile BiPredicate<NodeId, Message> isDropped = NONE;
+
+  /** Wraps a transport. */
+  public CuttableTransport(Transport transport) {
     this.transport = transport;
+  }
+
+  /** Drops, from now on, all outgoing messages for which the predicate returns true. */
+  public void dropIf(BiPredicate<NodeId, Message> isDropped) {
+    this.isDropped = isDropped;
+  }
+
+  /** Drops all outgoing messages, so that the node appears dead to its peers. */
+  public void cut() {
+    isDropped = ALL;
+  }
+
+  /** Stops dropping messages. */
+  public void heal() {
+    isDropped = NONE;
+  }
+
+  @Override
+  public void send(NodeId to, Message message) {
+    if (!isDropped.test(to, message)) {
+      transport.send(to, message);
+    }
   }
 
   @Override
@@ -39,11 +62,6 @@ public abstract class ForwardingTransport implements Transport {
   @Override
   public void setMembers(Members members) {
     transport.setMembers(members);
-  }
-
-  @Override
-  public void send(NodeId to, Message message) {
-    transport.send(to, message);
   }
 
   @Override

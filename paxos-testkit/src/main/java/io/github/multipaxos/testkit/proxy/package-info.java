@@ -1,0 +1,5 @@
+/** Wraps any interface, to observe calls or to inject faults. Not API. */
+@NullMarked
+package io.github.multipaxos.testkit.proxy;
+
+import org.jspecify.annotations.NullMarked;
