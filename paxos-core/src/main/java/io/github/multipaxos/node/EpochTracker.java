@@ -73,7 +73,6 @@ final class EpochTracker {
   private final AtomicLong requests = new AtomicLong();
   private volatile ClusterConfiguration configuration;
   private final Map<NodeId, Long> identified = new TreeMap<>();
-  private long firstSlot;
 
   EpochTracker(
       NodeSettings<?, ?> settings,
@@ -184,9 +183,6 @@ final class EpochTracker {
    */
   void afterStep(ProtocolCore core, Effects effects, long tick) {
     for (Notice notice : effects.notices()) {
-      if (notice instanceof Notice.EntersEpoch entered) {
-        firstSlot = entered.firstSlot();
-      }
       pending.observe(notice);
     }
     if (core.configuration().epoch() > configuration.epoch()) {
@@ -195,8 +191,7 @@ final class EpochTracker {
     if (configuration.isChanging()) {
       identifyJoiningMembers();
     }
-    boolean isServing = core.chosenThrough() >= firstSlot;
-    pending.observe(configuration, isServing, core.leader(), tick);
+    pending.observe(configuration, core.hasChosenInEpoch(), core.leader(), tick);
   }
 
   private void enter(ClusterConfiguration next) {

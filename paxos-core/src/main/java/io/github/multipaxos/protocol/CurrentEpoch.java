@@ -22,7 +22,7 @@ final class CurrentEpoch {
   private final Map<NodeId, Long> incarnations = new TreeMap<>();
   private ClusterConfiguration configuration;
   private Membership membership;
-  private long firstSlot = 1;
+  private long firstSlot = 1; // the lowest slot that is known to belong to this epoch
   private @Nullable Prepare early;
   private Ballot latest = Ballot.NONE;
   private boolean isSuccessor;
@@ -52,7 +52,7 @@ final class CurrentEpoch {
    * Enters the next epoch.
    *
    * @param end the configuration change that ended the previous epoch
-   * @param first the first slot of the next epoch
+   * @param first the slot after the configuration change, or after the snapshot that contains it
    */
   void enter(StopSign end, long first) {
     firstSlot = first;
@@ -115,7 +115,23 @@ final class CurrentEpoch {
   boolean isOutsideCluster(long chosenThrough) {
     return !membership.all().contains(self)
         && !configuration.isChanging()
-        && chosenThrough >= firstSlot;
+        && hasChosen(chosenThrough);
+  }
+
+  /** Returns whether a slot up to {@code chosenThrough} is known to belong to this epoch. */
+  boolean hasChosen(long chosenThrough) {
+    return chosenThrough >= firstSlot;
+  }
+
+  /**
+   * Records the slot of a leader's first no-op, which belongs to that leader's epoch. A snapshot
+   * does not say in which slot its epoch began. Without this call, a node that installed one would
+   * need a later entry to learn that the new voters work, and an idle cluster commits none.
+   */
+  void onBarrier(Ballot leader, long barrierSlot) {
+    if (leader.epoch() == configuration.epoch()) {
+      firstSlot = Math.min(firstSlot, barrierSlot);
+    }
   }
 
   /** Returns whether this node is one of the voters. */

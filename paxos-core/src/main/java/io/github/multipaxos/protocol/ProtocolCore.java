@@ -107,17 +107,10 @@ public final class ProtocolCore {
       clients.onApplied(applied.sequences());
     } else if (event instanceof Event.PeerIdentified peer) {
       epoch.onIdentified(peer.peer(), peer.incarnation());
-    } else if (event instanceof Event.MembershipRequested request) {
-      requestMembers(request.request());
+    } else if (event instanceof Event.MembershipRequested it && !leader().equals(Ballot.NONE)) {
+      outbox.send(leader().node(), it.request()); // without a leader, the requester retries
     } else if (event instanceof Event.Closing) {
       clients.close();
-    }
-  }
-
-  /** Sends a membership request to the leader. If no leader is known, the requester retries. */
-  private void requestMembers(MembershipRequest request) {
-    if (!leader().equals(Ballot.NONE)) {
-      outbox.send(leader().node(), request);
     }
   }
 
@@ -230,6 +223,7 @@ public final class ProtocolCore {
     Elections elections = roles.elections();
     elections.onLeader(heartbeat.ballot(), acceptor.promised());
     elections.onBarrier(heartbeat.ballot(), heartbeat.barrierSlot());
+    epoch.onBarrier(heartbeat.ballot(), heartbeat.barrierSlot());
     onWatermark(from, heartbeat.ballot(), heartbeat.chosenThrough());
     roles.states().onAgreed(heartbeat.agreed());
     elections.acknowledge(from, heartbeat, learner.chosenThrough(), roles.states().newest());
@@ -299,6 +293,11 @@ public final class ProtocolCore {
   /** Returns the latest committed cluster configuration on this node. */
   public ClusterConfiguration configuration() {
     return epoch.configuration();
+  }
+
+  /** Returns whether this node knows that the current voters have committed an entry. */
+  public boolean hasChosenInEpoch() {
+    return epoch.hasChosen(learner.chosenThrough());
   }
 
   /** Returns the highest ballot that this node has promised. */

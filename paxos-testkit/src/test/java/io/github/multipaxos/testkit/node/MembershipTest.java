@@ -24,6 +24,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -263,5 +264,31 @@ class MembershipTest {
         .failsWithin(Duration.ofSeconds(20))
         .withThrowableOfType(ExecutionException.class)
         .withMessageContaining("node 4 is not a member; request the change on a member");
+  }
+
+  /** A snapshot does not say where its epoch began, and no command follows it. */
+  @Test
+  void answersAMemberThatLearnsOfItsChangeFromASnapshot() throws Exception {
+    write(1, 1);
+    int leader = cluster.node(1).status().leader().orElseThrow().value();
+    int caller = leader % 3 + 1;
+    int other = 6 - leader - caller;
+    write(other, 1);
+    write(caller, 1);
+    cluster.network().loseIf(sent -> sent.to().value() == caller);
+    var change = cluster.node(caller).changeMembers(to -> to.priority(leader, 1));
+    Awaitility.await().until(() -> cluster.node(other).status().members().epoch() > 0);
+    for (int snapshots = 0; snapshots < 3; snapshots++) {
+      write(leader, 5);
+      for (int node : List.of(leader, other)) {
+        requireEverything(node);
+        cluster.node(node).snapshot().join();
+      }
+    }
+
+    cluster.network().loseIf(sent -> false);
+
+    assertThat(await(change).epoch()).isEqualTo(1);
+    requireEverything(caller);
   }
 }
