@@ -11,6 +11,7 @@ import io.github.multipaxos.model.WantedMembers;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -30,6 +31,9 @@ public final class MembershipEdit {
 
   /** The members that a change in progress is adding as voters. */
   private final Set<NodeId> joining;
+
+  /** The leaving voters that an edit has removed explicitly. */
+  private final Set<NodeId> removed = new TreeSet<>();
 
   /** The requested quorum sizes; null for majority quorums. */
   private @Nullable Quorums sizes;
@@ -64,7 +68,36 @@ public final class MembershipEdit {
           "it is not known which versions a new member supports; add it first, and upgrade the"
               + " cluster in the next change");
     }
+    edit.requireNoAccidentalRemoval(now);
     return edit.wanted();
+  }
+
+  /**
+   * Rejects an edit that cancels only half of a replacement in progress. The voter that was to be
+   * replaced would leave at once, and could never return.
+   */
+  private void requireNoAccidentalRemoval(ClusterConfiguration now) {
+    Set<NodeId> lost = new TreeSet<>(leaving.keySet());
+    lost.removeAll(members.keySet());
+    lost.removeAll(removed);
+    long voters = members.keySet().stream().filter(this::isVoter).count();
+    boolean shrinks =
+        voters < now.all(Kind.VOTER).size() + Math.min(joining.size(), leaving.size());
+    if (cancelsJoining() && shrinks && !lost.isEmpty()) {
+      throw new IllegalArgumentException(
+          "the voters "
+              + lost
+              + " are being replaced, and would leave for good without a replacement;"
+              + " at the end of the same change, add them again to keep them, or remove them explicitly");
+    }
+  }
+
+  private boolean cancelsJoining() {
+    return !joining.stream().allMatch(this::isVoter);
+  }
+
+  private boolean isVoter(NodeId node) {
+    return members.containsKey(node) && members.get(node).kind() == Kind.VOTER;
   }
 
   /**
@@ -130,12 +163,19 @@ public final class MembershipEdit {
   }
 
   /**
-   * Removes a member, whether it is running or not. Its id cannot be reused.
+   * Removes a member, whether it is running or not. Its id cannot be reused. After removing the new
+   * member of a replacement in progress, also add, replace or remove the old member; otherwise the
+   * change is rejected.
    *
-   * @throws IllegalArgumentException if there is no such member, or if it is already leaving
+   * @throws IllegalArgumentException if there is no such member, or if it is leaving and its
+   *     replacement has not been removed
    */
   public MembershipEdit remove(int id) {
     if (leaving.containsKey(NodeId.of(id)) && !members.containsKey(NodeId.of(id))) {
+      if (cancelsJoining()) {
+        removed.add(NodeId.of(id));
+        return this;
+      }
       throw new IllegalArgumentException(
           "node "
               + id
@@ -186,7 +226,7 @@ public final class MembershipEdit {
       members.put(NodeId.of(newId), taken.at(address)); // repeats the replacement in progress
       return this;
     }
-    ConfiguredMember old = members.get(NodeId.of(oldId));
+    ConfiguredMember old = members.getOrDefault(NodeId.of(oldId), leaving.get(NodeId.of(oldId)));
     remove(oldId);
     if (old != null) {
       members.put(NodeId.of(newId), new ConfiguredMember(old.kind(), address, 0, old.settings()));
@@ -243,8 +283,8 @@ public final class MembershipEdit {
    * replace a failed leader. Both quorums are majorities by default; custom sizes remain in effect
    * until they are set again or reset by {@link #majorityQuorums}.
    *
-   * <p>An acknowledged command is guaranteed to be stored on one accept quorum, but not on any
-   * other member. With {@code accept} = 1, the loss of one disk can therefore lose acknowledged
+   * <p>When a command is acknowledged, only the members of one accept quorum are guaranteed to have
+   * stored it. With {@code accept} = 1, the loss of one disk can therefore lose acknowledged
    * commands. With {@code accept} = 1, an election is also impossible while any voter is down,
    * because the prepare quorum needs every voter.
    *

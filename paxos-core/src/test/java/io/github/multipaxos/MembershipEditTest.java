@@ -9,6 +9,7 @@ import io.github.multipaxos.model.ConfiguredMember.Kind;
 import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.model.VoterSettings;
 import java.util.List;
+import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 
 /** Three members: node 1 has two votes and a priority, and node 3 is a witness. */
@@ -84,5 +85,26 @@ class MembershipEditTest {
         .isEqualTo(next(now, new MembershipEdit(now).replace(1, 4, "host-d:1")).members());
     assertThatThrownBy(() -> new MembershipEdit(waiting).replace(1, 5, "host-e:1"))
         .hasMessageContaining("node 1 is leaving already, when the new members [4]");
+  }
+
+  @Test
+  void cancelsAReplacementOnlyIfTheChangeSaysWhatBecomesOfTheOldMember() {
+    ClusterConfiguration waiting = next(now, new MembershipEdit(now).replace(1, 4, "host-d:1"));
+
+    assertThatThrownBy(() -> ids(waiting, to -> to.remove(4)))
+        .hasMessageContaining("the voters [1] are being replaced");
+    assertThatThrownBy(() -> ids(waiting, to -> to.addLearner(4, "host-d:1")))
+        .hasMessageContaining("the voters [1] are being replaced");
+    assertThat(ids(waiting, to -> to.remove(4).add(1, "host-a:1"))).containsExactly(1, 2, 3);
+    assertThat(ids(waiting, to -> to.remove(4).remove(1))).containsExactly(2, 3);
+    assertThat(ids(waiting, to -> to.remove(4).replace(1, 5, "e:1"))).containsExactly(2, 3, 5);
+    assertThat(ids(waiting, to -> to.replace(4, 5, "e:1"))).containsExactly(2, 3, 5);
+    assertThat(ids(waiting, to -> to.remove(3))).containsExactly(2, 4);
+  }
+
+  private static List<Integer> ids(ClusterConfiguration from, Consumer<MembershipEdit> change) {
+    return MembershipEdit.wanted(from, change).members().keySet().stream()
+        .map(NodeId::value)
+        .toList();
   }
 }
