@@ -85,6 +85,9 @@ public record NodeHealth(boolean isLive, boolean isReady, List<String> reasons) 
   }
 
   private static String noLeader(NodeStatus status) {
+    if (status.transfer().isPresent()) { // the members in the status may be out of date
+      return "no leader yet: this node must catch up to learn the current members";
+    }
     if (!status.members().members().containsKey(status.identity().node())) {
       return notAMember(status);
     }

@@ -173,6 +173,10 @@ class NodeHealthTest {
     sample.members = ClusterConfiguration.UNKNOWN;
     assertThat(sample.status().health().reasons().get(0)).contains("yet: add it on a member");
 
+    sample.transfer = Optional.of(new SnapshotTransfer(20_000, 40, 100));
+    assertThat(sample.status().health().reasons().get(0)).contains("must catch up");
+    sample.transfer = Optional.empty();
+
     sample.connected = Set.of();
     assertThat(sample.status().health().reasons().get(0)).contains("cannot reach node 2 (host-2");
   }
