@@ -162,7 +162,7 @@ public final class PaxosNode<C, R> implements AutoCloseable {
    * or because this node is not a member. It fails with an {@link OutcomeUnknownException} if this
    * node closes, or cannot tell whether the members will change, for instance because it has found
    * no leader for 60 election timeouts; in this case, check {@link #status} before you repeat the
-   * request. A change that waits for a new member can be superseded by another one.
+   * request. While a change waits for a new member, a later change can supersede it.
    *
    * @param change edits the current members
    * @throws IllegalArgumentException if the target members are invalid, for instance because no

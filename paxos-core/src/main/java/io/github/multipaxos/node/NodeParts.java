@@ -298,9 +298,7 @@ final class NodeParts<C, R> {
     }
   }
 
-  /**
-   * Updates the node's log output, events, status and routing table after each step of the core.
-   */
+  /** Updates the observer, status, epoch tracker and routing table after each step of the core. */
   private void observe(ProtocolCore core, List<Event> events, Effects effects, long tick) {
     environment.observer().onStep(core, events, effects);
     statusView.update(core);

@@ -66,7 +66,9 @@ final class VersionUpgrade {
     return isRecent ? report.versions : used();
   }
 
-  /** Returns the versions that each member supports, including this node. */
+  /**
+   * Returns the feature level and command version that each member, including this node, supports.
+   */
   SortedMap<NodeId, Versions> supported(long tick) {
     SortedMap<NodeId, Versions> supported = new TreeMap<>();
     for (NodeId member : epoch.configuration().members().keySet()) {

@@ -49,8 +49,8 @@ public interface SnapshotStore {
    * bytes stored so far. An incomplete download survives a restart of the process.
    *
    * @return the number of bytes stored so far. The return value equals the length of the snapshot
-   *     only when the snapshot is complete, verified, durable and listed. It is 0 if the complete
-   *     snapshot had a wrong checksum and was discarded
+   *     only when the snapshot is complete, verified, durable and in the list of snapshots. It is 0
+   *     if the complete snapshot had a wrong checksum and was discarded
    */
   long assemble(SnapshotId snapshot, long offset, Bytes part) throws IOException;
 

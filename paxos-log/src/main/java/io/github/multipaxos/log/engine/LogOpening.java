@@ -120,7 +120,7 @@ final class LogOpening {
     resources.push(allocator::close);
 
     RecoveredLog found = new LogRecovery(directory, options, identity, allocator, replay).recover();
-    if (found.mark().isFirstEpoch()) {
+    if (found.maxima().isFirstEpoch()) {
       identity.requireVoters();
     }
     AppendPath appends = openAppends(identity, allocator, found);
@@ -148,7 +148,7 @@ final class LogOpening {
     identity.increaseBoot(setup.randomNumbers().getAsLong(), found.segment().number());
 
     AppendQueue queue = new AppendQueue(options.unwrittenBytes());
-    BatchEncoder encoder = new BatchEncoder(identity.owner(), options.blockBytes(), found.mark());
+    BatchEncoder encoder = new BatchEncoder(identity.owner(), options.blockBytes(), found.maxima());
     GroupCommit commit = new GroupCommit(queue, encoder, writer, found.index(), options, listener);
     commit.writeFence();
     return new AppendPath(queue, commit, setup.scheduler());

@@ -10,8 +10,8 @@ import io.github.multipaxos.log.frame.FrameHeader;
 import io.github.multipaxos.log.frame.LogFrameReader;
 import io.github.multipaxos.log.frame.LogFrameReader.Integrity;
 import io.github.multipaxos.log.frame.LogFrameReader.ScannedFrame;
-import io.github.multipaxos.log.record.HighWaterMark;
 import io.github.multipaxos.log.record.RecordCodec;
+import io.github.multipaxos.log.record.RecordMaxima;
 import io.github.multipaxos.log.segment.Segment;
 import io.github.multipaxos.log.segment.SegmentHeader;
 import io.github.multipaxos.log.segment.SlotIndex;
@@ -205,7 +205,7 @@ final class SlotReader<T> {
    * earlier ones.
    */
   private void collect(ByteBuffer payload, int count, Map<Long, T> found) throws IOException {
-    payload.position(HighWaterMark.BYTES);
+    payload.position(RecordMaxima.BYTES);
     for (int i = 0; i < count; i++) {
       collector.collect(RecordCodec.read(payload), found);
     }

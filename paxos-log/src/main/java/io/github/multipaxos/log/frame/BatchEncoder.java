@@ -2,8 +2,8 @@ package io.github.multipaxos.log.frame;
 
 import io.github.multipaxos.log.format.LogFormat;
 import io.github.multipaxos.log.format.LogOwner;
-import io.github.multipaxos.log.record.HighWaterMark;
 import io.github.multipaxos.log.record.RecordCodec;
+import io.github.multipaxos.log.record.RecordMaxima;
 import io.github.multipaxos.log.segment.SegmentOffset;
 import io.github.multipaxos.log.segment.SlotIndex;
 import io.github.multipaxos.log.segment.SlotRanges;
@@ -36,7 +36,7 @@ public final class BatchEncoder {
 
   private final LogOwner owner;
   private final int blockBytes;
-  private final HighWaterMark mark;
+  private final RecordMaxima maxima;
   private final List<BufferedFrame> frames = new ArrayList<>();
   private boolean compacts;
   private long installedSlot;
@@ -47,12 +47,12 @@ public final class BatchEncoder {
   /**
    * Creates an encoder.
    *
-   * @param mark the high-water mark of the records already in the log
+   * @param maxima the highest ballot, slot and compacted slot in the records already in the log
    */
-  public BatchEncoder(LogOwner owner, int blockBytes, HighWaterMark mark) {
+  public BatchEncoder(LogOwner owner, int blockBytes, RecordMaxima maxima) {
     this.owner = owner;
     this.blockBytes = blockBytes;
-    this.mark = mark;
+    this.maxima = maxima;
     this.stamps = new SectorStamps(owner, 1);
   }
 
@@ -125,7 +125,7 @@ public final class BatchEncoder {
     }
     ensureCapacity(bytes);
     RecordCodec.write(record, buffer);
-    mark.add(record);
+    maxima.add(record);
     compacts |= record instanceof Compacted;
     newest().recordCount++;
     if (record instanceof Voted voted) {
@@ -140,7 +140,7 @@ public final class BatchEncoder {
   /**
    * Turns the batch into a fence, the marker that all earlier data is durable. A fence consists of
    * two frames without records. Each frame contains the position up to which the log is synced, and
-   * the {@link HighWaterMark}. The two frames are in different blocks, so if one block is damaged,
+   * the {@link RecordMaxima}. The two frames are in different blocks, so if one block is damaged,
    * recovery can still read the log's highest ballot from the other.
    */
   public void addFence() {
@@ -161,17 +161,17 @@ public final class BatchEncoder {
   }
 
   /**
-   * Starts a frame whose payload begins with the {@link HighWaterMark} of all earlier records. If
-   * those records are damaged later, the mark gives recovery an upper bound on the lost ballots and
-   * slots (rule D6).
+   * Starts a frame whose payload begins with the {@link RecordMaxima} of all earlier records. If
+   * those records are damaged later, the maxima give recovery an upper bound on the lost ballots
+   * and slots (rule D6).
    */
   private void beginFrame() {
     endFrame();
-    ensureCapacity(FrameHeader.BYTES + HighWaterMark.BYTES);
+    ensureCapacity(FrameHeader.BYTES + RecordMaxima.BYTES);
     BufferedFrame frame = new BufferedFrame(buffer.position());
     frames.add(frame);
     buffer.position(frame.start + FrameHeader.BYTES);
-    mark.write(buffer);
+    maxima.write(buffer);
   }
 
   /**

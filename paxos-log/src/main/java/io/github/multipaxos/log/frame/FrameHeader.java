@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param recordVersion the format version of its records
  * @param group reserved for sharing one log among several Paxos groups; always 0
  * @param payloadBytes the length of the payload: the {@link
- *     io.github.multipaxos.log.record.HighWaterMark} and the records
+ *     io.github.multipaxos.log.record.RecordMaxima} and the records
  * @param recordCount the number of records; 0 in a fence (a durability marker)
  * @param sequence the frame's sequence number in the log, starting at 1
  * @param watermark everything before this position was durable when the frame was written

@@ -15,7 +15,8 @@ final class UnwrittenSectors {
 
   /**
    * Returns whether any sector of a range has not been written. The range consists of whole
-   * sectors, beginning at {@code start} in the buffer and {@code offset} in the segment.
+   * sectors. It begins at index {@code start} in the buffer, which corresponds to position {@code
+   * offset} in the segment file.
    */
   static boolean isAnyUnwritten(
       ByteBuffer buffer, int start, int bytes, SectorStamps stamps, long offset) {

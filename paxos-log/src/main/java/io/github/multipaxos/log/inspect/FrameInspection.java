@@ -1,9 +1,9 @@
 package io.github.multipaxos.log.inspect;
 
 import io.github.multipaxos.log.frame.FrameHeader;
-import io.github.multipaxos.log.record.HighWaterMark;
 import io.github.multipaxos.log.record.MalformedRecordException;
 import io.github.multipaxos.log.record.RecordCodec;
+import io.github.multipaxos.log.record.RecordMaxima;
 import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 
@@ -24,7 +24,7 @@ final class FrameInspection {
   /** Passes the frame and its records to the visitor. */
   void visit(LogFrame frame, ByteBuffer payload) {
     visitor.frame(frame);
-    payload.position(HighWaterMark.BYTES);
+    payload.position(RecordMaxima.BYTES);
     for (int i = 0; i < frame.recordCount() && visitor.wantsMore(); i++) {
       int start = payload.position();
       long offset = frame.offset() + FrameHeader.BYTES + start;

@@ -137,7 +137,7 @@ public final class LogRecovery {
   }
 
   private RecoveredLog result(Segment segment, long end, long nextSequence) {
-    return new RecoveredLog(segment, end, nextSequence, index, replay.mark());
+    return new RecoveredLog(segment, end, nextSequence, index, replay.maxima());
   }
 
   private Segment open(long number) throws IOException {

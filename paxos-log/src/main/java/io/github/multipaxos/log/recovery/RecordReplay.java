@@ -1,7 +1,7 @@
 package io.github.multipaxos.log.recovery;
 
 import io.github.multipaxos.log.DamagedLogException;
-import io.github.multipaxos.log.record.HighWaterMark;
+import io.github.multipaxos.log.record.RecordMaxima;
 import io.github.multipaxos.log.segment.SlotIndex;
 import io.github.multipaxos.logging.AsyncLogger;
 import io.github.multipaxos.record.LogRecord;
@@ -14,7 +14,7 @@ import org.slf4j.Logger;
 
 /**
  * Passes the recovered records to the node, and reports where records were lost (rules D5 and D6).
- * After a loss, it also passes on the {@link HighWaterMark} of the next intact frame, which is an
+ * After a loss, it also passes on the {@link RecordMaxima} of the next intact frame, which are an
  * upper bound on the ballots and slots of the lost records.
  */
 final class RecordReplay {
@@ -23,7 +23,7 @@ final class RecordReplay {
 
   private final Consumer<LogRecord> records;
   private final SlotIndex index;
-  private final HighWaterMark mark = new HighWaterMark();
+  private final RecordMaxima maxima = new RecordMaxima();
   private final List<Loss> unbounded = new ArrayList<>();
 
   private record Loss(long segment, DamagedLogException damage) {}
@@ -34,12 +34,12 @@ final class RecordReplay {
   }
 
   /**
-   * Called before the records of an intact frame, with the frame's high-water mark. If records were
-   * lost just before the frame, passes the mark to the node as an upper bound on their ballots and
-   * slots.
+   * Called before the records of an intact frame, with the {@link RecordMaxima} stored in the
+   * frame. If records were lost just before the frame, passes the maxima to the node as an upper
+   * bound on their ballots and slots.
    */
   void startFrame(Reached startFrame) {
-    mark.add(startFrame);
+    maxima.add(startFrame);
     if (!unbounded.isEmpty()) {
       boundLosses(startFrame);
       records.accept(startFrame);
@@ -48,7 +48,7 @@ final class RecordReplay {
 
   /** Passes the next record of the frame to the node. */
   void accept(LogRecord record) {
-    mark.add(record);
+    maxima.add(record);
     records.accept(record);
   }
 
@@ -85,11 +85,11 @@ final class RecordReplay {
   }
 
   /**
-   * Returns the high-water mark of the replayed records: their highest ballot, highest slot and
-   * highest compacted slot. The result is mutable: after recovery, the log updates it with each
-   * appended record.
+   * Returns the maxima of the replayed records: their highest ballot, highest slot and highest
+   * compacted slot. The result is mutable: after recovery, the log updates it with each appended
+   * record.
    */
-  HighWaterMark mark() {
-    return mark;
+  RecordMaxima maxima() {
+    return maxima;
   }
 }

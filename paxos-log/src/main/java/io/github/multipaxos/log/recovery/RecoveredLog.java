@@ -1,6 +1,6 @@
 package io.github.multipaxos.log.recovery;
 
-import io.github.multipaxos.log.record.HighWaterMark;
+import io.github.multipaxos.log.record.RecordMaxima;
 import io.github.multipaxos.log.segment.Segment;
 import io.github.multipaxos.log.segment.SlotIndex;
 
@@ -12,7 +12,7 @@ import io.github.multipaxos.log.segment.SlotIndex;
  * @param end the offset at which the next frame begins
  * @param nextSequence the sequence number of the next frame
  * @param index maps slots to their locations in the segments
- * @param mark the high-water mark of the recovered records
+ * @param maxima the highest ballot, slot and compacted slot in the recovered records
  */
 public record RecoveredLog(
-    Segment segment, long end, long nextSequence, SlotIndex index, HighWaterMark mark) {}
+    Segment segment, long end, long nextSequence, SlotIndex index, RecordMaxima maxima) {}

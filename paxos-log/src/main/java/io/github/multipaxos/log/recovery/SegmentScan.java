@@ -5,9 +5,9 @@ import io.github.multipaxos.log.frame.FaultTolerantReader;
 import io.github.multipaxos.log.frame.FrameHeader;
 import io.github.multipaxos.log.frame.LogFrameReader.Integrity;
 import io.github.multipaxos.log.frame.LogFrameReader.ScannedFrame;
-import io.github.multipaxos.log.record.HighWaterMark;
 import io.github.multipaxos.log.record.MalformedRecordException;
 import io.github.multipaxos.log.record.RecordCodec;
+import io.github.multipaxos.log.record.RecordMaxima;
 import io.github.multipaxos.log.segment.Segment;
 import io.github.multipaxos.log.segment.SlotIndex;
 import io.github.multipaxos.log.segment.SlotRanges;
@@ -115,7 +115,7 @@ final class SegmentScan {
 
   private Reached head(ByteBuffer payload) throws IOException {
     try {
-      return HighWaterMark.read(payload);
+      return RecordMaxima.read(payload);
     } catch (MalformedRecordException e) {
       throw unsupported("the frame is intact but cannot be decoded: " + e.getMessage(), e);
     }

@@ -1,7 +1,7 @@
 package io.github.multipaxos.log.frame;
 
 import io.github.multipaxos.log.fixture.TwoSegmentLog;
-import io.github.multipaxos.log.record.HighWaterMark;
+import io.github.multipaxos.log.record.RecordMaxima;
 import java.nio.ByteBuffer;
 import java.util.Objects;
 import java.util.function.Consumer;
@@ -16,8 +16,8 @@ public final class ForgedFrame {
   public static final int SEQUENCE_AT = 28;
   public static final int WATERMARK_AT = 44; // its offset in the segment
 
-  /** The offset of the type of the first record, after the high-water mark and a length. */
-  public static final int RECORD_TYPE_AT = FrameHeader.BYTES + HighWaterMark.BYTES + 4;
+  /** The offset of the type of the first record, after the maxima and a length. */
+  public static final int RECORD_TYPE_AT = FrameHeader.BYTES + RecordMaxima.BYTES + 4;
 
   private static final int PAYLOAD_CHECKSUM_AT = 52;
   private static final int HEADER_CHECKSUM_AT = 60;

@@ -229,7 +229,7 @@ public interface SnapshotAssemblyConformance extends LogFixture {
     }
   }
 
-  /** "Equals the length of the snapshot only when the snapshot is … durable and listed." */
+  /** "Equals the length of the snapshot only when the snapshot is complete, verified, …." */
   @Test
   default void keepsADownloadedSnapshotAfterAPowerCut() throws Exception {
     LogStorage storage = newStorage();

@@ -9,11 +9,11 @@ import java.nio.ByteBuffer;
 
 /**
  * Tracks three maxima over all records so far: the highest ballot, the highest slot, and the slot
- * up to which the log was compacted. Unlike Kafka's high-water mark, this is not a commit index.
- * Each frame begins with these values. If earlier records are damaged, these values are an upper
- * bound on the ballots and slots that the damaged records can have contained (rule D6).
+ * up to which the log was compacted. Each frame begins with these values. If earlier records are
+ * damaged, these values are an upper bound on the ballots and slots that the damaged records can
+ * have contained (rule D6).
  */
-public final class HighWaterMark {
+public final class RecordMaxima {
 
   /** The encoded length: a ballot and two slots. */
   public static final int BYTES = 12 + 8 + 8;
@@ -32,20 +32,20 @@ public final class HighWaterMark {
     return reached.promised().epoch() == 0;
   }
 
-  /** Writes the mark in {@link #BYTES} bytes. */
+  /** Writes the maxima in {@link #BYTES} bytes. */
   public void write(ByteBuffer to) {
     Ballot promised = reached.promised();
     to.putLong(promised.counter()).putInt(promised.node().value());
     to.putLong(reached.votedThrough()).putLong(reached.compactedThrough());
   }
 
-  /** Reads the high-water mark at the start of an intact frame's payload. */
+  /** Reads the maxima at the start of an intact frame's payload. */
   public static Reached read(ByteBuffer from) throws MalformedRecordException {
     try {
       Ballot promised = new Ballot(from.getLong(), NodeId.of(from.getInt()));
       return new Reached(promised, from.getLong(), from.getLong());
     } catch (BufferUnderflowException | IllegalArgumentException e) {
-      throw new MalformedRecordException("invalid high-water mark: " + e.getMessage());
+      throw new MalformedRecordException("invalid maxima: " + e.getMessage());
     }
   }
 }
