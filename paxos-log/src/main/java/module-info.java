@@ -10,6 +10,8 @@ module io.github.multipaxos.log {
   exports io.github.multipaxos.log;
   exports io.github.multipaxos.log.file to
       io.github.multipaxos.testkit;
+  exports io.github.multipaxos.log.memory to
+      io.github.multipaxos.testkit;
   exports io.github.multipaxos.log.tool to
       io.github.multipaxos.operations;
 }

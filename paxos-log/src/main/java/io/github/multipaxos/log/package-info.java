@@ -30,6 +30,8 @@
  *   <dd>reads logs that may be damaged or in use
  *   <dt>{@code tool}
  *   <dd>command line tools to inspect a log, and to recover or restore a cluster
+ *   <dt>{@code memory}
+ *   <dd>A directory in memory that simulates crashes, for tests and the simulator.
  * </dl>
  *
  * <p>The log maintains the following three invariants. Durable records are never truncated or

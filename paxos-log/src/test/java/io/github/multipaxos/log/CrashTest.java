@@ -9,9 +9,9 @@ import io.github.multipaxos.log.file.StorageDirectory;
 import io.github.multipaxos.log.fixture.CheckedLog;
 import io.github.multipaxos.log.fixture.ManualScheduler;
 import io.github.multipaxos.log.fixture.PowerCut;
-import io.github.multipaxos.log.fixture.PowerCutDirectory;
-import io.github.multipaxos.log.fixture.PowerCutDirectory.Survival;
 import io.github.multipaxos.log.fixture.SampleRecords;
+import io.github.multipaxos.log.memory.SimulatedDirectory;
+import io.github.multipaxos.log.memory.SimulatedDirectory.Survival;
 import io.github.multipaxos.record.LogRecord;
 import java.io.IOException;
 import java.lang.reflect.Proxy;
@@ -26,14 +26,14 @@ class CrashTest {
 
   /** The records of one run of a node before its crash. */
   private static final class RunUntilCrash {
-    private final PowerCutDirectory directory;
+    private final SimulatedDirectory directory;
     private final List<LogRecord> appended = new ArrayList<>();
     private final List<LogRecord> acknowledged = new ArrayList<>();
     private List<LogRecord> replayed = List.of();
     private long boot;
     private boolean ended;
 
-    RunUntilCrash(PowerCutDirectory directory) {
+    RunUntilCrash(SimulatedDirectory directory) {
       this.directory = directory;
     }
 
@@ -87,7 +87,7 @@ class CrashTest {
 
   private static List<Survival> survivals(int seed) {
     List<Survival> survivals =
-        new ArrayList<>(List.of(PowerCutDirectory.NOTHING, PowerCutDirectory.EVERYTHING));
+        new ArrayList<>(List.of(SimulatedDirectory.NOTHING, SimulatedDirectory.EVERYTHING));
     for (int i = 0; i < 4; i++) {
       Random random = new Random(seed * 31L + i);
       survivals.add(
@@ -110,10 +110,10 @@ class CrashTest {
   void losesNothingAcknowledgedWhereverThePowerFails() {
     boolean ended = false;
     for (int operation = 0; !ended; operation++) {
-      RunUntilCrash life = new RunUntilCrash(new PowerCutDirectory()).until(operation);
+      RunUntilCrash life = new RunUntilCrash(new SimulatedDirectory()).until(operation);
       ended = life.ended;
       for (Survival survival : survivals(operation)) {
-        PowerCutDirectory after = life.directory.afterCrash(survival);
+        SimulatedDirectory after = life.directory.afterCrash(survival);
 
         RunUntilCrash next = new RunUntilCrash(after).until(Integer.MAX_VALUE);
 
@@ -126,7 +126,7 @@ class CrashTest {
   void losesNothingAcknowledgedWhenThePowerFailsAgainDuringRecovery() {
     boolean ended = false;
     for (int operation = 0; !ended; operation += 3) {
-      RunUntilCrash life = new RunUntilCrash(new PowerCutDirectory()).until(operation);
+      RunUntilCrash life = new RunUntilCrash(new SimulatedDirectory()).until(operation);
       ended = life.ended;
       for (int again = 0; again < 20; again++) {
         List<Survival> survivals = survivals(operation + again);
@@ -154,11 +154,11 @@ class CrashTest {
     boolean ended = false;
     for (int operation = 0; !ended; operation++) {
       for (int again = 16; again < 40; again += 4) {
-        RunUntilCrash killed = new RunUntilCrash(new PowerCutDirectory()).until(operation);
+        RunUntilCrash killed = new RunUntilCrash(new SimulatedDirectory()).until(operation);
         ended = killed.ended;
         killed.directory.killProcess();
         RunUntilCrash second = new RunUntilCrash(killed.directory).until(again);
-        PowerCutDirectory after = second.directory.afterCrash(PowerCutDirectory.NOTHING);
+        SimulatedDirectory after = second.directory.afterCrash(SimulatedDirectory.NOTHING);
         RunUntilCrash third = new RunUntilCrash(after).until(Integer.MAX_VALUE);
 
         List<LogRecord> owed = new ArrayList<>(killed.acknowledged);
@@ -176,7 +176,7 @@ class CrashTest {
   void manyLivesOnOneDirectoryLoseNothing() {
     Random random = new Random(5);
     List<LogRecord> owed = new ArrayList<>();
-    PowerCutDirectory directory = new PowerCutDirectory();
+    SimulatedDirectory directory = new SimulatedDirectory();
     long boot = 0;
     for (int round = 0; round < 200; round++) {
       RunUntilCrash life = new RunUntilCrash(directory).until(random.nextInt(90));
@@ -209,7 +209,7 @@ class CrashTest {
 
   @Test
   void aLogThatForgotToSyncItsDirectoryWouldBeCaught() throws IOException {
-    PowerCutDirectory directory = new PowerCutDirectory();
+    SimulatedDirectory directory = new SimulatedDirectory();
     StorageDirectory forgetful =
         (StorageDirectory)
             Proxy.newProxyInstance(
@@ -229,7 +229,7 @@ class CrashTest {
     log.append(List.of(promised(1)), () -> acknowledged.add(promised(1)));
     threads.turns();
 
-    PowerCutDirectory after = directory.afterCrash(PowerCutDirectory.NOTHING);
+    SimulatedDirectory after = directory.afterCrash(SimulatedDirectory.NOTHING);
 
     assertThat(acknowledged).hasSize(1);
     assertThat(CheckedLog.recover(after)).isEmpty();
@@ -237,6 +237,6 @@ class CrashTest {
 
   @Test
   void aDirectoryThatWasNeverOpenedToTheEndOpens() {
-    assertThatCode(() -> CheckedLog.recover(new PowerCutDirectory())).doesNotThrowAnyException();
+    assertThatCode(() -> CheckedLog.recover(new SimulatedDirectory())).doesNotThrowAnyException();
   }
 }

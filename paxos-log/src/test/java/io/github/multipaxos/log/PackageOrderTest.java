@@ -38,7 +38,8 @@ class PackageOrderTest {
           ".recovery",
           ".engine",
           ".inspect",
-          ".tool");
+          ".tool",
+          ".memory");
 
   private static final JavaClasses CLASSES = new ClassFileImporter().importPath(mainClasses());
 

@@ -6,9 +6,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.github.multipaxos.log.file.StorageDirectory;
 import io.github.multipaxos.log.fixture.CheckedLog;
 import io.github.multipaxos.log.fixture.ManualScheduler;
-import io.github.multipaxos.log.fixture.PowerCutDirectory;
 import io.github.multipaxos.log.fixture.SampleRecords;
 import io.github.multipaxos.log.fixture.WatchedDirectory;
+import io.github.multipaxos.log.memory.SimulatedDirectory;
 import io.github.multipaxos.log.snapshot.FileSnapshotStore;
 import io.github.multipaxos.log.snapshot.SnapshotSamples;
 import io.github.multipaxos.model.Identity;
@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
 /** What cannot be read is not called damaged, and its cause is kept. */
 class UnreadableFileTest {
 
-  private final CheckedLog node = new CheckedLog(new PowerCutDirectory());
+  private final CheckedLog node = new CheckedLog(new SimulatedDirectory());
 
   static FileLog logIn(StorageDirectory directory) {
     return FileLog.in(directory, CheckedLog.SMALL, new ManualScheduler(), () -> 1);
@@ -67,7 +67,7 @@ class UnreadableFileTest {
 
   @Test
   void aSlotCanBeReadOnceThereAreFileDescriptorsAgain() throws IOException {
-    PowerCutDirectory files = new PowerCutDirectory();
+    SimulatedDirectory files = new SimulatedDirectory();
     Runnable[] before = {() -> {}};
     FileLog log = logIn(WatchedDirectory.beforeOpening(files, before));
     open(log);
@@ -112,7 +112,7 @@ class UnreadableFileTest {
   /** The message of the exception for a directory that is not empty is nothing but its path. */
   @Test
   void aFileThatCannotBeDeletedIsNamedWithTheReason() {
-    PowerCutDirectory directory = new PowerCutDirectory();
+    SimulatedDirectory directory = new SimulatedDirectory();
     directory.damage("next-1.tmp", new byte[0]);
     String path = "/simulated/next-1.tmp";
     Runnable[] before = {() -> sneak(new DirectoryNotEmptyException(path))};

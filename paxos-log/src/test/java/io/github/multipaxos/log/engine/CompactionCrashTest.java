@@ -7,11 +7,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.github.multipaxos.log.fixture.CheckedLog;
 import io.github.multipaxos.log.fixture.CrashOutcomes;
 import io.github.multipaxos.log.fixture.PowerCut;
-import io.github.multipaxos.log.fixture.PowerCutDirectory;
-import io.github.multipaxos.log.fixture.PowerCutDirectory.Survival;
 import io.github.multipaxos.log.fixture.SampleRecords;
 import io.github.multipaxos.log.format.DataDirectoryFiles;
 import io.github.multipaxos.log.identity.IdentityFile;
+import io.github.multipaxos.log.memory.SimulatedDirectory;
+import io.github.multipaxos.log.memory.SimulatedDirectory.Survival;
 import io.github.multipaxos.record.LogRecord;
 import io.github.multipaxos.record.LogRecord.ChosenThrough;
 import io.github.multipaxos.record.LogRecord.Compacted;
@@ -28,21 +28,21 @@ class CompactionCrashTest {
 
   /** A node that appends and compacts, also at the same time, until it crashes. */
   private static final class RunUntilCrash {
-    private final PowerCutDirectory directory;
+    private final SimulatedDirectory directory;
     private final CheckedLog node;
     private final List<LogRecord> appended = new ArrayList<>();
     private long slot;
     private int gone;
     private boolean ended;
 
-    RunUntilCrash(PowerCutDirectory directory) {
+    RunUntilCrash(SimulatedDirectory directory) {
       this.directory = directory;
       this.node = new CheckedLog(directory);
     }
 
     /** Runs until the given file operation, counted from now, or to the end. */
     RunUntilCrash until(int operation) throws IOException {
-      PowerCutDirectory.Fault cut = PowerCut.after(operation);
+      SimulatedDirectory.Fault cut = PowerCut.after(operation);
       directory.fault(cut);
       try {
         node.open();
@@ -128,7 +128,7 @@ class CompactionCrashTest {
     return last;
   }
 
-  private static void assertNoLeftovers(PowerCutDirectory directory) throws IOException {
+  private static void assertNoLeftovers(SimulatedDirectory directory) throws IOException {
     List<Long> numbers = DataDirectoryFiles.segmentsIn(directory.list());
     try (IdentityFile identity =
         IdentityFile.open(
@@ -143,10 +143,10 @@ class CompactionCrashTest {
     int compacted = 0;
     boolean ended = false;
     for (int operation = 0; !ended; operation++) {
-      RunUntilCrash life = new RunUntilCrash(new PowerCutDirectory()).until(operation);
+      RunUntilCrash life = new RunUntilCrash(new SimulatedDirectory()).until(operation);
       ended = life.ended;
       for (Survival survival : CrashOutcomes.of(operation)) {
-        PowerCutDirectory after = life.directory.afterCrash(survival);
+        SimulatedDirectory after = life.directory.afterCrash(survival);
 
         RunUntilCrash next = new RunUntilCrash(after).until(Integer.MAX_VALUE);
 
@@ -163,13 +163,13 @@ class CompactionCrashTest {
   void losesNothingThatCountsWhenThePowerFailsAgainWhileTheLogIsOpened() throws IOException {
     boolean ended = false;
     for (int operation = 60; !ended; operation += 2) {
-      RunUntilCrash life = new RunUntilCrash(new PowerCutDirectory()).until(operation);
+      RunUntilCrash life = new RunUntilCrash(new SimulatedDirectory()).until(operation);
       ended = life.ended;
       List<Survival> survivals = CrashOutcomes.of(operation);
       for (int again = 0; again < 18; again++) {
-        PowerCutDirectory after = life.directory.afterCrash(survivals.get(again % 6));
+        SimulatedDirectory after = life.directory.afterCrash(survivals.get(again % 6));
         openUntil(again, after);
-        PowerCutDirectory third = after.afterCrash(survivals.get((again + 3) % 6));
+        SimulatedDirectory third = after.afterCrash(survivals.get((again + 3) % 6));
 
         RunUntilCrash next = new RunUntilCrash(third).until(Integer.MAX_VALUE);
 
@@ -179,7 +179,7 @@ class CompactionCrashTest {
     }
   }
 
-  private static void openUntil(int operation, PowerCutDirectory directory) throws IOException {
+  private static void openUntil(int operation, SimulatedDirectory directory) throws IOException {
     directory.fault(PowerCut.after(operation));
     try {
       new CheckedLog(directory).open();
@@ -192,12 +192,12 @@ class CompactionCrashTest {
   void losesNothingThatCountsWhenAProcessIsKilledAndThePowerFailsNext() throws IOException {
     boolean ended = false;
     for (int operation = 60; !ended; operation++) {
-      RunUntilCrash killed = new RunUntilCrash(new PowerCutDirectory()).until(operation);
+      RunUntilCrash killed = new RunUntilCrash(new SimulatedDirectory()).until(operation);
       ended = killed.ended;
       killed.directory.killProcess();
       List<LogRecord> replayed = CheckedLog.recover(killed.directory);
       assertFinds(replayed, killed);
-      PowerCutDirectory after = killed.directory.afterCrash(PowerCutDirectory.NOTHING);
+      SimulatedDirectory after = killed.directory.afterCrash(SimulatedDirectory.NOTHING);
 
       List<LogRecord> found = CheckedLog.recover(after);
 
@@ -208,7 +208,7 @@ class CompactionCrashTest {
 
   @Test
   void theStoryOfTheseTestsDropsSegmentsMoreThanOnceAndUsesThemAgain() throws IOException {
-    RunUntilCrash life = new RunUntilCrash(new PowerCutDirectory()).until(Integer.MAX_VALUE);
+    RunUntilCrash life = new RunUntilCrash(new SimulatedDirectory()).until(Integer.MAX_VALUE);
 
     assertThat(life.ended).isTrue();
     assertThat(life.gone).isGreaterThan(4);

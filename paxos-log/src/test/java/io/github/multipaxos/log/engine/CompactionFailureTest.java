@@ -6,8 +6,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.github.multipaxos.log.fixture.CheckedLog;
-import io.github.multipaxos.log.fixture.PowerCutDirectory;
 import io.github.multipaxos.log.format.DataDirectoryFiles;
+import io.github.multipaxos.log.memory.SimulatedDirectory;
 import io.github.multipaxos.record.LogRecord;
 import io.github.multipaxos.record.LogRecord.ChosenThrough;
 import io.github.multipaxos.record.LogRecord.Compacted;
@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 class CompactionFailureTest {
 
   private static CheckedLog readyToCompact() throws IOException {
-    CheckedLog node = new CheckedLog(new PowerCutDirectory());
+    CheckedLog node = new CheckedLog(new SimulatedDirectory());
     node.open();
     for (int slot = 1; slot <= 20; slot++) {
       node.persist(voted(slot, 1, "x".repeat(500)));
@@ -33,7 +33,7 @@ class CompactionFailureTest {
   }
 
   /** Makes one operation fail. After a failed sync, the cached bytes of the file count as clean. */
-  private static void failOnce(PowerCutDirectory directory, int operation) {
+  private static void failOnce(SimulatedDirectory directory, int operation) {
     int[] left = {operation};
     directory.fault(
         name -> {
@@ -59,8 +59,8 @@ class CompactionFailureTest {
       }
       failed.add(node.directory().operations().get(before + operation));
 
-      assertFinds(node.directory().afterCrash(PowerCutDirectory.NOTHING), owed);
-      assertFinds(node.directory().afterCrash(PowerCutDirectory.EVERYTHING), owed);
+      assertFinds(node.directory().afterCrash(SimulatedDirectory.NOTHING), owed);
+      assertFinds(node.directory().afterCrash(SimulatedDirectory.EVERYTHING), owed);
       assertGoesOn(node);
     }
     assertThat(failed)
@@ -79,7 +79,7 @@ class CompactionFailureTest {
     }
   }
 
-  private static void assertFinds(PowerCutDirectory after, List<LogRecord> owed)
+  private static void assertFinds(SimulatedDirectory after, List<LogRecord> owed)
       throws IOException {
     List<LogRecord> found = CheckedLog.recover(after);
     assertThat(found).isEqualTo(owed.subList(owed.size() - found.size(), owed.size()));
@@ -104,7 +104,7 @@ class CompactionFailureTest {
     long first = DataDirectoryFiles.segmentsIn(node.directory().list()).get(0);
     assertThat(first).isGreaterThan(6);
     List<LogRecord> found =
-        CheckedLog.recover(node.directory().afterCrash(PowerCutDirectory.NOTHING));
+        CheckedLog.recover(node.directory().afterCrash(SimulatedDirectory.NOTHING));
     assertThat(found).isEqualTo(owed.subList(36 - found.size(), 36));
     assertThat(found).contains(voted(25, 1, "x".repeat(500)), promised(9));
   }

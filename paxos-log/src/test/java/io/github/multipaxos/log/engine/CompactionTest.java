@@ -10,12 +10,12 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.github.multipaxos.log.FileLog;
 import io.github.multipaxos.log.fixture.CheckedLog;
-import io.github.multipaxos.log.fixture.PowerCutDirectory;
 import io.github.multipaxos.log.fixture.SampleRecords;
 import io.github.multipaxos.log.fixture.TwoSegmentLog;
 import io.github.multipaxos.log.fixture.WatchedDirectory;
 import io.github.multipaxos.log.format.DataDirectoryFiles;
 import io.github.multipaxos.log.format.LogFormat;
+import io.github.multipaxos.log.memory.SimulatedDirectory;
 import io.github.multipaxos.model.Decree;
 import io.github.multipaxos.record.LogRecord;
 import io.github.multipaxos.record.LogRecord.ChosenThrough;
@@ -33,7 +33,7 @@ import org.junit.jupiter.api.Test;
 /** Tests which segments a compaction removes and which it keeps. */
 class CompactionTest {
 
-  private final PowerCutDirectory directory = new PowerCutDirectory();
+  private final SimulatedDirectory directory = new SimulatedDirectory();
   private CheckedLog node = new CheckedLog(directory);
 
   @BeforeEach
@@ -48,7 +48,7 @@ class CompactionTest {
   }
 
   private List<Long> segments() {
-    return DataDirectoryFiles.segmentsIn(directory.list());
+    return DataDirectoryFiles.segmentsIn(directory.names());
   }
 
   private long last() {
@@ -194,7 +194,7 @@ class CompactionTest {
       }
 
       assertThat(segments()).hasSizeLessThanOrEqualTo(6);
-      assertThat(directory.list().size() - segments().size()).isLessThanOrEqualTo(2 + 8);
+      assertThat(directory.names().size() - segments().size()).isLessThanOrEqualTo(2 + 8);
       assertThat(segments().get(0)).isGreaterThanOrEqualTo(before);
       before = segments().get(0);
     }
@@ -204,7 +204,7 @@ class CompactionTest {
   @Test
   void whatACrashLeftIsDeletedOnOpeningAndNotReplayed() throws IOException {
     node.vote(1, 20);
-    PowerCutDirectory uncompacted = directory.copy();
+    SimulatedDirectory uncompacted = directory.copy();
     node.compact(20);
     long first = segments().get(0);
     directory.killProcess();
@@ -219,7 +219,7 @@ class CompactionTest {
     assertThat(segments().get(0)).isEqualTo(first);
     assertThat(node.replayed()).doesNotContain(voted(1, 1, text(1)));
     assertThat(
-            DataDirectoryFiles.segmentsIn(directory.afterCrash(PowerCutDirectory.NOTHING).list())
+            DataDirectoryFiles.segmentsIn(directory.afterCrash(SimulatedDirectory.NOTHING).list())
                 .get(0))
         .isEqualTo(first);
   }
@@ -232,7 +232,7 @@ class CompactionTest {
     List<Long> there = new ArrayList<>(segments());
     long last = there.remove(there.size() - 1);
     for (long segment : there) {
-      PowerCutDirectory without = directory.copy();
+      SimulatedDirectory without = directory.copy();
       without.lose(LogFormat.segmentName(segment));
 
       CheckedLog found = new CheckedLog(without);
@@ -241,7 +241,7 @@ class CompactionTest {
       assertThat(found.replayed())
           .contains(new Lost("/simulated/" + LogFormat.segmentName(segment) + " at offset 0"));
     }
-    PowerCutDirectory without = directory.copy();
+    SimulatedDirectory without = directory.copy();
     without.lose(LogFormat.segmentName(last));
     assertThatThrownBy(() -> new CheckedLog(without).open())
         .isInstanceOf(IOException.class)
@@ -259,7 +259,7 @@ class CompactionTest {
       byte[] identity = directory.bytes(LogFormat.IDENTITY).clone();
       identity[lost * (1 << 14) + 20] ^= 1;
 
-      PowerCutDirectory found = TwoSegmentLog.with(directory, LogFormat.IDENTITY, identity);
+      SimulatedDirectory found = TwoSegmentLog.with(directory, LogFormat.IDENTITY, identity);
 
       assertThat(CheckedLog.recover(found)).contains(voted(11, 1, text(11)), promised(9));
     }
@@ -315,7 +315,7 @@ class CompactionTest {
   void segmentsThatGoUnderAReadCostItNothingButWhatWasInThem() throws IOException {
     LongFunction<List<Decree>> readsWhileCompacting =
         firstSlot -> {
-          PowerCutDirectory files = new PowerCutDirectory();
+          SimulatedDirectory files = new SimulatedDirectory();
           Runnable[] before = {() -> {}};
           node = new CheckedLog(files);
           FileLog log =

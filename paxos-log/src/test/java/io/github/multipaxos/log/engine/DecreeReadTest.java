@@ -8,7 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.multipaxos.log.FileLogOptions;
 import io.github.multipaxos.log.fixture.CheckedLog;
-import io.github.multipaxos.log.fixture.PowerCutDirectory;
+import io.github.multipaxos.log.memory.SimulatedDirectory;
 import io.github.multipaxos.model.Decree;
 import io.github.multipaxos.record.LogRecord;
 import java.io.IOException;
@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 class DecreeReadTest {
 
   private static CheckedLog opened() throws IOException {
-    CheckedLog node = new CheckedLog(new PowerCutDirectory());
+    CheckedLog node = new CheckedLog(new SimulatedDirectory());
     node.open();
     return node;
   }
@@ -88,7 +88,7 @@ class DecreeReadTest {
   @Test
   void agreesWithAMapOverManyVotesAndRestarts() throws IOException {
     Random random = new Random(17);
-    PowerCutDirectory directory = new PowerCutDirectory();
+    SimulatedDirectory directory = new SimulatedDirectory();
     FileLogOptions options = CheckedLog.SMALL.withSegmentBytes(1 << 17);
     Map<Long, Decree> model = new TreeMap<>();
     for (int boot = 0; boot < 6; boot++) {

@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.github.multipaxos.PaxosConfig;
 import io.github.multipaxos.log.Durability;
 import io.github.multipaxos.log.fixture.CheckedLog;
-import io.github.multipaxos.log.fixture.PowerCutDirectory;
+import io.github.multipaxos.log.memory.SimulatedDirectory;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -19,7 +19,7 @@ class GroupCommitTest {
   private static final String WRITE = "write segment-000000000001.log";
   private static final String FORCE = "force segment-000000000001.log";
 
-  private final PowerCutDirectory directory = new PowerCutDirectory();
+  private final SimulatedDirectory directory = new SimulatedDirectory();
   private final CheckedLog node =
       new CheckedLog(directory, CheckedLog.SMALL.withSegmentBytes(1 << 20));
   private final List<String> happened = directory.operations();
@@ -124,7 +124,7 @@ class GroupCommitTest {
 
   @Test
   void withoutSyncsAcknowledgesWhatItWroteAndSyncsOnClosing() throws IOException {
-    PowerCutDirectory unsafe = new PowerCutDirectory();
+    SimulatedDirectory unsafe = new SimulatedDirectory();
     CheckedLog fast =
         new CheckedLog(
             unsafe,
@@ -139,14 +139,14 @@ class GroupCommitTest {
 
     fast.close();
     assertThat(unsafe.operations()).containsExactly(WRITE, WRITE, FORCE, WRITE, FORCE);
-    assertThat(CheckedLog.recover(unsafe.afterCrash(PowerCutDirectory.NOTHING)))
+    assertThat(CheckedLog.recover(unsafe.afterCrash(SimulatedDirectory.NOTHING)))
         .containsExactly(promised(1), promised(2));
   }
 
   /** As docs/configuration.md and docs/storage.md say. */
   @Test
   void aNewSegmentTakesFiveSyncs() throws IOException {
-    CheckedLog small = new CheckedLog(new PowerCutDirectory());
+    CheckedLog small = new CheckedLog(new SimulatedDirectory());
     small.open();
     small.persist(voted(1, 1, "x".repeat(1600)));
     small.threads().tasks(); // prepares the next segment

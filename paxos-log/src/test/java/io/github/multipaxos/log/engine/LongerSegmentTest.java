@@ -3,9 +3,9 @@ package io.github.multipaxos.log.engine;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.multipaxos.log.fixture.CheckedLog;
-import io.github.multipaxos.log.fixture.PowerCutDirectory;
 import io.github.multipaxos.log.fixture.TwoSegmentLog;
 import io.github.multipaxos.log.inspect.RecordingVisitor;
+import io.github.multipaxos.log.memory.SimulatedDirectory;
 import java.io.IOException;
 import java.util.Arrays;
 import java.util.List;
@@ -16,8 +16,8 @@ class LongerSegmentTest {
 
   private static final int[] MORE_BYTES = {1, 512, 5000};
 
-  private static PowerCutDirectory lengthened(PowerCutDirectory from, int bytes) {
-    PowerCutDirectory copy = from;
+  private static SimulatedDirectory lengthened(SimulatedDirectory from, int bytes) {
+    SimulatedDirectory copy = from;
     for (String name : List.of(TwoSegmentLog.FIRST, TwoSegmentLog.SECOND)) {
       byte[] good = from.bytes(name);
       byte[] longer = Arrays.copyOf(good, good.length + bytes);
@@ -29,9 +29,9 @@ class LongerSegmentTest {
 
   @Test
   void areReadAndWrittenToAsIfTheyHadNot() throws IOException {
-    CheckedLog before = TwoSegmentLog.writtenTo(new PowerCutDirectory());
+    CheckedLog before = TwoSegmentLog.writtenTo(new SimulatedDirectory());
     for (int more : MORE_BYTES) {
-      PowerCutDirectory directory = lengthened(before.directory(), more);
+      SimulatedDirectory directory = lengthened(before.directory(), more);
 
       CheckedLog node = new CheckedLog(directory);
       node.open();
@@ -48,7 +48,7 @@ class LongerSegmentTest {
 
   @Test
   void areIntactToAnInspection() throws IOException {
-    CheckedLog node = TwoSegmentLog.writtenTo(new PowerCutDirectory());
+    CheckedLog node = TwoSegmentLog.writtenTo(new SimulatedDirectory());
 
     for (int more : MORE_BYTES) {
       RecordingVisitor seen = RecordingVisitor.in(lengthened(node.directory(), more));

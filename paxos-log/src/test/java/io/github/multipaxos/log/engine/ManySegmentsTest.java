@@ -9,9 +9,9 @@ import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 import io.github.multipaxos.log.FileLog;
 import io.github.multipaxos.log.fixture.CheckedLog;
 import io.github.multipaxos.log.fixture.ManualScheduler;
-import io.github.multipaxos.log.fixture.PowerCutDirectory;
 import io.github.multipaxos.log.fixture.SampleRecords;
 import io.github.multipaxos.log.format.DataDirectoryFiles;
+import io.github.multipaxos.log.memory.SimulatedDirectory;
 import io.github.multipaxos.record.LogRecord;
 import io.github.multipaxos.record.LogRecord.Compacted;
 import java.io.IOException;
@@ -28,7 +28,7 @@ class ManySegmentsTest {
   /** The cost of an operation on a log. */
   private record Cost(long operations, long listedNames) {
 
-    static Cost of(PowerCutDirectory directory) {
+    static Cost of(SimulatedDirectory directory) {
       return new Cost(directory.operations().size() + directory.reads(), directory.listedNames());
     }
 
@@ -42,7 +42,7 @@ class ManySegmentsTest {
     }
   }
 
-  private static FileLog openIn(PowerCutDirectory directory, ManualScheduler threads)
+  private static FileLog openIn(SimulatedDirectory directory, ManualScheduler threads)
       throws IOException {
     FileLog log = FileLog.in(directory, CheckedLog.SMALL, threads, () -> 1);
     log.open(
@@ -60,8 +60,8 @@ class ManySegmentsTest {
   }
 
   /** Creates a log with one segment per slot. */
-  private static PowerCutDirectory ofSegments(int segments) throws IOException {
-    PowerCutDirectory directory = new PowerCutDirectory();
+  private static SimulatedDirectory ofSegments(int segments) throws IOException {
+    SimulatedDirectory directory = new SimulatedDirectory();
     ManualScheduler threads = new ManualScheduler();
     FileLog log = openIn(directory, threads);
     for (int slot = 1; slot < segments; slot++) {
@@ -76,8 +76,8 @@ class ManySegmentsTest {
 
   @Test
   void openingReadingAndCompactingCostTenTimesAsMuchForTenTimesTheSegments() throws IOException {
-    PowerCutDirectory small = ofSegments(1_000);
-    PowerCutDirectory large = ofSegments(10_000);
+    SimulatedDirectory small = ofSegments(1_000);
+    SimulatedDirectory large = ofSegments(10_000);
 
     List<Cost> ofSmall = costs(small, 1_000);
     List<Cost> ofLarge = assertTimeoutPreemptively(MAX_WAIT, () -> costs(large, 10_000));
@@ -88,7 +88,7 @@ class ManySegmentsTest {
   }
 
   /** Opens the log, reads ten slots, and compacts it. */
-  private static List<Cost> costs(PowerCutDirectory directory, int segments) throws IOException {
+  private static List<Cost> costs(SimulatedDirectory directory, int segments) throws IOException {
     Cost start = Cost.of(directory);
     FileLog log = openIn(directory, new ManualScheduler());
     Cost opened = Cost.of(directory);

@@ -9,7 +9,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.github.multipaxos.log.FileLog;
 import io.github.multipaxos.log.file.StorageDirectory;
 import io.github.multipaxos.log.fixture.CheckedLog;
-import io.github.multipaxos.log.fixture.PowerCutDirectory;
 import io.github.multipaxos.log.fixture.SampleRecords;
 import io.github.multipaxos.log.fixture.WatchedDirectory;
 import io.github.multipaxos.log.format.DataDirectoryFiles;
@@ -17,6 +16,7 @@ import io.github.multipaxos.log.format.LogFormat;
 import io.github.multipaxos.log.inspect.LogFinding;
 import io.github.multipaxos.log.inspect.LogInspection;
 import io.github.multipaxos.log.inspect.LogVisitor;
+import io.github.multipaxos.log.memory.SimulatedDirectory;
 import io.github.multipaxos.model.Decree;
 import io.github.multipaxos.record.LogRecord.Compacted;
 import java.io.IOException;
@@ -29,7 +29,7 @@ import org.junit.jupiter.api.Test;
 /** Tests which files of removed segments are kept for reuse. */
 class RetiredSegmentsTest {
 
-  private final PowerCutDirectory directory = new PowerCutDirectory();
+  private final SimulatedDirectory directory = new SimulatedDirectory();
   private CheckedLog node = new CheckedLog(directory);
 
   @BeforeEach
@@ -39,7 +39,7 @@ class RetiredSegmentsTest {
   }
 
   private List<String> reserves() {
-    return directory.list().stream().filter(name -> name.startsWith("reserve")).toList();
+    return directory.names().stream().filter(name -> name.startsWith("reserve")).toList();
   }
 
   @Test
@@ -52,7 +52,7 @@ class RetiredSegmentsTest {
         .hasSize(8)
         .startsWith("reserve-1.tmp", "reserve-2.tmp")
         .contains("reserve-8.tmp");
-    assertThat(DataDirectoryFiles.segmentsIn(directory.list()).get(0)).isEqualTo(10);
+    assertThat(DataDirectoryFiles.segmentsIn(directory.names()).get(0)).isEqualTo(10);
     assertThat(directory.operations()).contains("delete segment-000000000009.log");
   }
 
@@ -93,7 +93,7 @@ class RetiredSegmentsTest {
   void oneOfAnotherLengthIsDeleted() throws IOException {
     node.vote(1, 6);
     node.persist(voted(7, 1, "long".repeat(3000)));
-    long large = DataDirectoryFiles.segmentsIn(directory.list()).get(2);
+    long large = DataDirectoryFiles.segmentsIn(directory.names()).get(2);
     node.vote(8, 20);
 
     node.compact(16);
@@ -106,7 +106,7 @@ class RetiredSegmentsTest {
   void theyAreDeletedOnClosingAndOnOpeningAfterAKill() throws IOException {
     node.vote(1, 20);
     node.compact(16);
-    PowerCutDirectory killed = directory.copy();
+    SimulatedDirectory killed = directory.copy();
 
     node.close();
 
@@ -121,7 +121,7 @@ class RetiredSegmentsTest {
   void readingFromAFileThatIsWrittenToAgainGivesNothing() throws IOException {
     for (int turn = 0; turn < 2; turn++) {
       boolean overwrites = turn == 1;
-      PowerCutDirectory files = new PowerCutDirectory();
+      SimulatedDirectory files = new SimulatedDirectory();
       Runnable[] after = {() -> {}};
       node = new CheckedLog(files);
       FileLog log = openIn(WatchedDirectory.afterOpening(files, after));
@@ -172,7 +172,7 @@ class RetiredSegmentsTest {
   @Test
   void aLookAtALogInUseDoesNotTakeAFileThatIsUsedAgainForDamage() throws IOException {
     for (boolean isInUse : new boolean[] {true, false}) {
-      PowerCutDirectory files = new PowerCutDirectory();
+      SimulatedDirectory files = new SimulatedDirectory();
       node = new CheckedLog(files);
       FileLog log = openIn(files);
       for (long slot = 1; slot <= 20; slot++) {

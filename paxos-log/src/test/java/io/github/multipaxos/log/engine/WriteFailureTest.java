@@ -6,8 +6,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.github.multipaxos.log.fixture.CheckedLog;
-import io.github.multipaxos.log.fixture.PowerCutDirectory;
 import io.github.multipaxos.log.fixture.SampleRecords;
+import io.github.multipaxos.log.memory.SimulatedDirectory;
 import io.github.multipaxos.model.Bytes;
 import io.github.multipaxos.record.LogRecord;
 import io.github.multipaxos.record.LogRecord.ChosenThrough;
@@ -28,7 +28,7 @@ class WriteFailureTest {
   private static final long COPIES_BYTES = bytesWithoutSegments();
 
   private static long bytesWithoutSegments() {
-    CheckedLog node = new CheckedLog(new PowerCutDirectory());
+    CheckedLog node = new CheckedLog(new SimulatedDirectory());
     try {
       node.open();
     } catch (IOException e) {
@@ -37,18 +37,18 @@ class WriteFailureTest {
     return bytes(node.directory()) - SEGMENT_BYTES;
   }
 
-  private static long bytes(PowerCutDirectory directory) {
-    return directory.list().stream().mapToLong(name -> directory.bytes(name).length).sum();
+  private static long bytes(SimulatedDirectory directory) {
+    return directory.names().stream().mapToLong(name -> directory.bytes(name).length).sum();
   }
 
   private static CheckedLog opened() throws IOException {
-    CheckedLog node = new CheckedLog(new PowerCutDirectory());
+    CheckedLog node = new CheckedLog(new SimulatedDirectory());
     node.open();
     node.persist(promised(1), voted(1, 1, "one"));
     return node;
   }
 
-  private static void failOnce(PowerCutDirectory directory, int operation) {
+  private static void failOnce(SimulatedDirectory directory, int operation) {
     int[] left = {operation};
     directory.fault(
         name -> {
@@ -69,7 +69,7 @@ class WriteFailureTest {
     }
   }
 
-  private static void fillUp(PowerCutDirectory directory) {
+  private static void fillUp(SimulatedDirectory directory) {
     directory.capacityBytes(bytes(directory));
   }
 
@@ -114,7 +114,7 @@ class WriteFailureTest {
 
     assertThat(node.failures()).hasSize(1);
     assertThat(node.acknowledged()).isEqualTo(acknowledged);
-    PowerCutDirectory after = node.directory().afterCrash(PowerCutDirectory.NOTHING);
+    SimulatedDirectory after = node.directory().afterCrash(SimulatedDirectory.NOTHING);
     assertThat(CheckedLog.recover(after)).isEqualTo(acknowledged);
   }
 
@@ -131,7 +131,7 @@ class WriteFailureTest {
         .contains("/simulated", SEGMENT_BYTES + " bytes", "No space left on device");
     assertThat(node.log().isStalled()).isTrue();
     assertThat(node.acknowledged()).hasSizeBetween(3, 20);
-    PowerCutDirectory after = node.directory().afterCrash(PowerCutDirectory.NOTHING);
+    SimulatedDirectory after = node.directory().afterCrash(SimulatedDirectory.NOTHING);
     assertThat(CheckedLog.recover(after)).isEqualTo(node.acknowledged());
 
     node.directory().capacityBytes(Long.MAX_VALUE);
@@ -141,7 +141,7 @@ class WriteFailureTest {
     assertThat(node.log().isStalled()).isFalse();
     assertThat(node.shortages()).hasSize(2).last().isEqualTo("ended");
     assertThat(node.acknowledged()).hasSize(21);
-    after = node.directory().afterCrash(PowerCutDirectory.NOTHING);
+    after = node.directory().afterCrash(SimulatedDirectory.NOTHING);
     assertThat(CheckedLog.recover(after)).isEqualTo(node.acknowledged());
   }
 
@@ -160,7 +160,7 @@ class WriteFailureTest {
 
     assertThat(node.acknowledged()).hasSize(4);
     assertThat(node.failures()).isEmpty();
-    PowerCutDirectory after = node.directory().afterCrash(PowerCutDirectory.NOTHING);
+    SimulatedDirectory after = node.directory().afterCrash(SimulatedDirectory.NOTHING);
     assertThat(CheckedLog.recover(after)).isEqualTo(node.acknowledged());
   }
 
@@ -211,13 +211,13 @@ class WriteFailureTest {
     assertThatThrownBy(node::close)
         .satisfies(e -> assertThat(e.getSuppressed()[0]).hasMessageContaining("were not written"));
 
-    PowerCutDirectory after = node.directory().afterCrash(PowerCutDirectory.NOTHING);
+    SimulatedDirectory after = node.directory().afterCrash(SimulatedDirectory.NOTHING);
     assertThat(CheckedLog.recover(after)).isEqualTo(node.acknowledged());
   }
 
   @Test
   void aDiskThatIsFullWhenALogIsMadeRefusesIt() {
-    PowerCutDirectory directory = new PowerCutDirectory();
+    SimulatedDirectory directory = new SimulatedDirectory();
     directory.capacityBytes(COPIES_BYTES + SEGMENT_BYTES - 1);
 
     assertThatThrownBy(() -> CheckedLog.recover(directory))
@@ -225,7 +225,7 @@ class WriteFailureTest {
         .hasMessageContaining("cannot prepare the next " + SEGMENT_BYTES + " bytes of the log")
         .hasMessageContaining("No space left on device");
     directory.capacityBytes(COPIES_BYTES + SEGMENT_BYTES);
-    assertThat(directory.list()).noneMatch(name -> name.startsWith("next-"));
+    assertThat(directory.names()).noneMatch(name -> name.startsWith("next-"));
   }
 
   @Test

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.github.multipaxos.log.fixture.CheckedLog;
-import io.github.multipaxos.log.fixture.PowerCutDirectory;
+import io.github.multipaxos.log.memory.SimulatedDirectory;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -15,7 +15,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Tests that a log never touches files of other programs. */
 class DataDirectoryFilesTest {
 
-  private final PowerCutDirectory directory = new PowerCutDirectory();
+  private final SimulatedDirectory directory = new SimulatedDirectory();
 
   private void put(String... names) {
     for (String name : names) {
@@ -26,7 +26,7 @@ class DataDirectoryFilesTest {
   @Test
   void aDirectoryOfOthersIsRefusedAndLeftAsItIs() {
     put("film.mkv.part", "letter.tmp", "snapshot-1.bin");
-    List<String> before = directory.list();
+    List<String> before = directory.names();
 
     assertThatThrownBy(() -> new CheckedLog(directory).open())
         .isInstanceOf(IOException.class)
@@ -34,7 +34,7 @@ class DataDirectoryFilesTest {
             "is not the data directory of a node: it contains film.mkv.part and 2 other files")
         .hasMessageEndingWith("Configure an empty directory, or one that does not exist yet");
 
-    assertThat(directory.list()).isEqualTo(before);
+    assertThat(directory.names()).isEqualTo(before);
   }
 
   @Test
@@ -43,7 +43,7 @@ class DataDirectoryFilesTest {
 
     new CheckedLog(directory).open();
 
-    assertThat(directory.list()).contains("lost+found", ".snapshot", ".DS_Store", "identity");
+    assertThat(directory.names()).contains("lost+found", ".snapshot", ".DS_Store", "identity");
   }
 
   @Test
@@ -52,7 +52,7 @@ class DataDirectoryFilesTest {
 
     new CheckedLog(directory).open();
 
-    assertThat(directory.list()).contains("identity").doesNotContain("identity.tmp");
+    assertThat(directory.names()).contains("identity").doesNotContain("identity.tmp");
   }
 
   /** Its identity and its segments are lost: a new log would have forgotten promises and votes. */
@@ -64,7 +64,7 @@ class DataDirectoryFilesTest {
     assertThatThrownBy(() -> new CheckedLog(directory).open())
         .hasMessageContaining("/simulated/identity is missing, but the directory contains " + file);
 
-    assertThat(directory.list()).containsExactlyInAnyOrder("lock", file);
+    assertThat(directory.names()).containsExactlyInAnyOrder("lock", file);
   }
 
   @Test
@@ -81,7 +81,7 @@ class DataDirectoryFilesTest {
 
     new CheckedLog(directory).open();
 
-    assertThat(directory.list())
+    assertThat(directory.names())
         .contains("letter.tmp", "film.mkv.part", "reserve-x.tmp")
         .contains("snapshot-7.bin.tmp", "snapshot-7.bin.part")
         .doesNotContain("reserve-3.tmp", "next-1.tmp", "snapshot-0000000000000000007.bin.tmp");

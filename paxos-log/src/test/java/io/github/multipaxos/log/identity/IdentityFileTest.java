@@ -7,10 +7,10 @@ import io.github.multipaxos.log.FileLog;
 import io.github.multipaxos.log.fixture.CheckedLog;
 import io.github.multipaxos.log.fixture.ManualScheduler;
 import io.github.multipaxos.log.fixture.PowerCut;
-import io.github.multipaxos.log.fixture.PowerCutDirectory;
-import io.github.multipaxos.log.fixture.PowerCutDirectory.Survival;
 import io.github.multipaxos.log.fixture.SampleRecords;
 import io.github.multipaxos.log.format.UnsupportedFormatException;
+import io.github.multipaxos.log.memory.SimulatedDirectory;
+import io.github.multipaxos.log.memory.SimulatedDirectory.Survival;
 import io.github.multipaxos.model.Boots;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -30,7 +30,7 @@ class IdentityFileTest {
    * Opens the file like a log, for the given process, and returns the boots that the process may
    * send.
    */
-  private static Boots boot(PowerCutDirectory directory, long process) throws IOException {
+  private static Boots boot(SimulatedDirectory directory, long process) throws IOException {
     try (IdentityFile file =
         IdentityFile.open(
             directory, SampleRecords.CLUSTER, SampleRecords.NODE, Set.of(SampleRecords.NODE))) {
@@ -40,8 +40,8 @@ class IdentityFileTest {
   }
 
   /** Returns an identity whose boots belong to the processes 1, 2, and so on. */
-  private static PowerCutDirectory opened(int boots) throws IOException {
-    PowerCutDirectory directory = new PowerCutDirectory();
+  private static SimulatedDirectory opened(int boots) throws IOException {
+    SimulatedDirectory directory = new SimulatedDirectory();
     IdentityFile.create(
         directory, SampleRecords.CLUSTER, SampleRecords.NODE, Set.of(SampleRecords.NODE), () -> 7);
     for (long process = 1; process <= boots; process++) {
@@ -67,7 +67,7 @@ class IdentityFileTest {
 
   @Test
   void keepsThemWhenSomethingElseChanges() throws IOException {
-    PowerCutDirectory directory = opened(3);
+    SimulatedDirectory directory = opened(3);
 
     try (IdentityFile file =
         IdentityFile.open(
@@ -81,7 +81,7 @@ class IdentityFileTest {
 
   @Test
   void everyDirectoryDrawsANumberAtEachOpening() throws IOException {
-    PowerCutDirectory directory = new PowerCutDirectory();
+    SimulatedDirectory directory = new SimulatedDirectory();
     CheckedLog one = new CheckedLog(directory);
     Boots first = one.open().boots();
     one.close();
@@ -108,11 +108,11 @@ class IdentityFileTest {
    */
   @Test
   void aPowerCutForgetsNoProcessThatMayHaveSpoken() throws IOException {
-    PowerCutDirectory before = opened(MANY);
+    SimulatedDirectory before = opened(MANY);
     int lost = 0;
     for (int operations = 0; operations <= 4; operations++) {
       for (int sectors = 0; sectors < 1 << 5; sectors++) {
-        PowerCutDirectory directory = before.copy();
+        SimulatedDirectory directory = before.copy();
         directory.fault(PowerCut.after(operations));
         boolean mayHaveSpoken = true;
         try {
@@ -149,7 +149,7 @@ class IdentityFileTest {
   /** Otherwise a node could not start on a full disk. */
   @Test
   void needsNoMoreSpaceHoweverOftenItIsOpened() throws IOException {
-    PowerCutDirectory directory = opened(0);
+    SimulatedDirectory directory = opened(0);
     directory.capacityBytes(directory.bytes("identity").length);
 
     for (long process = 1; process <= MANY; process++) {
@@ -160,12 +160,12 @@ class IdentityFileTest {
   /** Either copy may be damaged later, in any way. */
   @Test
   void oneDamagedByteCostsNothing() throws IOException {
-    PowerCutDirectory good = opened(3);
+    SimulatedDirectory good = opened(3);
     for (int copy = 0; copy < 2; copy++) {
       for (int at = 0; at < 128 + 5 * 8; at++) {
         byte[] bad = good.bytes("identity").clone();
         bad[copy * COPY_DISTANCE + at] ^= 0x10;
-        PowerCutDirectory directory = good.copy();
+        SimulatedDirectory directory = good.copy();
         directory.damage("identity", bad);
 
         assertThat(boot(directory, 4)).as("%s %s", copy, at).isEqualTo(new Boots(4, latest(4)));
@@ -179,7 +179,7 @@ class IdentityFileTest {
    */
   @Test
   void aFileOfTheFirstFormatIsRefusedForWhatItIs() throws IOException {
-    PowerCutDirectory directory = new PowerCutDirectory();
+    SimulatedDirectory directory = new SimulatedDirectory();
     IdentityFile.create(
         directory, SampleRecords.CLUSTER, SampleRecords.NODE, Set.of(SampleRecords.NODE), () -> 7);
     byte[] bytes = directory.bytes("identity").clone();

@@ -7,8 +7,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.github.multipaxos.log.DamagedLogException;
 import io.github.multipaxos.log.fixture.CheckedLog;
 import io.github.multipaxos.log.fixture.PowerCut;
-import io.github.multipaxos.log.fixture.PowerCutDirectory;
-import io.github.multipaxos.log.fixture.PowerCutDirectory.Survival;
+import io.github.multipaxos.log.memory.SimulatedDirectory;
+import io.github.multipaxos.log.memory.SimulatedDirectory.Survival;
 import io.github.multipaxos.model.Ballot;
 import io.github.multipaxos.model.KnownPeer;
 import io.github.multipaxos.model.LogPosition;
@@ -37,15 +37,15 @@ class PeersFileTest {
     return new KnownPeer(node, 0xabcdL * node.value(), boot, 77 + boot, LogPosition.NONE);
   }
 
-  private static CheckedLog opened(PowerCutDirectory directory) throws IOException {
+  private static CheckedLog opened(SimulatedDirectory directory) throws IOException {
     CheckedLog node = new CheckedLog(directory);
     node.open();
     return node;
   }
 
   /** Creates a directory whose node has met both peers and was admitted. */
-  private static PowerCutDirectory acquainted() throws IOException {
-    CheckedLog node = opened(new PowerCutDirectory());
+  private static SimulatedDirectory acquainted() throws IOException {
+    CheckedLog node = opened(new SimulatedDirectory());
     node.log().peers().put(met(NODE_2, 4), () -> {});
     node.log().peers().put(met(NODE_3, 5), () -> {});
     node.log().peers().admit(() -> {});
@@ -54,7 +54,7 @@ class PeersFileTest {
     return node.directory();
   }
 
-  private static void assertAcquainted(PowerCutDirectory directory) throws IOException {
+  private static void assertAcquainted(SimulatedDirectory directory) throws IOException {
     CheckedLog node = opened(directory);
     assertThat(node.log().peers().of(NODE_2)).contains(met(NODE_2, 4));
     assertThat(node.log().peers().of(NODE_3)).contains(met(NODE_3, 5));
@@ -64,7 +64,7 @@ class PeersFileTest {
 
   @Test
   void aNewDirectoryHasMetNobodyAndIsNotAdmitted() throws IOException {
-    CheckedLog node = opened(new PowerCutDirectory());
+    CheckedLog node = opened(new SimulatedDirectory());
 
     assertThat(node.log().peers().of(NODE_2)).isEmpty();
     assertThat(node.log().peers().isAdmitted()).isFalse();
@@ -72,7 +72,7 @@ class PeersFileTest {
 
   @Test
   void whatIsNotedIsSeenAtOnceAndFoundAgain() throws IOException {
-    CheckedLog node = opened(new PowerCutDirectory());
+    CheckedLog node = opened(new SimulatedDirectory());
     PeerMemory peers = node.log().peers();
 
     peers.put(met(NODE_2, 3), () -> {});
@@ -87,7 +87,7 @@ class PeersFileTest {
 
   @Test
   void callbacksRunInTheirOrderOnTheLogsThreadAndNotBeforeItsSync() throws IOException {
-    CheckedLog node = opened(new PowerCutDirectory());
+    CheckedLog node = opened(new SimulatedDirectory());
     List<String> told = new ArrayList<>();
     int before = node.directory().operations().size();
 
@@ -107,7 +107,7 @@ class PeersFileTest {
 
   @Test
   void aFailedSyncEndsTheLogAndNothingIsCalledBack() throws IOException {
-    CheckedLog node = opened(new PowerCutDirectory());
+    CheckedLog node = opened(new SimulatedDirectory());
     List<String> told = new ArrayList<>();
     node.directory()
         .fault(
@@ -132,11 +132,11 @@ class PeersFileTest {
   void forgetsNothingThatWasCalledBackWhereverThePowerFails() throws IOException {
     boolean ended = false;
     for (int operation = 0; !ended; operation++) {
-      PowerCutDirectory directory = new PowerCutDirectory();
+      SimulatedDirectory directory = new SimulatedDirectory();
       long[] durable = {0, 0};
       ended = livesUntil(operation, directory, durable);
       for (int seed = 0; seed < 6; seed++) {
-        PowerCutDirectory after = directory.afterCrash(survival(31 * operation + seed));
+        SimulatedDirectory after = directory.afterCrash(survival(31 * operation + seed));
 
         CheckedLog next = opened(after);
 
@@ -156,12 +156,12 @@ class PeersFileTest {
   void makesDurableWhatItFindsBeforeItIsBelieved() throws IOException {
     boolean ended = false;
     for (int operation = 0; !ended; operation++) {
-      PowerCutDirectory directory = new PowerCutDirectory();
+      SimulatedDirectory directory = new SimulatedDirectory();
       ended = livesUntil(operation, directory, new long[2]);
       directory.killProcess();
       PeerMemory found = opened(directory).log().peers();
 
-      PowerCutDirectory after = directory.afterCrash(PowerCutDirectory.NOTHING);
+      SimulatedDirectory after = directory.afterCrash(SimulatedDirectory.NOTHING);
 
       PeerMemory left = opened(after).log().peers();
       assertThat(left.of(NODE_2)).isEqualTo(found.of(NODE_2));
@@ -169,7 +169,7 @@ class PeersFileTest {
     }
   }
 
-  private static boolean livesUntil(int operation, PowerCutDirectory directory, long[] durable) {
+  private static boolean livesUntil(int operation, SimulatedDirectory directory, long[] durable) {
     int[] left = {operation};
     directory.fault(
         name -> {
@@ -202,7 +202,7 @@ class PeersFileTest {
 
   private static Survival survival(int seed) {
     if (seed % 6 == 0) {
-      return PowerCutDirectory.EVERYTHING;
+      return SimulatedDirectory.EVERYTHING;
     }
     Random random = new Random(seed);
     return new Survival() {
@@ -221,7 +221,7 @@ class PeersFileTest {
   @Test
   void losingEitherCopyLosesNothing() throws IOException {
     for (int copy = 0; copy < 2; copy++) {
-      PowerCutDirectory directory = acquainted();
+      SimulatedDirectory directory = acquainted();
       byte[] bad = directory.bytes("peers").clone();
       bad[copy * COPY_DISTANCE + 40] ^= 1;
       directory.damage("peers", bad);
@@ -240,7 +240,7 @@ class PeersFileTest {
     byte[] good = acquainted().bytes("peers");
     int refused = 0;
     for (int bytes = 0; bytes < good.length; bytes++) {
-      PowerCutDirectory directory = acquainted();
+      SimulatedDirectory directory = acquainted();
       byte[] bad = Arrays.copyOf(good, bytes < COPY_DISTANCE ? bytes % 200 : bytes);
       directory.damage("peers", bad);
       try {
@@ -292,7 +292,7 @@ class PeersFileTest {
 
   @Test
   void theFileOfAnotherDirectoryIsRefused() throws IOException {
-    PowerCutDirectory directory = acquainted();
+    SimulatedDirectory directory = acquainted();
     byte[] bytes = directory.bytes("peers").clone();
     for (int copy : new int[] {0, COPY_DISTANCE}) {
       ByteBuffer buffer = ByteBuffer.wrap(bytes, copy, 28 + 2 * 48 + 4).slice();
@@ -310,7 +310,7 @@ class PeersFileTest {
 
   @Test
   void aDirectoryOfAnEarlierReleaseKeepsItsRecordsAndAsksToBeVouchedFor() throws IOException {
-    CheckedLog node = opened(new PowerCutDirectory());
+    CheckedLog node = opened(new SimulatedDirectory());
     node.persist(promised(1));
     node.close();
     node.directory().lose("peers");

@@ -10,9 +10,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.github.multipaxos.log.DamagedLogException;
 import io.github.multipaxos.log.FileLogOptions;
 import io.github.multipaxos.log.fixture.CheckedLog;
-import io.github.multipaxos.log.fixture.PowerCutDirectory;
-import io.github.multipaxos.log.fixture.PowerCutDirectory.Survival;
 import io.github.multipaxos.log.fixture.TwoSegmentLog;
+import io.github.multipaxos.log.memory.SimulatedDirectory;
+import io.github.multipaxos.log.memory.SimulatedDirectory.Survival;
 import io.github.multipaxos.log.segment.ForgedHeader;
 import io.github.multipaxos.log.segment.SegmentHeader;
 import io.github.multipaxos.record.LogRecord;
@@ -31,7 +31,7 @@ class InspectionVerdictTest {
   private static final FileLogOptions MEDIUM =
       FileLogOptions.DEFAULT.withBlockBytes(512).withSegmentBytes(1 << 14);
 
-  private final PowerCutDirectory directory = new PowerCutDirectory();
+  private final SimulatedDirectory directory = new SimulatedDirectory();
   private CheckedLog node = new CheckedLog(directory);
 
   @BeforeEach
@@ -39,7 +39,7 @@ class InspectionVerdictTest {
     node = TwoSegmentLog.writtenTo(directory);
   }
 
-  private static void assertJudgedAlike(PowerCutDirectory directory) throws IOException {
+  private static void assertJudgedAlike(SimulatedDirectory directory) throws IOException {
     RecordingVisitor seen = RecordingVisitor.in(directory);
     List<LogRecord> replayed;
     try {
@@ -108,7 +108,7 @@ class InspectionVerdictTest {
 
   @Test
   void judgesWhatAPowerCutLeavesAsAnOpeningDoes() throws IOException {
-    PowerCutDirectory files = new PowerCutDirectory();
+    SimulatedDirectory files = new SimulatedDirectory();
     node = new CheckedLog(files, MEDIUM);
     node.open();
     node.persist(voted(1, 1, "one"));
@@ -125,7 +125,7 @@ class InspectionVerdictTest {
 
     for (int subset = 0; subset < 1 << sectors.size(); subset++) {
       int kept = subset;
-      PowerCutDirectory after =
+      SimulatedDirectory after =
           files.afterCrash(keeping(sector -> (kept >> sectors.indexOf(sector) & 1) == 1));
       torn += RecordingVisitor.in(after).findings().size();
       assertJudgedAlike(after);
@@ -155,7 +155,7 @@ class InspectionVerdictTest {
         byte[] bytes = directory.bytes(SECOND).clone();
         SegmentHeader forged = new SegmentHeader(OWNER, 2, 9 * 512, 512, end, sequence);
         ForgedHeader.write(forged, bytes);
-        PowerCutDirectory copy = TwoSegmentLog.with(directory, SECOND, bytes);
+        SimulatedDirectory copy = TwoSegmentLog.with(directory, SECOND, bytes);
 
         intact += RecordingVisitor.in(copy).isDamaged() ? 0 : 1;
         assertJudgedAlike(copy);

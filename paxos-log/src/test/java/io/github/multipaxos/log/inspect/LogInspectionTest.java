@@ -11,11 +11,11 @@ import io.github.multipaxos.log.FileLog;
 import io.github.multipaxos.log.FileLogOptions;
 import io.github.multipaxos.log.fixture.CheckedLog;
 import io.github.multipaxos.log.fixture.ManualScheduler;
-import io.github.multipaxos.log.fixture.PowerCutDirectory;
 import io.github.multipaxos.log.fixture.SampleRecords;
 import io.github.multipaxos.log.fixture.TwoSegmentLog;
 import io.github.multipaxos.log.frame.ForgedFrame;
 import io.github.multipaxos.log.inspect.LogFinding.Kind;
+import io.github.multipaxos.log.memory.SimulatedDirectory;
 import io.github.multipaxos.record.LogRecord;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -33,7 +33,7 @@ class LogInspectionTest {
   private static final FileLogOptions MEDIUM =
       FileLogOptions.DEFAULT.withBlockBytes(512).withSegmentBytes(1 << 14);
 
-  private final PowerCutDirectory directory = new PowerCutDirectory();
+  private final SimulatedDirectory directory = new SimulatedDirectory();
   private CheckedLog node = new CheckedLog(directory);
 
   @BeforeEach
@@ -129,7 +129,7 @@ class LogInspectionTest {
   @Test
   void findsTheFramesOfASegmentWithoutAHeader() throws IOException {
     for (FileLogOptions options : List.of(CheckedLog.SMALL, MEDIUM, MEDIUM.withBlockBytes(2048))) {
-      PowerCutDirectory files = new PowerCutDirectory();
+      SimulatedDirectory files = new SimulatedDirectory();
       node = new CheckedLog(files, options);
       node.open();
       node.persist(voted(1, 1, "one"));
@@ -174,7 +174,7 @@ class LogInspectionTest {
   @Test
   void namesMissingSegments() throws IOException {
     for (String name : List.of(FIRST, SECOND)) {
-      PowerCutDirectory copy = directory.copy();
+      SimulatedDirectory copy = directory.copy();
       copy.lose(name);
 
       RecordingVisitor seen = RecordingVisitor.in(copy);
@@ -188,7 +188,7 @@ class LogInspectionTest {
 
   @Test
   void goesByTheSegmentsWhenTheIdentityIsLost() throws IOException {
-    PowerCutDirectory without = directory.copy();
+    SimulatedDirectory without = directory.copy();
     without.lose("identity");
     flip("identity", 40);
     RecordingVisitor withOneCopy = RecordingVisitor.in(directory);
@@ -248,14 +248,14 @@ class LogInspectionTest {
 
   @Test
   void refusesADirectoryWithoutALog() {
-    assertThatThrownBy(() -> RecordingVisitor.in(new PowerCutDirectory()))
+    assertThatThrownBy(() -> RecordingVisitor.in(new SimulatedDirectory()))
         .isInstanceOf(IOException.class)
         .hasMessage("/simulated contains no log: it has neither an identity file nor segments");
   }
 
   @Test
   void doesNotReadASegmentOfAnotherLog() throws IOException {
-    PowerCutDirectory other = new PowerCutDirectory();
+    SimulatedDirectory other = new SimulatedDirectory();
     FileLog stranger = FileLog.in(other, CheckedLog.SMALL, new ManualScheduler(), () -> 99);
     stranger.open(
         SampleRecords.CLUSTER,
@@ -321,7 +321,8 @@ class LogInspectionTest {
   void looksAgainAtALogThatIsWrittenToMeanwhile() throws IOException {
     for (boolean inUse : new boolean[] {true, false}) {
       CheckedLog writer =
-          new CheckedLog(new PowerCutDirectory(), FileLogOptions.DEFAULT.withSegmentBytes(8 << 20));
+          new CheckedLog(
+              new SimulatedDirectory(), FileLogOptions.DEFAULT.withSegmentBytes(8 << 20));
       writer.open();
       writer.persist(voted(1, 1, "one"));
       RecordingVisitor seen = new RecordingVisitor();

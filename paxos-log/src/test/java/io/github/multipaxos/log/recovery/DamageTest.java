@@ -10,9 +10,9 @@ import io.github.multipaxos.log.DamagedLogException;
 import io.github.multipaxos.log.FileLog;
 import io.github.multipaxos.log.fixture.CheckedLog;
 import io.github.multipaxos.log.fixture.ManualScheduler;
-import io.github.multipaxos.log.fixture.PowerCutDirectory;
 import io.github.multipaxos.log.fixture.SampleRecords;
 import io.github.multipaxos.log.fixture.TwoSegmentLog;
+import io.github.multipaxos.log.memory.SimulatedDirectory;
 import io.github.multipaxos.log.segment.ForgedHeader;
 import io.github.multipaxos.log.segment.SegmentHeader;
 import io.github.multipaxos.record.LogRecord;
@@ -37,7 +37,7 @@ class DamageTest {
 
   /** Creates two segments, with a frame of several sectors, and a last batch without a fence. */
   private static CheckedLog crashedNode() throws IOException {
-    CheckedLog node = new CheckedLog(new PowerCutDirectory());
+    CheckedLog node = new CheckedLog(new SimulatedDirectory());
     node.open();
     node.persist(promised(1), voted(1, 1, "one"));
     node.persist(voted(2, 1, "two".repeat(300)));
@@ -132,7 +132,7 @@ class DamageTest {
     byte[] bad = good.clone();
     Arrays.fill(bad, 512 * last, 512 * (last + 1), (byte) 0);
 
-    PowerCutDirectory unfenced = node.directory().copy();
+    SimulatedDirectory unfenced = node.directory().copy();
     unfenced.damage(SECOND, bad);
 
     assertThat(CheckedLog.recover(unfenced)).isEqualTo(withoutLast);
@@ -140,7 +140,7 @@ class DamageTest {
     node.threads().idle();
     byte[] fenced = node.directory().bytes(SECOND).clone();
     Arrays.fill(fenced, 512 * last, 512 * (last + 1), (byte) 0);
-    PowerCutDirectory later = node.directory().copy();
+    SimulatedDirectory later = node.directory().copy();
     later.damage(SECOND, fenced);
 
     List<LogRecord> replayed = CheckedLog.recover(later);
@@ -162,9 +162,9 @@ class DamageTest {
   @Test
   void aMissingSegmentIsToldUnlessItIsTheLast() throws IOException {
     CheckedLog node = crashedNode();
-    PowerCutDirectory withoutFirst = node.directory().copy();
+    SimulatedDirectory withoutFirst = node.directory().copy();
     withoutFirst.lose(FIRST);
-    PowerCutDirectory withoutLast = node.directory().copy();
+    SimulatedDirectory withoutLast = node.directory().copy();
     withoutLast.lose(SECOND);
 
     List<LogRecord> replayed = CheckedLog.recover(withoutFirst);
@@ -179,7 +179,7 @@ class DamageTest {
 
   @Test
   void missingSegmentsAreAllNamed() throws IOException {
-    PowerCutDirectory directory = crashedNode().directory().copy();
+    SimulatedDirectory directory = crashedNode().directory().copy();
     directory.lose(FIRST);
     directory.lose(SECOND);
 
@@ -194,7 +194,7 @@ class DamageTest {
     long firstSequence = ByteBuffer.wrap(bytes).getLong(40);
     ForgedHeader.write(
         new SegmentHeader(TwoSegmentLog.OWNER, 2, 9 * 512, 512, 1536, firstSequence), bytes);
-    PowerCutDirectory directory = node.directory().copy();
+    SimulatedDirectory directory = node.directory().copy();
     directory.damage(SECOND, bytes);
 
     List<LogRecord> replayed = CheckedLog.recover(directory);
@@ -206,7 +206,7 @@ class DamageTest {
   @Test
   void aMissingIdentityIsRefused() throws IOException {
     CheckedLog node = crashedNode();
-    PowerCutDirectory directory = node.directory().copy();
+    SimulatedDirectory directory = node.directory().copy();
     directory.lose("identity");
 
     assertThatThrownBy(() -> CheckedLog.recover(directory))
@@ -219,7 +219,7 @@ class DamageTest {
     CheckedLog node = crashedNode();
     byte[] bytes = node.directory().bytes(FIRST).clone();
     System.arraycopy(bytes, 1536, bytes, 512, 512);
-    PowerCutDirectory directory = node.directory().copy();
+    SimulatedDirectory directory = node.directory().copy();
     directory.damage(FIRST, bytes);
 
     assertThat(CheckedLog.recover(directory))
@@ -229,13 +229,14 @@ class DamageTest {
 
   @Test
   void aFrameWrittenOverAnotherIsFoundWhenItsSlotIsReadBack() throws IOException {
-    CheckedLog node = new CheckedLog(new PowerCutDirectory());
+    CheckedLog node = new CheckedLog(new SimulatedDirectory());
     node.open();
     node.persist(voted(1, 1, "one"));
     node.persist(voted(1, 2, "two"));
     byte[] bytes = node.directory().bytes(FIRST);
 
     System.arraycopy(bytes, 1536, bytes, 2048, 512);
+    node.directory().openFile(FIRST).write(ByteBuffer.wrap(bytes), 0);
 
     assertThatThrownBy(() -> node.read(1, 1))
         .isInstanceOf(DamagedLogException.class)
@@ -244,9 +245,9 @@ class DamageTest {
 
   @Test
   void aFrameLeftOverFromAnEarlierLogOnTheSameDiskIsNotRead() throws IOException {
-    List<PowerCutDirectory> directories = new ArrayList<>();
+    List<SimulatedDirectory> directories = new ArrayList<>();
     for (long incarnation : new long[] {98, 99}) {
-      PowerCutDirectory directory = new PowerCutDirectory();
+      SimulatedDirectory directory = new SimulatedDirectory();
       ManualScheduler threads = new ManualScheduler();
       FileLog log = FileLog.in(directory, CheckedLog.SMALL, threads, () -> incarnation);
       log.open(
@@ -272,7 +273,7 @@ class DamageTest {
   @Test
   void aSegmentOfAnotherLogIsNotRead() throws IOException {
     CheckedLog node = crashedNode();
-    PowerCutDirectory other = new PowerCutDirectory();
+    SimulatedDirectory other = new SimulatedDirectory();
     FileLog stranger = FileLog.in(other, CheckedLog.SMALL, new ManualScheduler(), () -> 99);
     stranger.open(
         SampleRecords.CLUSTER,
@@ -280,7 +281,7 @@ class DamageTest {
         Set.of(SampleRecords.NODE),
         record -> {},
         (reason, cause) -> {});
-    PowerCutDirectory directory = node.directory().copy();
+    SimulatedDirectory directory = node.directory().copy();
     directory.damage(FIRST, other.bytes(FIRST));
 
     List<LogRecord> replayed = CheckedLog.recover(directory);
@@ -295,6 +296,7 @@ class DamageTest {
     byte[] bytes = node.directory().bytes(FIRST);
 
     bytes[1536 + 100] ^= 1;
+    node.directory().openFile(FIRST).write(ByteBuffer.wrap(bytes), 0);
 
     assertThatThrownBy(() -> node.read(1, 1))
         .isInstanceOf(DamagedLogException.class)
@@ -328,7 +330,7 @@ class DamageTest {
     for (int force = 1; force <= 2; force++) {
       for (int damagedBefore = -1; damagedBefore <= 1; damagedBefore++) {
         CheckedLog node = crashedNode();
-        PowerCutDirectory directory = node.directory().copy();
+        SimulatedDirectory directory = node.directory().copy();
         if (damagedBefore >= 0) {
           byte[] bad = directory.bytes("identity").clone();
           bad[damagedBefore * COPY_DISTANCE + 40] ^= 1;
@@ -343,7 +345,7 @@ class DamageTest {
   }
 
   /** Returns the identity after a power cut that left garbage in all unsynced data. */
-  private static byte[] garbledAtForce(PowerCutDirectory directory, int force) {
+  private static byte[] garbledAtForce(SimulatedDirectory directory, int force) {
     int[] left = {force};
     directory.fault(
         operation -> {
@@ -368,7 +370,7 @@ class DamageTest {
   /** Checks that all records exist, or losses are reported, or the log does not open. */
   private static Outcome assertHonest(CheckedLog node, String name, byte[] content)
       throws IOException {
-    PowerCutDirectory directory = node.directory().copy();
+    SimulatedDirectory directory = node.directory().copy();
     directory.damage(name, content);
     CheckedLog reopened = new CheckedLog(directory);
     try {

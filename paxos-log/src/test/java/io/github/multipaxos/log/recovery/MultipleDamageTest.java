@@ -9,9 +9,9 @@ import io.github.multipaxos.log.DamagedLogException;
 import io.github.multipaxos.log.FileLog;
 import io.github.multipaxos.log.fixture.CheckedLog;
 import io.github.multipaxos.log.fixture.ManualScheduler;
-import io.github.multipaxos.log.fixture.PowerCutDirectory;
 import io.github.multipaxos.log.fixture.SampleRecords;
 import io.github.multipaxos.log.format.LogFormat;
+import io.github.multipaxos.log.memory.SimulatedDirectory;
 import io.github.multipaxos.model.Ballot;
 import io.github.multipaxos.record.LogRecord;
 import io.github.multipaxos.record.LogRecord.ChosenThrough;
@@ -34,7 +34,7 @@ class MultipleDamageTest {
 
   /** Creates two segments with a fence at the end. */
   private static CheckedLog fencedNode() throws IOException {
-    CheckedLog node = new CheckedLog(new PowerCutDirectory());
+    CheckedLog node = new CheckedLog(new SimulatedDirectory());
     node.open();
     node.persist(promised(1), voted(1, 1, "one"));
     node.persist(voted(2, 1, "two".repeat(200)), new ChosenThrough(1));
@@ -58,8 +58,8 @@ class MultipleDamageTest {
     return places;
   }
 
-  private static PowerCutDirectory damaged(CheckedLog node, List<Place> places) {
-    PowerCutDirectory directory = node.directory().copy();
+  private static SimulatedDirectory damaged(CheckedLog node, List<Place> places) {
+    SimulatedDirectory directory = node.directory().copy();
     for (Place place : places) {
       byte[] bytes = directory.bytes(place.name()).clone();
       for (int i = 0; i < SECTOR; i++) {
@@ -122,7 +122,7 @@ class MultipleDamageTest {
    * Returns whether the log opens. Checks that it reports every missing record, now and at the next
    * opening.
    */
-  private static boolean isTold(CheckedLog node, PowerCutDirectory directory) throws IOException {
+  private static boolean isTold(CheckedLog node, SimulatedDirectory directory) throws IOException {
     List<LogRecord> replayed;
     try {
       replayed = CheckedLog.recover(directory);
@@ -139,7 +139,7 @@ class MultipleDamageTest {
     List<Place> refused = new ArrayList<>();
 
     for (Place place : places(node)) {
-      PowerCutDirectory disk =
+      SimulatedDirectory disk =
           node.directory().copy().failReads(place.name(), (long) place.sector() * SECTOR);
       try {
         List<LogRecord> replayed = recover(disk);
@@ -154,7 +154,7 @@ class MultipleDamageTest {
     assertThat(refused).hasSize(2).contains(new Place(SECOND, 0));
   }
 
-  private static List<LogRecord> recover(PowerCutDirectory disk) throws IOException {
+  private static List<LogRecord> recover(SimulatedDirectory disk) throws IOException {
     List<LogRecord> replayed = new ArrayList<>();
     FileLog log =
         FileLog.in(disk, CheckedLog.SMALL, new ManualScheduler(), () -> 0x1122334455667788L);
@@ -174,7 +174,7 @@ class MultipleDamageTest {
    */
   @Test
   void aLossIsToldUntilEverythingThatItMayConcernIsLetGoOf() throws IOException {
-    PowerCutDirectory directory = damaged(fencedNode(), List.of(new Place(FIRST, 7)));
+    SimulatedDirectory directory = damaged(fencedNode(), List.of(new Place(FIRST, 7)));
     Reached bound = firstReached(CheckedLog.recover(directory));
     assertThat(bound.votedThrough()).isEqualTo(4);
 
@@ -191,7 +191,7 @@ class MultipleDamageTest {
         replayed.stream().filter(it -> it instanceof Reached).findFirst().orElseThrow();
   }
 
-  private static List<LogRecord> afterCompaction(PowerCutDirectory directory, long throughSlot)
+  private static List<LogRecord> afterCompaction(SimulatedDirectory directory, long throughSlot)
       throws IOException {
     CheckedLog node = new CheckedLog(directory);
     node.open();
@@ -208,7 +208,7 @@ class MultipleDamageTest {
   @Test
   void goesOnInANewSegmentAfterADamagedOne() throws IOException {
     CheckedLog node = fencedNode();
-    PowerCutDirectory directory = damaged(node, List.of(new Place(SECOND, 1)));
+    SimulatedDirectory directory = damaged(node, List.of(new Place(SECOND, 1)));
     CheckedLog reopened = new CheckedLog(directory);
 
     reopened.open();

@@ -8,11 +8,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.github.multipaxos.log.DamagedLogException;
 import io.github.multipaxos.log.FileLogOptions;
 import io.github.multipaxos.log.fixture.CheckedLog;
-import io.github.multipaxos.log.fixture.PowerCutDirectory;
-import io.github.multipaxos.log.fixture.PowerCutDirectory.Survival;
 import io.github.multipaxos.log.fixture.TwoSegmentLog;
 import io.github.multipaxos.log.inspect.LogFinding;
 import io.github.multipaxos.log.inspect.RecordingVisitor;
+import io.github.multipaxos.log.memory.SimulatedDirectory;
+import io.github.multipaxos.log.memory.SimulatedDirectory.Survival;
 import io.github.multipaxos.record.LogRecord;
 import io.github.multipaxos.record.LogRecord.ChosenThrough;
 import io.github.multipaxos.record.LogRecord.Compacted;
@@ -41,7 +41,7 @@ class RecycledSegmentTest {
   /** How often each file has been used as a segment, by its current name. */
   private final Map<String, Integer> lives = new HashMap<>();
 
-  private final CheckedLog node = new CheckedLog(new PowerCutDirectory(), MEDIUM);
+  private final CheckedLog node = new CheckedLog(new SimulatedDirectory(), MEDIUM);
 
   /**
    * Fills segments with frames of many lengths and compacts them, until a file is used as a segment
@@ -108,7 +108,7 @@ class RecycledSegmentTest {
     };
   }
 
-  private static List<LogRecord> recover(PowerCutDirectory directory) throws IOException {
+  private static List<LogRecord> recover(SimulatedDirectory directory) throws IOException {
     CheckedLog found = new CheckedLog(directory, MEDIUM);
     found.open();
     return found.replayed();
@@ -124,7 +124,7 @@ class RecycledSegmentTest {
 
   @Test
   void theLogEndsWhereThisLifeEndsAndGoesOnThere() throws IOException {
-    PowerCutDirectory found = node.directory().copy();
+    SimulatedDirectory found = node.directory().copy();
     CheckedLog again = new CheckedLog(found, MEDIUM);
 
     again.open();
@@ -134,7 +134,7 @@ class RecycledSegmentTest {
     again.persist(voted(500, 9, "on"));
     List<LogRecord> expected = new ArrayList<>(again.replayed());
     expected.add(voted(500, 9, "on"));
-    assertThat(recover(found.afterCrash(PowerCutDirectory.NOTHING))).isEqualTo(expected);
+    assertThat(recover(found.afterCrash(SimulatedDirectory.NOTHING))).isEqualTo(expected);
   }
 
   @Test
@@ -148,7 +148,7 @@ class RecycledSegmentTest {
     int kept = 0;
     for (int subset = 0; subset <= whole; subset++) {
       int bits = subset;
-      PowerCutDirectory after =
+      SimulatedDirectory after =
           node.directory()
               .afterCrash(keeping(sector -> (bits >> sectors.indexOf(sector) & 1) == 1));
 
@@ -169,7 +169,7 @@ class RecycledSegmentTest {
     for (int at = 0; at < good.length; at += 3) {
       byte[] bad = good.clone();
       bad[at] ^= (byte) (1 << at % 8);
-      PowerCutDirectory directory = TwoSegmentLog.with(node.directory(), name, bad);
+      SimulatedDirectory directory = TwoSegmentLog.with(node.directory(), name, bad);
 
       try {
         told += ReplayCheck.hasLoss(recover(directory), owed) ? 1 : 0;
@@ -222,7 +222,7 @@ class RecycledSegmentTest {
     cutOff(voted(501, 9, "a".repeat(1900)));
     int header = node.directory().unsynced(name).get(0);
     for (boolean keepsHeader : new boolean[] {true, false}) {
-      PowerCutDirectory torn =
+      SimulatedDirectory torn =
           node.directory().afterCrash(keeping(sector -> sector == header == keepsHeader));
 
       assertThat(RecordingVisitor.in(torn).findings())

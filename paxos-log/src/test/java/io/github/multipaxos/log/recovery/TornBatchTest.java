@@ -8,8 +8,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.github.multipaxos.log.Durability;
 import io.github.multipaxos.log.FileLogOptions;
 import io.github.multipaxos.log.fixture.CheckedLog;
-import io.github.multipaxos.log.fixture.PowerCutDirectory;
-import io.github.multipaxos.log.fixture.PowerCutDirectory.Survival;
+import io.github.multipaxos.log.memory.SimulatedDirectory;
+import io.github.multipaxos.log.memory.SimulatedDirectory.Survival;
 import io.github.multipaxos.record.LogRecord;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -45,7 +45,7 @@ class TornBatchTest {
 
   /** Returns a log whose last batch was written but not synced when the power failed. */
   private static CheckedLog cutOff(FileLogOptions options, LogRecord... last) throws IOException {
-    CheckedLog node = new CheckedLog(new PowerCutDirectory(), options);
+    CheckedLog node = new CheckedLog(new SimulatedDirectory(), options);
     node.open();
     node.persist(promised(1), voted(1, 1, "one"));
     node.persist(voted(2, 1, "two"));
@@ -81,7 +81,7 @@ class TornBatchTest {
 
     for (int subset = 0; subset <= whole; subset++) {
       int kept = subset;
-      PowerCutDirectory after =
+      SimulatedDirectory after =
           node.directory()
               .afterCrash(keeping(sector -> (kept >> sectors.indexOf(sector) & 1) == 1));
       List<LogRecord> recovered = recover(after, MEDIUM);
@@ -113,7 +113,7 @@ class TornBatchTest {
       int first = random.nextInt(sectors.size());
       int through = first + random.nextInt(round % 4 == 0 ? sectors.size() : 3);
       Set<Integer> lost = Set.copyOf(sectors.subList(first, Math.min(through, sectors.size())));
-      PowerCutDirectory after =
+      SimulatedDirectory after =
           node.directory().afterCrash(keeping(sector -> !lost.contains(sector)));
       List<LogRecord> recovered = recover(after, LARGE);
 
@@ -132,13 +132,13 @@ class TornBatchTest {
 
     for (int round = 0; round < 2; round++) {
       boolean keepsHeader = round == 0;
-      PowerCutDirectory after =
+      SimulatedDirectory after =
           node.directory().afterCrash(keeping(sector -> sector == header == keepsHeader));
       CheckedLog second = new CheckedLog(after, MEDIUM);
       second.open();
       second.persist(voted(7, 3, "seven"));
       second.persist(voted(8, 3, "eight"));
-      PowerCutDirectory later = after.afterCrash(PowerCutDirectory.NOTHING);
+      SimulatedDirectory later = after.afterCrash(SimulatedDirectory.NOTHING);
 
       List<LogRecord> expected = new ArrayList<>(node.acknowledged());
       expected.addAll(second.acknowledged());
@@ -156,7 +156,7 @@ class TornBatchTest {
 
     CheckedLog second = new CheckedLog(node.directory(), MEDIUM);
     second.open();
-    PowerCutDirectory after = node.directory().afterCrash(PowerCutDirectory.NOTHING);
+    SimulatedDirectory after = node.directory().afterCrash(SimulatedDirectory.NOTHING);
 
     assertThat(second.replayed()).isEqualTo(all(node, last));
     assertThat(recover(after, MEDIUM)).isEqualTo(all(node, last));
@@ -171,7 +171,7 @@ class TornBatchTest {
 
     CheckedLog second = new CheckedLog(node.directory(), MEDIUM);
     second.open();
-    PowerCutDirectory after = node.directory().afterCrash(PowerCutDirectory.NOTHING);
+    SimulatedDirectory after = node.directory().afterCrash(SimulatedDirectory.NOTHING);
 
     assertThat(second.replayed()).isEqualTo(all(node, last));
     assertThat(recover(after, MEDIUM)).isEqualTo(all(node, last));
@@ -193,7 +193,7 @@ class TornBatchTest {
           assertThat(e).hasMessageContaining("the power fails");
         }
 
-        PowerCutDirectory after =
+        SimulatedDirectory after =
             node.directory().afterCrash(keeping(sector -> sector == onlySector));
 
         assertThat(recover(after, MEDIUM)).isIn(node.acknowledged(), all(node, last));
@@ -201,7 +201,7 @@ class TornBatchTest {
     }
   }
 
-  private static void failFrom(PowerCutDirectory directory, int operation) {
+  private static void failFrom(SimulatedDirectory directory, int operation) {
     int[] left = {operation};
     directory.fault(
         name -> {
@@ -214,7 +214,7 @@ class TornBatchTest {
   @Test
   void withoutSyncsAPowerCutLeavesAPrefixAndIsNotTakenForDamage() throws IOException {
     FileLogOptions options = CheckedLog.SMALL.withDurability(Durability.UNSAFE_NO_SYNC);
-    CheckedLog node = new CheckedLog(new PowerCutDirectory(), options);
+    CheckedLog node = new CheckedLog(new SimulatedDirectory(), options);
     node.open();
     for (int slot = 1; slot <= 40; slot++) {
       node.persist(voted(slot, 1, "x".repeat(slot * 13 % 700)));
@@ -224,7 +224,7 @@ class TornBatchTest {
 
     for (int round = 0; round < 200; round++) {
       int oneIn = 1 + random.nextInt(8);
-      PowerCutDirectory after =
+      SimulatedDirectory after =
           node.directory().afterCrash(keeping(sector -> random.nextInt(oneIn) != 0));
       List<LogRecord> recovered = recover(after, options);
 
@@ -234,7 +234,7 @@ class TornBatchTest {
     assertThat(lengths).hasSizeGreaterThan(1);
   }
 
-  private static List<LogRecord> recover(PowerCutDirectory directory, FileLogOptions options)
+  private static List<LogRecord> recover(SimulatedDirectory directory, FileLogOptions options)
       throws IOException {
     CheckedLog node = new CheckedLog(directory, options);
     node.open();

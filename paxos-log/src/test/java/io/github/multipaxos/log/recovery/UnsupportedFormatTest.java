@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.github.multipaxos.log.fixture.CheckedLog;
-import io.github.multipaxos.log.fixture.PowerCutDirectory;
 import io.github.multipaxos.log.frame.ForgedFrame;
+import io.github.multipaxos.log.memory.SimulatedDirectory;
 import io.github.multipaxos.record.LogRecord;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -20,7 +20,7 @@ class UnsupportedFormatTest {
 
   private static final String FIRST = "segment-000000000001.log";
 
-  private final PowerCutDirectory directory = new PowerCutDirectory();
+  private final SimulatedDirectory directory = new SimulatedDirectory();
 
   @BeforeEach
   void writeOneFrame() throws IOException {

@@ -5,11 +5,11 @@ import static org.awaitility.Awaitility.await;
 
 import io.github.multipaxos.log.LogScheduler;
 import io.github.multipaxos.log.file.StorageFile;
-import io.github.multipaxos.log.fixture.PowerCutDirectory;
 import io.github.multipaxos.log.fixture.SampleRecords;
 import io.github.multipaxos.log.fixture.WatchedDirectory;
 import io.github.multipaxos.log.format.LogFormat;
 import io.github.multipaxos.log.format.LogOwner;
+import io.github.multipaxos.log.memory.SimulatedDirectory;
 import io.github.multipaxos.spi.DurableLog;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -26,7 +26,7 @@ class SegmentAllocatorTest {
   private static final long SEGMENT_BYTES = (long) STEPS * ZeroFiller.STEP_BYTES;
   private static final LogOwner OWNER = new LogOwner(SampleRecords.CLUSTER, SampleRecords.NODE, 5);
 
-  private final PowerCutDirectory directory = new PowerCutDirectory();
+  private final SimulatedDirectory directory = new SimulatedDirectory();
   private final List<Long> filledAtPauses = new ArrayList<>();
   private final List<Thread> others = new ArrayList<>();
   private Runnable duringPause = () -> {};
@@ -53,7 +53,7 @@ class SegmentAllocatorTest {
     @Override
     public void pause(Duration duration) {
       String next =
-          directory.list().stream().filter(it -> it.startsWith("next-")).findFirst().orElseThrow();
+          directory.names().stream().filter(it -> it.startsWith("next-")).findFirst().orElseThrow();
       filledAtPauses.add(bytes(next) / ZeroFiller.STEP_BYTES);
       duringPause.run();
     }
@@ -137,7 +137,7 @@ class SegmentAllocatorTest {
 
     allocator.fillReserve();
 
-    await().until(() -> directory.list().contains(LogFormat.segmentName(2)));
+    await().until(() -> directory.names().contains(LogFormat.segmentName(2)));
     assertThat(filledAtPauses).hasSize(1);
     assertThat(directory.operations()).noneMatch(operation -> operation.contains("next-2.tmp"));
   }
@@ -152,11 +152,11 @@ class SegmentAllocatorTest {
           await().until(() -> !compacting.isAlive());
         };
     allocator.fillReserve();
-    assertThat(directory.list()).contains("reserve-1.tmp", "next-2.tmp");
+    assertThat(directory.names()).contains("reserve-1.tmp", "next-2.tmp");
 
     allocator.allocate(header(2));
 
-    assertThat(directory.list()).contains("next-2.tmp").doesNotContain("reserve-1.tmp");
+    assertThat(directory.names()).contains("next-2.tmp").doesNotContain("reserve-1.tmp");
   }
 
   /** A log with short segments may need the next one while the latest still gets its name. */
@@ -186,7 +186,7 @@ class SegmentAllocatorTest {
     allocator.allocate(header(1));
 
     assertThat(failures).isEmpty();
-    assertThat(directory.list()).containsExactly("next-2.tmp", LogFormat.segmentName(1));
+    assertThat(directory.names()).containsExactly("next-2.tmp", LogFormat.segmentName(1));
   }
 
   /** Deleting a large file may take seconds. */
@@ -208,7 +208,7 @@ class SegmentAllocatorTest {
 
     allocator.recycle(1, 0);
 
-    assertThat(directory.list()).containsExactly(LogFormat.segmentName(2));
+    assertThat(directory.names()).containsExactly(LogFormat.segmentName(2));
   }
 
   @Test
@@ -222,6 +222,6 @@ class SegmentAllocatorTest {
     allocator.fillReserve();
 
     assertThat(filledAtPauses).hasSize(1);
-    assertThat(directory.list()).isEmpty();
+    assertThat(directory.names()).isEmpty();
   }
 }

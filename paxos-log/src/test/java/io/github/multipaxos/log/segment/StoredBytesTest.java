@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.multipaxos.log.FileLogOptions;
 import io.github.multipaxos.log.fixture.CheckedLog;
-import io.github.multipaxos.log.fixture.PowerCutDirectory;
+import io.github.multipaxos.log.memory.SimulatedDirectory;
 import io.github.multipaxos.record.LogRecord;
 import java.io.IOException;
 import java.util.stream.LongStream;
@@ -18,7 +18,7 @@ class StoredBytesTest {
   private static final FileLogOptions OPTIONS =
       FileLogOptions.DEFAULT.withBlockBytes(BLOCK_BYTES).withSegmentBytes(1 << 20);
 
-  private final PowerCutDirectory directory = new PowerCutDirectory();
+  private final SimulatedDirectory directory = new SimulatedDirectory();
 
   private CheckedLog open() throws IOException {
     CheckedLog node = new CheckedLog(directory, OPTIONS);

@@ -7,9 +7,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.github.multipaxos.log.fixture.CheckedLog;
-import io.github.multipaxos.log.fixture.PowerCutDirectory;
 import io.github.multipaxos.log.fixture.SampleRecords;
 import io.github.multipaxos.log.fixture.TwoSegmentLog;
+import io.github.multipaxos.log.memory.SimulatedDirectory;
 import io.github.multipaxos.model.Bytes;
 import io.github.multipaxos.model.ClusterId;
 import io.github.multipaxos.model.SnapshotId;
@@ -26,16 +26,16 @@ class FileSnapshotStoreTest {
 
   private static final String OF_SLOT_7 = "snapshot-0000000000000000007.bin";
 
-  private final PowerCutDirectory directory = new PowerCutDirectory();
+  private final SimulatedDirectory directory = new SimulatedDirectory();
 
-  private static SnapshotStore open(PowerCutDirectory directory) throws IOException {
+  private static SnapshotStore open(SimulatedDirectory directory) throws IOException {
     CheckedLog node = new CheckedLog(directory);
     node.open();
     return node.log().snapshots();
   }
 
   /** Opens only the snapshot store, which is faster than a whole log. */
-  private static FileSnapshotStore find(PowerCutDirectory directory) throws IOException {
+  private static FileSnapshotStore find(SimulatedDirectory directory) throws IOException {
     return FileSnapshotStore.in(directory, SampleRecords.CLUSTER, directory.list());
   }
 
@@ -146,7 +146,7 @@ class FileSnapshotStoreTest {
       for (int bit = 0; bit < 8; bit++) {
         byte[] damaged = intact.clone();
         damaged[at] ^= (byte) (1 << bit);
-        PowerCutDirectory copy = TwoSegmentLog.with(directory, OF_SLOT_7, damaged);
+        SimulatedDirectory copy = TwoSegmentLog.with(directory, OF_SLOT_7, damaged);
 
         FileSnapshotStore found = find(copy);
 
@@ -203,10 +203,10 @@ class FileSnapshotStoreTest {
   @Test
   void aSnapshotOfAnotherClusterIsRefusedWithASentenceAndLeftWhereItIs() throws IOException {
     open(directory);
-    PowerCutDirectory other = new PowerCutDirectory();
+    SimulatedDirectory other = new SimulatedDirectory();
     FileSnapshotStore.in(other, new ClusterId("bills"), List.of()).begin(7).finish();
     directory.damage(OF_SLOT_7, other.bytes(OF_SLOT_7));
-    PowerCutDirectory found = directory.copy();
+    SimulatedDirectory found = directory.copy();
 
     assertThatThrownBy(() -> open(found))
         .isInstanceOf(IOException.class)
@@ -229,7 +229,7 @@ class FileSnapshotStoreTest {
     CRC32C crc = new CRC32C();
     crc.update(later.slice(0, 124));
     later.putInt(124, (int) crc.getValue());
-    PowerCutDirectory found = TwoSegmentLog.with(directory, OF_SLOT_7, later.array());
+    SimulatedDirectory found = TwoSegmentLog.with(directory, OF_SLOT_7, later.array());
 
     assertThatThrownBy(() -> open(found))
         .isInstanceOf(IOException.class)

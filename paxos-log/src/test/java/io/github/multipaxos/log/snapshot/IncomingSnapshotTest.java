@@ -10,9 +10,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.github.multipaxos.log.fixture.CheckedLog;
 import io.github.multipaxos.log.fixture.CrashOutcomes;
-import io.github.multipaxos.log.fixture.PowerCutDirectory;
 import io.github.multipaxos.log.fixture.SampleRecords;
 import io.github.multipaxos.log.fixture.TwoSegmentLog;
+import io.github.multipaxos.log.memory.SimulatedDirectory;
 import io.github.multipaxos.model.Bytes;
 import io.github.multipaxos.model.ClusterId;
 import io.github.multipaxos.model.SnapshotId;
@@ -29,10 +29,10 @@ class IncomingSnapshotTest {
   private static final int PART_BYTES = 300;
   private static final String PART = "snapshot-0000000000000000007.bin.part";
 
-  private final PowerCutDirectory directory = new PowerCutDirectory();
+  private final SimulatedDirectory directory = new SimulatedDirectory();
   private final byte[] content = content(2000, 7);
 
-  private static SnapshotStore open(PowerCutDirectory directory) throws IOException {
+  private static SnapshotStore open(SimulatedDirectory directory) throws IOException {
     CheckedLog node = new CheckedLog(directory);
     node.open();
     return node.log().snapshots();
@@ -48,7 +48,7 @@ class IncomingSnapshotTest {
   }
 
   private List<String> parts() {
-    return directory.list().stream().filter(it -> it.endsWith(".part")).toList();
+    return directory.names().stream().filter(it -> it.endsWith(".part")).toList();
   }
 
   @Test
@@ -64,7 +64,7 @@ class IncomingSnapshotTest {
 
     assertWhole(store);
     assertThat(parts()).isEmpty();
-    assertWhole(open(directory.afterCrash(PowerCutDirectory.NOTHING)));
+    assertWhole(open(directory.afterCrash(SimulatedDirectory.NOTHING)));
   }
 
   @Test
@@ -169,7 +169,7 @@ class IncomingSnapshotTest {
     int dropped = 0;
     for (int seed = 0; seed < 200; seed++) {
       Random random = new Random(seed);
-      PowerCutDirectory files = new PowerCutDirectory();
+      SimulatedDirectory files = new SimulatedDirectory();
       SnapshotStore store = open(files);
       int there = PART_BYTES * (1 + random.nextInt(6));
       for (int offset = 0; offset < there; offset += PART_BYTES) {
@@ -196,7 +196,7 @@ class IncomingSnapshotTest {
     for (int at = 0; at < intact.length; at++) {
       byte[] damaged = intact.clone();
       damaged[at] ^= (byte) (1 << at % 8);
-      PowerCutDirectory copy = TwoSegmentLog.with(directory, PART, damaged);
+      SimulatedDirectory copy = TwoSegmentLog.with(directory, PART, damaged);
 
       FileSnapshotStore found = FileSnapshotStore.in(copy, SampleRecords.CLUSTER, copy.list());
       int drops = fetch(found, 7, content, PART_BYTES);
@@ -215,7 +215,7 @@ class IncomingSnapshotTest {
       byte[] longer = Arrays.copyOf(written, written.length + more);
       Arrays.fill(longer, written.length, longer.length, (byte) 0x55);
 
-      PowerCutDirectory copy = TwoSegmentLog.with(directory, PART, longer);
+      SimulatedDirectory copy = TwoSegmentLog.with(directory, PART, longer);
 
       SnapshotStore found = open(copy);
 
@@ -231,7 +231,7 @@ class IncomingSnapshotTest {
   void partsThatCannotBeGoneOnWithAreDeletedOnOpening() throws IOException {
     SnapshotStore store = open(directory);
     offer(store, 0);
-    PowerCutDirectory other = new PowerCutDirectory();
+    SimulatedDirectory other = new SimulatedDirectory();
     FileSnapshotStore bills = FileSnapshotStore.in(other, new ClusterId("bills"), List.of());
     SnapshotSamples.offer(bills, 6, content, 0, PART_BYTES);
     String six = "snapshot-0000000000000000006.bin.part";

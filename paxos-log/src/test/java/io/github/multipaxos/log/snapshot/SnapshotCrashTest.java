@@ -7,8 +7,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.github.multipaxos.log.fixture.CheckedLog;
 import io.github.multipaxos.log.fixture.CrashOutcomes;
 import io.github.multipaxos.log.fixture.PowerCut;
-import io.github.multipaxos.log.fixture.PowerCutDirectory;
-import io.github.multipaxos.log.fixture.PowerCutDirectory.Survival;
+import io.github.multipaxos.log.memory.SimulatedDirectory;
+import io.github.multipaxos.log.memory.SimulatedDirectory.Survival;
 import io.github.multipaxos.model.SnapshotId;
 import io.github.multipaxos.spi.SnapshotStore;
 import java.io.IOException;
@@ -24,12 +24,12 @@ class SnapshotCrashTest {
 
   /** A node that takes, removes, replaces and fetches snapshots until it crashes. */
   private static final class RunUntilCrash {
-    private final PowerCutDirectory directory;
+    private final SimulatedDirectory directory;
     private final Map<SnapshotId, byte[]> contents = new TreeMap<>(RunUntilCrash::compare);
     private final Map<Long, Set<SnapshotId>> mayHold = new TreeMap<>(); // NONE: nothing
     private boolean ended;
 
-    RunUntilCrash(PowerCutDirectory directory) {
+    RunUntilCrash(SimulatedDirectory directory) {
       this.directory = directory;
     }
 
@@ -94,7 +94,7 @@ class SnapshotCrashTest {
      * Checks that each snapshot is either the old or the new one, and that every listed snapshot is
      * complete.
      */
-    void assertHolds(PowerCutDirectory after) throws IOException {
+    void assertHolds(SimulatedDirectory after) throws IOException {
       CheckedLog node = new CheckedLog(after);
       node.open();
       SnapshotStore store = node.log().snapshots();
@@ -117,10 +117,10 @@ class SnapshotCrashTest {
   void thereIsTheOldOrTheNewWhereverThePowerFails() throws IOException {
     boolean ended = false;
     for (int operation = 0; !ended; operation++) {
-      RunUntilCrash life = new RunUntilCrash(new PowerCutDirectory()).until(operation);
+      RunUntilCrash life = new RunUntilCrash(new SimulatedDirectory()).until(operation);
       ended = life.ended;
       for (Survival survival : CrashOutcomes.of(operation)) {
-        PowerCutDirectory after = life.directory.afterCrash(survival);
+        SimulatedDirectory after = life.directory.afterCrash(survival);
 
         life.assertHolds(after);
 
@@ -133,7 +133,7 @@ class SnapshotCrashTest {
   void thereIsTheOldOrTheNewWhereverTheProcessIsKilled() throws IOException {
     boolean ended = false;
     for (int operation = 0; !ended; operation++) {
-      RunUntilCrash life = new RunUntilCrash(new PowerCutDirectory()).until(operation);
+      RunUntilCrash life = new RunUntilCrash(new SimulatedDirectory()).until(operation);
       ended = life.ended;
       life.directory.killProcess();
 
@@ -142,7 +142,7 @@ class SnapshotCrashTest {
       RunUntilCrash next = new RunUntilCrash(life.directory).until(Integer.MAX_VALUE);
       assertThat(next.ended).isTrue();
       next.directory.killProcess();
-      next.assertHolds(next.directory.afterCrash(PowerCutDirectory.NOTHING));
+      next.assertHolds(next.directory.afterCrash(SimulatedDirectory.NOTHING));
     }
   }
 
@@ -150,11 +150,11 @@ class SnapshotCrashTest {
   void thereIsTheOldOrTheNewWhenThePowerFailsAgainWhileTheLogIsOpened() throws IOException {
     boolean ended = false;
     for (int operation = 0; !ended; operation++) {
-      RunUntilCrash life = new RunUntilCrash(new PowerCutDirectory()).until(operation);
+      RunUntilCrash life = new RunUntilCrash(new SimulatedDirectory()).until(operation);
       ended = life.ended;
       List<Survival> survivals = CrashOutcomes.of(operation);
       for (int again = 0; again < 6; again++) {
-        PowerCutDirectory after = life.directory.afterCrash(survivals.get(again));
+        SimulatedDirectory after = life.directory.afterCrash(survivals.get(again));
         new RunUntilCrash(after).until(again);
 
         life.assertHolds(after.afterCrash(survivals.get(5 - again)));

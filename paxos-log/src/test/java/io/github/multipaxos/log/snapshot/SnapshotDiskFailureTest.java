@@ -10,7 +10,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.github.multipaxos.log.fixture.CheckedLog;
-import io.github.multipaxos.log.fixture.PowerCutDirectory;
+import io.github.multipaxos.log.memory.SimulatedDirectory;
 import io.github.multipaxos.model.SnapshotId;
 import io.github.multipaxos.spi.SnapshotStore;
 import java.io.IOException;
@@ -29,11 +29,11 @@ class SnapshotDiskFailureTest {
 
   private final byte[] old = content(800, 1);
   private final byte[] content = content(1000, 7);
-  private CheckedLog node = new CheckedLog(new PowerCutDirectory());
+  private CheckedLog node = new CheckedLog(new SimulatedDirectory());
 
   @BeforeEach
   void open() throws IOException {
-    node = new CheckedLog(new PowerCutDirectory());
+    node = new CheckedLog(new SimulatedDirectory());
     node.open();
     take(store(), 5, old);
   }
@@ -95,7 +95,7 @@ class SnapshotDiskFailureTest {
     node.persist(voted(1, 1, "one"));
     assertThat(node.failures()).isEmpty();
     assertThat(node.acknowledged()).hasSize(1);
-    PowerCutDirectory after = node.directory().afterCrash(PowerCutDirectory.NOTHING);
+    SimulatedDirectory after = node.directory().afterCrash(SimulatedDirectory.NOTHING);
     CheckedLog next = new CheckedLog(after);
     next.open();
     assertThat(next.log().snapshots().list()).containsExactly(snapshot, idOf(5, old));

@@ -9,15 +9,15 @@ import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.model.Vote;
 import io.github.multipaxos.record.LogRecord;
 import io.github.multipaxos.spi.DurableLog;
-import io.github.multipaxos.testkit.records.DurableRecords;
+import io.github.multipaxos.testkit.records.RecordDisk;
 import java.io.IOException;
 import java.security.SecureRandom;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.IntPredicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -36,14 +36,12 @@ import org.jspecify.annotations.Nullable;
 public final class MemoryDisk {
 
   private final long incarnation;
-  private final DurableRecords durable = new DurableRecords();
-  private final List<LogRecord> unsynced = new ArrayList<>();
+  private final RecordDisk records;
   private final MemorySnapshots snapshots;
   private final MemoryDiskFaults faults = new MemoryDiskFaults();
   private final AtomicLong
       processes; // shared with all copies, so that each opening gets another number
   private MemoryPeers peers = new MemoryPeers();
-  private int durableThrough; // the number of the last durable record
   private Boots boots = Boots.NONE;
   private @Nullable ClusterId cluster;
   private @Nullable NodeId node;
@@ -57,11 +55,13 @@ public final class MemoryDisk {
 
   /** Creates an empty disk with the given incarnation, so that a run can be repeated exactly. */
   public MemoryDisk(long incarnation) {
-    this(incarnation, new MemorySnapshots(), new AtomicLong());
+    this(incarnation, new RecordDisk(), new MemorySnapshots(), new AtomicLong());
   }
 
-  private MemoryDisk(long incarnation, MemorySnapshots snapshots, AtomicLong processes) {
+  private MemoryDisk(
+      long incarnation, RecordDisk records, MemorySnapshots snapshots, AtomicLong processes) {
     this.incarnation = incarnation;
+    this.records = records;
     this.snapshots = snapshots;
     this.processes = processes;
   }
@@ -72,15 +72,12 @@ public final class MemoryDisk {
    * again, the copy has a lower boot count, or other process numbers.
    */
   public synchronized MemoryDisk copy() {
-    MemoryDisk copy = new MemoryDisk(incarnation, snapshots.copy(), processes);
+    MemoryDisk copy = new MemoryDisk(incarnation, records.copy(), snapshots.copy(), processes);
     copy.cluster = cluster;
     copy.node = node;
     copy.epoch = epoch;
     copy.boots = boots;
     copy.peers = peers.copy();
-    durable.list().forEach(copy.durable::add);
-    copy.unsynced.addAll(unsynced);
-    copy.durableThrough = durableThrough;
     return copy;
   }
 
@@ -103,7 +100,7 @@ public final class MemoryDisk {
 
   /**
    * Cuts the power, but keeps some of the records that were not synced, because a disk may have
-   * written them on its own.
+   * written them on its own. They are durable from then on.
    *
    * @param keptRecords how many of the oldest records that are not durable are kept
    */
@@ -114,7 +111,17 @@ public final class MemoryDisk {
           "cannot keep " + keptRecords + " of " + kept + " records that are not durable");
     }
     kill();
-    unsynced.subList(keptRecords, unsynced.size()).clear();
+    records.cutPower(keptRecords);
+  }
+
+  /**
+   * Damages durable records. The next log that opens the disk reports them as lost.
+   *
+   * @param isDamaged selects records by their index in {@link #durableRecords}
+   * @param description the text with which the loss is reported
+   */
+  public synchronized void damage(IntPredicate isDamaged, String description) {
+    records.damage(isDamaged, description);
   }
 
   /** Blocks every sync of the open log, until {@link #resumeSyncs}. */
@@ -163,12 +170,12 @@ public final class MemoryDisk {
 
   /** Returns all durable records, oldest first. */
   public synchronized List<LogRecord> durableRecords() {
-    return durable.list();
+    return records.durable();
   }
 
   /** Returns how many records are written but not durable. */
   public synchronized int unsyncedRecords() {
-    return unsynced.size();
+    return records.unsynced().size();
   }
 
   /** Returns the snapshots on this disk. */
@@ -195,7 +202,7 @@ public final class MemoryDisk {
     checkBelongsTo(cluster, node);
     checkVoters(voters);
     faults.throwOnSync();
-    advanceDurable(writtenThrough());
+    records.sync(unsyncedRecords());
     this.cluster = cluster;
     this.node = node;
     epoch = epoch == null ? Epoch.first(voters) : epoch;
@@ -226,9 +233,7 @@ public final class MemoryDisk {
   /** Refuses voters other than the recorded ones, unless the members have changed (rule N6). */
   private void checkVoters(Set<NodeId> voters) throws IOException {
     LogRecord.Reached reached = LogRecord.Reached.NOTHING;
-    List<LogRecord> written = new ArrayList<>(durable.list());
-    written.addAll(unsynced);
-    for (LogRecord record : written) {
+    for (LogRecord record : records.written()) {
       reached = reached.with(record);
     }
     boolean isFirstEpoch = epoch != null && reached.promised().epoch() == 0;
@@ -245,22 +250,22 @@ public final class MemoryDisk {
   }
 
   /** Writes records, and returns the number of the last record written. */
-  synchronized int write(MemoryLog log, List<LogRecord> records) throws IOException {
+  synchronized int write(MemoryLog log, List<LogRecord> written) throws IOException {
     checkOwner(log);
-    if (!records.isEmpty()) {
+    if (!written.isEmpty()) {
       faults.throwOnWrite();
-      unsynced.addAll(records);
+      records.write(written);
     }
-    return durableThrough + unsynced.size();
+    return records.writtenThrough();
   }
 
   synchronized boolean isDurable(MemoryLog log, int throughRecord) throws IOException {
     checkOwner(log);
-    return throughRecord <= durableThrough;
+    return throughRecord <= records.durableThrough();
   }
 
   synchronized int writtenThrough() {
-    return durableThrough + unsynced.size();
+    return records.writtenThrough();
   }
 
   /** Makes all records up to {@code throughRecord} durable. Blocks while syncs are stalled. */
@@ -268,25 +273,25 @@ public final class MemoryDisk {
     checkOwner(log);
     awaitResumedSyncs(log);
     faults.throwOnSync();
-    advanceDurable(Math.max(durableThrough, throughRecord));
+    records.sync(Math.max(0, throughRecord - records.durableThrough()));
   }
 
   synchronized List<Decree> read(MemoryLog log, long firstSlot, long throughSlot, long maxBytes)
       throws IOException {
     checkOwner(log);
-    return durable.read(firstSlot, throughSlot, maxBytes);
+    return records.read(firstSlot, throughSlot, maxBytes);
   }
 
   synchronized List<Vote> readVotes(MemoryLog log, long firstSlot, long throughSlot, long maxBytes)
       throws IOException {
     checkOwner(log);
-    return durable.readVotes(firstSlot, throughSlot, maxBytes);
+    return records.readVotes(firstSlot, throughSlot, maxBytes);
   }
 
   /** Deletes the oldest records that concern no slot above {@code throughSlot}. */
   synchronized void compact(MemoryLog log, long throughSlot) throws IOException {
     checkOwner(log);
-    durable.compact(throughSlot);
+    records.compact(throughSlot);
   }
 
   private void awaitResumedSyncs(MemoryLog log) throws IOException {
@@ -311,12 +316,5 @@ public final class MemoryDisk {
     if (owner != log) {
       throw new DetachedException();
     }
-  }
-
-  private void advanceDurable(int throughRecord) {
-    List<LogRecord> synced = unsynced.subList(0, throughRecord - durableThrough);
-    synced.forEach(durable::add);
-    synced.clear();
-    durableThrough = throughRecord;
   }
 }

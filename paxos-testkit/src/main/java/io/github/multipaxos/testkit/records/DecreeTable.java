@@ -8,6 +8,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.ToLongFunction;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Holds the latest durable decree and the latest durable vote of each slot, and reads them as a
@@ -26,6 +27,10 @@ final class DecreeTable {
     } else if (record instanceof LogRecord.Learnt learnt) {
       decrees.put(learnt.slot(), learnt.decree());
     }
+  }
+
+  @Nullable Decree decree(long slot) {
+    return decrees.get(slot);
   }
 
   /** Removes all slots up to {@code slot}. */

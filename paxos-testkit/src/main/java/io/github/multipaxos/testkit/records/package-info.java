@@ -1,6 +1,6 @@
 /**
- * Stores the durable records of all logs in memory: those of in-memory clusters, of the simulator
- * and of scenarios. Not API.
+ * Stores the records of all logs in memory: those of in-memory clusters, of the simulator and of
+ * scenarios. Not API.
  */
 @NullMarked
 package io.github.multipaxos.testkit.records;

@@ -27,7 +27,7 @@ final class ScriptedNode implements EffectHandler {
 
   private final NodeId id;
   private final ScriptedCluster cluster;
-  private final ReplicaDisk disk = new ReplicaDisk();
+  private final ReplicaStorage disk = new ReplicaStorage();
   private final ScriptedClients clients;
   private final List<Event> inbox = new ArrayList<>();
   private final List<Message> unsent = new ArrayList<>();
@@ -53,7 +53,7 @@ final class ScriptedNode implements EffectHandler {
     return id;
   }
 
-  ReplicaDisk disk() {
+  ReplicaStorage disk() {
     return disk;
   }
 

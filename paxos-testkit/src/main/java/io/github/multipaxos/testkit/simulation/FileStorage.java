@@ -3,9 +3,8 @@ package io.github.multipaxos.testkit.simulation;
 import io.github.multipaxos.log.Durability;
 import io.github.multipaxos.log.FileLog;
 import io.github.multipaxos.log.FileLogOptions;
+import io.github.multipaxos.log.memory.SimulatedDirectory;
 import io.github.multipaxos.spi.DurableLog;
-import io.github.multipaxos.testkit.simulation.disk.SimulatedDirectory;
-import io.github.multipaxos.testkit.simulation.disk.TimelineThreads;
 import org.jspecify.annotations.Nullable;
 
 /** The real file log on a simulated disk. */
@@ -40,7 +39,7 @@ final class FileStorage implements Storage, ReplaceableDisk {
     this.timeline = timeline;
     this.random = random;
     this.faults = faults;
-    this.own = new SimulatedDirectory(path, random.fork());
+    this.own = new SimulatedDirectory(path, random.fork()::nextLong);
     this.directory = own;
     this.backup = own;
     this.meanSyncNanos =

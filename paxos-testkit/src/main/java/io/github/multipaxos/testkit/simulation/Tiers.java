@@ -24,7 +24,7 @@ final class Tiers {
   static Storage storage(
       Tier tier, Timeline timeline, RandomSource random, Faults faults, NodeId node) {
     return switch (tier) {
-      case MODEL -> new ModelDisk(timeline, random, faults);
+      case MODEL -> new ModelStorage(timeline, random, faults);
       case FULL -> new FileStorage(timeline, random, faults, "/simulated/" + node);
     };
   }

@@ -3,9 +3,9 @@ package io.github.multipaxos.testkit.conformance;
 import io.github.multipaxos.log.FileLog;
 import io.github.multipaxos.log.file.StorageDirectory;
 import io.github.multipaxos.log.file.StorageFile;
+import io.github.multipaxos.log.memory.SimulatedDirectory;
 import io.github.multipaxos.spi.DurableLog;
 import io.github.multipaxos.testkit.simulation.RandomSource;
-import io.github.multipaxos.testkit.simulation.disk.SimulatedDirectory;
 import java.io.Closeable;
 import java.io.IOException;
 import java.lang.reflect.InvocationHandler;
@@ -24,7 +24,7 @@ class FaultyFileLogConformanceTest implements DurableLogConformance, SnapshotSto
 
   @Override
   public LogStorage newStorage() {
-    return new Faulty(new SimulatedDirectory("/faulty", new RandomSource(1)));
+    return new Faulty(new SimulatedDirectory("/faulty", new RandomSource(1)::nextLong));
   }
 
   /** Makes the simulator's directory thread-safe, and lets its syncs hang or fail. */
@@ -90,7 +90,7 @@ class FaultyFileLogConformanceTest implements DurableLogConformance, SnapshotSto
 
     @Override
     public synchronized LogStorage afterPowerCut() {
-      return new Faulty(directory.afterPowerCut());
+      return new Faulty(directory.afterCrash(SimulatedDirectory.NOTHING));
     }
 
     @Override

@@ -29,7 +29,7 @@ import io.github.multipaxos.protocol.ProtocolTiming;
 import io.github.multipaxos.protocol.RecoveredState;
 import io.github.multipaxos.protocol.StorageTask;
 import io.github.multipaxos.record.LogRecord;
-import io.github.multipaxos.testkit.scenario.ReplicaDisk;
+import io.github.multipaxos.testkit.scenario.ReplicaStorage;
 import io.github.multipaxos.testkit.scenario.ScenarioLines;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -59,7 +59,7 @@ final class ExploredNode implements EffectHandler {
   private final Membership membership;
   private final boolean syncsApart;
   private final FaultInjection faults;
-  private final ReplicaDisk disk = new ReplicaDisk();
+  private final ReplicaStorage disk = new ReplicaStorage();
   private final TreeMap<Long, Decree> handed = new TreeMap<>();
   private final Deque<Event> inbox = new ArrayDeque<>();
   private final List<String> lines = new ArrayList<>();

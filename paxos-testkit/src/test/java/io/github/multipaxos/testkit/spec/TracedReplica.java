@@ -16,7 +16,7 @@ import io.github.multipaxos.protocol.ProtocolTiming;
 import io.github.multipaxos.protocol.RecoveredState;
 import io.github.multipaxos.protocol.StorageTask;
 import io.github.multipaxos.record.LogRecord;
-import io.github.multipaxos.testkit.scenario.ReplicaDisk;
+import io.github.multipaxos.testkit.scenario.ReplicaStorage;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
@@ -33,7 +33,7 @@ final class TracedReplica implements EffectHandler {
   private final Membership membership;
   private final Trace trace;
   private final TracedCluster.Sink network;
-  private final ReplicaDisk disk = new ReplicaDisk();
+  private final ReplicaStorage disk = new ReplicaStorage();
   private final Deque<Event> inbox = new ArrayDeque<>();
   private ProtocolCore core;
   private EffectDispatcher dispatcher;

@@ -1,7 +1,6 @@
-package io.github.multipaxos.testkit.simulation.disk;
+package io.github.multipaxos.testkit.simulation;
 
 import io.github.multipaxos.log.LogScheduler;
-import io.github.multipaxos.testkit.simulation.Timeline;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -12,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * Runs the work of a log's threads in virtual time. Each turn takes as long as a sync. Not
  * thread-safe.
  */
-public final class TimelineThreads implements LogScheduler {
+final class TimelineThreads implements LogScheduler {
 
   private static final long IDLE_NANOS = 50_000_000;
 
@@ -32,7 +31,7 @@ public final class TimelineThreads implements LogScheduler {
    *
    * @param latencyNanos returns how long the next turn takes
    */
-  public TimelineThreads(Timeline timeline, LongSupplier latencyNanos) {
+  TimelineThreads(Timeline timeline, LongSupplier latencyNanos) {
     this.timeline = timeline;
     this.latencyNanos = latencyNanos;
   }

@@ -1,8 +1,9 @@
-package io.github.multipaxos.testkit.simulation.disk;
+package io.github.multipaxos.log.memory;
 
-import io.github.multipaxos.testkit.simulation.RandomSource;
 import java.util.Arrays;
 import java.util.BitSet;
+import java.util.List;
+import java.util.function.IntPredicate;
 
 /** The content of a file, in the page cache and on the disk. */
 final class Inode {
@@ -14,6 +15,29 @@ final class Inode {
   private final BitSet dirty = new BitSet();
   private final BitSet cachedRot = new BitSet();
   private final BitSet durableRot = new BitSet();
+  private long unreadableOffset = -SECTOR_BYTES;
+  private String name = "";
+
+  /** Returns the latest name of the file. */
+  String name() {
+    return name;
+  }
+
+  void name(String name) {
+    this.name = name;
+  }
+
+  void failReads(long offset) {
+    unreadableOffset = offset;
+  }
+
+  boolean isReadable(long offset, int bytes) {
+    return offset >= unreadableOffset + SECTOR_BYTES || offset + bytes <= unreadableOffset;
+  }
+
+  List<Integer> unsynced() {
+    return dirty.stream().boxed().toList();
+  }
 
   int size() {
     return cached.length;
@@ -102,6 +126,7 @@ final class Inode {
   /** Returns a copy of this file in which the same data is durable, and the same is not. */
   Inode fork() {
     Inode fork = new Inode();
+    fork.name = name;
     fork.cached = cached.clone();
     fork.durable = durable.clone();
     fork.dirty.or(dirty);
@@ -134,41 +159,17 @@ final class Inode {
    * Simulates a failed sync: some sectors have reached the disk, and the system does not write the
    * others again.
    */
-  void failToForce(RandomSource random) {
-    keepSome(random, 1);
+  void failToForce(IntPredicate isKept) {
+    dirty.stream().filter(isKept).forEach(this::keep);
     dirty.clear();
   }
 
-  /**
-   * Simulates a loss of power. The durable content remains, and a random part of the data that was
-   * not synced.
-   */
-  void losePower(RandomSource random) {
-    keepSome(random, random.chance(0.5) ? 1 : 4096 / SECTOR_BYTES);
-    discardUnsynced();
-  }
-
-  /** Discards all data that is not durable. */
-  void discardUnsynced() {
-    dirty.clear();
+  /** Simulates a loss of power. The durable content and the selected unsynced sectors remain. */
+  void losePower(IntPredicate isKept) {
+    failToForce(isKept);
     cached = durable.clone();
     cachedRot.clear();
     cachedRot.or(durableRot);
-  }
-
-  /** Makes a random part of the unsynced data durable, in pieces of {@code piece} sectors. */
-  private void keepSome(RandomSource random, int piece) {
-    double share = random.fraction();
-    boolean isKept = false;
-    for (int at = dirty.nextSetBit(0), last = -1; at >= 0; at = dirty.nextSetBit(at + 1)) {
-      if (at / piece != last) {
-        last = at / piece;
-        isKept = random.chance(share);
-      }
-      if (isKept) {
-        keep(at);
-      }
-    }
   }
 
   private void keep(int sector) {

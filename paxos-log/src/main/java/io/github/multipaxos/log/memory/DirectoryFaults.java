@@ -1,10 +1,12 @@
-package io.github.multipaxos.testkit.simulation.disk;
+package io.github.multipaxos.log.memory;
 
 import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
 
 /**
  * The faults of a {@link SimulatedDirectory}: a loss of power, a full disk, and a failure of the
- * next write or sync.
+ * next write or sync. Also records the operations, at which a test can inject its own faults.
  */
 final class DirectoryFaults {
 
@@ -14,7 +16,22 @@ final class DirectoryFaults {
   private long capacityBytes = NEVER;
   private boolean failsNext;
   private boolean isPowerLost;
-  private long operations;
+  private SimulatedDirectory.Fault fault = operation -> {};
+  private final List<String> operations = new ArrayList<>();
+  private final boolean isRecording;
+  private long reads;
+
+  DirectoryFaults(boolean isRecording) {
+    this.isRecording = isRecording;
+  }
+
+  boolean isRecording() {
+    return isRecording;
+  }
+
+  void fault(SimulatedDirectory.Fault next) {
+    fault = next;
+  }
 
   void losePowerAfter(long operations) {
     operationsLeft = operations;
@@ -45,18 +62,35 @@ final class DirectoryFaults {
     operationsLeft = NEVER;
   }
 
-  /** Returns how many operations have changed something so far. */
-  long operations() {
+  List<String> operations() {
     return operations;
+  }
+
+  long reads() {
+    return reads;
+  }
+
+  /** Must be called before each operation that reads something. */
+  void read() throws IOException {
+    requirePower();
+    reads++;
+  }
+
+  /** Records an operation, and lets the fault of the test fail it. */
+  void announce(String operation) throws IOException {
+    if (isRecording) {
+      operations.add(operation);
+    }
+    fault.before(operation);
   }
 
   /**
    * Must be called before each operation that changes something. Returns whether power fails during
    * that operation.
    */
-  boolean operate() throws IOException {
+  boolean operate(String operation) throws IOException {
     requirePower();
-    operations++;
+    announce(operation);
     if (operationsLeft != NEVER && operationsLeft-- <= 0) {
       isPowerLost = true;
     }
@@ -72,7 +106,7 @@ final class DirectoryFaults {
   /** Fails if the files would exceed the capacity of the disk. */
   void claim(long moreBytes, Names names) throws IOException {
     if (moreBytes > 0 && capacityBytes != NEVER && names.bytes() + moreBytes > capacityBytes) {
-      throw new IOException("no space left on device");
+      throw new IOException("No space left on device");
     }
   }
 

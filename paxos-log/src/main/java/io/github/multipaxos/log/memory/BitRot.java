@@ -1,6 +1,5 @@
-package io.github.multipaxos.testkit.simulation.disk;
+package io.github.multipaxos.log.memory;
 
-import io.github.multipaxos.testkit.simulation.RandomSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
@@ -12,13 +11,13 @@ import java.util.function.Predicate;
 final class BitRot {
 
   private final Names names;
-  private final RandomSource random;
+  private final Draws random;
   private final List<Rot> rots = new ArrayList<>();
   private final List<Rot> tolerated = new ArrayList<>();
 
   private record Rot(Inode inode, int at, byte bits) {}
 
-  BitRot(Names names, RandomSource random) {
+  BitRot(Names names, Draws random) {
     this.names = names;
     this.random = random;
   }

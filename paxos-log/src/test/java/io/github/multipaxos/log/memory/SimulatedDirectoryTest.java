@@ -1,10 +1,9 @@
-package io.github.multipaxos.testkit.simulation.disk;
+package io.github.multipaxos.log.memory;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.github.multipaxos.log.file.StorageFile;
-import io.github.multipaxos.testkit.simulation.RandomSource;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -12,13 +11,14 @@ import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 
 class SimulatedDirectoryTest {
   private static final int SECTOR = Inode.SECTOR_BYTES;
 
   private static SimulatedDirectory directory(long seed) {
-    return new SimulatedDirectory("/simulated", new RandomSource(seed));
+    return new SimulatedDirectory("/simulated", new SplittableRandom(seed)::nextLong);
   }
 
   private static StorageFile durableFile(SimulatedDirectory directory) throws IOException {
@@ -136,7 +136,7 @@ class SimulatedDirectoryTest {
     directory.capacityBytes(directory.bytes());
 
     file.write(sectors(4, 7), 0);
-    assertThatThrownBy(() -> file.allocate(5 * SECTOR)).hasMessageContaining("no space left");
+    assertThatThrownBy(() -> file.allocate(5 * SECTOR)).hasMessageContaining("No space left");
     directory.disableFaults();
     file.allocate(5 * SECTOR);
   }

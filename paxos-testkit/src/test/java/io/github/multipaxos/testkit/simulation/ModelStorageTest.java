@@ -17,7 +17,7 @@ import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-class ModelDiskTest {
+class ModelStorageTest {
   private static final NodeId ONE = NodeId.of(1);
   private static final ClusterId CLUSTER = new ClusterId("test");
 
@@ -27,7 +27,7 @@ class ModelDiskTest {
     return new Voted(slot, new Vote(new Ballot(1, ONE), Noop.INSTANCE));
   }
 
-  private static DurableLog open(ModelDisk disk, List<LogRecord> found) throws IOException {
+  private static DurableLog open(ModelStorage disk, List<LogRecord> found) throws IOException {
     DurableLog log = disk.log();
     log.open(CLUSTER, ONE, Set.of(ONE), found::add, (reason, cause) -> {});
     return log;
@@ -42,7 +42,7 @@ class ModelDiskTest {
 
   @Test
   void callsBackInOrderAndKeepsWhatItCalledBackFor() throws IOException {
-    ModelDisk disk = new ModelDisk(timeline, new RandomSource(1), Faults.none());
+    ModelStorage disk = new ModelStorage(timeline, new RandomSource(1), Faults.none());
     DurableLog log = open(disk, new ArrayList<>());
     List<Integer> called = new ArrayList<>();
     for (int i = 1; i <= 5; i++) {
@@ -65,7 +65,7 @@ class ModelDiskTest {
   void keepsAnyPrefixOfWhatWasNotSynced() throws IOException {
     Set<Integer> kept = new HashSet<>();
     for (long seed = 0; seed < 100; seed++) {
-      ModelDisk disk = new ModelDisk(timeline, new RandomSource(seed), Faults.none());
+      ModelStorage disk = new ModelStorage(timeline, new RandomSource(seed), Faults.none());
       DurableLog log = open(disk, new ArrayList<>());
       log.append(List.of(vote(1), vote(2)), () -> {});
       log.append(List.of(vote(3)), () -> {});
@@ -81,7 +81,7 @@ class ModelDiskTest {
 
   @Test
   void callsNothingBackAfterItFailed() throws IOException {
-    ModelDisk disk = new ModelDisk(timeline, new RandomSource(1), Faults.none());
+    ModelStorage disk = new ModelStorage(timeline, new RandomSource(1), Faults.none());
     List<String> told = new ArrayList<>();
     DurableLog log = disk.log();
     log.open(CLUSTER, ONE, Set.of(ONE), record -> {}, (reason, cause) -> told.add(reason));
@@ -99,7 +99,7 @@ class ModelDiskTest {
   void tellsWhatItLosesByRot() throws IOException {
     Set<Integer> lost = new HashSet<>();
     for (long seed = 0; seed < 200; seed++) {
-      ModelDisk disk = new ModelDisk(timeline, new RandomSource(seed), Faults.none());
+      ModelStorage disk = new ModelStorage(timeline, new RandomSource(seed), Faults.none());
       assertThat(disk.rotLog()).isFalse();
       DurableLog log = open(disk, new ArrayList<>());
       for (long slot = 1; slot <= 9; slot++) {

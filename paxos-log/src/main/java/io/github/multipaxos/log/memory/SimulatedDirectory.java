@@ -1,42 +1,124 @@
-package io.github.multipaxos.testkit.simulation.disk;
+package io.github.multipaxos.log.memory;
 
 import io.github.multipaxos.log.file.StorageDirectory;
 import io.github.multipaxos.log.file.StorageFile;
-import io.github.multipaxos.testkit.simulation.RandomSource;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.FileAlreadyExistsException;
 import java.util.List;
 import java.util.Map;
+import java.util.Random;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.random.RandomGenerator;
 
 /**
  * A directory in memory. After a loss of power, a file lacks any part of the data that was not
- * synced, and the directory lacks its latest changes of names. Not thread-safe.
+ * synced, and the directory lacks its latest changes of names. A test chooses the outcome with
+ * {@link #afterCrash}; {@link #restartMachine} draws it from a seed. Not thread-safe.
  */
 public final class SimulatedDirectory implements StorageDirectory {
 
+  /** The unit that the disk writes completely or not at all. */
+  public static final int SECTOR_BYTES = Inode.SECTOR_BYTES;
+
+  private static final int PAGE_SECTORS = 4096 / SECTOR_BYTES;
+
+  /** Called before every operation that changes something. May throw to make it fail. */
+  public interface Fault {
+    /** Receives the operation and its file, such as {@code force identity}. */
+    void before(String operation) throws IOException;
+  }
+
+  /** Decides which unsynced data survives a crash. */
+  public interface Survival {
+    /** Returns whether this unsynced sector has reached the disk. */
+    boolean keepsSector(String name, int sector);
+
+    /** Returns how many of the oldest unsynced changes of names have reached the disk. */
+    int keepsChanges(int changes);
+  }
+
+  /** Loses all unsynced data. */
+  public static final Survival NOTHING = survival(false);
+
+  /** Keeps all unsynced data. */
+  public static final Survival EVERYTHING = survival(true);
+
+  private static Survival survival(boolean keeps) {
+    return new Survival() {
+      @Override
+      public boolean keepsSector(String name, int sector) {
+        return keeps;
+      }
+
+      @Override
+      public int keepsChanges(int changes) {
+        return keeps ? changes : 0;
+      }
+    };
+  }
+
   private final String path;
-  private final RandomSource random;
+  private final Draws random;
   private final Names names = new Names();
-  private final DirectoryFaults faults = new DirectoryFaults();
+  private final DirectoryFaults faults;
   private final BitRot bitRot;
   private boolean isLocked;
+  private long listedNames;
+
+  /** Creates the empty directory {@code /simulated}, which records its {@link #operations}. */
+  public SimulatedDirectory() {
+    this("/simulated", new Draws(new Random(0)), true);
+  }
 
   /**
-   * Creates an empty directory.
+   * Creates an empty directory for long runs, which does not record its operations.
    *
    * @param path the path that messages show
    * @param random decides which data survives
    */
-  public SimulatedDirectory(String path, RandomSource random) {
+  public SimulatedDirectory(String path, RandomGenerator random) {
+    this(path, new Draws(random), false);
+  }
+
+  private SimulatedDirectory(String path, Draws random, boolean isRecording) {
+    this.faults = new DirectoryFaults(isRecording);
     this.path = path;
     this.random = random;
     this.bitRot = new BitRot(names, random);
   }
 
   // Faults
+
+  /** Sets the fault that is called before each operation, until the process is killed. */
+  public void fault(Fault next) {
+    faults.fault(next);
+  }
+
+  /** Makes all reads of the sector at this offset of a file fail. Returns this directory. */
+  public SimulatedDirectory failReads(String name, long offset) {
+    names.get(name).failReads(offset);
+    return this;
+  }
+
+  /** Simulates a failed sync: the cached sectors of the file count as clean from now on. */
+  public void forgetUnsynced(String name) {
+    names.get(name).failToForce(sector -> false);
+  }
+
+  /** Replaces the content of a file without recording an operation. */
+  public void damage(String name, byte[] bytes) {
+    Inode inode = new Inode();
+    inode.write(bytes, 0);
+    inode.force();
+    names.put(name, inode);
+  }
+
+  /** Deletes a file without recording an operation. */
+  public void lose(String name) {
+    names.remove(name);
+  }
 
   /** Makes power fail during the operation after {@code operations} more that change something. */
   public void losePowerAfter(long operations) {
@@ -93,6 +175,7 @@ public final class SimulatedDirectory implements StorageDirectory {
   /** Handles the death of the process. Its writes remain in the page cache, synced or not. */
   public void killProcess() {
     isLocked = false;
+    fault(operation -> {});
     if (isPowerLost()) {
       restartMachine();
     }
@@ -102,7 +185,9 @@ public final class SimulatedDirectory implements StorageDirectory {
   public void restartMachine() {
     isLocked = false;
     faults.restorePower();
-    names.losePower(random);
+    names.restart(
+        names.surviving(changes -> random.below(changes + 1)),
+        name -> random.sectors(random.chance(0.5) ? 1 : PAGE_SECTORS));
   }
 
   /**
@@ -119,7 +204,7 @@ public final class SimulatedDirectory implements StorageDirectory {
 
   /** Returns an empty directory with the same path. */
   public SimulatedDirectory blank() {
-    return new SimulatedDirectory(path, random);
+    return new SimulatedDirectory(path, random, faults.isRecording());
   }
 
   /** Returns a copy of this directory, with everything durable. */
@@ -136,10 +221,12 @@ public final class SimulatedDirectory implements StorageDirectory {
     return copy;
   }
 
-  /** Returns a copy that contains only the durable names and data. */
-  public SimulatedDirectory afterPowerCut() {
-    SimulatedDirectory copy = afterKill();
-    copy.names.discardUnsynced();
+  /** Returns a copy as it is found after a loss of power with the given outcome. */
+  public SimulatedDirectory afterCrash(Survival survival) {
+    Map<String, Inode> files = names.surviving(survival::keepsChanges);
+    files.replaceAll((name, inode) -> inode.fork());
+    SimulatedDirectory copy = blank();
+    copy.names.restart(files, name -> sector -> survival.keepsSector(name, sector));
     return copy;
   }
 
@@ -148,8 +235,33 @@ public final class SimulatedDirectory implements StorageDirectory {
     return names.bytes();
   }
 
-  /** Returns how many operations have changed something so far. */
-  public long operations() {
+  /** Returns the names of the files in order, even without power. */
+  public List<String> names() {
+    return names.all();
+  }
+
+  /** Returns a copy of the content of a file. */
+  public byte[] bytes(String name) {
+    return names.get(name).cached().clone();
+  }
+
+  /** Returns the unsynced sectors of a file. */
+  public List<Integer> unsynced(String name) {
+    return names.get(name).unsynced();
+  }
+
+  /** Returns how often the directory was listed, or a file was opened or read. */
+  public long reads() {
+    return faults.reads();
+  }
+
+  /** Returns how many names {@link #list} has returned in total. */
+  public long listedNames() {
+    return listedNames;
+  }
+
+  /** Returns every recorded operation that changed something, in order. */
+  public List<String> operations() {
     return faults.operations();
   }
 
@@ -167,8 +279,10 @@ public final class SimulatedDirectory implements StorageDirectory {
 
   @Override
   public List<String> list() throws IOException {
-    faults.requirePower();
-    return names.all();
+    faults.read();
+    List<String> all = names.all();
+    listedNames += all.size();
+    return all;
   }
 
   @Override
@@ -177,36 +291,39 @@ public final class SimulatedDirectory implements StorageDirectory {
       throw new FileAlreadyExistsException(pathOf(name));
     }
     Inode inode = new Inode();
-    change(map -> map.put(name, inode));
+    inode.name(name);
+    change("create " + name, map -> map.put(name, inode));
     return new SimulatedFile(inode, names, faults, random);
   }
 
   @Override
   public StorageFile openFile(String name) throws IOException {
-    faults.requirePower();
+    faults.read();
     return new SimulatedFile(names.find(name, pathOf(name)), names, faults, random);
   }
 
   @Override
   public void rename(String from, String to) throws IOException {
-    names.find(from, pathOf(from));
+    Inode renamed = names.find(from, pathOf(from));
     change(
+        "rename " + from + " " + to,
         map -> {
           Inode inode = map.remove(from);
           if (inode != null) {
             map.put(to, inode);
           }
         });
+    renamed.name(to);
   }
 
   @Override
   public void delete(String name) throws IOException {
     names.find(name, pathOf(name));
-    change(map -> map.remove(name));
+    change("delete " + name, map -> map.remove(name));
   }
 
-  private void change(Consumer<Map<String, Inode>> change) throws IOException {
-    boolean isLast = faults.operate();
+  private void change(String operation, Consumer<Map<String, Inode>> change) throws IOException {
+    boolean isLast = faults.operate(operation);
     if (!isLast || random.chance(0.5)) {
       names.change(change);
     }
@@ -215,7 +332,7 @@ public final class SimulatedDirectory implements StorageDirectory {
 
   @Override
   public void force() throws IOException {
-    boolean isLast = faults.operate();
+    boolean isLast = faults.operate("force directory");
     if (!isLast || random.chance(0.5)) {
       names.force();
     }

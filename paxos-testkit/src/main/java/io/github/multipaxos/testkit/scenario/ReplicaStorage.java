@@ -6,9 +6,8 @@ import io.github.multipaxos.protocol.Effects;
 import io.github.multipaxos.protocol.LogWrite;
 import io.github.multipaxos.protocol.RecoveredState;
 import io.github.multipaxos.record.LogRecord;
-import io.github.multipaxos.testkit.records.DurableRecords;
+import io.github.multipaxos.testkit.records.RecordDisk;
 import java.util.ArrayDeque;
-import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.function.Predicate;
@@ -16,12 +15,12 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The disk of one replica in memory: its snapshots, and its log, of which some records are durable
- * and the others wait for a sync. The caller decides when writes become durable.
+ * Connects a protocol core, which has no {@code DurableLog}, to a {@link RecordDisk}. The caller
+ * decides when each write becomes durable.
  */
-public final class ReplicaDisk {
+public final class ReplicaStorage {
 
-  private final DurableRecords durable = new DurableRecords();
+  private final RecordDisk disk = new RecordDisk();
   private final Deque<LogWrite> writes = new ArrayDeque<>();
   private final ScriptedSnapshots snapshots = new ScriptedSnapshots();
   private long readableThrough;
@@ -33,6 +32,7 @@ public final class ReplicaDisk {
 
   /** Adds a write, which waits until {@link #sync} makes it durable. */
   public void append(LogWrite write) {
+    disk.write(write.records());
     writes.add(write);
   }
 
@@ -61,18 +61,18 @@ public final class ReplicaDisk {
 
   /** Keeps the records of a write that has become durable. */
   public void onDurable(LogWrite write) {
-    write.records().forEach(durable::add);
+    disk.sync(write.records().size());
     readableThrough = write.chosenThrough();
   }
 
   /** Removes the matching durable records, as if they had never been written. */
   void forget(Predicate<LogRecord> isForgotten) {
-    durable.forget(isForgotten);
+    disk.forget(isForgotten);
   }
 
   /** Rule L8. */
   void compact(long throughSlot) {
-    durable.compact(throughSlot);
+    disk.compact(throughSlot);
   }
 
   /**
@@ -80,29 +80,24 @@ public final class ReplicaDisk {
    * lost records.
    */
   public List<LogRecord> crash(long kept) {
-    List<LogRecord> unsynced = unsynced();
-    int survivors = (int) Math.min(kept, unsynced.size());
-    unsynced.subList(0, survivors).forEach(durable::add);
     writes.clear();
-    return unsynced.subList(survivors, unsynced.size());
+    return disk.cutPower((int) Math.min(kept, unsynced().size()));
   }
 
   /** Damages the matching durable records and returns their number. */
   public int rot(Predicate<LogRecord> isDamaged) {
-    List<LogRecord> records = durable.list();
-    return durable.damage(index -> isDamaged.test(records.get(index)), "a damaged disk");
+    List<LogRecord> records = disk.durable();
+    return disk.damage(index -> isDamaged.test(records.get(index)), "a damaged disk");
   }
 
   /** Returns the appended records that are not durable. */
   public List<LogRecord> unsynced() {
-    List<LogRecord> unsynced = new ArrayList<>();
-    writes.forEach(write -> unsynced.addAll(write.records()));
-    return unsynced;
+    return disk.unsynced();
   }
 
   /** Returns the durable records. */
   public List<LogRecord> durable() {
-    return durable.list();
+    return disk.durable();
   }
 
   /** Returns the state that a starting node finds. All of it is durable by then (rule D3). */
@@ -112,19 +107,19 @@ public final class ReplicaDisk {
 
   /** As {@link #recover()}, but the node finds only the matching records: a fault. */
   public RecoveredState recover(Predicate<LogRecord> isFound) {
-    RecoveredState recovered = remember(durable.list().stream().filter(isFound));
+    RecoveredState recovered = remember(disk.durable().stream().filter(isFound));
     readableThrough = recovered.chosenThrough();
     return recovered;
   }
 
   /** Returns the state that a node would find if it restarted now. */
   RecoveredState rememberDurable() {
-    return remember(durable.list().stream());
+    return remember(disk.durable().stream());
   }
 
   /** Returns the state that a node would find if all appended records became durable. */
   RecoveredState rememberAll() {
-    return remember(Stream.concat(durable.list().stream(), unsynced().stream()));
+    return remember(disk.written().stream());
   }
 
   private RecoveredState remember(Stream<LogRecord> records) {
@@ -139,44 +134,21 @@ public final class ReplicaDisk {
    * D4).
    */
   public Decrees read(Effects.ReadBack request, int maxDecrees) {
-    List<Decree> decrees = new ArrayList<>();
-    long slot = request.firstSlot();
-    Decree next = readable(slot, request);
-    while (next != null && decrees.size() < maxDecrees) {
-      decrees.add(next);
-      slot++;
-      next = readable(slot, request);
-    }
+    long through = Math.min(request.throughSlot(), readableThrough);
+    long last = Math.min(through, request.firstSlot() + maxDecrees - 1);
+    List<Decree> decrees = disk.read(request.firstSlot(), last, Long.MAX_VALUE);
     return new Decrees(
         request.firstSlot(), decrees, request.chosenThrough(), request.firstRetained());
   }
 
-  private @Nullable Decree readable(long slot, Effects.ReadBack request) {
-    return slot <= Math.min(request.throughSlot(), readableThrough) ? durableDecree(slot) : null;
-  }
-
   /** Returns the decree of the latest durable record of the slot, or null. */
   public @Nullable Decree durableDecree(long slot) {
-    return latest(durable.list(), slot);
+    return disk.durableDecree(slot);
   }
 
   /** Returns the decree of the latest record of the slot, durable or not, or null. */
   @Nullable Decree decree(long slot) {
-    Decree unsynced = latest(unsynced(), slot);
-    return unsynced != null ? unsynced : durableDecree(slot);
-  }
-
-  /** Returns the decree of the latest of the records that contains one for the slot, or null. */
-  private static @Nullable Decree latest(List<LogRecord> records, long slot) {
-    Decree latest = null;
-    for (LogRecord record : records) {
-      if (record instanceof LogRecord.Voted voted && voted.slot() == slot) {
-        latest = voted.vote().decree();
-      } else if (record instanceof LogRecord.Learnt learnt && learnt.slot() == slot) {
-        latest = learnt.decree();
-      }
-    }
-    return latest;
+    return disk.writtenDecree(slot);
   }
 
   /** Returns the last slot whose chosen decree can be read back (rule D4). */

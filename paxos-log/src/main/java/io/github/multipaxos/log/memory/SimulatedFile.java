@@ -1,7 +1,6 @@
-package io.github.multipaxos.testkit.simulation.disk;
+package io.github.multipaxos.log.memory;
 
 import io.github.multipaxos.log.file.StorageFile;
-import io.github.multipaxos.testkit.simulation.RandomSource;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 
@@ -11,9 +10,9 @@ final class SimulatedFile implements StorageFile {
   private final Inode inode;
   private final Names names;
   private final DirectoryFaults faults;
-  private final RandomSource random;
+  private final Draws random;
 
-  SimulatedFile(Inode inode, Names names, DirectoryFaults faults, RandomSource random) {
+  SimulatedFile(Inode inode, Names names, DirectoryFaults faults, Draws random) {
     this.inode = inode;
     this.names = names;
     this.faults = faults;
@@ -28,8 +27,11 @@ final class SimulatedFile implements StorageFile {
 
   @Override
   public int read(ByteBuffer target, long offset) throws IOException {
-    faults.requirePower();
+    faults.read();
     int bytes = (int) Math.max(0, Math.min(target.remaining(), inode.size() - offset));
+    if (!inode.isReadable(offset, bytes)) {
+      throw failure();
+    }
     if (bytes > 0) {
       target.put(inode.cached(), (int) offset, bytes);
     }
@@ -38,7 +40,7 @@ final class SimulatedFile implements StorageFile {
 
   @Override
   public void write(ByteBuffer source, long offset) throws IOException {
-    boolean isLast = faults.operate();
+    boolean isLast = operate("write");
     claim(offset + source.remaining());
     boolean fails = faults.takeFailure();
     write(source, offset, isLast || fails ? partOf(source, offset) : source.remaining());
@@ -53,16 +55,17 @@ final class SimulatedFile implements StorageFile {
    */
   @Override
   public void writeDurably(ByteBuffer source, long offset) throws IOException {
-    faults.operate(); // if power fails now, the data is written but not durable
+    operate("write"); // if power fails now, the data is written but not durable
     int bytes = source.remaining();
     claim(offset + bytes);
     boolean fails = faults.takeFailure();
     write(source, offset, bytes);
     faults.requirePower();
     if (fails) {
-      inode.failToForce(random);
+      inode.failToForce(random.sectors(1));
       throw failure();
     }
+    faults.announce("force " + names.nameOf(inode));
     inode.force((int) offset, bytes);
   }
 
@@ -81,17 +84,21 @@ final class SimulatedFile implements StorageFile {
     return (int) Math.max(0, end - end % Inode.SECTOR_BYTES - offset);
   }
 
+  private boolean operate(String verb) throws IOException {
+    return faults.operate(verb + " " + names.nameOf(inode));
+  }
+
   private void claim(long bytes) throws IOException {
     faults.claim(bytes - inode.size(), names);
   }
 
   private static IOException failure() {
-    return new IOException("input/output error");
+    return new IOException("Input/output error");
   }
 
   @Override
   public void allocate(long bytes) throws IOException {
-    boolean isLast = faults.operate();
+    boolean isLast = operate("allocate");
     claim(bytes);
     inode.resize(isLast ? (int) random.between(inode.size(), bytes) : (int) bytes);
     faults.requirePower();
@@ -99,9 +106,9 @@ final class SimulatedFile implements StorageFile {
 
   @Override
   public void force(boolean metadata) throws IOException {
-    boolean isLast = faults.operate();
+    boolean isLast = operate("force");
     if (faults.takeFailure()) {
-      inode.failToForce(random);
+      inode.failToForce(random.sectors(1));
       throw failure();
     }
     if (!isLast || random.chance(0.5)) {

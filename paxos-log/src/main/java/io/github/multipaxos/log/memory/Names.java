@@ -1,15 +1,18 @@
-package io.github.multipaxos.testkit.simulation.disk;
+package io.github.multipaxos.log.memory;
 
-import io.github.multipaxos.testkit.simulation.RandomSource;
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;
 import java.util.ArrayList;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.IntPredicate;
+import java.util.function.IntUnaryOperator;
 
 /** The names of the files in a directory, in the page cache and on the disk. */
 final class Names {
@@ -25,6 +28,14 @@ final class Names {
 
   boolean has(String name) {
     return seen.containsKey(name);
+  }
+
+  Inode get(String name) {
+    return Objects.requireNonNull(seen.get(name), name);
+  }
+
+  String nameOf(Inode inode) {
+    return seen.get(inode.name()) == inode ? inode.name() : "deleted";
   }
 
   Inode find(String name, String path) throws IOException {
@@ -58,25 +69,32 @@ final class Names {
     durable.putAll(seen);
   }
 
-  /**
-   * Simulates a loss of power. The durable names remain, and a random number of the later changes,
-   * oldest first.
-   */
-  void losePower(RandomSource random) {
-    int kept = random.below(changes.size() + 1);
-    changes.subList(0, kept).forEach(change -> change.accept(durable));
-    changes.clear();
-    seen.clear();
-    seen.putAll(durable);
-    seen.values().forEach(inode -> inode.losePower(random));
+  /** Returns the files after a loss of power: the durable names and the oldest later changes. */
+  Map<String, Inode> surviving(IntUnaryOperator keepsChanges) {
+    Map<String, Inode> kept = new TreeMap<>(durable);
+    changes.subList(0, keepsChanges.applyAsInt(changes.size())).forEach(it -> it.accept(kept));
+    return kept;
   }
 
-  /** Discards all names and all data that are not durable. */
-  void discardUnsynced() {
-    changes.clear();
+  /** Replaces all files by the given ones, each with only the selected unsynced sectors. */
+  void restart(Map<String, Inode> files, Function<String, IntPredicate> keptSectors) {
     seen.clear();
-    seen.putAll(durable);
-    seen.values().forEach(Inode::discardUnsynced);
+    force();
+    files.forEach((name, inode) -> inode.losePower(keptSectors.apply(name)));
+    files.forEach(this::put);
+  }
+
+  /** Adds or replaces a file durably. */
+  void put(String name, Inode inode) {
+    inode.name(name);
+    seen.put(name, inode);
+    durable.put(name, inode);
+  }
+
+  /** Removes a file durably. */
+  void remove(String name) {
+    seen.remove(name);
+    durable.remove(name);
   }
 
   /** Adds copies of all files of another directory. Its unsynced changes of names become one. */
@@ -94,7 +112,6 @@ final class Names {
 
   /** Adds copies of all files of another directory, with everything durable. */
   void copy(Names others) {
-    others.forEach((name, inode) -> seen.put(name, inode.copy()));
-    durable.putAll(seen);
+    others.forEach((name, inode) -> put(name, inode.copy()));
   }
 }

@@ -1,19 +1,16 @@
 package io.github.multipaxos.testkit.simulation;
 
-import io.github.multipaxos.model.Boots;
 import io.github.multipaxos.model.ClusterId;
-import io.github.multipaxos.model.Decree;
-import io.github.multipaxos.model.Epoch;
 import io.github.multipaxos.model.Identity;
 import io.github.multipaxos.model.NodeId;
-import io.github.multipaxos.model.Vote;
 import io.github.multipaxos.record.LogRecord;
 import io.github.multipaxos.spi.DurableLog;
+import io.github.multipaxos.spi.DurableLog.FailureListener;
+import io.github.multipaxos.spi.DurableLog.SyncListener;
 import io.github.multipaxos.spi.PeerMemory;
-import io.github.multipaxos.spi.SnapshotStore;
-import io.github.multipaxos.testkit.memory.MemoryPeers;
-import io.github.multipaxos.testkit.memory.MemorySnapshots;
-import io.github.multipaxos.testkit.records.DurableRecords;
+import io.github.multipaxos.testkit.memory.MemoryDisk;
+import io.github.multipaxos.testkit.memory.MemoryLog;
+import io.github.multipaxos.testkit.proxy.Decorator;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -22,11 +19,11 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A disk that stores records instead of bytes. A sync makes everything durable that was appended
- * before it began. After a loss of power, a random number of the other records survive, oldest
- * first.
+ * Draws the sync times and the faults of a {@link MemoryDisk} from a seed. A sync makes everything
+ * durable that was appended before it began. After a loss of power, a random number of the other
+ * records survive, oldest first.
  */
-final class ModelDisk implements Storage {
+final class ModelStorage implements Storage {
 
   private static final long MICROS = 1_000;
   private static final long MILLIS = 1_000_000;
@@ -37,22 +34,18 @@ final class ModelDisk implements Storage {
 
   private final Timeline timeline;
   private final RandomSource random;
-  private final long incarnation;
-  private final DurableRecords durable = new DurableRecords();
-  private final MemorySnapshots snapshots = new MemorySnapshots();
-  private final MemoryPeers peers = new MemoryPeers();
+  private final MemoryDisk disk;
   private long meanSyncNanos;
   private boolean hasSpikes;
   private long stalledUntilNanos;
   private boolean failsNext;
-  private Boots boots = Boots.NONE;
   private int rots;
-  private @Nullable Log open;
+  private @Nullable TimedLog open;
 
-  ModelDisk(Timeline timeline, RandomSource random, Faults faults) {
+  ModelStorage(Timeline timeline, RandomSource random, Faults faults) {
     this.timeline = timeline;
     this.random = random;
-    this.incarnation = random.nextLong();
+    this.disk = new MemoryDisk(random.nextLong());
     double degree = faults.degree(Fault.SLOW_DISK) * random.fraction(); // each disk has its own
     this.meanSyncNanos = 100 * MICROS + (long) (degree * 300 * MILLIS);
     this.hasSpikes = degree > 0;
@@ -60,28 +53,22 @@ final class ModelDisk implements Storage {
 
   @Override
   public DurableLog log() {
-    Log log = new Log();
+    disk.cutPower(); // detaches a log that was not closed
+    TimedLog log = new TimedLog(MemoryLog.stepped(disk));
     open = log;
-    return log;
+    return log.proxy();
   }
 
   @Override
   public void crash(boolean isPowerLost) {
-    Log log = open;
+    TimedLog log = open;
     open = null;
     failsNext = false;
     if (isPowerLost && random.chance(0.5)) {
-      snapshots.discardIncompleteDownload();
+      disk.snapshots().discardIncompleteDownload();
     }
     if (log != null) {
-      int survivors = isPowerLost ? random.below(log.waiting.size() + 1) : log.waiting.size();
-      for (UnsyncedAppend append : log.waiting.subList(0, survivors)) {
-        append.records.forEach(durable::add);
-      }
-      if (survivors < log.waiting.size()) { // an append is not atomic
-        List<LogRecord> torn = log.waiting.get(survivors).records;
-        torn.subList(0, random.below(torn.size() + 1)).forEach(durable::add);
-      }
+      disk.cutPower(isPowerLost ? log.drawSurvivors() : disk.unsyncedRecords());
     }
   }
 
@@ -97,7 +84,7 @@ final class ModelDisk implements Storage {
 
   @Override
   public boolean rotSnapshot() {
-    return snapshots.corrupt(random.below(Integer.MAX_VALUE));
+    return disk.snapshots().corrupt(random.below(Integer.MAX_VALUE));
   }
 
   /**
@@ -106,7 +93,7 @@ final class ModelDisk implements Storage {
    */
   @Override
   public boolean rotLog() {
-    List<LogRecord> records = durable.list();
+    List<LogRecord> records = disk.durableRecords();
     if (records.isEmpty()) {
       return false;
     }
@@ -117,7 +104,7 @@ final class ModelDisk implements Storage {
       end++; // it bounds an earlier loss, and also this one if it includes the earlier one
     }
     int last = end - 1;
-    durable.damage(index -> index >= first && index <= last, "rot " + ++rots);
+    disk.damage(index -> index >= first && index <= last, "rot " + ++rots);
     return true;
   }
 
@@ -158,21 +145,32 @@ final class ModelDisk implements Storage {
     return Math.max(0, stalledUntilNanos - timeline.nanos()) + sync;
   }
 
-  private record UnsyncedAppend(List<LogRecord> records, Runnable whenDurable) {}
+  private record UnsyncedAppend(int records, Runnable whenDurable) {}
 
-  /** The log of one process. */
-  private final class Log implements DurableLog {
+  /** Completes the syncs of a stepped log in virtual time. */
+  private final class TimedLog extends Decorator<DurableLog> {
 
-    private Epoch firstEpoch = Epoch.first(Set.of());
+    private final MemoryLog stepped;
     private final List<UnsyncedAppend> waiting = new ArrayList<>();
-    private final PeerMemory known = peers.openedBy(task -> append(List.of(), task));
+    private final PeerMemory known = disk.peers().openedBy(task -> append(List.of(), task));
     private @Nullable FailureListener listener;
     private boolean isSyncing;
     private int callbacksLeft;
     private boolean hasFailed;
     private long syncs;
 
-    @Override
+    TimedLog(MemoryLog stepped) {
+      super(stepped);
+      this.stepped = stepped;
+    }
+
+    /** Returns how many unsynced records survive a loss of power. An append is not atomic. */
+    int drawSurvivors() {
+      int whole = random.below(waiting.size() + 1);
+      int torn = whole < waiting.size() ? random.below(waiting.get(whole).records + 1) : 0;
+      return waiting.stream().limit(whole).mapToInt(UnsyncedAppend::records).sum() + torn;
+    }
+
     public Identity open(
         ClusterId cluster,
         NodeId node,
@@ -180,27 +178,27 @@ final class ModelDisk implements Storage {
         Consumer<LogRecord> replay,
         FailureListener listener)
         throws IOException {
-      firstEpoch = Epoch.first(voters); // a simulated node is always started with the same ones
       if (failsNext) {
         failsNext = false;
         throw new IOException("the disk of node " + node + " cannot be read");
       }
       this.listener = listener;
-      durable.list().forEach(replay);
-      boots = boots.opened(boots.boot()); // not sent to any peer, because there are no handshakes
-      return new Identity(cluster, node, incarnation, boots);
+      return stepped.open(cluster, node, voters, replay, listener);
     }
 
-    @Override
     public void append(List<LogRecord> records, Runnable whenDurable) {
-      waiting.add(new UnsyncedAppend(records, whenDurable));
+      write(records, whenDurable);
       sync(false);
     }
 
-    @Override
     public void appendNow(List<LogRecord> records, Runnable whenDurable) {
-      waiting.add(new UnsyncedAppend(records, whenDurable));
+      write(records, whenDurable);
       sync(true);
+    }
+
+    private void write(List<LogRecord> records, Runnable whenDurable) {
+      stepped.append(records, () -> {}); // callbacks wait until their whole group is durable
+      waiting.add(new UnsyncedAppend(records.size(), whenDurable));
     }
 
     /**
@@ -212,7 +210,7 @@ final class ModelDisk implements Storage {
       if (!isSyncing && !hasFailed && !waiting.isEmpty()) {
         isSyncing = true;
         int group = waiting.size();
-        boolean isForNothing = waiting.stream().allMatch(append -> append.records.isEmpty());
+        boolean isForNothing = waiting.stream().allMatch(append -> append.records == 0);
         long sync = ++syncs;
         long nanos = isForNothing ? 0 : syncNanos();
         if (mayBlock && nanos <= QUICK_NANOS && callbacksLeft == 0) {
@@ -242,7 +240,7 @@ final class ModelDisk implements Storage {
       }
       List<UnsyncedAppend> group = List.copyOf(waiting.subList(0, appends));
       waiting.subList(0, appends).clear();
-      group.forEach(append -> append.records.forEach(durable::add));
+      group.forEach(append -> stepped.syncNext());
       callbacksLeft = group.size();
       for (UnsyncedAppend append : group) {
         callbacksLeft--;
@@ -251,50 +249,17 @@ final class ModelDisk implements Storage {
       sync(false);
     }
 
-    @Override
-    public List<Decree> read(long firstSlot, long throughSlot, long maxBytes) {
-      return durable.read(firstSlot, throughSlot, maxBytes);
+    public void reportSyncs(SyncListener listener) {
+      // The syncs of the stepped log take no time, so there is nothing to measure.
     }
 
-    @Override
-    public List<Vote> readVotes(long firstSlot, long throughSlot, long maxBytes) {
-      return durable.readVotes(firstSlot, throughSlot, maxBytes);
-    }
-
-    /** Returns 0, because a disk without bytes needs no padding. */
-    @Override
-    public long storedBytes(long firstSlot, long throughSlot) {
-      return 0;
-    }
-
-    /**
-     * Drops the oldest records, up to the first one that concerns a slot above {@code throughSlot}.
-     */
-    @Override
-    public void compact(long throughSlot) {
-      if (open == this) {
-        durable.compact(throughSlot);
-      }
-    }
-
-    @Override
-    public SnapshotStore snapshots() {
-      return snapshots;
-    }
-
-    @Override
-    public Epoch firstEpoch() {
-      return firstEpoch;
-    }
-
-    @Override
     public PeerMemory peers() {
       return known;
     }
 
-    @Override
     public void close() {
       open = null;
+      disk.cutPower(); // a sync cannot complete without virtual time passing
     }
   }
 }
