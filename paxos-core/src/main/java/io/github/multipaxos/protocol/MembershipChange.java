@@ -34,6 +34,7 @@ final class MembershipChange {
   private boolean isStopping;
   private boolean isWaitReported;
   private long behindTick;
+  private boolean wereJoiningReady;
 
   /**
    * A requested membership change that waits until enough voters of {@code next} are reachable and
@@ -121,10 +122,12 @@ final class MembershipChange {
           .filter(next -> missing(next, answeredTick).isEmpty()) // wait for all voters
           .map(next -> stopSign(next, tick));
     }
-    if (!epoch.configuration().all(Kind.JOINING).stream()
-        .allMatch(it -> isReady(it, answeredTick))) {
+    boolean areReady =
+        epoch.configuration().all(Kind.JOINING).stream().allMatch(it -> isReady(it, answeredTick));
+    if (!areReady || !wereJoiningReady) { // the wait starts when they are first seen to be ready
       behindTick = tick;
     }
+    wereJoiningReady = areReady;
     long steadyTicks = (long) STEADY_HEARTBEATS * config.timing().heartbeatTicks();
     if (tick - behindTick < steadyTicks) {
       return Optional.empty();

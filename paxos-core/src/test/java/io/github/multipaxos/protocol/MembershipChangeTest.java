@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.multipaxos.message.MembershipRequest;
 import io.github.multipaxos.message.Message.Accept;
+import io.github.multipaxos.message.Message.Accepted;
 import io.github.multipaxos.message.Message.Chosen;
 import io.github.multipaxos.message.Message.HeartbeatAck;
 import io.github.multipaxos.message.Message.Prepare;
@@ -18,6 +19,7 @@ import io.github.multipaxos.model.ConfiguredMember;
 import io.github.multipaxos.model.ConfiguredMember.Kind;
 import io.github.multipaxos.model.Decree;
 import io.github.multipaxos.model.NodeId;
+import io.github.multipaxos.record.LogRecord;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
@@ -261,5 +263,31 @@ class MembershipChangeTest {
     cluster.ticks(2 * ELECTION_TICKS);
 
     assertThat(leader.configuration().isChanging()).isTrue();
+  }
+
+  @Test
+  void doesNotPromoteAMemberWhoseOnlyAnswerPrecedesTheBarrier() {
+    var kinds = Map.of(1, Kind.VOTER, 2, Kind.VOTER, 3, Kind.LEAVING, 4, Kind.JOINING);
+    Decree sign = new Decree.StopSign(request(1, kinds).next(), NodeId.of(1));
+    Solo leader =
+        new Solo(
+            Samples.config(1, 3),
+            List.of(new LogRecord.Learnt(1, sign), new LogRecord.ChosenThrough(1)));
+    leader.step(new Event.PeerIdentified(NodeId.of(4), 44));
+    Ballot ballot = leader.lead(2);
+    leader.ticks(1);
+    leader.receive(4, new HeartbeatAck(ballot, 1, 1));
+    leader.receive(2, new Accepted(ballot, 2));
+
+    for (int i = 0; i < 2 * ELECTION_TICKS; i++) {
+      leader.ticks(1);
+      leader.sync();
+      leader.receive(2, new HeartbeatAck(ballot, 1, 2));
+      leader.receive(3, new HeartbeatAck(ballot, 1, 2));
+    }
+
+    assertThat(leader.core.leader()).isEqualTo(ballot);
+    assertThat(leader.saidTo(2, Accept.class))
+        .noneMatch(it -> it.decree() instanceof Decree.StopSign);
   }
 }
