@@ -24,6 +24,8 @@ public enum UnknownOutcomeReason {
    * command was applied.
    */
   NO_SESSION,
-  /** This node failed or was closed while the command was in flight. */
+  /**
+   * This node failed, was closed or was removed from the cluster while the command was in flight.
+   */
   STOPPED
 }

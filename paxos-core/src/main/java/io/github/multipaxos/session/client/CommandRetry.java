@@ -158,6 +158,7 @@ final class CommandRetry<C, R> {
     return mayBeApplied && last instanceof RejectedException rejected
         ? new OutcomeUnknownException(
             rejected.reason() == RejectionReason.STOPPED
+                    || rejected.reason() == RejectionReason.REMOVED
                 ? UnknownOutcomeReason.STOPPED
                 : UnknownOutcomeReason.DEADLINE,
             "an earlier attempt may have been applied; the last attempt was rejected: "

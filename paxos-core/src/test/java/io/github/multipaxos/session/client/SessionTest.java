@@ -23,6 +23,8 @@ import java.util.PriorityQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 class SessionTest {
 
@@ -336,11 +338,12 @@ class SessionTest {
     }
   }
 
-  @Test
-  void reportsThatTheNodeStoppedAfterAnAttemptWithUnknownOutcome() {
+  @ParameterizedTest
+  @EnumSource(names = {"STOPPED", "REMOVED"})
+  void reportsThatTheNodeStoppedAfterAnAttemptWithUnknownOutcome(RejectionReason reason) {
     Session<String, String> session = open();
     fail(false, UnknownOutcomeReason.LEADER_CHANGED);
-    reject(RejectionReason.STOPPED);
+    reject(reason);
 
     CompletableFuture<String> answer = session.exec("a");
     timer.pass(Duration.ofMillis(70));
