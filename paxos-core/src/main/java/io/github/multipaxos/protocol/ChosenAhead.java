@@ -18,6 +18,7 @@ final class ChosenAhead {
 
   private final TreeMap<Long, Decree> decrees;
   private final SlotSet inLog;
+  private long replayedBytes; // since memory last held no decree
 
   ChosenAhead() {
     this(new TreeMap<>(), new SlotSet());
@@ -87,12 +88,14 @@ final class ChosenAhead {
 
   /**
    * Adds the chosen decree of a replayed log record, which supersedes earlier records of its slot.
-   * A configuration change (stop sign) always stays in memory, because the protocol must act on it
-   * as soon as it is committed (rule M2).
+   * Decrees stay in memory up to {@code maxBytes}, so that they can be compared with the decrees of
+   * later leaders (rules L3 and P12). A configuration change (stop sign) always stays in memory,
+   * because the protocol must act on it as soon as it is committed (rule M2).
    */
-  void replay(long slot, Decree decree, boolean keepsInMemory) {
+  void replay(long slot, Decree decree, long maxBytes) {
     remove(slot);
-    if (keepsInMemory || decree instanceof Decree.StopSign) {
+    replayedBytes = decree.bytes() + (decrees.isEmpty() ? 0 : replayedBytes);
+    if (replayedBytes <= maxBytes || decree instanceof Decree.StopSign) {
       add(slot, decree);
     } else {
       addInLog(slot, slot);

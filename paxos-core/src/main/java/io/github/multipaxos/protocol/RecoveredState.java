@@ -48,7 +48,7 @@ public final class RecoveredState {
   }
 
   /**
-   * Creates an empty state that leaves decrees fetched from peers in the log.
+   * Creates an empty state. Decrees fetched from peers may use half as much memory as votes.
    *
    * @param maxVoteBytes the maximum memory for uncommitted votes and their decrees, in bytes,
    *     during and after recovery. Decrees that do not fit are kept only in the log (rule A9)
@@ -69,7 +69,7 @@ public final class RecoveredState {
       gaps.remove(known.slot());
       stopSigns.onRecord(known.slot(), known.decree());
       if (known.slot() > settledThrough) {
-        learnt.replay(known.slot(), known.decree(), votes.isUnbounded());
+        learnt.replay(known.slot(), known.decree(), votes.maxBytes() / 2);
       }
     } else if (record instanceof LogRecord.ChosenThrough mark) {
       votes.removeThrough(mark.slot(), this::onVotesChosen);

@@ -41,9 +41,9 @@ final class Votes {
     this.memoryBytes = inMemory.values().stream().mapToLong(Vote::bytes).sum();
   }
 
-  /** Returns whether there is no memory limit. */
-  boolean isUnbounded() {
-    return maxBytes == Long.MAX_VALUE;
+  /** Returns the maximum memory for votes with their decrees, in bytes. */
+  long maxBytes() {
+    return maxBytes;
   }
 
   /** Returns an independent copy. */

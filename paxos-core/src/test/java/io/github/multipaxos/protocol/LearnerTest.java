@@ -312,15 +312,15 @@ class LearnerTest {
 
   /** Rules A9 and M2. The node crashed before it recorded the commit index, and lacks slot 1. */
   @Test
-  void leavesRecoveredDecreesInTheLogExceptForStopSigns() {
+  void loadsRecoveredDecreesUpToTheBudgetAndAllStopSigns() {
     StopSign sign =
         new StopSign(ClusterConfiguration.first(Set.of(NODE_1)).completed(node -> 1), NODE_1);
-    RecoveredState recovered = new RecoveredState(1 << 16);
+    RecoveredState recovered = new RecoveredState(4L * decree("d2").bytes());
     for (long slot = 2; slot <= 100; slot++) {
       recovered.add(new LogRecord.Learnt(slot, slot == 50 ? sign : decree("d" + slot)));
     }
     Learner restarted = new Learner(config(1, 3), outbox, recovered);
-    assertThat(restarted.ahead().inMemory()).containsOnlyKeys(50L);
+    assertThat(restarted.ahead().inMemory()).containsOnlyKeys(2L, 3L, 50L);
     assertThat(restarted.isKnownChosen(100)).isTrue();
     assertThat(restarted.gapThrough(100)).isEqualTo(1);
 
@@ -328,9 +328,9 @@ class LearnerTest {
 
     assertThat(restarted.takeChosen())
         .extracting(Effects.ChosenDecree::slot)
-        .containsExactly(1L, 50L);
+        .containsExactly(1L, 2L, 3L, 50L);
     assertThat(outbox.drain().storageTasks())
-        .containsExactly(new StorageTask.Resume(2, 49), new StorageTask.Resume(51, 100));
+        .containsExactly(new StorageTask.Resume(4, 49), new StorageTask.Resume(51, 100));
     assertThat(restarted.stopSigns().takeEnd()).isEqualTo(new StopSigns.EpochEnd(50, sign));
   }
 
