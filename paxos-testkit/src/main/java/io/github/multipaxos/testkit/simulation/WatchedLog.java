@@ -2,16 +2,15 @@ package io.github.multipaxos.testkit.simulation;
 
 import io.github.multipaxos.model.ClusterId;
 import io.github.multipaxos.model.Decree;
+import io.github.multipaxos.model.Epoch;
 import io.github.multipaxos.model.Identity;
 import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.model.Vote;
 import io.github.multipaxos.record.LogRecord;
 import io.github.multipaxos.spi.DurableLog;
-import io.github.multipaxos.spi.DurableLog.FailureListener;
 import io.github.multipaxos.spi.PeerMemory;
 import io.github.multipaxos.spi.ShortageException;
 import io.github.multipaxos.spi.SnapshotStore;
-import io.github.multipaxos.testkit.proxy.Decorator;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -23,8 +22,9 @@ import java.util.function.Consumer;
  * Wraps a log. Reports what is written to it, what becomes durable, and what it finds when it is
  * opened.
  */
-final class WatchedLog extends Decorator<DurableLog> {
+final class WatchedLog implements DurableLog {
 
+  private final DurableLog log;
   private final NodeId node;
   private final Storage storage;
   private final DurableMemory memory;
@@ -45,7 +45,7 @@ final class WatchedLog extends Decorator<DurableLog> {
       World<?, ?> world,
       Consumer<Runnable> callbacks,
       BooleanSupplier isReadable) {
-    super(storage.log());
+    this.log = storage.log();
     this.node = node;
     this.storage = storage;
     this.memory = memory;
@@ -61,6 +61,7 @@ final class WatchedLog extends Decorator<DurableLog> {
     }
   }
 
+  @Override
   public Identity open(
       ClusterId cluster,
       NodeId node,
@@ -69,18 +70,18 @@ final class WatchedLog extends Decorator<DurableLog> {
       FailureListener listener)
       throws IOException {
     List<LogRecord> found = new ArrayList<>();
-    Identity identity = target.open(cluster, node, voters, found::add, watched(listener));
+    Identity identity = log.open(cluster, node, voters, found::add, watched(listener));
     memory.onFound(found);
     storage.tolerateRot(); // even if this process fails to start
     world.votingRights().onOpened(node);
     for (NodeId member : voters) { // notes that are found have been synced again
-      target.peers().of(member).ifPresent(met -> world.votingRights().onNoted(node, met));
+      log.peers().of(member).ifPresent(met -> world.votingRights().onNoted(node, met));
     }
-    if (target.peers().isAdmitted()) {
+    if (log.peers().isAdmitted()) {
       world.votingRights().onAdmitted(node);
     }
     if (found.stream().anyMatch(record -> !world.releases().canRead(node, record))) {
-      target.close();
+      log.close();
       throw new IOException("the log has a record of a cluster that has been upgraded to level 2");
     }
     found.forEach(replay);
@@ -110,12 +111,14 @@ final class WatchedLog extends Decorator<DurableLog> {
     };
   }
 
+  @Override
   public void append(List<LogRecord> records, Runnable whenDurable) {
-    target.append(records, watched(records, whenDurable));
+    log.append(records, watched(records, whenDurable));
   }
 
+  @Override
   public void appendNow(List<LogRecord> records, Runnable whenDurable) {
-    target.appendNow(records, watched(records, whenDurable));
+    log.appendNow(records, watched(records, whenDurable));
   }
 
   private Runnable watched(List<LogRecord> records, Runnable whenDurable) {
@@ -129,28 +132,58 @@ final class WatchedLog extends Decorator<DurableLog> {
     };
   }
 
+  @Override
   public List<Decree> read(long firstSlot, long throughSlot, long maxBytes) throws IOException {
     requireReadable();
     world.coverage().mark("log read back");
-    return target.read(firstSlot, throughSlot, maxBytes);
+    return log.read(firstSlot, throughSlot, maxBytes);
   }
 
+  @Override
   public List<Vote> readVotes(long firstSlot, long throughSlot, long maxBytes) throws IOException {
     requireReadable();
     world.coverage().mark("votes read back");
-    return target.readVotes(firstSlot, throughSlot, maxBytes);
+    return log.readVotes(firstSlot, throughSlot, maxBytes);
   }
 
+  @Override
   public void compact(long throughSlot) throws IOException {
     world.coverage().mark("log compacted");
-    target.compact(throughSlot);
+    log.compact(throughSlot);
   }
 
+  @Override
   public SnapshotStore snapshots() {
-    return new WatchedSnapshots(target.snapshots(), isReadable, world.coverage()).proxy();
+    return new WatchedSnapshots(log.snapshots(), isReadable, world.coverage()).proxy();
   }
 
+  @Override
   public PeerMemory peers() {
-    return new WatchedPeers(node, target.peers(), world, callbacks).proxy();
+    return new WatchedPeers(node, log.peers(), world, callbacks).proxy();
+  }
+
+  @Override
+  public void reportSyncs(SyncListener listener) {
+    log.reportSyncs(listener);
+  }
+
+  @Override
+  public boolean isStalled() {
+    return log.isStalled();
+  }
+
+  @Override
+  public long storedBytes(long firstSlot, long throughSlot) {
+    return log.storedBytes(firstSlot, throughSlot);
+  }
+
+  @Override
+  public Epoch firstEpoch() {
+    return log.firstEpoch();
+  }
+
+  @Override
+  public void close() throws IOException {
+    log.close();
   }
 }
