@@ -16,7 +16,7 @@ final class DirectoryFaults {
   private long capacityBytes = NEVER;
   private boolean failsNext;
   private boolean isPowerLost;
-  private SimulatedDirectory.Fault fault = operation -> {};
+  private SimulatedDirectory.FileFault fault = operation -> {};
   private final List<String> operations = new ArrayList<>();
   private final boolean isRecording;
   private long reads;
@@ -29,7 +29,7 @@ final class DirectoryFaults {
     return isRecording;
   }
 
-  void fault(SimulatedDirectory.Fault next) {
+  void fault(SimulatedDirectory.FileFault next) {
     fault = next;
   }
 

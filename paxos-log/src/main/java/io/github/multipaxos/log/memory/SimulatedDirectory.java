@@ -25,7 +25,7 @@ public final class SimulatedDirectory implements StorageDirectory {
   private static final int PAGE_SECTORS = 4096 / SECTOR_BYTES;
 
   /** Called before every operation that changes something. May throw to make it fail. */
-  public interface Fault {
+  public interface FileFault {
     /** Receives the operation and its file, such as {@code force identity}. */
     void before(String operation) throws IOException;
   }
@@ -92,7 +92,7 @@ public final class SimulatedDirectory implements StorageDirectory {
   // Faults
 
   /** Sets the fault that is called before each operation, until the process is killed. */
-  public void fault(Fault next) {
+  public void fault(FileFault next) {
     faults.fault(next);
   }
 

@@ -42,7 +42,7 @@ class CompactionCrashTest {
 
     /** Runs until the given file operation, counted from now, or to the end. */
     RunUntilCrash until(int operation) throws IOException {
-      SimulatedDirectory.Fault cut = PowerCut.after(operation);
+      SimulatedDirectory.FileFault cut = PowerCut.after(operation);
       directory.fault(cut);
       try {
         node.open();
