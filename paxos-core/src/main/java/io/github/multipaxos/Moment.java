@@ -14,7 +14,7 @@ package io.github.multipaxos;
  *     {@link StateMachine#newestCommandVersion}
  */
 public record Moment(long slot, long timeMillis, int commandVersion) {
-  /** Creates a moment with command version 1. */
+  /** Creates an instance with command version 1. */
   public Moment(long slot, long timeMillis) {
     this(slot, timeMillis, 1);
   }

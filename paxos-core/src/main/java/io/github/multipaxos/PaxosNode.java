@@ -127,7 +127,8 @@ public final class PaxosNode<C, R> implements AutoCloseable {
    * twice; only the last result is used.
    *
    * @param consistency how up to date the state must be
-   * @param query reads the state; receives the last applied slot and the replicated clock
+   * @param query reads the state; receives the last applied slot and the {@linkplain
+   *     Moment#timeMillis() replicated clock}
    * @param timeout how long to wait for the result
    */
   public <T> CompletableFuture<T> read(

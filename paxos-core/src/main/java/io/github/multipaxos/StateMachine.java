@@ -44,7 +44,8 @@ public interface StateMachine<C, R> {
    * object that later commands change.
    *
    * @param command the command
-   * @param at the position of the command in the log, and the replicated clock
+   * @param at the position of the command in the log, and the {@linkplain Moment#timeMillis()
+   *     replicated clock}
    */
   R apply(C command, Moment at);
 

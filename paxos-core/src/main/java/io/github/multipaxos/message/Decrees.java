@@ -29,7 +29,10 @@ public record Decrees(
     this(firstSlot, decrees, chosenThrough, firstRetained, PrefixHash.NONE);
   }
 
-  /** Creates a response without a prefix hash, for a sender whose log still starts at slot 1. */
+  /**
+   * Creates a response without a {@linkplain PrefixHash prefix hash}, for a sender whose log still
+   * starts at slot 1.
+   */
   public Decrees(long firstSlot, List<Decree> decrees, long chosenThrough) {
     this(firstSlot, decrees, chosenThrough, 1);
   }

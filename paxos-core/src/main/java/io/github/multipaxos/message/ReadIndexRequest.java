@@ -6,8 +6,8 @@ package io.github.multipaxos.message;
  *
  * @param boot the sender's boot count, so that it can ignore responses to requests from before a
  *     restart
- * @param requestId a sequence number that restarts with each boot. One request serves all reads
- *     that were waiting when it was sent
+ * @param requestId a sequence number that begins again each time the sender starts. One request
+ *     serves all reads that were waiting when it was sent
  * @param mayLease whether a leader that holds a lease may respond without asking a quorum (rule
  *     R4). The sender keeps two {@code requestId} counters, one for each value of {@code mayLease}
  */

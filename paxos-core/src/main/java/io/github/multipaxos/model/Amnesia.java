@@ -10,16 +10,19 @@ public enum Amnesia {
    * replaced.
    */
   OTHER_DIRECTORY,
-  /** The directory is a restored old copy: its boot count is lower than a peer has recorded. */
+  /**
+   * The directory is a restored old copy: its boot count (number of node starts) is lower than a
+   * peer has recorded.
+   */
   OLDER_DIRECTORY,
   /**
-   * The directory was copied and both copies were opened: a peer has recorded a different process
-   * with the same boot count.
+   * The directory was copied and both copies were opened: a peer has recorded a different random id
+   * for the same {@linkplain Boots boot}.
    */
   COPIED_DIRECTORY,
   /**
-   * The directory is an old copy that has been restarted since: its boot history conflicts with the
-   * boot that a peer has recorded.
+   * The directory is an old copy that has been restarted since: its {@linkplain Boots boot history}
+   * conflicts with the boot that a peer has recorded.
    */
   DIVERGED_DIRECTORY,
   /**

@@ -16,8 +16,8 @@ package io.github.multipaxos.model;
 public record Ballot(long counter, NodeId node) implements Comparable<Ballot> {
 
   /**
-   * The number of counter bits for the election attempts within one epoch: enough for 30 years at
-   * 1,000 attempts a second.
+   * The number of counter bits for the election attempts within one configuration epoch: enough for
+   * 30 years at 1,000 attempts a second.
    */
   public static final int ATTEMPT_BITS = 40;
 
@@ -32,19 +32,22 @@ public record Ballot(long counter, NodeId node) implements Comparable<Ballot> {
   }
 
   /**
-   * Returns the lower bound of an epoch's ballots: below every ballot that a node uses in {@code
-   * epoch}, and above all ballots of earlier epochs.
+   * Returns the lower bound of the ballots of a configuration epoch: below every ballot that a node
+   * uses in {@code epoch}, and above all ballots of earlier epochs.
    */
   public static Ballot lowestOf(long epoch) {
     return new Ballot(epoch << ATTEMPT_BITS, NodeId.NOBODY);
   }
 
-  /** Returns the epoch to which this ballot belongs. */
+  /** Returns the configuration epoch to which this ballot belongs. */
   public long epoch() {
     return counter >>> ATTEMPT_BITS;
   }
 
-  /** Returns the ballot with the next higher counter in the same epoch, owned by {@code owner}. */
+  /**
+   * Returns the ballot with the next higher counter in the same configuration epoch, owned by
+   * {@code owner}.
+   */
   public Ballot next(NodeId owner) {
     Ballot next = new Ballot(Math.addExact(counter, 1), owner);
     if (next.epoch() != epoch()) {
@@ -71,7 +74,7 @@ public record Ballot(long counter, NodeId node) implements Comparable<Ballot> {
 
   /**
    * Returns the attempt number and the node id as {@code attempt.node}, for example {@code 3.1}. If
-   * the epoch is not 0, the format is {@code epoch:attempt.node}.
+   * the configuration epoch is not 0, the format is {@code epoch:attempt.node}.
    */
   @Override
   public String toString() {

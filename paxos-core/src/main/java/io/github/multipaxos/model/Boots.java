@@ -5,28 +5,27 @@ import java.util.List;
 import java.util.OptionalLong;
 
 /**
- * The boot history of a data directory: how many times it has been opened, and by which processes
- * (rule N1). A directory and its copy have the same history until the copy is made, and diverge
- * from then on.
+ * The boot history of a data directory: how many times it has been opened, and a random id for each
+ * opening (rule N1). A <em>boot</em> is one start of the node, not of its machine. A directory and
+ * its copy have the same history until the copy is made, and diverge from then on.
  *
- * <p>Every peer receives the history, so its size is limited: only the process ids of the last
- * {@value #MAX_PROCESSES} boots are kept.
+ * <p>Every peer receives the history, so its size is limited: only the ids of the last {@value
+ * #MAX_PROCESSES} boots are kept.
  *
  * @param boot the boot count, which is incremented each time the directory is opened
- * @param processes the random ids of the processes that opened it, the latest first; at most
+ * @param processes the random boot ids (not operating system PIDs), the latest first; at most
  *     {@value #MAX_PROCESSES}
  */
 public record Boots(long boot, List<Long> processes) {
 
-  /** The maximum number of process ids in the history; the oldest ids are dropped first. */
+  /** The maximum number of boot ids in the history; the oldest ids are dropped first. */
   public static final int MAX_PROCESSES = 256;
 
   /** The history of a directory that has never been opened. */
   public static final Boots NONE = new Boots(0, List.of());
 
   /**
-   * Checks that the history has at most one process id per boot, and at most {@link
-   * #MAX_PROCESSES}.
+   * Checks that the history has at most one random id per boot, and at most {@link #MAX_PROCESSES}.
    */
   public Boots {
     processes = List.copyOf(processes);
@@ -42,14 +41,14 @@ public record Boots(long boot, List<Long> processes) {
   }
 
   /**
-   * Returns a boot history with the given boot count and a single process id, that of the latest
+   * Returns a boot history with the given boot count and a single random id, that of the latest
    * boot.
    */
   public static Boots latest(long boot, long process) {
     return new Boots(boot, List.of(process));
   }
 
-  /** Returns this history extended by one more node start, with the given process id. */
+  /** Returns this history extended by one more node start, whose random id is {@code process}. */
   public Boots opened(long process) {
     List<Long> more = new ArrayList<>();
     more.add(process);
@@ -57,18 +56,18 @@ public record Boots(long boot, List<Long> processes) {
     return new Boots(Math.addExact(boot, 1), more);
   }
 
-  /** Returns the process id of the latest boot. The history must not be empty. */
+  /** Returns the random id of the latest boot. The history must not be empty. */
   public long process() {
     return processes.get(0);
   }
 
-  /** Returns the process id of a boot; empty if the history no longer contains that boot. */
+  /** Returns the random id of a boot; empty if the history no longer contains that boot. */
   public OptionalLong processOf(long ofBoot) {
     boolean isKnown = ofBoot <= boot && ofBoot > boot - processes.size();
     return isKnown ? OptionalLong.of(processes.get((int) (boot - ofBoot))) : OptionalLong.empty();
   }
 
-  /** Returns the boot count, the latest process id, and the number of stored process ids. */
+  /** Returns the boot count, the random id of the latest boot, and the number of stored ids. */
   @Override
   public String toString() {
     String process = processes.isEmpty() ? "" : " by process " + Long.toHexString(process());

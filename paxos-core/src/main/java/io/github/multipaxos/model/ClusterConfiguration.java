@@ -12,9 +12,9 @@ import java.util.function.ToLongFunction;
 
 /**
  * The members of the cluster during one epoch, which is the part of the log between two
- * configuration changes. A {@link Decree.StopSign} ends an epoch, and contains the configuration of
- * the next epoch. The members of the first epoch come from the nodes' startup settings, not from
- * the log.
+ * configuration changes. Unlike in Kafka or ZooKeeper, a new leader does not begin a new epoch. A
+ * {@link Decree.StopSign} ends an epoch, and contains the configuration of the next epoch. The
+ * members of the first epoch come from the nodes' startup settings, not from the log.
  *
  * <p>New voters must catch up before they vote. A change that adds voters therefore takes two
  * epochs. In the first epoch of the change, the new voters are {@link Kind#JOINING}. The second

@@ -7,7 +7,7 @@ package io.github.multipaxos.model;
  * @param origin the node on which {@code propose} was called
  * @param boot the boot count of that node, which distinguishes its commands from those that it
  *     proposed before a restart
- * @param sequence the proposal's sequence number, which restarts at 1 with each boot
+ * @param sequence the proposal's sequence number, which restarts at 1 each time the node starts
  */
 public record CommandId(NodeId origin, long boot, long sequence) {
 

@@ -51,7 +51,7 @@ public sealed interface Decree permits Decree.CommandBatch, Decree.Noop, Decree.
 
     /**
      * Returns the minimum number of milliseconds by which applying this batch advances the
-     * replicated clock.
+     * replicated clock, which is the time that state machines see.
      */
     public long elapsedMillis() {
       return elapsedMillis;
@@ -109,9 +109,9 @@ public sealed interface Decree permits Decree.CommandBatch, Decree.Noop, Decree.
   }
 
   /**
-   * A configuration change entry, which is the last decree of its epoch. It contains the new
-   * configuration, which takes effect at the next slot (rule M2). Stop signs come from "Stoppable
-   * Paxos" (Lamport, Malkhi and Zhou, 2008).
+   * A configuration change entry, which is the last decree under the old configuration (epoch). It
+   * contains the new configuration, which takes effect at the next slot (rule M2). Stop signs come
+   * from "Stoppable Paxos" (Lamport, Malkhi and Zhou, 2008).
    *
    * @param next the configuration of the next epoch
    * @param successor the member that starts an election as soon as the next epoch begins, without

@@ -9,8 +9,8 @@ package io.github.multipaxos.model;
  *     that replaces a lost one gets a new id, so peers can detect that the node's earlier promises
  *     are lost
  * @param boots the boot history of the directory. Peers use it to detect a restored backup or a
- *     copy, whose boot count or process ids conflict with those they have recorded
- * @param opened the last position of the log when it was opened for this boot
+ *     copy, whose boot count or random boot ids conflict with those they have recorded
+ * @param opened the highest ballot and slot in the log when it was opened for this boot
  */
 public record Identity(
     ClusterId cluster, NodeId node, long incarnation, Boots boots, LogPosition opened) {
@@ -25,7 +25,7 @@ public record Identity(
     return new Identity(cluster, node, incarnation, boots, position);
   }
 
-  /** Returns the boot count of the data directory, starting at 1. */
+  /** Returns how many times a node has started on this data directory, including this start. */
   public long boot() {
     return boots.boot();
   }

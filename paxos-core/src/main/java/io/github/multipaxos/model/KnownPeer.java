@@ -4,14 +4,14 @@ import java.util.Optional;
 import java.util.OptionalLong;
 
 /**
- * The persistent record of a peer's identity and log position, used to detect a peer that has lost
- * data.
+ * The persistent record of a peer's identity and {@linkplain LogPosition log position}, used to
+ * detect a peer that has lost data.
  *
  * @param node the id of the peer
  * @param incarnation the random id of the peer's data directory
  * @param boot the highest boot count seen from the peer
- * @param process the random id of the process that had this boot count
- * @param reached the highest durable log position that the peer has reported
+ * @param process the random id of that boot (not an operating system PID)
+ * @param reached the highest durable ballot and slot that the peer has reported
  */
 public record KnownPeer(
     NodeId node, long incarnation, long boot, long process, LogPosition reached) {
@@ -26,14 +26,14 @@ public record KnownPeer(
         presented.opened());
   }
 
-  /** Returns a copy with the given log position. */
+  /** Returns a copy with the given {@linkplain LogPosition log position}. */
   public KnownPeer withPosition(LogPosition position) {
     return new KnownPeer(node, incarnation, boot, process, position);
   }
 
   /**
    * Returns whether both entries describe the same run of a peer: node id, directory id, boot count
-   * and process id are all equal.
+   * and random boot id are all equal.
    */
   public boolean isSameProcess(KnownPeer other) {
     return node.equals(other.node)
@@ -50,7 +50,7 @@ public record KnownPeer(
    * <p>Each start of a node increments the boot count in its data directory. If two processes
    * present the same boot count, one of them runs on a copy of the directory. A copy that has been
    * restarted several times may present a higher boot count than {@link #boot()}. A restarted copy
-   * is still detected if, in its boot history, boot number {@link #boot()} has a process id other
+   * is still detected if, in its boot history, boot number {@link #boot()} has a random id other
    * than {@link #process()}. A boot history keeps only the latest boots, so this check misses a
    * copy that has been restarted so often that its history no longer contains boot number {@link
    * #boot()}.

@@ -11,7 +11,7 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 
 /**
- * The members of one epoch and their quorums. All code that counts votes uses this class.
+ * The members of one configuration and their quorums. All code that counts votes uses this class.
  *
  * @param voters the voters, in the order of their ids. Empty on a joining node that knows no
  *     members yet; no set of nodes is a quorum then

@@ -76,7 +76,7 @@ final class Admission {
 
   /**
    * Records that the log is short of a resource, such as disk space. An empty {@code reason} means
-   * that the shortage has ended. During a shortage only reads are admitted.
+   * that the shortage has ended. During a shortage only reads are accepted.
    */
   void onShortage(Optional<String> reason) {
     shortage = reason.orElse(null);
@@ -87,7 +87,9 @@ final class Admission {
     return Optional.ofNullable(shortage);
   }
 
-  /** Releases the capacity of an admitted operation that has completed. */
+  /**
+   * Releases the capacity of a completed operation, so that it no longer counts towards the limits.
+   */
   void release(long operationBytes) {
     operations.decrementAndGet();
     bytes.addAndGet(-operationBytes);

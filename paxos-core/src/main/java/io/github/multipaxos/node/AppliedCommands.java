@@ -15,8 +15,8 @@ import java.util.TreeMap;
  * from the log, and is stored in every snapshot.
  *
  * <p>Memory use is bounded. For each proposing node, this class stores the sequence numbers of the
- * applied commands as a limited number of ranges, and only for that node's latest boot. A command
- * that is too old to be tracked is skipped, because it might be a duplicate.
+ * applied commands as a limited number of ranges, and only since that node's latest restart. A
+ * command that is too old to be tracked is skipped, because it might be a duplicate.
  */
 final class AppliedCommands {
 
@@ -30,7 +30,7 @@ final class AppliedCommands {
 
   private final TreeMap<NodeId, BootCommands> byOrigin = new TreeMap<>();
 
-  /** The sequence numbers of the applied commands that one node proposed during one boot. */
+  /** The sequence numbers of the applied commands that one node proposed between two restarts. */
   private record BootCommands(long boot, SequenceSet sequences) {}
 
   /**

@@ -13,7 +13,7 @@ import java.io.IOException;
  * @param configuration the cluster configuration as of the snapshot's slot, written first so that
  *     it can be read without the rest
  * @param slot the last slot applied
- * @param timeMillis the replicated clock
+ * @param timeMillis the {@linkplain io.github.multipaxos.Moment#timeMillis() replicated clock}
  * @param hash the rolling hash over every decree applied
  * @param prefixes the values that the rolling hash had at earlier slots
  * @param results the hash over the results of recently applied commands

@@ -69,8 +69,8 @@ final class ClientOperations<C, R> {
   /**
    * Creates an instance with no pending operations.
    *
-   * @param awaited returns the members that must still confirm this node's data directory before it
-   *     may vote
+   * @param awaited returns the members that must still {@linkplain VotingAdmission confirm} this
+   *     node's data directory before it may vote
    */
   ClientOperations(
       NodeSettings<C, ?> settings,

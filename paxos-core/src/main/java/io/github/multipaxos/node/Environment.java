@@ -13,7 +13,7 @@ import java.util.function.Consumer;
  * @param writer runs slow tasks: writes snapshots, and deletes the log segments and older snapshots
  *     that they supersede
  * @param events receives the events of the node, on several threads
- * @param observer is called after each step, on the protocol thread
+ * @param observer is called after each step of the protocol core, on the protocol thread
  * @param appliesInline returns whether the protocol thread passes newly chosen decrees to {@link
  *     InlineApply}, which applies them or wakes the apply thread. Only a simulator returns false
  *     from {@code appliesInline}; the decrees then stay queued until the simulator runs the applier

@@ -39,8 +39,8 @@ import org.slf4j.Logger;
 
 /**
  * Handles the parts of a membership change that lie outside the protocol: connects to the members
- * of a new epoch, lets this node vote once it has joined, and submits the changes that callers
- * request.
+ * of a new configuration, lets this node vote once it has joined, and submits the changes that
+ * callers request.
  */
 final class EpochTracker {
 
@@ -132,8 +132,8 @@ final class EpochTracker {
    * Returns the ids of the voters' data directories, which handshakes compare to detect a node of
    * another cluster (rule N9). The ids come from the current configuration. This node adds the
    * directory ids that it learnt in earlier handshakes in two cases: all initial members have
-   * confirmed its own directory, or it is joining and may have no configuration yet. Called by any
-   * thread.
+   * {@linkplain VotingAdmission confirmed} its own directory, or it is joining and may have no
+   * configuration yet. Called by any thread.
    */
   VoterDirectories directories() {
     SortedMap<NodeId, Long> incarnations = new TreeMap<>();
@@ -225,9 +225,9 @@ final class EpochTracker {
 
   /**
    * Returns an error message if this node was started as a witness, but its current configuration
-   * requires it to have a state machine. Skips the check unless this node is in the leader's {@code
-   * epoch}, because a node that is catching up may still have an outdated configuration. Called by
-   * any thread.
+   * requires it to have a state machine. Skips the check unless this node is in the leader's
+   * configuration {@code epoch}, because a node that is catching up may still have an outdated
+   * configuration. Called by any thread.
    */
   Optional<String> missingStateMachine(long epoch) {
     ClusterConfiguration now = configuration;
@@ -299,7 +299,8 @@ final class EpochTracker {
 
   /**
    * Requests a membership change. The future completes when the change is committed and a quorum of
-   * the new voters has all decrees of earlier epochs; {@code PaxosNode} documents the failures.
+   * the new voters has all decrees of earlier configurations; {@code PaxosNode} documents the
+   * failures.
    *
    * @param change returns the target members, given the current ones
    * @throws IllegalArgumentException if the target members are invalid

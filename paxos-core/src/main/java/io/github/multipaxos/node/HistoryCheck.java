@@ -19,7 +19,8 @@ final class HistoryCheck {
   private final FailStop failStop;
 
   /**
-   * A peer's log hash, kept for comparison until this node has applied all slots that it covers.
+   * A peer's {@linkplain PrefixHash log hash}, kept for comparison until this node has applied all
+   * slots that it covers.
    */
   private final AtomicReference<PeerHash> deferred = new AtomicReference<>();
 
@@ -32,9 +33,10 @@ final class HistoryCheck {
   }
 
   /**
-   * Checks the log hash in a peer's catch-up response, and returns whether this node may process
-   * the response. Stops the node if the peer's history has diverged from its own. If the node has
-   * not yet applied all slots that the peer's hash covers, the comparison is deferred until it has.
+   * Checks the {@linkplain PrefixHash log hash} in a peer's catch-up response, and returns whether
+   * this node may process the response. Stops the node if the peer's history has diverged from its
+   * own. If the node has not yet applied all slots that the peer's hash covers, the comparison is
+   * deferred until it has.
    */
   boolean isContinuedBy(NodeId peer, Decrees decrees) {
     PeerHash peerHash = new PeerHash(peer, decrees.prefix());
@@ -69,8 +71,9 @@ final class HistoryCheck {
   }
 
   /**
-   * Returns whether the log hash in a downloaded snapshot matches this node's own log, and stops
-   * the node if it does not. Called by a witness before the snapshot replaces part of its log.
+   * Returns whether the {@linkplain PrefixHash log hash} in a downloaded snapshot matches this
+   * node's own log, and stops the node if it does not. Called by a witness before the snapshot
+   * replaces part of its log.
    */
   boolean matches(SnapshotId snapshot, Checkpoint content) {
     PrefixHashes mine = own.get();

@@ -16,7 +16,7 @@ record MembershipStatus(boolean isRemoved, String problem) {
 
   static final MembershipStatus MEMBER = new MembershipStatus(false, "");
 
-  /** Returns the membership status of a node in an epoch. */
+  /** Returns the membership status of a node in a configuration. */
   static MembershipStatus of(NodeId node, ClusterConfiguration members) {
     if (members.members().containsKey(node)) {
       return MEMBER;

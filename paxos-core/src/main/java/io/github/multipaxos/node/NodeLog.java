@@ -10,9 +10,9 @@ import org.slf4j.Logger;
 import org.slf4j.event.Level;
 
 /**
- * Logs the notices and events of a node. Only conditions that need an operator's attention are
- * logged at WARN. Elections and lost connections are part of every restart, so they are logged at
- * INFO.
+ * Logs the {@linkplain Notice notices} and events of a node. Only conditions that need an
+ * operator's attention are logged at WARN. Elections and lost connections are part of every
+ * restart, so they are logged at INFO.
  */
 final class NodeLog {
 

@@ -220,7 +220,7 @@ final class NodeParts<C, R> {
     return state;
   }
 
-  /** Carries out the effects of each step. */
+  /** Carries out the effects of each step of the protocol core. */
   private final class NodeEffects implements EffectHandler {
     private final ReadablePrefix readable;
 

@@ -126,9 +126,9 @@ public record NodeSettings<C, R>(
   }
 
   /**
-   * Returns this node and the members that must confirm its data directory (rule N4). A node that
-   * started as a single-node cluster needs no confirmation, even if its member list now includes
-   * nodes that were added later. The log must be open.
+   * Returns this node and the members that must {@linkplain VotingAdmission confirm} its data
+   * directory (rule N4). A node that started as a single-node cluster needs no confirmation, even
+   * if its member list now includes nodes that were added later. The log must be open.
    */
   Members confirmingMembers() {
     boolean isOnlyFirst = log.firstEpoch().voters().size() == 1;
@@ -169,7 +169,7 @@ public record NodeSettings<C, R>(
   }
 
   /**
-   * Returns the configuration of the first epoch; {@link ClusterConfiguration#UNKNOWN} if this node
+   * Returns the cluster's initial configuration; {@link ClusterConfiguration#UNKNOWN} if this node
    * joins an existing cluster.
    */
   ClusterConfiguration firstConfiguration() {

@@ -79,8 +79,8 @@ final class PendingMembershipChange {
    * or repeats the request.
    *
    * @param members the current members
-   * @param isServing whether a decree has been chosen in the current epoch, which implies that a
-   *     quorum of its voters has all decrees of earlier epochs
+   * @param isServing whether a decree has been chosen in the current configuration, which implies
+   *     that a quorum of its voters has all decrees of earlier configurations
    * @param now the ballot of the leader; {@link Ballot#NONE} if none is known
    * @param tick the current tick
    */
@@ -122,7 +122,10 @@ final class PendingMembershipChange {
     }
   }
 
-  /** Fails the pending change if the notice reports that the leader has refused it. */
+  /**
+   * Fails the pending change if the {@linkplain Notice notice} reports that the leader has refused
+   * it.
+   */
   synchronized void observe(Notice notice) {
     if (notice instanceof Notice.ChangeRefused refused
         && request != null

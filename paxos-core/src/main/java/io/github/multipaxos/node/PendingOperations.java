@@ -40,7 +40,7 @@ final class PendingOperations<O extends PendingOperation<?>> {
     this.admission = admission;
   }
 
-  /** Adds an admitted operation and returns its number, counted from 1. */
+  /** Adds an operation that has passed {@link Admission} and returns its number, counted from 1. */
   long add(O operation) {
     long number = lastNumber.incrementAndGet();
     operation.setNumber(number);

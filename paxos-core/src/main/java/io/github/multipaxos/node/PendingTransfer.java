@@ -55,7 +55,10 @@ final class PendingTransfer {
     }
   }
 
-  /** Fails the pending transfer if the notice reports that the leader has refused or aborted it. */
+  /**
+   * Fails the pending transfer if the {@linkplain Notice notice} reports that the leader has
+   * refused or aborted it.
+   */
   synchronized void observe(Notice notice) {
     if (notice instanceof Notice.RefusesTransfer refused && refused.target().equals(target)) {
       fail(

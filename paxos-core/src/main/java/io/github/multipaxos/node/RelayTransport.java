@@ -44,9 +44,9 @@ final class RelayTransport implements Transport {
   private final int electionTicks;
 
   /**
-   * The process id of each member (a random number, not an operating system PID), as this node has
-   * durably recorded it. A member draws a new random process id each time it starts. A relayed
-   * message is accepted only if it carries the recorded process id of its sender.
+   * The boot id of each member, as this node has durably recorded it. A member draws a new random
+   * boot id each time it starts. A relayed message is accepted only if it carries the recorded boot
+   * id of its sender.
    */
   private final Map<NodeId, Long> processes = new ConcurrentHashMap<>();
 
@@ -84,7 +84,7 @@ final class RelayTransport implements Transport {
     return new Routes(self.node(), membership, Math.max(electionTicks / 2, heartbeatTicks + 1));
   }
 
-  /** Connects to the members of a new epoch. Called only by the protocol thread. */
+  /** Connects to the members of a new configuration. Called only by the protocol thread. */
   void begin(Members next, Membership membership) {
     routes = routes(membership);
     transport.setMembers(next);
@@ -265,7 +265,7 @@ final class RelayTransport implements Transport {
     }
 
     /**
-     * Records the process id of a member that identified itself through a relay (rule K3). Does
+     * Records the random boot id of a member that identified itself through a relay (rule K3). Does
      * nothing if this node has a direct link with the member. A working direct link shows that the
      * member's known process is still running, so a second process with the same node id must be
      * using a copy of the member's data directory. The second process is rejected as soon as it

@@ -17,9 +17,10 @@ import java.io.InputStream;
 import java.util.Optional;
 
 /**
- * The replicated state of a node: the application's state machine, the replicated clock, the ids of
- * applied commands, and the hashes that detect divergence. Changes only when a log entry is applied
- * or a snapshot is restored. Used by one thread at a time. On a witness, there is no state machine.
+ * The replicated state of a node: the application's state machine, the {@linkplain
+ * Moment#timeMillis() replicated clock}, the ids of applied commands, and the hashes that detect
+ * divergence. Changes only when a log entry is applied or a snapshot is restored. Used by one
+ * thread at a time. On a witness, there is no state machine.
  *
  * @param <C> the command type
  * @param <R> the result type
@@ -114,8 +115,9 @@ final class ReplicatedState<C, R> {
   }
 
   /**
-   * Checks that this node supports the feature level and command version of the next epoch. The
-   * check can fail if this node has been downgraded, or was offline when the cluster was upgraded.
+   * Checks that this node supports the feature level and command version of the next configuration.
+   * The check can fail if this node has been downgraded, or was offline when the cluster was
+   * upgraded.
    */
   private void requireSupport(ClusterConfiguration next) throws StateMachineFailure {
     Optional<String> problem = supported.whyTooOld(self, next.versions());

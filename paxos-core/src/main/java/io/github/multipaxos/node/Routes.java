@@ -13,8 +13,9 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Computes which members this node reaches, and through which neighbour, by distance-vector routing
- * as in RIP (rule K1). A link counts only if it works in both directions.
+ * Computes which members this node reaches, and through which directly linked member (neighbour),
+ * by distance-vector routing as in RIP (rule K1). A link counts only if it works in both
+ * directions.
  *
  * <p>One thread calls {@link #update} and {@link #isolated}; any thread may call the other methods.
  */

@@ -49,7 +49,8 @@ final class SnapshotSchedule {
    *
    * @param everyBytes the log growth, in bytes, that triggers a snapshot; 0 to take snapshots only
    *     on request
-   * @param storedBytes {@link io.github.multipaxos.spi.DurableLog#storedBytes}
+   * @param storedBytes returns the size of a range of slots in the log; see {@link
+   *     io.github.multipaxos.spi.DurableLog#storedBytes}
    * @param lastSlot the slot of the last snapshot; 0 if there is none
    */
   SnapshotSchedule(long everyBytes, LongBinaryOperator storedBytes, long lastSlot) {

@@ -222,8 +222,8 @@ final class Snapshots {
   /**
    * Makes a downloaded snapshot the newest one of this witness, so that old snapshots and log
    * segments can be deleted. The witness does not need to restore the snapshot, because its own
-   * commit index has already reached the snapshot's slot. If the snapshot's log hash does not match
-   * the local log, the node stops.
+   * commit index has already reached the snapshot's slot. If the snapshot's {@linkplain
+   * io.github.multipaxos.model.PrefixHash log hash} does not match the local log, the node stops.
    */
   void adopt(SnapshotId snapshot, HistoryCheck history, LongSupplier appliedThrough) {
     run(

@@ -88,7 +88,7 @@ final class StatusView {
     others = now;
   }
 
-  /** Sets the members of a new epoch, and reports them to the listeners. */
+  /** Sets the members of a new configuration, and reports them to the listeners. */
   void enter(ClusterConfiguration members) {
     setMembers(members.members().keySet());
     listener.accept(new NodeEvent.MembersChanged(members));

@@ -39,7 +39,7 @@ public final class SteppedNode<C, R> {
    * Opens the log and starts listening.
    *
    * @param reader runs the tasks for which a {@link ThreadedNode} has background threads
-   * @param observer is called after each step
+   * @param observer is called after each step of the protocol core
    * @param appliesInline called in each iteration that has work for the applier. If {@code
    *     appliesInline} returns true, the iteration runs the applier itself, as a {@link
    *     ThreadedNode} with a fast state machine does; otherwise the applier runs only when the

@@ -32,7 +32,7 @@ final class VotingAdmission {
   private volatile boolean isRecorded; // in a configuration, so that no peer has to confirm it
 
   /**
-   * Creates the admission state of a node that has just started.
+   * Creates the tracker for a node that has just started.
    *
    * @param isJoining whether the node joins an existing cluster. A joining node may vote once a
    *     membership change records its data directory, regardless of confirmations from peers
@@ -76,8 +76,8 @@ final class VotingAdmission {
   }
 
   /**
-   * Stops waiting for confirmations if the configuration of a new epoch lists this node with its
-   * current data directory. Returns true in that case: the node is admitted to voting.
+   * Stops waiting for confirmations if a new configuration lists this node with its current data
+   * directory. Returns true in that case: the node's directory no longer prevents it from voting.
    */
   boolean onConfiguration(ClusterConfiguration configuration) {
     ConfiguredMember member = configuration.members().get(self.node());

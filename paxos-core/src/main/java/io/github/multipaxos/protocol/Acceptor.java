@@ -42,8 +42,8 @@ final class Acceptor {
   /**
    * Creates an acceptor with the promise and the votes that were recovered from the log.
    *
-   * @param pageBytes the maximum size of the votes in one page of a promise, in bytes, unless a
-   *     single vote is larger
+   * @param pageBytes the maximum size of the votes in one {@code Promise} message, in bytes, unless
+   *     a single vote is larger
    */
   Acceptor(Outbox outbox, Clock clock, RecoveredState recovered, long pageBytes) {
     this.outbox = outbox;
@@ -56,9 +56,10 @@ final class Acceptor {
   }
 
   /**
-   * Begins an epoch: promises the lowest ballot of the epoch, so that this node never votes in an
-   * earlier epoch again (rule M2). Discards the votes that were cast in earlier epochs for slots
-   * after the configuration change, because their decrees can never be chosen there.
+   * Enters a new configuration (epoch): promises the lowest ballot of the epoch, so that this node
+   * never votes in an earlier epoch again (rule M2). Discards the votes that were cast in earlier
+   * epochs for slots after the configuration change, because their decrees can never be chosen
+   * there.
    */
   void enter(long epoch) {
     Ballot beginning = Ballot.lowestOf(epoch);
@@ -92,8 +93,8 @@ final class Acceptor {
 
   /**
    * Handles a prepare (phase 1a, rule A1). Sends a nack if this node has promised a higher ballot.
-   * Otherwise promises the prepare's ballot, and responds with the first page of the requested
-   * votes.
+   * Otherwise promises the prepare's ballot, and responds with as many of the requested votes as
+   * fit into one message.
    */
   void onPrepare(NodeId from, Prepare prepare, long chosenThrough, long firstRetained) {
     if (prepare.ballot().isBelow(promised)) {
@@ -135,10 +136,10 @@ final class Acceptor {
   }
 
   /**
-   * Sends the next page of a promise with votes that were read from the log (rule A9). The read is
-   * asynchronous, so the page ends before the first vote that a newer vote has replaced in the
-   * meantime. Sends nothing if a higher ballot has been promised meanwhile; the candidate will
-   * repeat its request, and be refused.
+   * Sends the next message (page) of a promise with votes that were read from the log (rule A9).
+   * The read is asynchronous, so the page ends before the first vote that a newer vote has replaced
+   * in the meantime. Sends nothing if a higher ballot has been promised meanwhile; the candidate
+   * will repeat its request, and be refused.
    */
   void onVotesRead(Event.VotesRead read, long chosenThrough, long firstRetained) {
     Ballot requested = read.prepare().ballot();
@@ -187,10 +188,10 @@ final class Acceptor {
   }
 
   /**
-   * Sends one page of a promise. Each page states the highest slot in which this node may have lost
-   * a vote (rule A8). If this node knows that a slot is committed but lacks its decree, it reports
-   * its vote in that slot as lost. If reading a vote from the log has failed, this page reports the
-   * vote as lost; the next prepare retries the read.
+   * Sends one message (page) of a promise. Each page states the highest slot in which this node may
+   * have lost a vote (rule A8). If this node knows that a slot is committed but lacks its decree,
+   * it reports its vote in that slot as lost. If reading a vote from the log has failed, this page
+   * reports the vote as lost; the next prepare retries the read.
    */
   private void sendPage(
       NodeId to,

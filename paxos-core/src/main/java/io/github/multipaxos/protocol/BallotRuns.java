@@ -80,7 +80,7 @@ final class BallotRuns {
     }
   }
 
-  /** Removes the slots whose ballots belong to an epoch before {@code epoch}. */
+  /** Removes the slots whose ballots belong to a configuration before {@code epoch}. */
   void removeBefore(long epoch) {
     byFirstSlot.values().removeIf(run -> run.ballot().epoch() < epoch);
   }

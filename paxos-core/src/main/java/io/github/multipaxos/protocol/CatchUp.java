@@ -62,7 +62,7 @@ final class CatchUp {
     begin(config.membership());
   }
 
-  /** Switches to fetching from the members of a new epoch. */
+  /** Switches to fetching from the members of a new configuration. */
   void begin(Membership membership) {
     peers.clear();
     peers.addAll(membership.all());

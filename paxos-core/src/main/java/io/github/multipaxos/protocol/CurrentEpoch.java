@@ -28,10 +28,10 @@ final class CurrentEpoch {
   private boolean isSuccessor;
 
   /**
-   * Starts in the recovered configuration, or in the first epoch if none was recovered.
+   * Starts in the recovered configuration, or in the initial one if none was recovered.
    *
-   * @param recovered the configuration that the node's log and snapshot contain; empty in the first
-   *     epoch
+   * @param recovered the configuration that the node's log and snapshot contain; empty if the
+   *     configuration has never changed
    */
   CurrentEpoch(ProtocolConfig config, Optional<ClusterConfiguration> recovered) {
     this.self = config.self();
@@ -49,7 +49,7 @@ final class CurrentEpoch {
   }
 
   /**
-   * Enters the next epoch.
+   * Enters the next configuration (epoch).
    *
    * @param end the configuration change that ended the previous epoch
    * @param first the slot after the configuration change, or after the snapshot that contains it
@@ -70,8 +70,8 @@ final class CurrentEpoch {
   }
 
   /**
-   * Handles a message from an epoch that this node has not reached yet. Buffers a prepare until the
-   * node reaches that epoch, so that the candidate need not send it again.
+   * Handles a message from a configuration (epoch) that this node has not reached yet. Buffers a
+   * prepare until the node reaches that epoch, so that the candidate need not send it again.
    *
    * @param ballot the ballot that the message shows its sender to have promised
    */
@@ -93,8 +93,8 @@ final class CurrentEpoch {
 
   /**
    * Removes and returns the buffered prepare that arrived before this node had reached the
-   * prepare's epoch (see {@link #onEarly}). Returns empty, and removes nothing, if there is none or
-   * this node has not reached its epoch yet.
+   * prepare's configuration epoch (see {@link #onEarly}). Returns empty, and removes nothing, if
+   * there is none or this node has not reached its epoch yet.
    */
   Optional<Prepare> takeEarly() {
     Prepare kept = early;
@@ -107,10 +107,10 @@ final class CurrentEpoch {
 
   /**
    * Returns whether this node is a non-member that can stop polling peers for new log entries.
-   * Polling stops only once this node knows of a committed entry in the current epoch, which proves
-   * that the cluster works without this node. If the node is added later, the leader will contact
-   * it. Polling continues while a membership change is in progress, because a local client may be
-   * waiting for that change to complete.
+   * Polling stops only once this node knows of a committed entry in the current configuration,
+   * which proves that the cluster works without this node. If the node is added later, the leader
+   * will contact it. Polling continues while a membership change is in progress, because a local
+   * client may be waiting for that change to complete.
    */
   boolean isOutsideCluster(long chosenThrough) {
     return !membership.all().contains(self)
@@ -118,15 +118,19 @@ final class CurrentEpoch {
         && hasChosen(chosenThrough);
   }
 
-  /** Returns whether a slot up to {@code chosenThrough} is known to belong to this epoch. */
+  /**
+   * Returns whether a slot up to {@code chosenThrough} is known to belong to the current
+   * configuration.
+   */
   boolean hasChosen(long chosenThrough) {
     return chosenThrough >= firstSlot;
   }
 
   /**
-   * Records the slot of a leader's first no-op, which belongs to that leader's epoch. A snapshot
-   * does not say in which slot its epoch began. Without this call, a node that installed one would
-   * need a later entry to learn that the new voters work, and an idle cluster commits none.
+   * Records the slot of a leader's first no-op, which belongs to that leader's configuration
+   * (epoch). A snapshot does not say in which slot its epoch began. Without this call, a node that
+   * installed one would need a later entry to learn that the new voters work, and an idle cluster
+   * commits none.
    */
   void onBarrier(Ballot leader, long barrierSlot) {
     if (leader.epoch() == configuration.epoch()) {

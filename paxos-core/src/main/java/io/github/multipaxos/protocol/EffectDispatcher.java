@@ -8,7 +8,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Passes the effects of each step to an {@link EffectHandler}, in this order:
+ * Passes the effects of each {@linkplain ProtocolCore#step step} to an {@link EffectHandler}, in
+ * this order:
  *
  * <ol>
  *   <li>Messages that do not depend on a disk write are sent at once. Only a commit index

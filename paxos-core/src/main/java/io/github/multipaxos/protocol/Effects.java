@@ -11,14 +11,15 @@ import io.github.multipaxos.record.LogRecord;
 import java.util.List;
 
 /**
- * The actions that a step of the protocol core requests, as data. An {@link EffectDispatcher}
- * decides in which order they are carried out; the elements of each list keep their order.
+ * The actions that one call of {@link ProtocolCore#step} requests, as data. An {@link
+ * EffectDispatcher} decides in which order they are carried out; the elements of each list keep
+ * their order.
  *
  * @param messages messages that do not depend on a disk write and may be sent at once; none is for
  *     the node itself
- * @param records records that must be durable before the vows are sent
- * @param vows messages to send when the records are durable. A message addressed to the node itself
- *     is returned to it as an {@link Event.Received}
+ * @param records records that must be durable before the messages in {@code vows} are sent
+ * @param vows the prepare, promise and accepted messages, to send when the records are durable. A
+ *     message addressed to the node itself is returned to it as an {@link Event.Received}
  * @param chosen newly chosen decrees, in slot order. The list skips slots only if an installed
  *     snapshot covers them, or if their decrees are applied directly from the log ({@link
  *     StorageTask.Resume})

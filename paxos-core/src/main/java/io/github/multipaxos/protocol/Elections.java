@@ -239,7 +239,7 @@ final class Elections {
 
   /**
    * Campaigns at once after a configuration change that names this node as the next leader. Skips
-   * the pre-vote, because no other node leads in the new epoch.
+   * the pre-vote, because no other node leads in the new configuration.
    */
   void campaignAsSuccessor(Ballot promised, long chosenThrough) {
     boolean isIdle = proposer.state() instanceof Following && leader().equals(Ballot.NONE);

@@ -26,7 +26,7 @@ record EpochRoles(
     Elections elections,
     VersionReports reports) {
 
-  /** Creates the components for an epoch that has no leader yet. */
+  /** Creates the components for a configuration that has no leader yet. */
   static EpochRoles begin(
       ProtocolConfig config,
       Outbox outbox,

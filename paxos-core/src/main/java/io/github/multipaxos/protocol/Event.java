@@ -206,7 +206,10 @@ public sealed interface Event {
     }
   }
 
-  /** All peers have confirmed this node's data directory, so the node may vote (rule N4). */
+  /**
+   * All peers have confirmed that this node never had another data directory, so the node may vote
+   * (rule N4).
+   */
   record Admitted() implements Event {}
 
   /** The node is closing: all operations of its clients fail. */

@@ -69,8 +69,8 @@ final class Leadership implements Proposing {
   /**
    * Re-proposes the decrees that may have been chosen, fills the gaps below them with no-ops, and
    * then proposes this leader's own first no-op, the barrier (rules P3, P4 and P8). If the last
-   * recovered decree is a configuration change (stop sign), the barrier is omitted, because nothing
-   * may follow a stop sign in its epoch (rule M3).
+   * recovered decree is a configuration change (stop sign), the barrier is omitted, because the old
+   * configuration may choose nothing after that change (rule M3).
    */
   void recover(SortedMap<Long, Vote> votes, long tick) {
     long firstSlot = nextSlot;

@@ -286,7 +286,7 @@ final class Learner {
 
   /**
    * Appends the commit index to the log now. Required before compaction deletes older records (rule
-   * L8), and before this node promises a ballot of a new epoch (rule M2).
+   * L8), and before this node promises a ballot of a new configuration (rule M2).
    */
   void persistPrefix() {
     outbox.persist(new LogRecord.ChosenThrough(settledThrough()));

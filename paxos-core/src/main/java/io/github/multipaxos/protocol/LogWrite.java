@@ -7,8 +7,9 @@ import io.github.multipaxos.record.LogRecord;
 import java.util.List;
 
 /**
- * The records that a step appends to the log, and the effects that must wait until these records
- * are durable. The log calls {@link #run} after the sync to carry out these effects.
+ * The records that a {@linkplain ProtocolCore#step step} appends to the log, and the effects that
+ * must wait until these records are durable. The log calls {@link #run} after the sync to carry out
+ * these effects.
  */
 public final class LogWrite implements Runnable {
 

@@ -14,8 +14,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Runs membership changes on the leader: checks requests, waits until joining members have caught
- * up, and decides when to propose the configuration change entry (stop sign) that ends the epoch
- * (rules M3 and M8).
+ * up, and decides when to propose the configuration change entry (stop sign) that ends the current
+ * configuration (rules M3 and M8).
  */
 final class MembershipChange {
 

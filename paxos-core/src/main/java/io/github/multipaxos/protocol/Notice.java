@@ -39,7 +39,7 @@ public interface Notice {
    * The candidate has the promises of a prepare quorum, but must fetch committed entries before it
    * may propose (rule P5).
    *
-   * @param ballot the ballot
+   * @param ballot the candidate's ballot
    * @param through the last slot that the candidate must fetch
    */
   record AwaitsDecrees(Ballot ballot, long through) implements Notice {
@@ -53,7 +53,7 @@ public interface Notice {
    * The candidate has a quorum of promises, but too many of their senders may have lost their vote
    * in {@code slot} through log corruption (rule A8). The candidate waits for more promises.
    *
-   * @param ballot the ballot
+   * @param ballot the candidate's ballot
    * @param slot the first slot that cannot be recovered
    * @param faulty the nodes that may have voted in the slot and have lost the record
    */
@@ -81,7 +81,7 @@ public interface Notice {
   /**
    * The node has become the leader.
    *
-   * @param ballot the ballot
+   * @param ballot the ballot in which it leads
    * @param adopted how many decrees it proposes again because they have votes in earlier ballots
    * @param filled how many gaps it fills with no-ops
    * @param barrierSlot the slot of its own first no-op
@@ -265,7 +265,7 @@ public interface Notice {
 
   /**
    * The joining members have caught up, but their promotion is delayed: without the {@code missing}
-   * voters, the next epoch could not elect a leader or choose decrees (rule M8).
+   * voters, the next configuration could not elect a leader or choose decrees (rule M8).
    *
    * @param missing the voters that do not respond or have not caught up
    */

@@ -12,8 +12,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Collects the effects of one step. The acceptor, the proposer and the other components write to
- * it, and the protocol core drains it when the step ends.
+ * Collects the effects of one {@linkplain ProtocolCore#step step}. The acceptor, the proposer and
+ * the other components write to it, and the protocol core drains it when the step ends.
  */
 final class Outbox {
 

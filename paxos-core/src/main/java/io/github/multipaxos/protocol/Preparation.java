@@ -56,8 +56,8 @@ final class Preparation implements Proposing {
   /**
    * Returns the {@code Prepare} to send to a voter whose promise is missing or incomplete. It
    * requests votes from the first slot that the voter has not reported yet (rule P2). After the
-   * first page of a promise, the prepare skips the slots that any voter has reported as chosen: the
-   * votes in those slots are not needed (rule P5), and might not fit into this node's memory.
+   * first message of a promise, the prepare skips the slots that any voter has reported as chosen:
+   * the votes in those slots are not needed (rule P5), and might not fit into this node's memory.
    */
   Prepare prepareFor(NodeId voter) {
     PromisePages promised = pages.get(voter);
@@ -126,9 +126,9 @@ final class Preparation implements Proposing {
   }
 
   /**
-   * Returns a notice if a quorum has promised, but this candidate cannot lead because too many of
-   * those voters may have lost their vote in the same slot (rule A8). The notice is returned at
-   * most once per election.
+   * Returns a {@link Notice} for the operator if a quorum has promised, but this candidate cannot
+   * lead because too many of those voters may have lost their vote in the same slot (rule A8). The
+   * notice is returned at most once per election.
    */
   Optional<Notice> faultToReport(long prefix) {
     if (isFaultReported || !membership.isPrepareQuorum(promisers.all())) {
@@ -169,8 +169,9 @@ final class Preparation implements Proposing {
    * <p>A configuration change cannot have been chosen if a later slot has a vote in a higher
    * ballot. If the change had been chosen, every leader with a higher ballot would have found it in
    * phase 1 and proposed nothing after it. A configuration change that cannot have been chosen is
-   * replaced by a no-op (rule M4). A configuration change that is not replaced ends the epoch:
-   * nothing can have been chosen in later slots, so their votes are ignored (rule M5).
+   * replaced by a no-op (rule M4). A configuration change that is not replaced ends the current
+   * configuration: nothing can have been chosen in later slots, so their votes are ignored (rule
+   * M5).
    */
   SortedMap<Long, Vote> votesToRecover() {
     TreeMap<Long, Vote> recovered = new TreeMap<>(highestVotes);

@@ -154,7 +154,7 @@ public final class RecoveredState {
 
   /**
    * Marks the data directory as new, so that the node does not vote until its peers have confirmed
-   * the directory (rule N4).
+   * that it never had another one (rule N4).
    */
   public void awaitAdmission() {
     isAdmitted = false;

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Finds the committed configuration changes (stop signs), including those that are only on disk.
- * The latest one determines this node's current epoch (rule M2).
+ * The latest one determines this node's current configuration (rule M2).
  */
 final class StopSigns {
 
@@ -23,7 +23,7 @@ final class StopSigns {
   private @Nullable EpochEnd end;
 
   /**
-   * The end of an epoch.
+   * A committed configuration change, which ends an epoch.
    *
    * @param slot the last slot of the epoch
    * @param sign the configuration change in that slot

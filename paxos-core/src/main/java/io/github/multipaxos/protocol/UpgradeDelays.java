@@ -5,9 +5,9 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 
 /**
- * Reports the members that block a cluster upgrade (rule M11). Emits one notice when the same
- * members have blocked the upgrade for the configured upgrade delay. Shorter waits are normal in a
- * rolling upgrade.
+ * Reports the members that block a cluster upgrade (rule M11). Emits one {@linkplain Notice notice}
+ * when the same members have blocked the upgrade for the configured upgrade delay. Shorter waits
+ * are normal in a rolling upgrade.
  */
 final class UpgradeDelays {
 

@@ -97,8 +97,8 @@ final class Votes {
   }
 
   /**
-   * Removes the uncommitted votes of the epochs before {@code epoch}, whose decrees can no longer
-   * be chosen after the configuration change (rule M6).
+   * Removes the uncommitted votes of the configurations before {@code epoch}, whose decrees can no
+   * longer be chosen after the configuration change (rule M6).
    */
   void removeBefore(long epoch) {
     inMemory.values().removeIf(vote -> vote.ballot().epoch() < epoch);

@@ -42,8 +42,8 @@ final class VotingRight {
   }
 
   /**
-   * Records that the peers have confirmed this node's data directory, so that the node may vote
-   * whenever it is a voting member.
+   * Records that the peers have confirmed that this node never had another data directory, so the
+   * node may vote whenever it is a voting member.
    */
   void grant() {
     isGranted = true;

@@ -58,8 +58,8 @@ public sealed interface LogRecord {
    * {@code slot} is chosen. The chosen decree of each slot is in the slot's last {@link Voted} or
    * {@link Learnt} record that precedes this record. Without this record, a restarted node would
    * have to obtain the commit index from its peers. The record is required only before compaction
-   * and before this node's first promise in a new epoch (rules L8 and M2); otherwise it may be
-   * written late or not at all.
+   * and before this node's first promise in a new configuration (rules L8 and M2); otherwise it may
+   * be written late or not at all.
    *
    * @param slot the last slot of the gap-free chosen prefix
    */

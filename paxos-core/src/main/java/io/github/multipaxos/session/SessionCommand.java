@@ -24,8 +24,8 @@ public sealed interface SessionCommand<C> {
    * unused one expires.
    *
    * @param ttlMillis how long the session lives after its last command, in milliseconds of the
-   *     replicated clock; at least 1, and reduced to {@link SessionLimits#maxTtlMillis()} if it is
-   *     larger
+   *     {@linkplain io.github.multipaxos.Moment#timeMillis() replicated clock}; at least 1, and
+   *     reduced to {@link SessionLimits#maxTtlMillis()} if it is larger
    */
   record Open<C>(long ttlMillis) implements SessionCommand<C> {
     /** Checks that the time to live is positive. */

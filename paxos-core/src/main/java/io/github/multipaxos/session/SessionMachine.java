@@ -27,8 +27,8 @@ import java.io.InputStream;
  *
  * <p>The sessions and their results are part of the replicated state: they change only when
  * commands are applied, are included in every snapshot, and stay within {@link SessionLimits}.
- * Session expiry is measured with the replicated clock. After a session has expired, its commands
- * are rejected, because duplicates can no longer be detected.
+ * Session expiry is measured with the {@linkplain Moment#timeMillis() replicated clock}. After a
+ * session has expired, its commands are rejected, because duplicates can no longer be detected.
  *
  * @param <C> the application's command type
  * @param <R> the application's result type, which a {@link Codec} serializes

@@ -29,7 +29,10 @@ final class SessionState {
     return ttlMillis;
   }
 
-  /** Returns the time at which the session expires, in milliseconds of the replicated clock. */
+  /**
+   * Returns the time at which the session expires, in milliseconds of the {@linkplain
+   * io.github.multipaxos.Moment#timeMillis() replicated clock}.
+   */
   long deadlineMillis() {
     return deadlineMillis;
   }

@@ -40,9 +40,8 @@ public interface DurableLog extends AutoCloseable {
    *
    * <p><b>Identity.</b> The boot count of the returned identity is durable, and higher than the
    * boot count of any earlier call. This call also generates a random number that identifies this
-   * boot (the process id, unrelated to the operating system's PID), and stores it durably. The
-   * identity also contains the process ids of earlier boots, as many as {@link
-   * io.github.multipaxos.model.Boots} keeps (rule N1).
+   * boot and stores it durably. The identity also contains the random ids of earlier boots, as many
+   * as {@link io.github.multipaxos.model.Boots} keeps (rule N1).
    *
    * <p><b>Voters.</b> A new log durably records the voters before this method returns. Opening an
    * existing log fails if {@code voters} differs from the voters that the log has recorded (rule

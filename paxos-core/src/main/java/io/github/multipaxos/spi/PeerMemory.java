@@ -6,9 +6,9 @@ import java.util.Optional;
 import java.util.function.Predicate;
 
 /**
- * Durably stores the identity of each peer's data directory, and whether this node's own directory
- * has been admitted to voting. Belongs to a {@link DurableLog}; the {@link Transport} consults it
- * in every handshake.
+ * Durably stores the identity of each peer's data directory, and whether the peers have confirmed
+ * this node's own directory, so that the node may vote. Belongs to a {@link DurableLog}; the {@link
+ * Transport} consults it in every handshake.
  *
  * <p>Methods return without waiting for the disk and are called by several threads. An entry is
  * visible to {@link #of} at once, and is durable when its callback runs. Callbacks run in the order
@@ -32,7 +32,8 @@ public interface PeerMemory {
 
   /**
    * Allows the store to delete the entries of former members, so that it does not grow with every
-   * membership change. Called whenever the node enters an epoch. The deletion need not be durable.
+   * membership change. Called whenever the node switches to a new cluster configuration. The
+   * deletion need not be durable.
    *
    * @param isEvictable returns whether the entry of a peer may be deleted
    */

@@ -46,13 +46,13 @@ public interface Transport extends AutoCloseable {
       throws IOException;
 
   /**
-   * Replaces the members, because an epoch has begun or the operator has changed the address of a
-   * node. The transport connects to new members and to new addresses. Connections that a former
-   * member has opened stay usable in both directions until it closes them, so that the former
-   * member can still learn that it was removed. A node that is not a member yet may also open a
-   * connection and use it in both directions. A network transport disconnects peers that do not
-   * support the cluster's {@linkplain Receiver#used active feature level and command version}.
-   * Returns at once; called by one thread.
+   * Replaces the members, because a new cluster configuration has taken effect or the operator has
+   * changed the address of a node. The transport connects to new members and to new addresses.
+   * Connections that a former member has opened stay usable in both directions until it closes
+   * them, so that the former member can still learn that it was removed. A node that is not a
+   * member yet may also open a connection and use it in both directions. A network transport
+   * disconnects peers that do not support the cluster's {@linkplain Receiver#used active feature
+   * level and command version}. Returns at once; called by one thread.
    *
    * @param members all members with their addresses, including this node if it is one
    */
@@ -66,8 +66,8 @@ public interface Transport extends AutoCloseable {
   void send(NodeId to, Message message);
 
   /**
-   * Sends everything that is queued. Called at the end of each step of the protocol, so that all
-   * messages of a step to one peer share one write.
+   * Sends everything that is queued. Called after the node has processed a batch of events, so that
+   * all resulting messages to one peer share one write.
    */
   void flush();
 

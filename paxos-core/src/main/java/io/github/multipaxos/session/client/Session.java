@@ -73,8 +73,9 @@ public final class Session<C, R> {
    * been opened; it expires unused.
    *
    * @param cluster sends the commands to the cluster
-   * @param ttl how long the session lives after its last command, by the replicated clock; reduced
-   *     to the limit of the cluster if it is longer
+   * @param ttl how long the session lives after its last command, by the {@linkplain
+   *     io.github.multipaxos.Moment#timeMillis() replicated clock}; reduced to the limit of the
+   *     cluster if it is longer
    * @param timeout the timeout for opening the session, and for each of its commands
    */
   public static <C, R> CompletableFuture<Session<C, R>> open(

@@ -192,7 +192,7 @@ final class GroupCommit implements LogScheduler.Work {
 
   /**
    * Syncs the log and writes a fence (a marker that all earlier data is durable). Does nothing if
-   * the log already ends with a fence, is stalled, or has failed.
+   * the log already ends with a fence, is waiting for a new segment file, or has failed.
    */
   void fence() {
     if (hasFailed || isFenced || isStalled()) {

@@ -121,7 +121,7 @@ public final class OpenLog implements Closeable {
     return identity.identity();
   }
 
-  /** Returns the epoch and the voters with which the log was created. */
+  /** Returns the configuration number (epoch) and the voters with which the log was created. */
   public Epoch firstEpoch() {
     return identity.firstEpoch();
   }

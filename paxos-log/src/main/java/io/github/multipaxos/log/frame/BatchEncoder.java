@@ -176,7 +176,7 @@ public final class BatchEncoder {
 
   /**
    * Completes the current frame: saves the first eight bytes of each sector, which the sector's
-   * stamp will overwrite, and pads the frame to a whole block.
+   * {@linkplain SectorStamps stamp} will overwrite, and pads the frame to a whole block.
    */
   private void endFrame() {
     if (frames.isEmpty()) {
@@ -226,8 +226,8 @@ public final class BatchEncoder {
   }
 
   /**
-   * Writes the sector stamps, checksums and headers for the given position, and returns the bytes
-   * to write there.
+   * Writes the {@linkplain SectorStamps sector stamps}, checksums and headers for the given
+   * position, and returns the bytes to write there.
    *
    * @param at the position at which the batch will be written
    * @param sequence the sequence number of its first frame

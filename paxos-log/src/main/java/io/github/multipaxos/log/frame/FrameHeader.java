@@ -39,8 +39,8 @@ public record FrameHeader(
   private static final int CHECKSUM_AT = 60;
 
   /**
-   * Writes the header at {@code start} of the buffer. The sector stamp and the checksum are
-   * computed for {@code offset}, the frame's position in the segment.
+   * Writes the header at {@code start} of the buffer. The {@linkplain SectorStamps sector stamp}
+   * and the checksum are computed for {@code offset}, the frame's position in the segment.
    */
   void write(ByteBuffer to, int start, SectorStamps stamps, long offset) {
     ByteBuffer header = to.slice(start, BYTES);

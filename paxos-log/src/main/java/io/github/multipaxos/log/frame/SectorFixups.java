@@ -22,8 +22,8 @@ final class SectorFixups {
   private SectorFixups() {}
 
   /**
-   * Returns the length of a frame with its header and fixups (the bytes that sector stamps
-   * displace).
+   * Returns the length of a frame with its header and fixups (the bytes that {@linkplain
+   * SectorStamps sector stamps} displace).
    */
   static int frameBytes(int payloadBytes) {
     int words = fixupCount(payloadBytes);
@@ -50,8 +50,8 @@ final class SectorFixups {
   }
 
   /**
-   * Saves the bytes that the sector stamps will overwrite in the frame at {@code start}. They are
-   * stored after the frame's payload.
+   * Saves the bytes that the {@linkplain SectorStamps sector stamps} will overwrite in the frame at
+   * {@code start}. They are stored after the frame's payload.
    */
   static void save(ByteBuffer buffer, int start, int payloadBytes) {
     int at = firstFixup(payloadBytes);
@@ -63,7 +63,8 @@ final class SectorFixups {
   }
 
   /**
-   * Writes the stamps of all sectors of the frame except the first, whose stamp is in the header.
+   * Writes the {@linkplain SectorStamps stamps} of all sectors of the frame except the first, whose
+   * stamp is in the header.
    */
   static void stamp(
       ByteBuffer buffer, int start, int payloadBytes, SectorStamps stamps, long offset) {
@@ -80,7 +81,7 @@ final class SectorFixups {
 
   /**
    * Copies the payload of the frame at {@code start} to {@code to}, and restores the bytes that the
-   * sector stamps overwrote.
+   * {@linkplain SectorStamps sector stamps} overwrote.
    */
   static void restore(ByteBuffer from, int start, int payloadBytes, ByteBuffer to) {
     to.put(0, from, start + FrameHeader.BYTES, payloadBytes);

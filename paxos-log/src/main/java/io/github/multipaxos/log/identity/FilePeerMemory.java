@@ -96,9 +96,10 @@ public final class FilePeerMemory implements PeerMemory {
   }
 
   /**
-   * Writes {@code copy} without a sync (rule N8). Used when only a peer's reported log position has
-   * changed. Losing that update only makes the detection of outdated data directories less precise,
-   * which does not justify delaying appends with a sync.
+   * Writes {@code copy} without a sync (rule N8). Used when only a peer's reported {@linkplain
+   * io.github.multipaxos.model.LogPosition log position} has changed. Losing that update only makes
+   * the detection of outdated data directories less precise, which does not justify delaying
+   * appends with a sync.
    */
   private void writeUnsynced(PeersCopy copy, Runnable whenWritten) {
     logThread.accept(

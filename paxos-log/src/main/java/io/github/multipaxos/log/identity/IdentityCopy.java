@@ -37,7 +37,7 @@ public record IdentityCopy(
 
   /**
    * The maximum number of 8-byte words after the header: the random ids of the latest boots, the
-   * number of the epoch, and its voters.
+   * number of the initial configuration, and its voters.
    */
   private static final int MAX_WORDS = Boots.MAX_PROCESSES + 1 + MAX_VOTERS;
 

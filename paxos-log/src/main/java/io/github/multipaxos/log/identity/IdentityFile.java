@@ -15,8 +15,9 @@ import java.util.Set;
 import java.util.function.LongSupplier;
 
 /**
- * Stores the identity of the node that owns the log, the boot history, and the range of segments
- * that must exist. Thread-safe.
+ * Stores the identity of the node that owns the log, the {@linkplain
+ * io.github.multipaxos.model.Boots boot history}, and the range of segments that must exist.
+ * Thread-safe.
  */
 public final class IdentityFile implements Closeable {
 
@@ -115,14 +116,17 @@ public final class IdentityFile implements Closeable {
     return copies.newest().owner();
   }
 
-  /** Returns the identity of the node, including its boot history. */
+  /**
+   * Returns the identity of the node, including its {@linkplain io.github.multipaxos.model.Boots
+   * boot history}.
+   */
   public synchronized Identity identity() {
     IdentityCopy newest = copies.newest();
     LogOwner owner = newest.owner();
     return new Identity(owner.cluster(), owner.node(), owner.incarnation(), newest.boots());
   }
 
-  /** Returns the epoch and the voters with which the log was created. */
+  /** Returns the configuration number (epoch) and the voters with which the log was created. */
   public synchronized Epoch firstEpoch() {
     return copies.newest().epoch();
   }

@@ -33,7 +33,7 @@ final class DualCopyInspection<C extends DualCopyFile.Copy> {
     this.visitor = visitor;
   }
 
-  /** Returns the intact copy with the higher generation; null if both are damaged. */
+  /** Returns the newest intact copy; null if both are damaged. */
   @Nullable C inspect() throws IOException {
     try (StorageFile file = directory.openFile(layout.name())) {
       return newest(inspect(file, 0), inspect(file, 1));
@@ -67,7 +67,7 @@ final class DualCopyInspection<C extends DualCopyFile.Copy> {
    * A copy that was read.
    *
    * @param content the content; null if it is damaged
-   * @param finding the finding to report if it is damaged
+   * @param finding the problem to report if it is damaged
    */
   private record Inspected<C>(@Nullable C content, LogFinding finding) {}
 

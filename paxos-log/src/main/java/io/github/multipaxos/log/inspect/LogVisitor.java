@@ -21,8 +21,8 @@ public interface LogVisitor {
   default void identity(Identity identity) {}
 
   /**
-   * Called once with the epoch and the voters in the identity file. Not called if the file is
-   * missing, or if neither of the two copies of its content can be read.
+   * Called once with the configuration number (epoch) and the voters in the identity file. Not
+   * called if the file is missing, or if neither of the two copies of its content can be read.
    */
   default void epoch(Epoch epoch) {}
 

@@ -29,7 +29,7 @@ final class SegmentHeaderInspection {
    * @param header the header of the segment, or a header with assumed values if the stored header
    *     is damaged
    * @param isOwn true if the header was read from the file, false if its values are assumed
-   * @param cut the finding to report once the frames have been inspected, if the file is truncated;
+   * @param cut the problem to report once the frames have been inspected, if the file is truncated;
    *     otherwise null
    */
   record UsableHeader(SegmentHeader header, boolean isOwn, @Nullable LogFinding cut) {}
@@ -37,7 +37,7 @@ final class SegmentHeaderInspection {
   /**
    * Returns the header to use for reading the frames; null if they cannot be read.
    *
-   * @param owner the owner of the log; null if it is unknown
+   * @param owner the node and data directory to which the log belongs; null if it is unknown
    * @param number the segment number in the file name
    * @param sequence the sequence number of the first frame, used if the header is damaged
    */

@@ -161,7 +161,7 @@ final class SegmentInspection {
     return false;
   }
 
-  /** Skips a damaged frame, and returns a finding that describes it. */
+  /** Skips a damaged frame, and returns a {@link LogFinding} that describes it. */
   private LogFinding skipDamaged(ScannedFrame frame) {
     FrameHeader found = frame.header();
     String problem = describe(frame);

@@ -20,7 +20,7 @@ public final class RecordMaxima {
 
   private Reached reached = Reached.NOTHING;
 
-  /** Updates the maxima with the ballot and slot of {@code record}. */
+  /** Updates the highest ballot and slots from {@code record}. */
   public void add(LogRecord record) {
     reached = reached.with(record);
   }

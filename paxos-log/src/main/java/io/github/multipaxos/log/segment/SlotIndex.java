@@ -10,7 +10,7 @@ import java.util.List;
  */
 public final class SlotIndex {
 
-  /** The maximum length of an extent, unless a single frame is longer. */
+  /** The maximum length of an indexed byte range, unless a single frame is longer. */
   public static final int EXTENT_BYTES = 1 << 16;
 
   private final List<SegmentSlots> segments = new ArrayList<>();
@@ -27,7 +27,7 @@ public final class SlotIndex {
   /**
    * A search result: a byte range of the log (extent), and the slots that it may contain.
    *
-   * @param extent the extent
+   * @param extent the frames to read
    * @param slots the slots that the extent may contain, copied at the time of the search
    */
   public record Candidate(Extent extent, SlotRanges slots) {}
@@ -129,7 +129,7 @@ public final class SlotIndex {
     return bytes;
   }
 
-  /** The extents of one segment, and the union of their slots. */
+  /** The indexed byte ranges of one segment, and the union of their slots. */
   private static final class SegmentSlots {
     private final long segment;
     private final SlotRanges all = new SlotRanges();

@@ -9,9 +9,9 @@ import java.util.Deque;
 import java.util.function.Consumer;
 
 /**
- * Annotates each finding with the slots that may be affected. Damaged data cannot be read, so its
- * slots are estimated from the decrees before and after it. A finding is therefore reported only
- * after the next decree has been read.
+ * Annotates each problem found in the log (a finding) with the slots that may be affected. Damaged
+ * data cannot be read, so its slots are estimated from the decrees before and after it. A finding
+ * is therefore reported only after the next decree has been read.
  */
 final class FindingLocator implements LogVisitor {
 
@@ -44,8 +44,8 @@ final class FindingLocator implements LogVisitor {
   }
 
   /**
-   * Reports the findings that are still waiting for a following decree. Called when the inspection
-   * reaches the end of the log.
+   * Reports the {@linkplain LogFinding findings} that are still waiting for a following decree.
+   * Called when the inspection reaches the end of the log.
    */
   void finish() {
     passOn(0);

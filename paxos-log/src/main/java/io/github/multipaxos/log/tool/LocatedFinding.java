@@ -10,7 +10,7 @@ import java.util.Map;
  * A problem found in the log (a finding), with the slots of the nearest decrees before and after
  * it.
  *
- * @param finding the finding
+ * @param finding the problem
  * @param slotBefore the slot of the last decree before it; 0 if there is none
  * @param slotAfter the slot of the next decree after it; 0 if there is none
  */
@@ -51,7 +51,7 @@ record LocatedFinding(LogFinding finding, long slotBefore, long slotAfter) {
     return data;
   }
 
-  /** Returns the kind, location and description of a finding for JSON output. */
+  /** Returns the kind, location and description of a problem in the log for JSON output. */
   static Map<String, Object> data(LogFinding finding) {
     Map<String, Object> data = new LinkedHashMap<>();
     data.put("finding", finding.kind().name().toLowerCase(Locale.ROOT));

@@ -98,7 +98,7 @@ final class LogStatistics implements LogVisitor {
     }
   }
 
-  /** Returns a finding if no intact snapshot covers the slots that were compacted. */
+  /** Returns the problem to report if no intact snapshot covers the slots that were compacted. */
   Optional<LogFinding> missingSnapshot() {
     if (compactedThrough <= snapshots.newestSlot()) {
       return Optional.empty();

@@ -70,7 +70,8 @@ record NewCluster(ClusterId cluster, NodeId node, Path target) {
    *
    * @param slot the last slot
    * @param members the configuration in effect after that slot
-   * @param nextEpoch an epoch number higher than every known epoch of the old cluster
+   * @param nextEpoch a configuration number (epoch) higher than every known epoch of the old
+   *     cluster
    */
   record HistoryEnd(long slot, ClusterConfiguration members, long nextEpoch) {}
 

@@ -13,7 +13,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
- * Prints log records, one per line. Prints findings, such as a corrupt record, at their position
+ * Prints log records, one per line. Prints problems, such as a corrupt record, at their position
  * among the records.
  */
 final class RecordPrinter implements LogVisitor {

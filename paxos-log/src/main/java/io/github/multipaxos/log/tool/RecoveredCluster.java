@@ -25,7 +25,7 @@ record RecoveredCluster(SurvivingHistory history, Consumer<String> progress)
   /**
    * Checks that nothing will be written into a directory of the old cluster.
    *
-   * @throws IOException if {@code target} is inside a survivor's data directory
+   * @throws IOException if {@code target} is inside a surviving member's data directory
    */
   void requireOutside(Path target) throws IOException {
     for (Survivor survivor : history.survivors()) {

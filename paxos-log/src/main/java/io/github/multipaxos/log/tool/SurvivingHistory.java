@@ -36,7 +36,7 @@ final class SurvivingHistory {
   private ClusterConfiguration members;
 
   /**
-   * Merges the histories of the survivors.
+   * Merges the logs of the surviving members.
    *
    * @throws IOException if they belong to different clusters, or if two directories belong to the
    *     same node
@@ -89,9 +89,9 @@ final class SurvivingHistory {
   }
 
   /**
-   * Returns the highest-ballot vote in each slot above the chosen prefix. A decree that a survivor
-   * knows to be chosen outranks every vote. Votes with a ballot of an earlier epoch (configuration)
-   * are ignored, because they can no longer be chosen.
+   * Returns the highest-ballot vote in each slot above the highest commit index. A decree that a
+   * survivor knows to be chosen outranks every vote. Votes with a ballot of an earlier epoch
+   * (configuration) are ignored, because they can no longer be chosen.
    */
   private SortedMap<Long, Vote> votes() {
     SortedMap<Long, Vote> votes = new TreeMap<>();
@@ -143,8 +143,8 @@ final class SurvivingHistory {
   /**
    * Returns whether a later slot holds a vote with a higher ballot than {@code sign}, the vote for
    * a configuration change (stop sign). If so, that change was not chosen (rule M4). Votes of later
-   * epochs do not count, because they follow every chosen change. A later decree that is known to
-   * be chosen has no ballot; it counts, because dropping the change discards no commands.
+   * configurations do not count, because they follow every chosen change. A later decree that is
+   * known to be chosen has no ballot; it counts, because dropping the change discards no commands.
    */
   private static boolean isVoid(Vote sign, SortedMap<Long, Vote> later) {
     return later.values().stream()
@@ -157,12 +157,14 @@ final class SurvivingHistory {
     return survivors;
   }
 
-  /** Returns the survivor with the longest chosen prefix. */
+  /** Returns the surviving member with the highest commit index. */
   Survivor base() {
     return base;
   }
 
-  /** Returns the decrees above the longest chosen prefix, with no-ops in the gaps. */
+  /**
+   * Returns the decrees above the surviving members' highest commit index, with no-ops in the gaps.
+   */
   SortedMap<Long, Decree> adopted() {
     return adopted;
   }
@@ -178,8 +180,8 @@ final class SurvivingHistory {
   }
 
   /**
-   * Returns the number of commands above the longest chosen prefix. The recovery keeps them,
-   * although they may never have been chosen.
+   * Returns the number of commands above the surviving members' highest commit index. The recovery
+   * keeps them, although they may never have been chosen.
    */
   long uncertainCommands() {
     return adopted.values().stream()
@@ -219,8 +221,8 @@ final class SurvivingHistory {
   }
 
   /**
-   * Returns the first epoch of the new cluster. It is higher than the epoch of the last
-   * configuration and of every survivor's promise.
+   * Returns the first configuration number (epoch) of the new cluster. It is higher than the epoch
+   * of the last configuration and of every survivor's promise.
    */
   long nextEpoch() {
     long promised =

@@ -2,7 +2,7 @@ package io.github.multipaxos.log.tool;
 
 import io.github.multipaxos.log.inspect.LogFinding;
 
-/** Formats counts and findings in the same way for all subcommands. */
+/** Formats counts and {@linkplain LogFinding findings} in the same way for all subcommands. */
 final class TextFormat {
 
   private TextFormat() {}
@@ -22,7 +22,7 @@ final class TextFormat {
     return String.format("%-28s%s%n", name, value);
   }
 
-  /** Returns the kind, location and description of a finding, without the advice. */
+  /** Returns the kind, location and description of a problem in the log, without the advice. */
   static String finding(LogFinding finding) {
     String kind =
         switch (finding.kind()) {

@@ -115,7 +115,7 @@ public interface LogOpeningConformance extends LogFixture {
     }
   }
 
-  /** "The identity also contains the process ids of earlier boots." */
+  /** "The identity also contains the random ids of earlier boots." */
   @Test
   default void keepsTheProcessNumbersOfEarlierBoots() throws Exception {
     LogStorage storage = newStorage();

@@ -67,7 +67,7 @@ final class PeerTable {
 
   /**
    * Updates the member list, and connects to new members. Changed addresses apply to future
-   * connections. A former member remains as a guest while it is connected.
+   * connections. A former member remains in the table, as a guest, while it is connected.
    */
   void setMembers(Members next) {
     members = new TreeSet<>(next.ids());
@@ -91,8 +91,8 @@ final class PeerTable {
 
   /**
    * Returns the state of a peer that has connected to this node, and adds an unknown peer as a
-   * guest. The result is empty if the peer is not a member and cannot be a guest, because it has
-   * not sent its address or there are too many guests.
+   * guest (a connected non-member). The result is empty if the peer is not a member and cannot be a
+   * guest, because it has not sent its address or there are too many guests.
    */
   Optional<PeerState> getOrAddGuest(Peer peer) {
     Optional<Member> reported = addressOf(peer);
@@ -114,8 +114,8 @@ final class PeerTable {
   }
 
   /**
-   * Called after an inbound connection has closed. Removes the peer if it is a guest and has no
-   * other inbound connection.
+   * Called after an inbound connection has closed. Removes the peer if it is not a member and has
+   * no other inbound connection.
    */
   void onInboundClosed(NodeId node) {
     PeerState state = states.get(node);

@@ -26,7 +26,7 @@ public final class Handshake {
 
   /**
    * The largest frame body in a handshake. It is large enough for a {@link Hello} with the longest
-   * possible boot history.
+   * possible {@linkplain Boots boot history}.
    */
   public static final int MAX_BODY_BYTES = 8192;
 

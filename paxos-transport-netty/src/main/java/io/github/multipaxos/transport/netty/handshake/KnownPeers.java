@@ -121,7 +121,10 @@ public final class KnownPeers {
     return position.get();
   }
 
-  /** Records the log position of {@code peer} if it is higher than the recorded one (rule N8). */
+  /**
+   * Records the {@linkplain LogPosition log position} of {@code peer} if it is higher than the
+   * recorded one (rule N8).
+   */
   void recordPosition(Peer peer, LogPosition reached) {
     memory
         .of(peer.node())

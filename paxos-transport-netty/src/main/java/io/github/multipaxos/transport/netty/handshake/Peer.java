@@ -21,7 +21,7 @@ public record Peer(
     return identity.node();
   }
 
-  /** Returns whether this peer and {@code other} are the same process. */
+  /** Returns whether this peer and {@code other} are the same run of the same node. */
   public boolean isSameProcess(Peer other) {
     return identity.equals(other.identity);
   }

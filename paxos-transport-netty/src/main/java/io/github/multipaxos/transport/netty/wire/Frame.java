@@ -9,7 +9,7 @@ public sealed interface Frame permits Hello, Refusal, Frame.Alive, Frame.Message
   /**
    * A keep-alive frame, for connections that are otherwise idle.
    *
-   * @param reached the position up to which the sender's log is durable
+   * @param reached the highest ballot and slot that are durable in the sender's log
    */
   record Alive(LogPosition reached) implements Frame {
     /** The keep-alive frame of a sender whose log is empty. */

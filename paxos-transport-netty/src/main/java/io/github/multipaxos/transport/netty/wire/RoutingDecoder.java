@@ -16,7 +16,7 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** Decodes routing messages: reachability reports, introductions and relayed messages. */
+/** Decodes routing messages: {@link Reachability}, {@link Introduction} and {@link Relayed}. */
 final class RoutingDecoder {
 
   private RoutingDecoder() {}
@@ -64,8 +64,8 @@ final class RoutingDecoder {
 
   /**
    * Decodes an {@link Introduction}, which carries a node's identity. Validation is left to the
-   * constructors of the decoded values. For example, the constructors reject a boot history with
-   * more entries than the boot count.
+   * constructors of the decoded values. For example, the constructors reject a {@linkplain Boots
+   * boot history} with more entries than the boot count.
    */
   private static Message introduction(ValueReader in) throws MalformedFrameException {
     ClusterId cluster = new ClusterId(in.text(Wire.Introduction.CLUSTER_FIELD_NUMBER));

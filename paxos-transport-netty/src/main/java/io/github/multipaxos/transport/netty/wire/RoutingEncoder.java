@@ -11,7 +11,7 @@ import io.github.multipaxos.transport.netty.proto.Wire;
 import java.util.SortedSet;
 import java.util.TreeSet;
 
-/** Encodes routing messages: reachability reports, introductions and relayed messages. */
+/** Encodes routing messages: {@link Reachability}, {@link Introduction} and {@link Relayed}. */
 final class RoutingEncoder {
 
   private RoutingEncoder() {}

@@ -89,7 +89,10 @@ final class ValueReader extends FieldReader {
     return new StateHash(slot(slotField), number(basisField), fixed64(hashField));
   }
 
-  /** Reads a log position. Returns {@link LogPosition#NONE} if the field is absent. */
+  /**
+   * Reads a {@linkplain LogPosition log position}. Returns {@link LogPosition#NONE} if the field is
+   * absent.
+   */
   LogPosition position(int field) throws MalformedFrameException {
     if (!isSubmessageNext(field)) {
       return LogPosition.NONE;
