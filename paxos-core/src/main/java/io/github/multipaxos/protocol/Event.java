@@ -151,8 +151,8 @@ public sealed interface Event {
       SnapshotId snapshot, long bytes, boolean isFailed, ClusterConfiguration configuration)
       implements Event {
     /**
-     * Creates an event without a configuration, for an incomplete snapshot or one that was taken
-     * before the first configuration change.
+     * Creates an event whose configuration is unknown, because the snapshot is incomplete or was
+     * taken before the first configuration change.
      */
     public PartStored(SnapshotId snapshot, long bytes, boolean isFailed) {
       this(snapshot, bytes, isFailed, ClusterConfiguration.UNKNOWN);

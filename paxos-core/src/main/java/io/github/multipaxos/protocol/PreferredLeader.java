@@ -26,8 +26,8 @@ final class PreferredLeader {
   private static final int MAX_TIMEOUTS = 3 << 10;
 
   /**
-   * The time without a leadership transfer after which the backoff is reset, as a multiple of the
-   * current backoff.
+   * The backoff is reset when the time since the last leadership transfer exceeds the current
+   * backoff multiplied by this factor.
    */
   private static final int STABLE_WAITS = 4;
 

@@ -13,7 +13,8 @@ import java.time.Duration;
 public interface LogScheduler {
 
   /**
-   * Starts running the log's writes. Called once, when the log is open.
+   * Starts the scheduler, which from then on calls {@code work} to write pending appends and to do
+   * maintenance. Called once, when the log is open.
    *
    * @param name the base name of the log's threads
    */

@@ -42,7 +42,7 @@ public final class LogFrameReader {
     HEADER_DAMAGED,
     /** All sectors were written, but the checksum of the payload is wrong. */
     PAYLOAD_DAMAGED,
-    /** The operating system reports an error when the frame is read. */
+    /** The frame could not be read because of an I/O error. */
     UNREADABLE
   }
 

@@ -5,8 +5,8 @@ import java.util.List;
 import java.util.function.Predicate;
 
 /**
- * Corrupts stored data (bit rot). Corrupt sectors can be repaired until a log has been opened
- * despite them.
+ * Corrupts stored data (bit rot). Remembers the corrupted sectors, so that the simulator can
+ * restore them if the log refuses to open.
  */
 final class BitRot {
 
@@ -69,9 +69,9 @@ final class BitRot {
   }
 
   /**
-   * Repairs all sectors that were corrupted since {@link #tolerateRot}, and all corrupt sectors of
-   * the last file with a matching name that were never overwritten. That file may have had another
-   * name when it was corrupted. Returns whether anything was repaired.
+   * Repairs all sectors that were corrupted since {@link #tolerateRot}. Also repairs older
+   * corruption in the last file, in name order, that matches {@code which}. That file may have had
+   * another name when it was corrupted. Returns whether anything was repaired.
    */
   boolean repair(Predicate<String> which) {
     List<Inode> files = files(which);
@@ -86,7 +86,10 @@ final class BitRot {
     return !repaired.isEmpty();
   }
 
-  /** Handles the opening of a log despite its corruption, which therefore remains. */
+  /**
+   * Records that the log has opened despite the corrupt sectors. From now on, {@link #repair}
+   * restores these sectors only if they are in the last file.
+   */
   void tolerateRot() {
     tolerated.removeIf(rot -> !rot.inode().isRotten(rot.at()));
     tolerated.addAll(rots);

@@ -6,7 +6,7 @@ import java.util.List;
 
 /**
  * The faults of a {@link SimulatedDirectory}: a loss of power, a full disk, and a failure of the
- * next write or sync. Also records the operations, at which a test can inject its own faults.
+ * next write or sync. Also records each file operation, and lets a test make it fail.
  */
 final class DirectoryFaults {
 
@@ -49,7 +49,7 @@ final class DirectoryFaults {
     capacityBytes = bytes;
   }
 
-  /** Cancels all planned faults. A loss of power that has already happened remains. */
+  /** Cancels all planned faults. Does not restore power that has already failed. */
   void disableFaults() {
     operationsLeft = NEVER;
     capacityBytes = NEVER;
@@ -76,7 +76,10 @@ final class DirectoryFaults {
     reads++;
   }
 
-  /** Records an operation, and lets the fault of the test fail it. */
+  /**
+   * Records an operation, and calls the test's {@link SimulatedDirectory.FileFault}, which may
+   * throw.
+   */
   void announce(String operation) throws IOException {
     if (isRecording) {
       operations.add(operation);
@@ -110,7 +113,7 @@ final class DirectoryFaults {
     }
   }
 
-  /** Returns whether this write or sync fails. The next one does not. */
+  /** Returns whether {@link #failNext} has requested a failure, and clears that request. */
   boolean takeFailure() {
     boolean fails = failsNext;
     failsNext = false;

@@ -5,7 +5,10 @@ import java.util.Map;
 import java.util.function.IntPredicate;
 import java.util.random.RandomGenerator;
 
-/** Draws the outcomes of faults. Recorded seeds depend on the order and number of the draws. */
+/**
+ * Makes the random decisions of disk faults. A recorded seed reproduces its run only while the
+ * order and number of calls stay the same.
+ */
 record Draws(RandomGenerator generator) {
 
   int below(int bound) {

@@ -84,7 +84,7 @@ final class Inode {
     durableRot.set(sector);
   }
 
-  /** Flips those bits back wherever nothing was written over them. */
+  /** Undoes {@link #rotSector}, unless the sector has been overwritten since. */
   void repairSector(int at, byte bits) {
     int sector = at / SECTOR_BYTES;
     if (cachedRot.get(sector)) {
@@ -104,7 +104,7 @@ final class Inode {
     }
   }
 
-  /** Returns whether a sector is corrupt, and was not overwritten since, or not durably. */
+  /** Returns whether a sector is still corrupt in the page cache or on the disk. */
   boolean isRotten(int at) {
     return cachedRot.get(at / SECTOR_BYTES) || durableRot.get(at / SECTOR_BYTES);
   }
@@ -123,7 +123,7 @@ final class Inode {
     return copy;
   }
 
-  /** Returns a copy of this file in which the same data is durable, and the same is not. */
+  /** Returns a copy of this file in which unsynced data is still unsynced. */
   Inode fork() {
     Inode fork = new Inode();
     fork.name = name;

@@ -56,7 +56,10 @@ final class Names {
     return seen.values().stream().mapToLong(Inode::size).sum();
   }
 
-  /** Applies a change to the cached names at once, and to the disk later. */
+  /**
+   * Creates, renames or deletes a file. The change is visible at once, and durable after {@link
+   * #force}.
+   */
   void change(Consumer<Map<String, Inode>> change) {
     change.accept(seen);
     changes.add(change);
@@ -69,14 +72,20 @@ final class Names {
     durable.putAll(seen);
   }
 
-  /** Returns the files after a loss of power: the durable names and the oldest later changes. */
+  /**
+   * Returns the files that exist after a power loss. {@code keepsChanges} decides how many of the
+   * unsynced creations, renames and deletions survive, oldest first.
+   */
   Map<String, Inode> surviving(IntUnaryOperator keepsChanges) {
     Map<String, Inode> kept = new TreeMap<>(durable);
     changes.subList(0, keepsChanges.applyAsInt(changes.size())).forEach(it -> it.accept(kept));
     return kept;
   }
 
-  /** Replaces all files by the given ones, each with only the selected unsynced sectors. */
+  /**
+   * Simulates a restart after a power loss. Only the given files remain, and each loses the
+   * unsynced sectors that {@code keptSectors} does not select.
+   */
   void restart(Map<String, Inode> files, Function<String, IntPredicate> keptSectors) {
     seen.clear();
     force();
@@ -97,7 +106,10 @@ final class Names {
     durable.remove(name);
   }
 
-  /** Adds copies of all files of another directory. Its unsynced changes of names become one. */
+  /**
+   * Adds copies of all files of another directory. That directory's unsynced creations, renames and
+   * deletions are copied as a single change, so a later power loss keeps all of them or none.
+   */
   void fork(Names others) {
     Map<Inode, Inode> forks = new IdentityHashMap<>();
     Map<String, Inode> cached = new TreeMap<>();

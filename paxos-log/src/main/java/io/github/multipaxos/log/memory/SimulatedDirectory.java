@@ -13,9 +13,9 @@ import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
 
 /**
- * A directory in memory. After a loss of power, a file lacks any part of the data that was not
- * synced, and the directory lacks its latest changes of names. A test chooses the outcome with
- * {@link #afterCrash}; {@link #restartMachine} draws it from a seed. Not thread-safe.
+ * A directory in memory. After a loss of power, any unsynced sector may be lost, and so may the
+ * latest unsynced file creations, renames and deletions. A test chooses the outcome with {@link
+ * #afterCrash}; {@link #restartMachine} draws it from a seed. Not thread-safe.
  */
 public final class SimulatedDirectory implements StorageDirectory {
 
@@ -35,7 +35,10 @@ public final class SimulatedDirectory implements StorageDirectory {
     /** Returns whether this unsynced sector has reached the disk. */
     boolean keepsSector(String name, int sector);
 
-    /** Returns how many of the oldest unsynced changes of names have reached the disk. */
+    /**
+     * Returns how many of the oldest unsynced file creations, renames and deletions have reached
+     * the disk.
+     */
     int keepsChanges(int changes);
   }
 
@@ -91,7 +94,10 @@ public final class SimulatedDirectory implements StorageDirectory {
 
   // Faults
 
-  /** Sets the fault that is called before each operation, until the process is killed. */
+  /**
+   * Sets the fault injection callback, which is called before each operation, until the process is
+   * killed.
+   */
   public void fault(FileFault next) {
     faults.fault(next);
   }
@@ -120,7 +126,10 @@ public final class SimulatedDirectory implements StorageDirectory {
     names.remove(name);
   }
 
-  /** Makes power fail during the operation after {@code operations} more that change something. */
+  /**
+   * Lets {@code operations} more modifying operations succeed, and cuts the power during the next
+   * one.
+   */
   public void losePowerAfter(long operations) {
     faults.losePowerAfter(operations);
   }
@@ -140,7 +149,7 @@ public final class SimulatedDirectory implements StorageDirectory {
     faults.capacityBytes(bytes);
   }
 
-  /** Cancels all planned faults. A loss of power that has already happened remains. */
+  /** Cancels all planned faults. Does not restore power that has already failed. */
   public void disableFaults() {
     faults.disableFaults();
   }
@@ -159,15 +168,18 @@ public final class SimulatedDirectory implements StorageDirectory {
   }
 
   /**
-   * Repairs all sectors that were corrupted since {@link #tolerateRot}, and all corrupt sectors of
-   * the last file with a matching name that were never overwritten. That file may have had another
-   * name when it was corrupted. Returns whether anything was repaired.
+   * Repairs all sectors that were corrupted since {@link #tolerateRot}. Also repairs older
+   * corruption in the last file, in name order, that matches {@code which}. That file may have had
+   * another name when it was corrupted. Returns whether anything was repaired.
    */
   public boolean repair(Predicate<String> which) {
     return bitRot.repair(which);
   }
 
-  /** Handles the opening of a log despite its corruption, which therefore remains. */
+  /**
+   * Records that the log has opened despite the corrupt sectors. From now on, {@link #repair}
+   * restores these sectors only if they are in the last file.
+   */
   public void tolerateRot() {
     bitRot.tolerateRot();
   }
@@ -181,7 +193,10 @@ public final class SimulatedDirectory implements StorageDirectory {
     }
   }
 
-  /** Simulates a loss of power, unless power has already failed, and restores power. */
+  /**
+   * Simulates a reboot after a power loss: discards a random part of the unsynced data, and
+   * restores power.
+   */
   public void restartMachine() {
     isLocked = false;
     faults.restorePower();

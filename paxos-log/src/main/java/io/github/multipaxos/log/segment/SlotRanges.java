@@ -13,7 +13,10 @@ public final class SlotRanges {
       new long[2 * MAX_RANGES + 2]; // first and last slot of each range, ascending
   private int count;
 
-  /** Returns whether the set contains {@code slot}. May be true for a slot that was never added. */
+  /**
+   * Returns whether {@code slot} may have been added. False positives are possible, because ranges
+   * are merged; false negatives are not.
+   */
   public boolean contains(long slot) {
     return overlaps(slot, slot);
   }
