@@ -77,19 +77,36 @@ public final class MembershipEdit {
    * replaced would leave at once, and could never return.
    */
   private void requireNoAccidentalRemoval(ClusterConfiguration now) {
+    removed.forEach(node -> requireReplacementCancelled(node.value()));
     Set<NodeId> lost = new TreeSet<>(leaving.keySet());
     lost.removeAll(members.keySet());
     lost.removeAll(removed);
     long voters = members.keySet().stream().filter(this::isVoter).count();
     boolean shrinks =
-        voters < now.all(Kind.VOTER).size() + Math.min(joining.size(), leaving.size());
+        voters + removed.size()
+            < now.all(Kind.VOTER).size() + Math.min(joining.size(), leaving.size());
     if (cancelsJoining() && shrinks && !lost.isEmpty()) {
       throw new IllegalArgumentException(
           "the voters "
               + lost
-              + " are being replaced, and would leave for good without a replacement;"
-              + " at the end of the same change, add them again to keep them, or remove them explicitly");
+              + " are being replaced, and too few new voters would remain;"
+              + " in the same change, add the old voter again to keep it, or remove it explicitly");
     }
+  }
+
+  private void requireReplacementCancelled(int leavingId) {
+    if (!cancelsJoining()) {
+      throw new IllegalArgumentException(
+          "node "
+              + leavingId
+              + " is leaving already, when the new members "
+              + joining
+              + " have caught up; if one of these will never start, replace that one");
+    }
+  }
+
+  private boolean isLeaving(int id) {
+    return leaving.containsKey(NodeId.of(id)) && !members.containsKey(NodeId.of(id));
   }
 
   private boolean cancelsJoining() {
@@ -102,14 +119,16 @@ public final class MembershipEdit {
 
   /**
    * Adds a voter, which must be running and must have been started with {@link
-   * PaxosNode.Builder#joinsAs}. The new member starts voting once it has caught up with the log.
+   * PaxosNode.Builder#joinsAs}. The new member starts voting once it has caught up with the log. If
+   * the id is that of a member that is being replaced, that member stays as it is, even if it is a
+   * witness.
    *
    * @param id an id higher than that of any current or former member; or that of a learner or a
    *     witness, which becomes a voter with a state machine
    * @param address the {@code host:port} at which the other members reach it
    */
   public MembershipEdit add(int id, String address) {
-    return vote(id, address, false);
+    return vote(id, address, isLeaving(id) && leaving.get(NodeId.of(id)).isWitness());
   }
 
   /**
@@ -163,27 +182,16 @@ public final class MembershipEdit {
   }
 
   /**
-   * Removes a member, whether it is running or not. Its id cannot be reused. After removing the new
-   * member of a replacement in progress, also add, replace or remove the old member; otherwise the
-   * change is rejected.
+   * Removes a member, whether it is running or not. Its id cannot be reused. A change that removes
+   * the new member of a replacement in progress must also add, replace or remove the old member.
+   * Removing only one of the two is rejected.
    *
-   * @throws IllegalArgumentException if there is no such member, or if it is leaving and its
-   *     replacement has not been removed
+   * @throws IllegalArgumentException if there is no such member
    */
   public MembershipEdit remove(int id) {
-    if (leaving.containsKey(NodeId.of(id)) && !members.containsKey(NodeId.of(id))) {
-      if (cancelsJoining()) {
-        removed.add(NodeId.of(id));
-        return this;
-      }
-      throw new IllegalArgumentException(
-          "node "
-              + id
-              + " is leaving already, when the new members "
-              + joining
-              + " have caught up; if one of these will never start, replace that one");
-    }
-    if (members.remove(NodeId.of(id)) == null) {
+    if (isLeaving(id)) {
+      removed.add(NodeId.of(id));
+    } else if (members.remove(NodeId.of(id)) == null) {
       throw new IllegalArgumentException(
           "node " + id + " is not a member; the members are " + members.keySet());
     }
@@ -227,7 +235,11 @@ public final class MembershipEdit {
       return this;
     }
     ConfiguredMember old = members.getOrDefault(NodeId.of(oldId), leaving.get(NodeId.of(oldId)));
-    remove(oldId);
+    if (isLeaving(oldId)) {
+      requireReplacementCancelled(oldId);
+    } else {
+      remove(oldId);
+    }
     if (old != null) {
       members.put(NodeId.of(newId), new ConfiguredMember(old.kind(), address, 0, old.settings()));
     }

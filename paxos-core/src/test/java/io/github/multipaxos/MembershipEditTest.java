@@ -102,6 +102,28 @@ class MembershipEditTest {
     assertThat(ids(waiting, to -> to.remove(3))).containsExactly(2, 4);
   }
 
+  @Test
+  void cancelsOneOfTwoReplacementsInAnyOrder() {
+    ClusterConfiguration waiting =
+        next(now, new MembershipEdit(now).replace(1, 4, "d:1").replace(2, 5, "e:1"));
+
+    assertThat(ids(waiting, to -> to.remove(4).remove(1))).containsExactly(3, 5);
+    assertThat(ids(waiting, to -> to.remove(1).remove(4))).containsExactly(3, 5);
+    assertThatThrownBy(() -> ids(waiting, to -> to.remove(1)))
+        .hasMessageContaining("leaving already");
+    assertThatThrownBy(() -> ids(waiting, to -> to.remove(4).remove(5).remove(1)))
+        .hasMessageContaining("the voters [2] are being replaced");
+  }
+
+  /** As a voter with a state machine, which it lacks, the node would stop. */
+  @Test
+  void keepsAWitnessAWitnessIfItsReplacementIsCancelled() {
+    ClusterConfiguration waiting = next(now, new MembershipEdit(now).replace(3, 4, "d:1"));
+
+    assertThat(MembershipEdit.wanted(waiting, to -> to.remove(4).add(3, "host-c:1")).members())
+        .isEqualTo(now.members());
+  }
+
   private static List<Integer> ids(ClusterConfiguration from, Consumer<MembershipEdit> change) {
     return MembershipEdit.wanted(from, change).members().keySet().stream()
         .map(NodeId::value)
