@@ -45,7 +45,7 @@ public interface Codec<T> {
     return of(value -> ByteBuffer.allocate(Long.BYTES).putLong(value).array(), ByteBuffer::getLong);
   }
 
-  /** Returns a codec for strings: UTF-8. */
+  /** Returns a codec that encodes strings as UTF-8. */
   static Codec<String> strings() {
     return of(
         text -> text.getBytes(StandardCharsets.UTF_8),

@@ -105,8 +105,9 @@ public record Membership(
 
   /**
    * Returns whether these nodes have more than half of the total weight of the non-witness voters.
-   * Two such majorities always have a node in common, whatever the quorum sizes are, so at most one
-   * state hash per slot can be reported by a majority (rule L10).
+   * Decides which state hash is correct when replicas disagree. Two such majorities always have a
+   * node in common, whatever the quorum sizes are, so at most one state hash per slot can be
+   * reported by a majority (rule L10).
    */
   public boolean isMajorityOfStates(Set<NodeId> nodes) {
     SortedSet<NodeId> leaders = leaders();

@@ -267,9 +267,9 @@ final class Proposals {
    *
    * <p>A command is overdue if it is not chosen one retransmission interval after it was sent. It
    * may still be queued at the leader, or may have been lost. To avoid needless traffic, only the
-   * newest batch of overdue commands is forwarded again at first. The leader handles commands in
-   * arrival order, so older commands that are still pending when the retransmitted batch is chosen
-   * count as lost. The lost commands are then forwarded again at once.
+   * newest batch of overdue commands is forwarded again at first. Once that batch is chosen, any
+   * older pending command is considered lost, because the leader handles commands in arrival order.
+   * The lost commands are then forwarded again at once.
    */
   List<List<Command>> overdue(Ballot ballot, long tick, long batchBytes) {
     boolean areLost = lostThroughTick != NOTHING_LOST;

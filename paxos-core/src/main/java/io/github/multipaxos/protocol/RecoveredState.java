@@ -311,8 +311,8 @@ public final class RecoveredState {
   }
 
   /**
-   * Returns the ballots in which decrees were chosen (rule L12). Omits compacted slots, because a
-   * vote that remains in the log for one of them may be from an older ballot.
+   * Returns how far the latest and earlier leaders committed (rule L12). Omits compacted slots,
+   * because a vote that remains in the log for one of them may be from an older ballot.
    */
   ChosenBallots chosenBallots() {
     ChosenBallots known = chosenBallots.copy();

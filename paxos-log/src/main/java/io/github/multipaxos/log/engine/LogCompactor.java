@@ -103,7 +103,10 @@ final class LogCompactor {
         .toList();
   }
 
-  /** Returns whether a slot may have been removed by a compaction since the log was opened. */
+  /**
+   * Returns whether a compaction may have removed the records of {@code slot} since the log was
+   * opened.
+   */
   boolean mayLack(long slot) {
     return slot <= compactedThrough;
   }

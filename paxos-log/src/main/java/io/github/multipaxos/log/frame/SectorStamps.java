@@ -66,9 +66,9 @@ final class SectorStamps {
   }
 
   /**
-   * Returns the key of a segment: a checksum that is combined with a sector's offset and hashed to
-   * compute the sector's stamp. The key occupies the upper 32 bits of the result, which leaves the
-   * lower 32 bits for the offset.
+   * Returns the key of a segment: a checksum of the log owner's identity and the segment number.
+   * Each sector's stamp contains a hash of this key and the sector's offset. The key occupies the
+   * upper 32 bits of the result, which leaves the lower 32 bits for the offset.
    */
   private long keyOf(long number) {
     salt(number, 0);

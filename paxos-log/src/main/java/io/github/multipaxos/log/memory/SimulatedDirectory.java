@@ -275,7 +275,10 @@ public final class SimulatedDirectory implements StorageDirectory {
     return listedNames;
   }
 
-  /** Returns every recorded operation that changed something, in order. */
+  /**
+   * Returns the modifying operations that were attempted, oldest first; empty if this directory
+   * does not record them.
+   */
   public List<String> operations() {
     return faults.operations();
   }

@@ -105,11 +105,11 @@ public record Refusal(Reason reason, String detail) implements Frame {
     }
 
     /**
-     * Returns whether the refused data directory is a copy or an older version of the directory
-     * that the refusing node has recorded. The refused node must persist this refusal: otherwise
-     * repeated restarts could raise its boot count until the peer accepts it. Returns false for a
-     * directory that was recreated from scratch: the peer refuses its new random id (incarnation)
-     * regardless of the boot count, so that refusal need not be persisted.
+     * Returns whether the node was refused because it runs on a copy or an older version of its
+     * data directory. The refused node must persist this refusal: otherwise repeated restarts could
+     * raise its boot count until the peer accepts it. Returns false for a directory that was
+     * recreated from scratch: the peer refuses its new random id (incarnation) regardless of the
+     * boot count, so that refusal need not be persisted.
      */
     public boolean isCopy() {
       return isPermanent() && this != OTHER_INCARNATION && this != TOO_OLD;
