@@ -26,8 +26,7 @@ final class MetricsText implements AutoCloseable {
     if (options.metrics().isPresent() || !hasMicrometer()) {
       return new MetricsText(options.metrics(), () -> {});
     }
-    PrometheusMetrics metrics = new PrometheusMetrics(node, options.data());
-    threads.eachSecond(metrics::updateClock);
+    PrometheusMetrics metrics = new PrometheusMetrics(node, options.data(), threads::eachSecond);
     return new MetricsText(Optional.of(metrics::scrape), metrics::close);
   }
 

@@ -8,23 +8,20 @@ import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import java.nio.file.Path;
 import java.util.Optional;
+import java.util.function.Consumer;
 
 /** A registry for one node, for applications that have none of their own. */
 final class PrometheusMetrics implements AutoCloseable {
 
-  private final CachedWallClock clock = new CachedWallClock(Clock.SYSTEM);
-  private final PrometheusMeterRegistry registry =
-      new PrometheusMeterRegistry(PrometheusConfig.DEFAULT, new PrometheusRegistry(), clock);
+  private final PrometheusMeterRegistry registry;
   private final NodeMetrics metrics;
 
-  PrometheusMetrics(PaxosNode<?, ?> node, Optional<Path> data) {
+  PrometheusMetrics(PaxosNode<?, ?> node, Optional<Path> data, Consumer<Runnable> eachSecond) {
+    Clock clock = new CachedWallClock(Clock.SYSTEM, eachSecond);
+    registry =
+        new PrometheusMeterRegistry(PrometheusConfig.DEFAULT, new PrometheusRegistry(), clock);
     metrics = NodeMetrics.bind(node, registry);
     data.ifPresent(it -> new DiskSpaceMetrics(it.toFile(), metrics.tags()).bindTo(registry));
-  }
-
-  /** Advances the time by which the maxima of timers expire. To be called about once per second. */
-  void updateClock() {
-    clock.update();
   }
 
   String scrape() {

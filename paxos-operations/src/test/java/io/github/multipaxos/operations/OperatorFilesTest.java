@@ -50,7 +50,8 @@ class OperatorFilesTest {
   void usesMetricsThatExist(String file, @TempDir Path data) throws IOException {
     String text = Files.readString(DOCS.resolve("operations").resolve(file));
     try (MemoryCluster<Total, Long, Long> cluster = Total.cluster(2);
-        PrometheusMetrics metrics = new PrometheusMetrics(cluster.node(1), Optional.of(data))) {
+        PrometheusMetrics metrics =
+            new PrometheusMetrics(cluster.node(1), Optional.of(data), task -> {})) {
       assertThat(namesIn(text, METRIC))
           .hasSizeGreaterThan(5)
           .isSubsetOf(namesIn(metrics.scrape(), METRIC));
