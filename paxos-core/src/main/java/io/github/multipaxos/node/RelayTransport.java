@@ -7,24 +7,17 @@ import io.github.multipaxos.message.Reachability;
 import io.github.multipaxos.message.Relayed;
 import io.github.multipaxos.model.Identity;
 import io.github.multipaxos.model.KnownPeer;
-import io.github.multipaxos.model.LogPosition;
 import io.github.multipaxos.model.Members;
 import io.github.multipaxos.model.Membership;
 import io.github.multipaxos.model.NodeId;
-import io.github.multipaxos.model.Versions;
-import io.github.multipaxos.model.VoterDirectories;
-import io.github.multipaxos.spi.ConnectionProblem;
+import io.github.multipaxos.spi.ForwardingTransport;
 import io.github.multipaxos.spi.PeerMemory;
-import io.github.multipaxos.spi.Traffic;
 import io.github.multipaxos.spi.Transport;
-import java.io.IOException;
-import java.time.Duration;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ScheduledExecutorService;
 import org.slf4j.Logger;
 
 /**
@@ -32,11 +25,10 @@ import org.slf4j.Logger;
  * can therefore communicate as long as any path of working links connects them. To the protocol, a
  * relayed message only appears slower.
  */
-final class RelayTransport implements Transport {
+final class RelayTransport extends ForwardingTransport {
 
   private static final Logger LOG = AsyncLogger.of("io.github.multipaxos.node");
 
-  private final Transport transport;
   private final Identity self;
   private final PeerMemory peers;
   private final BrokenLinks brokenLinks;
@@ -71,7 +63,7 @@ final class RelayTransport implements Transport {
       PeerMemory peers,
       int heartbeatTicks,
       int electionTicks) {
-    this.transport = transport;
+    super(transport);
     this.self = self;
     this.peers = peers;
     this.heartbeatTicks = heartbeatTicks;
@@ -87,13 +79,7 @@ final class RelayTransport implements Transport {
   /** Connects to the members of a new configuration. Called only by the protocol thread. */
   void begin(Members next, Membership membership) {
     routes = routes(membership);
-    transport.setMembers(next);
-  }
-
-  @Override
-  public void start(Identity self, Members members, PeerMemory peers, Receiver receiver)
-      throws IOException {
-    transport.start(self, members, peers, new Relay(receiver));
+    setMembers(next);
   }
 
   /**
@@ -129,9 +115,9 @@ final class RelayTransport implements Transport {
 
   private void report() {
     for (NodeId member : routes.members()) { // a member without a known address may be connected
-      transport.send(member, reported);
+      super.send(member, reported);
     }
-    transport.flush();
+    flush();
   }
 
   /**
@@ -145,7 +131,7 @@ final class RelayTransport implements Transport {
         send(member, new Introduction(self));
       }
     }
-    transport.flush();
+    flush();
   }
 
   /** Returns the members that are unsuitable as leader; see {@link Routes#isolated}. */
@@ -157,187 +143,99 @@ final class RelayTransport implements Transport {
   public void send(NodeId to, Message message) {
     Routes.Route route = routes.to(to);
     if (route == null || route.isDirect()) {
-      transport.send(to, message);
+      super.send(to, message);
     } else {
       long process = self.boots().process();
-      transport.send(route.via(), new Relayed(self.node(), process, to, route.hops() - 1, message));
+      super.send(route.via(), new Relayed(self.node(), process, to, route.hops() - 1, message));
     }
-  }
-
-  @Override
-  public void setMembers(Members members) {
-    transport.setMembers(members);
-  }
-
-  @Override
-  public void flush() {
-    transport.flush();
-  }
-
-  @Override
-  public void resume() {
-    transport.resume();
-  }
-
-  @Override
-  public Optional<ScheduledExecutorService> eventLoop() {
-    return transport.eventLoop();
-  }
-
-  @Override
-  public Optional<Duration> certificateValidity() {
-    return transport.certificateValidity();
-  }
-
-  @Override
-  public Traffic traffic(NodeId peer) {
-    return transport.traffic(peer);
-  }
-
-  @Override
-  public Optional<ConnectionProblem> problem(NodeId peer) {
-    return transport.problem(peer);
-  }
-
-  @Override
-  public void close() {
-    transport.close();
   }
 
   /** Receives messages for this node, and relays those for other members. */
-  private final class Relay implements Receiver {
-    private final Receiver receiver;
-
-    Relay(Receiver receiver) {
-      this.receiver = receiver;
+  @Override
+  public boolean receive(NodeId from, Message message) {
+    routes.onContact(from);
+    if (!(message instanceof Message.Routing)) {
+      return super.receive(from, message);
     }
-
-    @Override
-    public boolean receive(NodeId from, Message message) {
-      routes.onContact(from);
-      if (!(message instanceof Message.Routing)) {
-        return receiver.receive(from, message);
+    if (message instanceof Reachability advertised) {
+      routes.onAdvertisement(from, advertised);
+      if (!routes.members().contains(from)) { // this node may have missed a membership change
+        return super.receive(from, message);
       }
-      if (message instanceof Reachability advertised) {
-        routes.onAdvertisement(from, advertised);
-        if (!routes.members().contains(from)) { // this node may have missed a membership change
-          return receiver.receive(from, message);
-        }
-      } else if (message instanceof Relayed relayed) {
-        return receive(relayed);
-      }
-      return true;
+    } else if (message instanceof Relayed relayed) {
+      return receive(relayed);
     }
+    return true;
+  }
 
-    private boolean receive(Relayed relayed) {
-      if (!relayed.to().equals(self.node())) {
-        relay(relayed);
-      } else if (relayed.message() instanceof Introduction introduction) {
-        onIntroduction(introduction.identity());
-      } else if (isKnown(relayed)) {
-        return receiver.receive(relayed.from(), relayed.message());
-      }
-      return true;
+  private boolean receive(Relayed relayed) {
+    if (!relayed.to().equals(self.node())) {
+      relay(relayed);
+    } else if (relayed.message() instanceof Introduction introduction) {
+      onIntroduction(introduction.identity());
+    } else if (isKnown(relayed)) {
+      return super.receive(relayed.from(), relayed.message());
     }
+    return true;
+  }
 
-    /**
-     * Relays a message. Each hop must bring it closer to its target, which prevents routing loops
-     * (rule K2).
-     */
-    private void relay(Relayed relayed) {
-      Routes.Route route = routes.to(relayed.to());
-      if (route != null && route.hops() <= relayed.hops()) {
-        transport.send(
-            route.via(),
-            new Relayed(
-                relayed.from(),
-                relayed.process(),
-                relayed.to(),
-                route.hops() - 1,
-                relayed.message()));
-        transport.flush();
-      }
+  /**
+   * Relays a message. Each hop must bring it closer to its target, which prevents routing loops
+   * (rule K2).
+   */
+  private void relay(Relayed relayed) {
+    Routes.Route route = routes.to(relayed.to());
+    if (route != null && route.hops() <= relayed.hops()) {
+      super.send(
+          route.via(),
+          new Relayed(
+              relayed.from(),
+              relayed.process(),
+              relayed.to(),
+              route.hops() - 1,
+              relayed.message()));
+      flush();
     }
+  }
 
-    private boolean isKnown(Relayed relayed) {
-      Long process = processes.get(relayed.from());
-      return process != null && process == relayed.process();
-    }
+  private boolean isKnown(Relayed relayed) {
+    Long process = processes.get(relayed.from());
+    return process != null && process == relayed.process();
+  }
 
-    /**
-     * Records the random boot id of a member that identified itself through a relay (rule K3). Does
-     * nothing if this node has a direct link with the member. A working direct link shows that the
-     * member's known process is still running, so a second process with the same node id must be
-     * using a copy of the member's data directory. The second process is rejected as soon as it
-     * opens a direct connection to this node.
-     */
-    private void onIntroduction(Identity presented) {
-      NodeId node = presented.node();
-      Routes.Route route = routes.to(node);
-      if (route != null && route.isDirect()) {
-        return;
-      }
-      KnownPeer now = KnownPeer.of(presented);
-      Optional<KnownPeer> recorded = peers.of(node);
-      Long known = processes.get(node);
-      boolean hasChanged = known == null || known != now.process();
-      if (hasChanged && recorded.flatMap(it -> it.amnesiaOf(presented)).isEmpty()) {
-        peers.put(
-            recorded.filter(now::isSameProcess).orElse(now),
-            () -> processes.put(node, now.process()));
-      }
+  /**
+   * Records the random boot id of a member that identified itself through a relay (rule K3). Does
+   * nothing if this node has a direct link with the member. A working direct link shows that the
+   * member's known process is still running, so a second process with the same node id must be
+   * using a copy of the member's data directory. The second process is rejected as soon as it opens
+   * a direct connection to this node.
+   */
+  private void onIntroduction(Identity presented) {
+    NodeId node = presented.node();
+    Routes.Route route = routes.to(node);
+    if (route != null && route.isDirect()) {
+      return;
     }
+    KnownPeer now = KnownPeer.of(presented);
+    Optional<KnownPeer> recorded = peers.of(node);
+    Long known = processes.get(node);
+    boolean hasChanged = known == null || known != now.process();
+    if (hasChanged && recorded.flatMap(it -> it.amnesiaOf(presented)).isEmpty()) {
+      peers.put(
+          recorded.filter(now::isSameProcess).orElse(now),
+          () -> processes.put(node, now.process()));
+    }
+  }
 
-    @Override
-    public void connected(NodeId peer) {
-      peers.of(peer).ifPresent(recorded -> processes.put(peer, recorded.process()));
-      receiver.connected(peer);
-    }
+  @Override
+  public void connected(NodeId peer) {
+    peers.of(peer).ifPresent(recorded -> processes.put(peer, recorded.process()));
+    super.connected(peer);
+  }
 
-    @Override
-    public void disconnected(NodeId peer, String reason) {
-      routes.onLost(peer);
-      receiver.disconnected(peer, reason);
-    }
-
-    @Override
-    public LogPosition position() {
-      return receiver.position();
-    }
-
-    @Override
-    public SortedSet<NodeId> firstMembers() {
-      return receiver.firstMembers();
-    }
-
-    @Override
-    public VoterDirectories directories() {
-      return receiver.directories();
-    }
-
-    @Override
-    public Versions supported() {
-      return receiver.supported();
-    }
-
-    @Override
-    public Versions used() {
-      return receiver.used();
-    }
-
-    @Override
-    public void failed(Throwable error) {
-      receiver.failed(error);
-    }
-
-    @Override
-    public void confirmed(NodeId peer) {
-      receiver.confirmed(peer);
-    }
-
-    @Override
-    public void rejected(NodeId peer, String detail) {
-      receiver.rejected(peer, detail);
-    }
+  @Override
+  public void disconnected(NodeId peer, String reason) {
+    routes.onLost(peer);
+    super.disconnected(peer, reason);
   }
 }

@@ -15,7 +15,6 @@ import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.spi.PeerMemory;
 import io.github.multipaxos.spi.Transport;
 import java.io.IOException;
-import java.lang.reflect.Method;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -240,13 +239,5 @@ class RelayTransportTest {
 
     assertThat(heardWhenSaid(4, 1)).isEmpty();
     assertThat(heardWhenSaid(3, 1)).containsExactly("3 " + HELLO);
-  }
-
-  @Test
-  void overridesEveryDefaultMethodOfTransportAndReceiver() throws ClassNotFoundException {
-    Class<?> receiver = Class.forName(RelayTransport.class.getName() + "$Relay");
-
-    assertThat(RelayTransport.class.getMethods()).noneMatch(Method::isDefault);
-    assertThat(receiver.getMethods()).noneMatch(Method::isDefault);
   }
 }

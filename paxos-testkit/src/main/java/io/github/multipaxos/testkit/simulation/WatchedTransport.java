@@ -6,27 +6,14 @@ import io.github.multipaxos.message.Message.Accept;
 import io.github.multipaxos.message.Message.Heartbeat;
 import io.github.multipaxos.message.Relayed;
 import io.github.multipaxos.model.Decree;
-import io.github.multipaxos.model.Identity;
-import io.github.multipaxos.model.LogPosition;
-import io.github.multipaxos.model.Members;
 import io.github.multipaxos.model.NodeId;
-import io.github.multipaxos.model.Versions;
-import io.github.multipaxos.model.VoterDirectories;
-import io.github.multipaxos.spi.ConnectionProblem;
-import io.github.multipaxos.spi.PeerMemory;
-import io.github.multipaxos.spi.Traffic;
+import io.github.multipaxos.spi.ForwardingTransport;
 import io.github.multipaxos.spi.Transport;
 import io.github.multipaxos.transport.netty.wire.ProtocolVersion;
-import java.io.IOException;
-import java.time.Duration;
-import java.util.Optional;
-import java.util.SortedSet;
-import java.util.concurrent.ScheduledExecutorService;
 
 /** Wraps a transport. Compares the messages that a node sends with the content of the disks. */
-final class WatchedTransport implements Transport {
+final class WatchedTransport extends ForwardingTransport {
 
-  private final Transport transport;
   private final NodeId node;
   private final DurableMemory memory;
   private final World<?, ?> world;
@@ -39,7 +26,7 @@ final class WatchedTransport implements Transport {
    */
   WatchedTransport(
       NodeId node, Transport transport, DurableMemory memory, World<?, ?> world, Runnable wake) {
-    this.transport = transport;
+    super(transport);
     this.node = node;
     this.memory = memory;
     this.world = world;
@@ -47,22 +34,16 @@ final class WatchedTransport implements Transport {
   }
 
   @Override
-  public void start(Identity self, Members members, PeerMemory peers, Receiver receiver)
-      throws IOException {
-    transport.start(self, members, peers, new WatchedReceiver(receiver));
-  }
-
-  @Override
   public void send(NodeId to, Message message) {
     if (!(message instanceof Relayed relayed)) {
-      says(to, message);
+      onSend(to, message);
     } else if (relayed
         .from()
         .equals(node)) { // messages of other nodes were checked when those sent them
-      says(relayed.to(), relayed.message());
+      onSend(relayed.to(), relayed.message());
     }
     world.trace().add(node, to, message);
-    transport.send(to, message);
+    super.send(to, message);
   }
 
   /** Checks invariant I24: the node's release can decode what it receives. */
@@ -78,7 +59,7 @@ final class WatchedTransport implements Transport {
         version);
   }
 
-  private void says(NodeId to, Message message) {
+  private void onSend(NodeId to, Message message) {
     world.guard(() -> check(message));
     world.steps().onSend(node, to, message);
   }
@@ -114,109 +95,16 @@ final class WatchedTransport implements Transport {
   }
 
   @Override
-  public void setMembers(Members members) {
-    transport.setMembers(members);
+  public boolean receive(NodeId from, Message message) {
+    world.guard(() -> requireKnown(from, message));
+    boolean hasRoom = super.receive(from, message);
+    wake.run();
+    return hasRoom;
   }
 
   @Override
-  public void flush() {
-    transport.flush();
-  }
-
-  @Override
-  public void resume() {
-    transport.resume();
-  }
-
-  @Override
-  public Optional<ScheduledExecutorService> eventLoop() {
-    return transport.eventLoop();
-  }
-
-  @Override
-  public Optional<Duration> certificateValidity() {
-    return transport.certificateValidity();
-  }
-
-  @Override
-  public Traffic traffic(NodeId peer) {
-    return transport.traffic(peer);
-  }
-
-  @Override
-  public Optional<ConnectionProblem> problem(NodeId peer) {
-    return transport.problem(peer);
-  }
-
-  @Override
-  public void close() {
-    transport.close();
-  }
-
-  private final class WatchedReceiver implements Receiver {
-    private final Receiver receiver;
-
-    WatchedReceiver(Receiver receiver) {
-      this.receiver = receiver;
-    }
-
-    @Override
-    public boolean receive(NodeId from, Message message) {
-      world.guard(() -> requireKnown(from, message));
-      boolean hasRoom = receiver.receive(from, message);
-      wake.run();
-      return hasRoom;
-    }
-
-    @Override
-    public void rejected(NodeId peer, String sentence) {
-      receiver.rejected(peer, sentence);
-      wake.run();
-    }
-
-    @Override
-    public LogPosition position() {
-      return receiver.position();
-    }
-
-    @Override
-    public SortedSet<NodeId> firstMembers() {
-      return receiver.firstMembers();
-    }
-
-    @Override
-    public VoterDirectories directories() {
-      return receiver.directories();
-    }
-
-    @Override
-    public Versions supported() {
-      return receiver.supported();
-    }
-
-    @Override
-    public Versions used() {
-      return receiver.used();
-    }
-
-    @Override
-    public void failed(Throwable error) {
-      receiver.failed(error);
-    }
-
-    @Override
-    public void connected(NodeId peer) {
-      receiver.connected(peer);
-    }
-
-    @Override
-    public void disconnected(NodeId peer, String reason) {
-      receiver.disconnected(peer, reason);
-    }
-
-    @Override
-    public void confirmed(NodeId peer) {
-      receiver.confirmed(peer);
-    }
+  public void rejected(NodeId peer, String detail) {
+    super.rejected(peer, detail);
+    wake.run();
   }
 }

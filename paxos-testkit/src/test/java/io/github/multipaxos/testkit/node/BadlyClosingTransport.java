@@ -1,17 +1,18 @@
 package io.github.multipaxos.testkit.node;
 
+import io.github.multipaxos.spi.ForwardingTransport;
 import io.github.multipaxos.spi.Transport;
-import io.github.multipaxos.testkit.proxy.Decorator;
 
 /** Closes, and throws. */
-final class BadlyClosingTransport extends Decorator<Transport> {
+final class BadlyClosingTransport extends ForwardingTransport {
 
   BadlyClosingTransport(Transport transport) {
     super(transport);
   }
 
+  @Override
   public void close() {
-    target.close();
+    super.close();
     throw new IllegalStateException("the transport cannot be closed");
   }
 }

@@ -1,11 +1,11 @@
 package io.github.multipaxos.testkit.node;
 
+import io.github.multipaxos.spi.ForwardingTransport;
 import io.github.multipaxos.spi.Transport;
-import io.github.multipaxos.testkit.proxy.Decorator;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /** Counts how often a node that had paused its peers asks for more. */
-final class CountedResumes extends Decorator<Transport> {
+final class CountedResumes extends ForwardingTransport {
 
   private final AtomicInteger resumes;
 
@@ -14,8 +14,9 @@ final class CountedResumes extends Decorator<Transport> {
     this.resumes = resumes;
   }
 
+  @Override
   public void resume() {
     resumes.incrementAndGet();
-    target.resume();
+    super.resume();
   }
 }

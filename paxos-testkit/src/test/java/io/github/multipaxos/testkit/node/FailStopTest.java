@@ -195,9 +195,7 @@ class FailStopTest {
   void answersEverybodyAndStopsEvenIfNeitherTransportNorLogCanBeClosed() {
     try (Cluster<Journal> cluster = Cluster.steady(3)) {
       TestMember<Journal> failing = cluster.testMember(3);
-      failing
-          .transport(it -> new BadlyClosingTransport(it).proxy())
-          .log(FailStopTest::badlyClosing);
+      failing.transport(BadlyClosingTransport::new).log(FailStopTest::badlyClosing);
       cluster.startLed();
       beforeItsNextVote(
           cluster,

@@ -154,7 +154,7 @@ class OverloadTest {
       cluster
           .testMember(Cluster.LEADER)
           .config(it -> it.inboxBytes(1 << 16))
-          .transport(it -> new CountedResumes(it, resumes).proxy());
+          .transport(it -> new CountedResumes(it, resumes));
       cluster.startLed();
 
       Answer answer = Answer.of(cluster.testMember(3).propose("-".repeat(1 << 16)));
