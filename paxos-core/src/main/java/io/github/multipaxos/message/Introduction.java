@@ -11,6 +11,6 @@ import io.github.multipaxos.model.Identity;
 public record Introduction(Identity identity) implements Message.Routing {
   @Override
   public long bytes() {
-    return 128 + 8L * identity.boots().processes().size();
+    return 128 + 8L * identity.boots().bootIds().size();
   }
 }

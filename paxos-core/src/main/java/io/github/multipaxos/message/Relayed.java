@@ -7,12 +7,12 @@ import io.github.multipaxos.model.NodeId;
  * K2).
  *
  * @param from the sender of {@code message}
- * @param process the random id of the sender's process (rule K3)
+ * @param bootId the random id of the sender's current boot (rule K3)
  * @param to the receiver of {@code message}
  * @param hops how many more links the message may traverse after this one
  * @param message the relayed message, which is never a {@code Relayed} itself
  */
-public record Relayed(NodeId from, long process, NodeId to, int hops, Message message)
+public record Relayed(NodeId from, long bootId, NodeId to, int hops, Message message)
     implements Message.Routing {
 
   /** Checks that {@code message} is not a {@code Relayed} itself. */

@@ -10,33 +10,32 @@ import java.util.OptionalLong;
  * its copy have the same history until the copy is made, and diverge from then on.
  *
  * <p>Every peer receives the history, so its size is limited: only the ids of the last {@value
- * #MAX_PROCESSES} boots are kept.
+ * #MAX_BOOT_IDS} boots are kept.
  *
  * @param boot the boot count, which is incremented each time the directory is opened
- * @param processes the random boot ids (not operating system PIDs), the latest first; at most
- *     {@value #MAX_PROCESSES}
+ * @param bootIds the random boot ids, the latest first; at most {@value #MAX_BOOT_IDS}
  */
-public record Boots(long boot, List<Long> processes) {
+public record Boots(long boot, List<Long> bootIds) {
 
   /** The maximum number of boot ids in the history; the oldest ids are dropped first. */
-  public static final int MAX_PROCESSES = 256;
+  public static final int MAX_BOOT_IDS = 256;
 
   /** The history of a directory that has never been opened. */
   public static final Boots NONE = new Boots(0, List.of());
 
   /**
-   * Checks that the history has at most one random id per boot, and at most {@link #MAX_PROCESSES}.
+   * Checks that the history has at most one random id per boot, and at most {@link #MAX_BOOT_IDS}.
    */
   public Boots {
-    processes = List.copyOf(processes);
-    if (processes.size() > Math.min(boot, MAX_PROCESSES)) {
+    bootIds = List.copyOf(bootIds);
+    if (bootIds.size() > Math.min(boot, MAX_BOOT_IDS)) {
       throw new IllegalArgumentException(
           "boot history has "
-              + processes.size()
-              + " processes for "
+              + bootIds.size()
+              + " boot ids for "
               + boot
               + " boots; the limit is "
-              + MAX_PROCESSES);
+              + MAX_BOOT_IDS);
     }
   }
 
@@ -44,33 +43,33 @@ public record Boots(long boot, List<Long> processes) {
    * Returns a boot history with the given boot count and a single random id, that of the latest
    * boot.
    */
-  public static Boots latest(long boot, long process) {
-    return new Boots(boot, List.of(process));
+  public static Boots latest(long boot, long bootId) {
+    return new Boots(boot, List.of(bootId));
   }
 
-  /** Returns this history extended by one more node start, whose random id is {@code process}. */
-  public Boots opened(long process) {
+  /** Returns this history extended by one more node start, whose random id is {@code bootId}. */
+  public Boots opened(long bootId) {
     List<Long> more = new ArrayList<>();
-    more.add(process);
-    more.addAll(processes.subList(0, Math.min(processes.size(), MAX_PROCESSES - 1)));
+    more.add(bootId);
+    more.addAll(bootIds.subList(0, Math.min(bootIds.size(), MAX_BOOT_IDS - 1)));
     return new Boots(Math.addExact(boot, 1), more);
   }
 
   /** Returns the random id of the latest boot. The history must not be empty. */
-  public long process() {
-    return processes.get(0);
+  public long bootId() {
+    return bootIds.get(0);
   }
 
   /** Returns the random id of a boot; empty if the history no longer contains that boot. */
-  public OptionalLong processOf(long ofBoot) {
-    boolean isKnown = ofBoot <= boot && ofBoot > boot - processes.size();
-    return isKnown ? OptionalLong.of(processes.get((int) (boot - ofBoot))) : OptionalLong.empty();
+  public OptionalLong bootIdOf(long ofBoot) {
+    boolean isKnown = ofBoot <= boot && ofBoot > boot - bootIds.size();
+    return isKnown ? OptionalLong.of(bootIds.get((int) (boot - ofBoot))) : OptionalLong.empty();
   }
 
   /** Returns the boot count, the random id of the latest boot, and the number of stored ids. */
   @Override
   public String toString() {
-    String process = processes.isEmpty() ? "" : " by process " + Long.toHexString(process());
-    return boot + process + ", knows " + processes.size();
+    String bootId = bootIds.isEmpty() ? "" : " with id " + Long.toHexString(bootId());
+    return boot + bootId + ", knows " + bootIds.size();
   }
 }

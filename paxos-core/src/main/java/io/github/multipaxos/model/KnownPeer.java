@@ -10,11 +10,11 @@ import java.util.OptionalLong;
  * @param node the id of the peer
  * @param incarnation the random id of the peer's data directory
  * @param boot the highest boot count seen from the peer
- * @param process the random id of that boot (not an operating system PID)
+ * @param bootId the random id of that boot
  * @param reached the highest durable ballot and slot that the peer has reported
  */
 public record KnownPeer(
-    NodeId node, long incarnation, long boot, long process, LogPosition reached) {
+    NodeId node, long incarnation, long boot, long bootId, LogPosition reached) {
 
   /** Returns the entry to persist for a peer with the given identity. */
   public static KnownPeer of(Identity presented) {
@@ -22,13 +22,13 @@ public record KnownPeer(
         presented.node(),
         presented.incarnation(),
         presented.boot(),
-        presented.boots().process(),
+        presented.boots().bootId(),
         presented.opened());
   }
 
   /** Returns a copy with the given {@linkplain LogPosition log position}. */
   public KnownPeer withPosition(LogPosition position) {
-    return new KnownPeer(node, incarnation, boot, process, position);
+    return new KnownPeer(node, incarnation, boot, bootId, position);
   }
 
   /**
@@ -39,7 +39,7 @@ public record KnownPeer(
     return node.equals(other.node)
         && incarnation == other.incarnation
         && boot == other.boot
-        && process == other.process;
+        && bootId == other.bootId;
   }
 
   /**
@@ -51,8 +51,8 @@ public record KnownPeer(
    * present the same boot count, one of them runs on a copy of the directory. A copy that has been
    * restarted several times may present a higher boot count than {@link #boot()}. A restarted copy
    * is still detected if, in its boot history, boot number {@link #boot()} has a random id other
-   * than {@link #process()}. A boot history keeps only the latest boots, so this check misses a
-   * copy that has been restarted so often that its history no longer contains boot number {@link
+   * than {@link #bootId()}. A boot history keeps only the latest boots, so this check misses a copy
+   * that has been restarted so often that its history no longer contains boot number {@link
    * #boot()}.
    */
   public Optional<Amnesia> amnesiaOf(Identity presented) {
@@ -62,11 +62,11 @@ public record KnownPeer(
     if (presented.boot() < boot) {
       return Optional.of(Amnesia.OLDER_DIRECTORY);
     }
-    if (presented.boot() == boot && presented.boots().process() != process) {
+    if (presented.boot() == boot && presented.boots().bootId() != bootId) {
       return Optional.of(Amnesia.COPIED_DIRECTORY);
     }
-    OptionalLong then = presented.boots().processOf(boot);
-    if (then.isPresent() && then.getAsLong() != process) {
+    OptionalLong then = presented.boots().bootIdOf(boot);
+    if (then.isPresent() && then.getAsLong() != bootId) {
       return Optional.of(Amnesia.DIVERGED_DIRECTORY);
     }
     return presented.boot() > boot && presented.opened().isBehind(reached)

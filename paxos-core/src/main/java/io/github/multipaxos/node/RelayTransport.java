@@ -40,7 +40,7 @@ final class RelayTransport extends ForwardingTransport {
    * boot id each time it starts. A relayed message is accepted only if it carries the recorded boot
    * id of its sender.
    */
-  private final Map<NodeId, Long> processes = new ConcurrentHashMap<>();
+  private final Map<NodeId, Long> bootIds = new ConcurrentHashMap<>();
 
   private volatile Routes routes;
   private Reachability reported = Reachability.NONE;
@@ -145,8 +145,8 @@ final class RelayTransport extends ForwardingTransport {
     if (route == null || route.isDirect()) {
       super.send(to, message);
     } else {
-      long process = self.boots().process();
-      super.send(route.via(), new Relayed(self.node(), process, to, route.hops() - 1, message));
+      long bootId = self.boots().bootId();
+      super.send(route.via(), new Relayed(self.node(), bootId, to, route.hops() - 1, message));
     }
   }
 
@@ -189,18 +189,14 @@ final class RelayTransport extends ForwardingTransport {
       super.send(
           route.via(),
           new Relayed(
-              relayed.from(),
-              relayed.process(),
-              relayed.to(),
-              route.hops() - 1,
-              relayed.message()));
+              relayed.from(), relayed.bootId(), relayed.to(), route.hops() - 1, relayed.message()));
       flush();
     }
   }
 
   private boolean isKnown(Relayed relayed) {
-    Long process = processes.get(relayed.from());
-    return process != null && process == relayed.process();
+    Long bootId = bootIds.get(relayed.from());
+    return bootId != null && bootId == relayed.bootId();
   }
 
   /**
@@ -218,18 +214,17 @@ final class RelayTransport extends ForwardingTransport {
     }
     KnownPeer now = KnownPeer.of(presented);
     Optional<KnownPeer> recorded = peers.of(node);
-    Long known = processes.get(node);
-    boolean hasChanged = known == null || known != now.process();
+    Long known = bootIds.get(node);
+    boolean hasChanged = known == null || known != now.bootId();
     if (hasChanged && recorded.flatMap(it -> it.amnesiaOf(presented)).isEmpty()) {
       peers.put(
-          recorded.filter(now::isSameProcess).orElse(now),
-          () -> processes.put(node, now.process()));
+          recorded.filter(now::isSameProcess).orElse(now), () -> bootIds.put(node, now.bootId()));
     }
   }
 
   @Override
   public void connected(NodeId peer) {
-    peers.of(peer).ifPresent(recorded -> processes.put(peer, recorded.process()));
+    peers.of(peer).ifPresent(recorded -> bootIds.put(peer, recorded.bootId()));
     super.connected(peer);
   }
 

@@ -63,7 +63,7 @@ class KnownPeerTest {
   /** A backup was opened many times before it connected to any node. */
   @Test
   void recognizesACopyWhileTheDirectoryListsTheNotedBoot() {
-    long reach = 5 + Boots.MAX_PROCESSES - 1;
+    long reach = 5 + Boots.MAX_BOOT_IDS - 1;
 
     assertThat(met.amnesiaOf(shown(0xabc, parted(4, reach)))).contains(Amnesia.DIVERGED_DIRECTORY);
     assertThat(met.amnesiaOf(shown(0xabc, opened(reach)))).isEmpty();
@@ -72,7 +72,7 @@ class KnownPeerTest {
   /** Such a backup cannot be distinguished from a healthy node that was restarted as often. */
   @Test
   void acceptsADirectoryThatNoLongerListsTheNotedBoot() {
-    long beyond = 5 + Boots.MAX_PROCESSES;
+    long beyond = 5 + Boots.MAX_BOOT_IDS;
 
     assertThat(met.amnesiaOf(shown(0xabc, opened(beyond)))).isEmpty();
     assertThat(met.amnesiaOf(shown(0xabc, parted(4, beyond)))).isEmpty();

@@ -53,9 +53,9 @@ class RelayTransportTest {
       this.id = id;
     }
 
-    void start(long boot, long process) throws IOException {
+    void start(long boot, long bootId) throws IOException {
       Identity identity =
-          new Identity(new ClusterId("c"), NodeId.of(id), 10L + id, Boots.latest(boot, process));
+          new Identity(new ClusterId("c"), NodeId.of(id), 10L + id, Boots.latest(boot, bootId));
       relays = new RelayTransport(this, identity, FOUR, this, 2, 10);
       relays.start(identity, FOUR, this, this);
     }

@@ -39,7 +39,7 @@ public record IdentityCopy(
    * The maximum number of 8-byte words after the header: the random ids of the latest boots, the
    * number of the initial configuration, and its voters.
    */
-  private static final int MAX_WORDS = Boots.MAX_PROCESSES + 1 + MAX_VOTERS;
+  private static final int MAX_WORDS = Boots.MAX_BOOT_IDS + 1 + MAX_VOTERS;
 
   /** The maximum length of one encoded copy of the identity, in bytes. */
   static final int MAX_BYTES = HEADER_BYTES + MAX_WORDS * Long.BYTES;
@@ -63,7 +63,7 @@ public record IdentityCopy(
 
   @Override
   public ByteBuffer encode() {
-    int words = boots.processes().size() + 1 + epoch.voters().size();
+    int words = boots.bootIds().size() + 1 + epoch.voters().size();
     ByteBuffer to = ByteBuffer.allocate(HEADER_BYTES + words * Long.BYTES);
     to.putInt(MAGIC).putShort(VERSION).putShort((short) 0);
     to.putLong(generation).putLong(owner.incarnation()).putLong(boots.boot());
@@ -71,7 +71,7 @@ public record IdentityCopy(
     LogFormat.putCluster(to, owner.cluster());
     to.putShort(VOTERS_AT, (short) epoch.voters().size());
     to.putInt(WORDS_AT, words).position(HEADER_BYTES);
-    boots.processes().forEach(to::putLong);
+    boots.bootIds().forEach(to::putLong);
     to.putLong(epoch.number());
     epoch.voters().forEach(voter -> to.putLong(voter.value()));
     return to.putInt(CHECKSUM_AT, checksum(to, words)).clear();
@@ -129,9 +129,9 @@ public record IdentityCopy(
     return ids;
   }
 
-  IdentityCopy withBoot(long process, long newLastSegment) {
+  IdentityCopy withBoot(long bootId, long newLastSegment) {
     return new IdentityCopy(
-        owner, epoch, generation + 1, boots.opened(process), firstSegment, newLastSegment);
+        owner, epoch, generation + 1, boots.opened(bootId), firstSegment, newLastSegment);
   }
 
   IdentityCopy withLastSegment(long newLastSegment) {

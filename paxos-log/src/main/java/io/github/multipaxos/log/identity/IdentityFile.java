@@ -149,15 +149,15 @@ public final class IdentityFile implements Closeable {
   }
 
   /**
-   * Increments the boot count durably, and records {@code process}, the random id of this boot
-   * (rule N1).
+   * Increments the boot count durably, and records {@code bootId}, the random id of this boot (rule
+   * N1).
    *
    * <p>The process sends nothing to its peers until both copies of the identity contain the new
    * boot count. If the process crashes before both copies are written, no other node has seen this
    * boot count, so the next process may use it again or skip it.
    */
-  public synchronized void increaseBoot(long process, long lastSegment) throws IOException {
-    copies.write(copies.newest().withBoot(process, lastSegment));
+  public synchronized void increaseBoot(long bootId, long lastSegment) throws IOException {
+    copies.write(copies.newest().withBoot(bootId, lastSegment));
   }
 
   /** Records durably that a new segment exists, so that recovery notices if its file is missing. */

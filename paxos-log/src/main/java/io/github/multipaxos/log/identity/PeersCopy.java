@@ -96,7 +96,7 @@ public record PeersCopy(
     to.putLong(incarnation).putLong(generation).putInt(knownPeers.size());
     for (KnownPeer peer : knownPeers.values()) {
       to.putInt(peer.node().value()).putLong(peer.incarnation());
-      to.putLong(peer.boot()).putLong(peer.process());
+      to.putLong(peer.boot()).putLong(peer.bootId());
       Ballot ballot = peer.reached().ballot();
       to.putLong(ballot.counter()).putInt(ballot.node().value()).putLong(peer.reached().slot());
     }
@@ -144,10 +144,10 @@ public record PeersCopy(
       NodeId node = NodeId.of(from.getInt());
       long incarnation = from.getLong();
       long boot = from.getLong();
-      long process = from.getLong();
+      long bootId = from.getLong();
       Ballot ballot = new Ballot(from.getLong(), NodeId.of(from.getInt()));
       LogPosition reached = new LogPosition(ballot, from.getLong());
-      knownPeers.put(node, new KnownPeer(node, incarnation, boot, process, reached));
+      knownPeers.put(node, new KnownPeer(node, incarnation, boot, bootId, reached));
     }
     return knownPeers;
   }

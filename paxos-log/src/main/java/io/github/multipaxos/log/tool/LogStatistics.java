@@ -170,7 +170,7 @@ final class LogStatistics implements LogVisitor {
     line(lines, "members", epoch == null ? "unknown" : voters(epoch));
     line(lines, "incarnation", whose == null ? "unknown" : Long.toHexString(whose.incarnation()));
     line(lines, "boot", whose == null || whose.boot() == 0 ? "unknown" : "" + whose.boot());
-    line(lines, "process of that boot", whose == null ? "unknown" : process(whose.boots()));
+    line(lines, "boot id", whose == null ? "unknown" : bootId(whose.boots()));
     line(lines, "earlier boots known", "" + (whose == null ? 0 : earlierKnown(whose.boots())));
     line(lines, "segments", segments + ", " + TextFormat.count(fileBytes, "byte"));
     line(lines, "frames", frames + ", " + TextFormat.count(frameBytes, "byte"));
@@ -225,12 +225,12 @@ final class LogStatistics implements LogVisitor {
     return epoch.voters() + ", epoch " + epoch.number();
   }
 
-  private static String process(Boots boots) {
-    return boots.processes().isEmpty() ? "unknown" : Long.toHexString(boots.process());
+  private static String bootId(Boots boots) {
+    return boots.bootIds().isEmpty() ? "unknown" : Long.toHexString(boots.bootId());
   }
 
   private static int earlierKnown(Boots boots) {
-    return Math.max(0, boots.processes().size() - 1);
+    return Math.max(0, boots.bootIds().size() - 1);
   }
 
   private static void line(StringBuilder lines, String name, String value) {

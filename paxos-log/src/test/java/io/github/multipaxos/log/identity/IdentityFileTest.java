@@ -20,42 +20,42 @@ import java.util.Set;
 import java.util.zip.CRC32C;
 import org.junit.jupiter.api.Test;
 
-/** Tests which process the identity file records for each boot. */
+/** Tests which id the identity file records for each boot. */
 class IdentityFileTest {
 
   private static final int COPY_DISTANCE = 1 << 14;
   private static final int MANY = 300;
 
   /**
-   * Opens the file like a log, for the given process, and returns the boots that the process may
+   * Opens the file like a log, with the given boot id, and returns the boots that the process may
    * send.
    */
-  private static Boots boot(SimulatedDirectory directory, long process) throws IOException {
+  private static Boots boot(SimulatedDirectory directory, long bootId) throws IOException {
     try (IdentityFile file =
         IdentityFile.open(
             directory, SampleRecords.CLUSTER, SampleRecords.NODE, Set.of(SampleRecords.NODE))) {
-      file.increaseBoot(process, 1);
+      file.increaseBoot(bootId, 1);
       return file.identity().boots();
     }
   }
 
-  /** Returns an identity whose boots belong to the processes 1, 2, and so on. */
+  /** Returns an identity whose boots have the ids 1, 2, and so on. */
   private static SimulatedDirectory opened(int boots) throws IOException {
     SimulatedDirectory directory = new SimulatedDirectory();
     IdentityFile.create(
         directory, SampleRecords.CLUSTER, SampleRecords.NODE, Set.of(SampleRecords.NODE), () -> 7);
-    for (long process = 1; process <= boots; process++) {
-      boot(directory, process);
+    for (long bootId = 1; bootId <= boots; bootId++) {
+      boot(directory, bootId);
     }
     return directory;
   }
 
-  private static List<Long> latest(long process) {
-    List<Long> processes = new ArrayList<>();
-    for (long each = process; each > 0 && processes.size() < Boots.MAX_PROCESSES; each--) {
-      processes.add(each);
+  private static List<Long> latest(long bootId) {
+    List<Long> bootIds = new ArrayList<>();
+    for (long each = bootId; each > 0 && bootIds.size() < Boots.MAX_BOOT_IDS; each--) {
+      bootIds.add(each);
     }
-    return processes;
+    return bootIds;
   }
 
   @Test
@@ -152,8 +152,8 @@ class IdentityFileTest {
     SimulatedDirectory directory = opened(0);
     directory.capacityBytes(directory.bytes("identity").length);
 
-    for (long process = 1; process <= MANY; process++) {
-      assertThat(boot(directory, process).boot()).isEqualTo(process);
+    for (long bootId = 1; bootId <= MANY; bootId++) {
+      assertThat(boot(directory, bootId).boot()).isEqualTo(bootId);
     }
   }
 
@@ -174,8 +174,7 @@ class IdentityFileTest {
   }
 
   /**
-   * Such a file does not record the processes of its boots, so it could not be distinguished from a
-   * copy.
+   * Such a file does not record the ids of its boots, so it could not be distinguished from a copy.
    */
   @Test
   void aFileOfTheFirstFormatIsRefusedForWhatItIs() throws IOException {

@@ -277,7 +277,7 @@ class LogCommandTest {
             "members|[3], epoch 0",
             "incarnation|1122334455667788",
             "boot|1",
-            "process of that boot|1122334455667788",
+            "boot id|1122334455667788",
             "earlier boots known|0",
             "segments|2, 9216 bytes",
             "frames|9, 6144 bytes",

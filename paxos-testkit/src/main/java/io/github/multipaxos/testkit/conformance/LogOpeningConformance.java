@@ -120,13 +120,13 @@ public interface LogOpeningConformance extends LogFixture {
   default void keepsTheProcessNumbersOfEarlierBoots() throws Exception {
     LogStorage storage = newStorage();
     Boots seen = Boots.NONE;
-    for (int i = 0; i < Boots.MAX_PROCESSES + 2; i++) {
+    for (int i = 0; i < Boots.MAX_BOOT_IDS + 2; i++) {
       try (LogProbe log = LogProbe.open(this, storage)) {
         Boots boots = log.identity().boots();
         assertEquals(
-            seen.opened(boots.process()),
+            seen.opened(boots.bootId()),
             boots,
-            "Identity.boots must contain the earlier boots with their process numbers");
+            "Identity.boots must contain the earlier boots with their boot ids");
         seen = boots;
       }
     }
@@ -148,9 +148,9 @@ public interface LogOpeningConformance extends LogFixture {
           other.identity().boot(),
           "a log and its copy must have the same boot count when each is opened once");
       assertNotEquals(
-          one.identity().boots().process(),
-          other.identity().boots().process(),
-          "each opening must draw a new random process number");
+          one.identity().boots().bootId(),
+          other.identity().boots().bootId(),
+          "each opening must draw a new random boot id");
     }
   }
 
@@ -164,9 +164,9 @@ public interface LogOpeningConformance extends LogFixture {
         try (LogProbe next = LogProbe.open(this, left)) {
           Boots found = next.identity().boots();
           assertEquals(
-              OptionalLong.of(boots.process()),
-              found.processOf(boots.boot()),
-              "the process number must be durable when open returns");
+              OptionalLong.of(boots.bootId()),
+              found.bootIdOf(boots.boot()),
+              "the boot id must be durable when open returns");
         }
       }
     }

@@ -148,7 +148,7 @@ public interface TransportIdentityConformance extends TransportFixture {
   @Test
   default void rejectsACopyWithAHigherBootCount() throws Exception {
     assertRejected(20, bootHistoryOfCopy(4, 8));
-    assertRejected(20, bootHistoryOfCopy(2, 5 + Boots.MAX_PROCESSES - 1));
+    assertRejected(20, bootHistoryOfCopy(2, 5 + Boots.MAX_BOOT_IDS - 1));
   }
 
   /**
@@ -251,7 +251,7 @@ public interface TransportIdentityConformance extends TransportFixture {
   default void acceptsANodeThatWasRestartedVeryOften() throws Exception {
     Members members = newMembers(2);
     MemoryPeers ofOne = new MemoryPeers();
-    for (long boots : new long[] {1, 3 + Boots.MAX_PROCESSES, 2 + 3 * Boots.MAX_PROCESSES}) {
+    for (long boots : new long[] {1, 3 + Boots.MAX_BOOT_IDS, 2 + 3 * Boots.MAX_BOOT_IDS}) {
       try (PeerProbe one = start(members, 1, 10, bootHistory(boots), ofOne);
           PeerProbe two = start(members, 2, 20, bootHistory(boots), new MemoryPeers())) {
         one.awaitConnection(two);

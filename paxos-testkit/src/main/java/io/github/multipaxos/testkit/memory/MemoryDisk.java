@@ -40,7 +40,7 @@ public final class MemoryDisk {
   private final MemorySnapshots snapshots;
   private final MemoryDiskFaults faults = new MemoryDiskFaults();
   private final AtomicLong
-      processes; // shared with all copies, so that each opening gets another number
+      bootIds; // shared with all copies, so that each opening gets another number
   private MemoryPeers peers = new MemoryPeers();
   private Boots boots = Boots.NONE;
   private @Nullable ClusterId cluster;
@@ -59,20 +59,20 @@ public final class MemoryDisk {
   }
 
   private MemoryDisk(
-      long incarnation, RecordDisk records, MemorySnapshots snapshots, AtomicLong processes) {
+      long incarnation, RecordDisk records, MemorySnapshots snapshots, AtomicLong bootIds) {
     this.incarnation = incarnation;
     this.records = records;
     this.snapshots = snapshots;
-    this.processes = processes;
+    this.bootIds = bootIds;
   }
 
   /**
    * Returns a copy of this disk with all its records, durable or only written. No log has the copy
    * open, and it has no faults. The copy can serve as an old backup: once this disk has been opened
-   * again, the copy has a lower boot count, or other process numbers.
+   * again, the copy has a lower boot count, or other boot ids.
    */
   public synchronized MemoryDisk copy() {
-    MemoryDisk copy = new MemoryDisk(incarnation, records.copy(), snapshots.copy(), processes);
+    MemoryDisk copy = new MemoryDisk(incarnation, records.copy(), snapshots.copy(), bootIds);
     copy.cluster = cluster;
     copy.node = node;
     copy.epoch = epoch;
@@ -207,7 +207,7 @@ public final class MemoryDisk {
     this.node = node;
     epoch = epoch == null ? Epoch.first(voters) : epoch;
     owner = log;
-    boots = boots.opened(processes.incrementAndGet());
+    boots = boots.opened(bootIds.incrementAndGet());
     return new Identity(cluster, node, incarnation, boots);
   }
 

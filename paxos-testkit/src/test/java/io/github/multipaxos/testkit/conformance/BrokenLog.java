@@ -26,7 +26,7 @@ enum BrokenLog {
   REUSES_A_BOOT_COUNT(
       (disk, log) ->
           BrokenLogs.misnaming(
-              log, identity -> booted(identity, Boots.latest(1, identity.boots().process()))),
+              log, identity -> booted(identity, Boots.latest(1, identity.boots().bootId()))),
       "increasesTheBootCountAtEachOpening",
       "makesTheBootCountDurableWhenItOpens"),
   FORGETS_WHOSE_ITS_BOOTS_WERE(
@@ -34,7 +34,7 @@ enum BrokenLog {
           BrokenLogs.misnaming(
               log,
               identity ->
-                  booted(identity, Boots.latest(identity.boot(), identity.boots().process()))),
+                  booted(identity, Boots.latest(identity.boot(), identity.boots().bootId()))),
       "keepsTheProcessNumbersOfEarlierBoots",
       "makesTheProcessNumberDurableWhenItOpens"),
   DRAWS_NO_PROCESS(

@@ -330,8 +330,8 @@ final class BrokenTransports {
       @Override
       public void start(Identity self, Members members, PeerMemory peers, Receiver receiver)
           throws IOException {
-        long process = self.boots().process();
-        super.start(booted(self, Boots.latest(1, process)), members, peers, receiver);
+        long bootId = self.boots().bootId();
+        super.start(booted(self, Boots.latest(1, bootId)), members, peers, receiver);
       }
     };
   }
@@ -341,7 +341,7 @@ final class BrokenTransports {
       @Override
       public void start(Identity self, Members members, PeerMemory peers, Receiver receiver)
           throws IOException {
-        Boots latest = Boots.latest(self.boot(), self.boots().process());
+        Boots latest = Boots.latest(self.boot(), self.boots().bootId());
         super.start(booted(self, latest), members, peers, receiver);
       }
     };

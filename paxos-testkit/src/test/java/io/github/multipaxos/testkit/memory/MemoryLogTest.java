@@ -234,8 +234,8 @@ class MemoryLogTest {
 
     assertThat(restored.boot()).isEqualTo(2);
     assertThat(original.boot()).isEqualTo(3);
-    assertThat(restored.boots().processOf(1)).isEqualTo(original.boots().processOf(1));
-    assertThat(restored.boots().processOf(2)).isNotEqualTo(original.boots().processOf(2));
+    assertThat(restored.boots().bootIdOf(1)).isEqualTo(original.boots().bootIdOf(1));
+    assertThat(restored.boots().bootIdOf(2)).isNotEqualTo(original.boots().bootIdOf(2));
     assertThat(restored.incarnation()).isEqualTo(original.incarnation()).isEqualTo(77);
   }
 

@@ -35,7 +35,7 @@ final class TestNode implements Transport.Receiver, AutoCloseable {
 
   static final String CLUSTER = "orders";
 
-  private static final AtomicLong PROCESSES = new AtomicLong();
+  private static final AtomicLong BOOT_IDS = new AtomicLong();
 
   private final NettyTransport transport;
   private final Queue<Received> received = new ConcurrentLinkedQueue<>();
@@ -87,7 +87,7 @@ final class TestNode implements Transport.Receiver, AutoCloseable {
 
   /** Returns that of a process of its own, which knows of no earlier boots. */
   static Identity identity(int id, long incarnation, long boot) {
-    return identity(id, incarnation, Boots.latest(boot, PROCESSES.incrementAndGet()));
+    return identity(id, incarnation, Boots.latest(boot, BOOT_IDS.incrementAndGet()));
   }
 
   static Identity identity(int id, long incarnation, Boots boots) {

@@ -84,7 +84,7 @@ public final class Handshake {
   }
 
   private Frame hello(NodeId to) {
-    List<Long> processes = local.identity().boots().processes();
+    List<Long> bootIds = local.identity().boots().bootIds();
     return new Hello(
         local.version(),
         ProtocolVersion.OLDEST,
@@ -93,10 +93,10 @@ public final class Handshake {
         to.value(),
         local.identity().incarnation(),
         local.identity().boot(),
-        processes.get(0),
+        bootIds.get(0),
         local.maxFrameBytes(),
         local.members().stream().map(NodeId::value).toList(),
-        processes.subList(1, processes.size()),
+        bootIds.subList(1, bootIds.size()),
         known.incarnationOf(to),
         local.identity().opened(),
         local.address(),
@@ -263,13 +263,13 @@ public final class Handshake {
   }
 
   private static Boots boots(Hello hello) throws MalformedFrameException {
-    List<Long> processes = new ArrayList<>(List.of(hello.process()));
-    processes.addAll(hello.earlierProcesses());
-    if (processes.size() > hello.boot()) {
-      throw new MalformedFrameException("a hello with more processes than boots");
+    List<Long> bootIds = new ArrayList<>(List.of(hello.bootId()));
+    bootIds.addAll(hello.earlierBootIds());
+    if (bootIds.size() > hello.boot()) {
+      throw new MalformedFrameException("a hello with more boot ids than boots");
     }
     return new Boots(
-        hello.boot(), processes.subList(0, Math.min(processes.size(), Boots.MAX_PROCESSES)));
+        hello.boot(), bootIds.subList(0, Math.min(bootIds.size(), Boots.MAX_BOOT_IDS)));
   }
 
   private static Optional<Refusal> refuse(Reason reason, String detail) {

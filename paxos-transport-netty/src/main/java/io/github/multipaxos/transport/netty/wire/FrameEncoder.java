@@ -42,10 +42,10 @@ final class FrameEncoder {
     uint32(out, Wire.Hello.TO_FIELD_NUMBER, hello.to());
     out.fixed64(Wire.Hello.INCARNATION_FIELD_NUMBER, hello.incarnation());
     out.number(Wire.Hello.BOOT_FIELD_NUMBER, hello.boot());
-    out.fixed64(Wire.Hello.PROCESS_FIELD_NUMBER, hello.process());
+    out.fixed64(Wire.Hello.BOOT_ID_FIELD_NUMBER, hello.bootId());
     uint32(out, Wire.Hello.MAX_FRAME_BYTES_FIELD_NUMBER, hello.maxFrameBytes());
     out.bytes(Wire.Hello.MEMBERS_FIELD_NUMBER, uint32s(hello.members()));
-    out.bytes(Wire.Hello.EARLIER_PROCESSES_FIELD_NUMBER, fixed64s(hello.earlierProcesses()));
+    out.bytes(Wire.Hello.EARLIER_BOOT_IDS_FIELD_NUMBER, fixed64s(hello.earlierBootIds()));
     out.fixed64(Wire.Hello.KNOWN_INCARNATION_FIELD_NUMBER, hello.knownIncarnation());
     ValueEncoder.position(out, Wire.Hello.OPENED_FIELD_NUMBER, hello.opened());
     out.bytes(Wire.Hello.ADDRESS_FIELD_NUMBER, Bytes.utf8(hello.address()));

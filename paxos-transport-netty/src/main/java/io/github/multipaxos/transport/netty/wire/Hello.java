@@ -16,12 +16,12 @@ import java.util.List;
  * @param to the node to which the sender wants to connect
  * @param incarnation the random id of the sender's data directory
  * @param boot the boot count of the sender's data directory
- * @param process the random id of the sender's current boot, generated when the sender opened its
+ * @param bootId the random id of the sender's current boot, generated when the sender opened its
  *     data directory
  * @param maxFrameBytes the largest frame body that the sender accepts
  * @param members the ids of the initial members of the cluster; empty if the sender joined later
- * @param earlierProcesses the random ids of the sender's earlier boots, newest first, as many as
- *     the sender has stored
+ * @param earlierBootIds the random ids of the sender's earlier boots, newest first, as many as the
+ *     sender has stored
  * @param knownIncarnation the random id that the sender has recorded for the data directory of node
  *     {@code to}; 0 if it has none
  * @param opened the highest ballot and slot in the sender's log at startup
@@ -38,10 +38,10 @@ public record Hello(
     int to,
     long incarnation,
     long boot,
-    long process,
+    long bootId,
     int maxFrameBytes,
     List<Integer> members,
-    List<Long> earlierProcesses,
+    List<Long> earlierBootIds,
     long knownIncarnation,
     LogPosition opened,
     String address,
@@ -55,6 +55,6 @@ public record Hello(
   /** Takes unmodifiable copies of the lists. */
   public Hello {
     members = List.copyOf(members);
-    earlierProcesses = List.copyOf(earlierProcesses);
+    earlierBootIds = List.copyOf(earlierBootIds);
   }
 }

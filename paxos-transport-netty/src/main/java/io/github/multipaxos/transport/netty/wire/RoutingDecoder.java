@@ -33,7 +33,7 @@ final class RoutingDecoder {
   static Message relayed(ValueReader in) throws MalformedFrameException {
     int outer = in.enter();
     NodeId from = in.node(Wire.Relay.FROM_FIELD_NUMBER);
-    long process = in.fixed64(Wire.Relay.PROCESS_FIELD_NUMBER);
+    long bootId = in.fixed64(Wire.Relay.BOOT_ID_FIELD_NUMBER);
     NodeId to = in.node(Wire.Relay.TO_FIELD_NUMBER);
     int hops = in.uint31(Wire.Relay.HOPS_FIELD_NUMBER, "number of hops");
     in.leave(outer);
@@ -41,7 +41,7 @@ final class RoutingDecoder {
     outer = in.enter();
     Message message = MessageDecoder.decode(kind, in);
     in.leave(outer);
-    return new Relayed(from, process, to, hops, message);
+    return new Relayed(from, bootId, to, hops, message);
   }
 
   private static Message reachability(ValueReader in) throws MalformedFrameException {
@@ -72,21 +72,21 @@ final class RoutingDecoder {
     NodeId node = in.node(Wire.Introduction.NODE_FIELD_NUMBER);
     long incarnation = in.fixed64(Wire.Introduction.INCARNATION_FIELD_NUMBER);
     long boot = in.number(Wire.Introduction.BOOT_FIELD_NUMBER);
-    List<Long> processes = new ArrayList<>();
-    while (in.isSubmessageNext(Wire.Introduction.PROCESSES_FIELD_NUMBER)) {
-      int outer = in.enter(Wire.Introduction.PROCESSES_FIELD_NUMBER, "process");
-      processes.add(in.fixed64(Wire.Process.NUMBER_FIELD_NUMBER));
+    List<Long> bootIds = new ArrayList<>();
+    while (in.isSubmessageNext(Wire.Introduction.BOOT_IDS_FIELD_NUMBER)) {
+      int outer = in.enter(Wire.Introduction.BOOT_IDS_FIELD_NUMBER, "boot id");
+      bootIds.add(in.fixed64(Wire.BootId.NUMBER_FIELD_NUMBER));
       in.leave(outer);
     }
-    if (processes.isEmpty()) {
-      throw new MalformedFrameException("an introduction without a process");
+    if (bootIds.isEmpty()) {
+      throw new MalformedFrameException("an introduction without a boot id");
     }
     return new Introduction(
         new Identity(
             cluster,
             node,
             incarnation,
-            new Boots(boot, processes),
+            new Boots(boot, bootIds),
             in.position(Wire.Introduction.OPENED_FIELD_NUMBER)));
   }
 }

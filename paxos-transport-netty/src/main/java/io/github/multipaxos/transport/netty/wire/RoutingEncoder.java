@@ -32,7 +32,7 @@ final class RoutingEncoder {
   private static void relay(FieldSink out, Relayed m) {
     int part = out.begin(Wire.Frame.RELAY_FIELD_NUMBER);
     out.number(Wire.Relay.FROM_FIELD_NUMBER, m.from().value());
-    out.fixed64(Wire.Relay.PROCESS_FIELD_NUMBER, m.process());
+    out.fixed64(Wire.Relay.BOOT_ID_FIELD_NUMBER, m.bootId());
     out.number(Wire.Relay.TO_FIELD_NUMBER, m.to().value());
     out.number(Wire.Relay.HOPS_FIELD_NUMBER, m.hops());
     out.end(part);
@@ -58,9 +58,9 @@ final class RoutingEncoder {
     out.number(Wire.Introduction.NODE_FIELD_NUMBER, identity.node().value());
     out.fixed64(Wire.Introduction.INCARNATION_FIELD_NUMBER, identity.incarnation());
     out.number(Wire.Introduction.BOOT_FIELD_NUMBER, identity.boot());
-    for (long process : identity.boots().processes()) {
-      int number = out.begin(Wire.Introduction.PROCESSES_FIELD_NUMBER);
-      out.fixed64(Wire.Process.NUMBER_FIELD_NUMBER, process);
+    for (long bootId : identity.boots().bootIds()) {
+      int number = out.begin(Wire.Introduction.BOOT_IDS_FIELD_NUMBER);
+      out.fixed64(Wire.BootId.NUMBER_FIELD_NUMBER, bootId);
       out.end(number);
     }
     ValueEncoder.position(out, Wire.Introduction.OPENED_FIELD_NUMBER, identity.opened());

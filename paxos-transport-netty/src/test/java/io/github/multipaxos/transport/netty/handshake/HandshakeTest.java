@@ -44,8 +44,8 @@ class HandshakeTest {
   private final KnownPeers known = known(memory);
   private final Local local = local("orders", 1, 11, 1, 111);
 
-  private static Local local(String cluster, int node, long incarnation, long boot, long process) {
-    Identity identity = identity(cluster, node, incarnation, Boots.latest(boot, process));
+  private static Local local(String cluster, int node, long incarnation, long boot, long bootId) {
+    Identity identity = identity(cluster, node, incarnation, Boots.latest(boot, bootId));
     return new Local(
         identity,
         () -> new TreeSet<>(Set.of(ONE, TWO, NodeId.of(3))),
@@ -66,8 +66,8 @@ class HandshakeTest {
   }
 
   /** What a well-behaved node 2 says when it dials node 1. */
-  private static Hello fromTwo(long incarnation, long boot, long process) {
-    return new TestHello().directory(incarnation, boot, process).build();
+  private static Hello fromTwo(long incarnation, long boot, long bootId) {
+    return new TestHello().directory(incarnation, boot, bootId).build();
   }
 
   private HandshakeResult answer(Hello hello) throws MalformedFrameException {
@@ -273,9 +273,9 @@ class HandshakeTest {
   }
 
   /** What node 2 says whose boots belonged to these processes, the latest first. */
-  private static Hello havingBeen(long boot, Long... processes) {
-    List<Long> earlier = List.of(processes).subList(1, processes.length);
-    return new TestHello().directory(22, boot, processes[0]).earlierProcesses(earlier).build();
+  private static Hello havingBeen(long boot, Long... bootIds) {
+    List<Long> earlier = List.of(bootIds).subList(1, bootIds.length);
+    return new TestHello().directory(22, boot, bootIds[0]).earlierBootIds(earlier).build();
   }
 
   private static Hello havingMet(long incarnationOfOne) {
@@ -301,7 +301,7 @@ class HandshakeTest {
   private static Hello restartedAt(LogPosition opened) {
     return new TestHello()
         .directory(22, 6, 666)
-        .earlierProcesses(List.of(555L))
+        .earlierBootIds(List.of(555L))
         .opened(opened)
         .build();
   }
@@ -412,8 +412,8 @@ class HandshakeTest {
 
     Frame opening = dialling.opening().orElseThrow();
 
-    assertThat(((Hello) opening).process()).isEqualTo(boots.process());
-    assertThat(((Hello) opening).earlierProcesses()).isEqualTo(boots.processes().subList(1, 256));
+    assertThat(((Hello) opening).bootId()).isEqualTo(boots.bootId());
+    assertThat(((Hello) opening).earlierBootIds()).isEqualTo(boots.bootIds().subList(1, 256));
     byte[] bytes = EncodedFrame.of(opening).toArray();
     byte[] body = new FrameReader(Handshake.MAX_BODY_BYTES).read(ByteBuffer.wrap(bytes));
     assertThat(new FrameDecoder(MAX).decode(body)).isEqualTo(opening);
@@ -425,18 +425,18 @@ class HandshakeTest {
         answer(
             new TestHello()
                 .directory(22, 999, 1)
-                .earlierProcesses(Collections.nCopies(400, 7L))
+                .earlierBootIds(Collections.nCopies(400, 7L))
                 .build());
 
     Boots boots = ((HandshakeResult.Established) outcome).peer().identity().boots();
-    assertThat(boots.processes()).hasSize(Boots.MAX_PROCESSES).startsWith(1L, 7L);
+    assertThat(boots.bootIds()).hasSize(Boots.MAX_BOOT_IDS).startsWith(1L, 7L);
   }
 
   @Test
-  void takesMoreProcessesThanBootsForNoHello() {
+  void takesMoreBootIdsThanBootsForNoHello() {
     assertThatThrownBy(() -> answer(havingBeen(2, 8L, 7L, 6L)))
         .isInstanceOf(MalformedFrameException.class)
-        .hasMessageContaining("more processes than boots");
+        .hasMessageContaining("more boot ids than boots");
     assertThatThrownBy(() -> answer(fromTwo(22, 0, 1))).isInstanceOf(MalformedFrameException.class);
     assertThatThrownBy(() -> answer(fromTwo(22, -1, 1)))
         .isInstanceOf(MalformedFrameException.class);

@@ -151,7 +151,7 @@ class FrameRoundTripTest {
             .nodes(1, 2)
             .directory(3L, 4L, 5L)
             .maxFrameBytes(6)
-            .earlierProcesses(List.of(-8L, 0L, 1L << 63))
+            .earlierBootIds(List.of(-8L, 0L, 1L << 63))
             .met(-1)
             .opened(new LogPosition(new Ballot(7, NodeId.of(3)), 42))
             .build();

@@ -118,14 +118,14 @@ public final class RandomMessages {
   }
 
   private Identity identity() {
-    List<Long> processes = new ArrayList<>(some(this::number));
-    processes.add(number());
-    long boot = processes.size() + random.nextInt(99);
+    List<Long> bootIds = new ArrayList<>(some(this::number));
+    bootIds.add(number());
+    long boot = bootIds.size() + random.nextInt(99);
     return new Identity(
         new ClusterId("orders"),
         node(),
         number(),
-        new Boots(boot, processes),
+        new Boots(boot, bootIds),
         new LogPosition(ballot(), slot()));
   }
 

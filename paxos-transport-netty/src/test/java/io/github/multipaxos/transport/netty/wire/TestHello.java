@@ -18,10 +18,10 @@ public final class TestHello {
   private int to = 1;
   private long incarnation = 22;
   private long boot = 1;
-  private long process = 222;
+  private long bootId = 222;
   private int maxFrameBytes = 1 << 20;
   private List<Integer> members = List.of();
-  private List<Long> earlierProcesses = List.of();
+  private List<Long> earlierBootIds = List.of();
   private long met;
   private LogPosition opened = LogPosition.NONE;
   private String address = "";
@@ -45,11 +45,11 @@ public final class TestHello {
     return this;
   }
 
-  /** Sets the data directory of the sender, its boot count, and the process that has it open. */
+  /** Sets the data directory of the sender, its boot count, and its boot id. */
   public TestHello directory(long incarnationOfIt, long bootCount, long openedBy) {
     incarnation = incarnationOfIt;
     boot = bootCount;
-    process = openedBy;
+    bootId = openedBy;
     return this;
   }
 
@@ -63,9 +63,9 @@ public final class TestHello {
     return this;
   }
 
-  /** Sets the processes of the earlier boots, the latest first. */
-  public TestHello earlierProcesses(List<Long> processes) {
-    earlierProcesses = processes;
+  /** Sets the ids of the earlier boots, the latest first. */
+  public TestHello earlierBootIds(List<Long> bootIds) {
+    earlierBootIds = bootIds;
     return this;
   }
 
@@ -105,10 +105,10 @@ public final class TestHello {
         to,
         incarnation,
         boot,
-        process,
+        bootId,
         maxFrameBytes,
         members,
-        earlierProcesses,
+        earlierBootIds,
         met,
         opened,
         address,
