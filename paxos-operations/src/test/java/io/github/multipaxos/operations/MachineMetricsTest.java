@@ -11,6 +11,7 @@ import io.github.multipaxos.spi.Transport;
 import io.github.multipaxos.testkit.memory.MemoryDisk;
 import io.github.multipaxos.testkit.memory.MemoryLog;
 import io.github.multipaxos.testkit.memory.MemoryNetwork;
+import io.github.multipaxos.transport.netty.Loopback;
 import io.github.multipaxos.transport.netty.NettyTransport;
 import io.micrometer.core.instrument.search.Search;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
@@ -19,8 +20,6 @@ import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -50,17 +49,9 @@ class MachineMetricsTest {
     return Search.in(registry).name(name).meter().measure().iterator().next().getValue();
   }
 
-  private static String freeAddresses() throws IOException {
-    InetAddress local = InetAddress.getLoopbackAddress();
-    try (ServerSocket one = new ServerSocket(0, 1, local);
-        ServerSocket two = new ServerSocket(0, 1, local)) {
-      return "1=127.0.0.1:" + one.getLocalPort() + ",2=127.0.0.1:" + two.getLocalPort();
-    }
-  }
-
   @Test
   void countsTheBytesForTheDiskAndForEachPeer(@TempDir Path data) throws IOException {
-    String members = freeAddresses();
+    String members = Loopback.members(2).toString();
     try (PaxosNode<Long, Long> node =
             start(1, members, FileLog.in(data.resolve("1")), NettyTransport.create());
         PaxosNode<Long, Long> peer =

@@ -4,10 +4,9 @@ import io.github.multipaxos.Codec;
 import io.github.multipaxos.PaxosNode;
 import io.github.multipaxos.testkit.memory.MemoryDisk;
 import io.github.multipaxos.testkit.memory.MemoryLog;
+import io.github.multipaxos.transport.netty.Loopback;
 import io.github.multipaxos.transport.netty.NettyTransport;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 
 /**
  * Node 1 of a cluster of three that cannot work: a node of another cluster listens at the address
@@ -20,23 +19,9 @@ public final class MisconfiguredCluster implements AutoCloseable {
 
   /** Starts the two nodes, with real connections. */
   public MisconfiguredCluster() throws IOException {
-    String members = freeAddresses();
+    String members = Loopback.members(3).toString();
     node = start("shop", 1, members);
     stranger = start("store", 2, members);
-  }
-
-  private static String freeAddresses() throws IOException {
-    InetAddress local = InetAddress.getLoopbackAddress();
-    try (ServerSocket one = new ServerSocket(0, 1, local);
-        ServerSocket two = new ServerSocket(0, 1, local);
-        ServerSocket three = new ServerSocket(0, 1, local)) {
-      return "1=127.0.0.1:"
-          + one.getLocalPort()
-          + ",2=127.0.0.1:"
-          + two.getLocalPort()
-          + ",3=127.0.0.1:"
-          + three.getLocalPort();
-    }
   }
 
   private static PaxosNode<Long, Long> start(String cluster, int id, String members)

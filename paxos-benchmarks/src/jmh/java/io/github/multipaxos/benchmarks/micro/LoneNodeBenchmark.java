@@ -5,11 +5,10 @@ import io.github.multipaxos.Moment;
 import io.github.multipaxos.PaxosNode;
 import io.github.multipaxos.Snapshot;
 import io.github.multipaxos.StateMachine;
+import io.github.multipaxos.transport.netty.Loopback;
 import io.github.multipaxos.transport.netty.NettyTransport;
 import java.io.IOException;
 import java.io.InputStream;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -57,15 +56,11 @@ public class LoneNodeBenchmark {
   /** Starts the node and waits until it is the leader. */
   @Setup
   public void start() throws IOException {
-    int port;
-    try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-      port = socket.getLocalPort();
-    }
     directory = new TemporaryLog();
     node =
         PaxosNode.builder(new NoOpStateMachine(), Codec.of(bytes -> bytes, bytes -> NOT_LOOKED_AT))
             .self(1)
-            .members("1=127.0.0.1:" + port)
+            .members(Loopback.members(1))
             .log(directory.log())
             .transport(NettyTransport.create())
             .start();

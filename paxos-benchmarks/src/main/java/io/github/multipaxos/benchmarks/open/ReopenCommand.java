@@ -3,19 +3,13 @@ package io.github.multipaxos.benchmarks.open;
 import io.github.multipaxos.PaxosConfig;
 import io.github.multipaxos.PaxosNode;
 import io.github.multipaxos.benchmarks.paxos.CommandCounter;
-import io.github.multipaxos.benchmarks.replicate.FreePorts;
-import io.github.multipaxos.benchmarks.system.ReplicaPlacement;
 import io.github.multipaxos.log.FileLog;
-import io.github.multipaxos.model.Member;
-import io.github.multipaxos.model.Members;
-import io.github.multipaxos.model.NodeId;
+import io.github.multipaxos.transport.netty.Loopback;
 import io.github.multipaxos.transport.netty.NettyTransport;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -64,7 +58,7 @@ public final class ReopenCommand implements Callable<Integer> {
         PaxosNode.builder(counter, CommandCounter.codec())
             .cluster(GeneratedLog.CLUSTER.name())
             .self(GeneratedLog.NODE.value())
-            .members(members())
+            .members(Loopback.members(MEMBERS))
             .config(PaxosConfig.builder().closeTimeout(Duration.ZERO).snapshotBytes(0).build())
             .log(FileLog.in(directory))
             .transport(NettyTransport.create());
@@ -79,15 +73,6 @@ public final class ReopenCommand implements Callable<Integer> {
       long appliedNanos = System.nanoTime() - startNanos;
       return new OpenSample(openNanos, openHeapBytes, appliedNanos, heapBytes());
     }
-  }
-
-  private static Members members() throws IOException {
-    List<List<Integer>> ports = FreePorts.find(MEMBERS, 1);
-    List<Member> members = new ArrayList<>();
-    for (int id = 1; id <= MEMBERS; id++) {
-      members.add(new Member(NodeId.of(id), ReplicaPlacement.HOST, ports.get(id - 1).get(0)));
-    }
-    return Members.of(members);
   }
 
   private static long heapBytes() {

@@ -5,6 +5,7 @@ import io.github.multipaxos.benchmarks.line.Line;
 import io.github.multipaxos.benchmarks.line.TemporaryDirectory;
 import io.github.multipaxos.benchmarks.replicate.BenchmarkPlan.Setting;
 import io.github.multipaxos.benchmarks.system.ReplicatedSystem;
+import io.github.multipaxos.transport.netty.Loopback;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -13,6 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** Starts and stops the replica processes of one system. */
 final class ProcessCluster implements AutoCloseable {
@@ -51,7 +53,8 @@ final class ProcessCluster implements AutoCloseable {
 
   private void startAll(ReplicatedSystem started, Setting setting)
       throws IOException, InterruptedException, FailedRunException {
-    List<List<Integer>> ports = FreePorts.find(setting.nodes(), started.portsPerReplica());
+    List<List<Integer>> ports =
+        Stream.generate(() -> freePorts(started.portsPerReplica())).limit(setting.nodes()).toList();
     List<Integer> all = IntStream.rangeClosed(1, setting.nodes()).boxed().toList();
     for (List<Integer> ids :
         setting.isInOneJvm() ? List.of(all) : all.stream().map(List::of).toList()) {
@@ -96,6 +99,10 @@ final class ProcessCluster implements AutoCloseable {
 
   private static String joined(List<Integer> ids) {
     return ids.stream().map(String::valueOf).collect(Collectors.joining(","));
+  }
+
+  private static List<Integer> freePorts(int count) {
+    return Stream.generate(Loopback::freePort).limit(count).toList();
   }
 
   private static String plus(List<Integer> ports) {

@@ -4,15 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.multipaxos.benchmarks.flood.FloodedReplica;
 import io.github.multipaxos.benchmarks.line.Line;
-import io.github.multipaxos.benchmarks.system.ReplicaPlacement;
+import io.github.multipaxos.transport.netty.Loopback;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -45,11 +43,7 @@ class FloodIT {
 
   @BeforeEach
   void start() throws Exception {
-    List<List<Integer>> ports = FreePorts.find(REPLICAS, 1);
-    String members =
-        IntStream.rangeClosed(1, REPLICAS)
-            .mapToObj(id -> id + "=" + ReplicaPlacement.HOST + ":" + ports.get(id - 1).get(0))
-            .collect(Collectors.joining(","));
+    String members = Loopback.members(REPLICAS).toString();
     for (int id = 1; id <= REPLICAS; id++) {
       replicas.add(start(id, members));
     }

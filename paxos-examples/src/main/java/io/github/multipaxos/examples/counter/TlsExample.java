@@ -2,10 +2,10 @@ package io.github.multipaxos.examples.counter;
 
 import io.github.multipaxos.Codec;
 import io.github.multipaxos.PaxosNode;
-import io.github.multipaxos.examples.local.Loopback;
 import io.github.multipaxos.examples.local.ScratchDirectory;
 import io.github.multipaxos.log.FileLog;
 import io.github.multipaxos.model.Members;
+import io.github.multipaxos.transport.netty.Loopback;
 import io.github.multipaxos.transport.netty.NettyOptions;
 import io.github.multipaxos.transport.netty.NettyTransport;
 import io.github.multipaxos.transport.netty.Tls;

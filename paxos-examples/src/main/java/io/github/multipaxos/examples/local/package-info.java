@@ -1,6 +1,6 @@
 /**
- * Helpers to run a temporary cluster on one machine: free ports, a directory that is deleted, and a
- * transport that drops messages.
+ * Helpers to run a temporary cluster on one machine: a directory that is deleted, and a transport
+ * that drops messages.
  */
 @NullMarked
 package io.github.multipaxos.examples.local;

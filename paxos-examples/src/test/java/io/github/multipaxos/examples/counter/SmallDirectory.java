@@ -5,10 +5,9 @@ import io.github.multipaxos.Consistency;
 import io.github.multipaxos.PaxosNode;
 import io.github.multipaxos.log.FileLog;
 import io.github.multipaxos.log.FileLogOptions;
+import io.github.multipaxos.transport.netty.Loopback;
 import io.github.multipaxos.transport.netty.NettyTransport;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.file.Path;
 
 /**
@@ -28,14 +27,10 @@ final class SmallDirectory implements AutoCloseable {
 
   SmallDirectory(Path directory) throws IOException {
     FileLogOptions small = FileLogOptions.DEFAULT.withBlockBytes(512).withSegmentBytes(16 << 10);
-    int port;
-    try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-      port = free.getLocalPort();
-    }
     node =
         PaxosNode.builder(counter, Codec.longs())
             .self(1)
-            .members("1=127.0.0.1:" + port)
+            .members(Loopback.members(1))
             .log(FileLog.in(directory, small))
             .transport(NettyTransport.create())
             .start();

@@ -3,12 +3,11 @@ package io.github.multipaxos.examples.it;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.github.multipaxos.transport.netty.Loopback;
 import io.netty.pkitesting.CertificateBuilder;
 import io.netty.pkitesting.CertificateBuilder.ExtendedKeyUsage;
 import io.netty.pkitesting.X509Bundle;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -59,14 +58,8 @@ class ManifestIT {
             .replace("/tls/", Files.createDirectory(directory.resolve("tls")) + "/")
             .replace("/etc/kv/", Files.createDirectory(directory.resolve("members")) + "/")
             .replace("--status-port=8081", "--status-port=0");
-    List<ServerSocket> reserved = new ArrayList<>();
     for (int pod = 0; pod < 3; pod++) {
-      ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
-      reserved.add(socket);
-      manifest = manifest.replace("kv-" + pod + ".kv:7001", "127.0.0.1:" + socket.getLocalPort());
-    }
-    for (ServerSocket socket : reserved) {
-      socket.close();
+      manifest = manifest.replace("kv-" + pod + ".kv:7001", "127.0.0.1:" + Loopback.freePort());
     }
     writeSecret(directory.resolve("tls"));
   }

@@ -3,13 +3,13 @@ package io.github.multipaxos.examples.kv;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.multipaxos.PaxosConfig;
-import io.github.multipaxos.examples.local.Loopback;
 import io.github.multipaxos.log.FileLog;
 import io.github.multipaxos.model.Member;
 import io.github.multipaxos.model.Members;
 import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.operations.OperationsOptions;
 import io.github.multipaxos.operations.OperationsServer;
+import io.github.multipaxos.transport.netty.Loopback;
 import io.github.multipaxos.transport.netty.NettyTransport;
 import java.io.IOException;
 import java.net.URI;

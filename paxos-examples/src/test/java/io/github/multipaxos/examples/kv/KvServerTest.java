@@ -2,7 +2,7 @@ package io.github.multipaxos.examples.kv;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.github.multipaxos.examples.local.Loopback;
+import io.github.multipaxos.transport.netty.Loopback;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;

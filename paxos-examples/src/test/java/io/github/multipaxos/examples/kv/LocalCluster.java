@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.multipaxos.PaxosConfig;
 import io.github.multipaxos.examples.kv.resp.ClientOptions;
-import io.github.multipaxos.examples.local.Loopback;
 import io.github.multipaxos.log.FileLog;
 import io.github.multipaxos.log.FileLogOptions;
 import io.github.multipaxos.model.Members;
+import io.github.multipaxos.transport.netty.Loopback;
 import io.github.multipaxos.transport.netty.NettyTransport;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -5,11 +5,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.github.multipaxos.PaxosConfig;
 import io.github.multipaxos.examples.kv.resp.ClientOptions;
-import io.github.multipaxos.examples.local.Loopback;
 import io.github.multipaxos.log.FileLog;
 import io.github.multipaxos.log.FileLogOptions;
 import io.github.multipaxos.spi.DurableLog;
 import io.github.multipaxos.spi.DurableLog.FailureListener;
+import io.github.multipaxos.transport.netty.Loopback;
 import io.github.multipaxos.transport.netty.NettyTransport;
 import java.io.IOException;
 import java.lang.reflect.InvocationHandler;

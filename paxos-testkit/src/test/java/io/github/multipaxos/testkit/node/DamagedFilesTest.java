@@ -2,12 +2,9 @@ package io.github.multipaxos.testkit.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.github.multipaxos.model.Member;
 import io.github.multipaxos.model.Members;
-import io.github.multipaxos.model.NodeId;
+import io.github.multipaxos.transport.netty.Loopback;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -29,18 +26,9 @@ class DamagedFilesTest {
 
   @BeforeEach
   void begin() throws IOException {
-    List<Member> members = new ArrayList<>();
-    List<ServerSocket> reserved = new ArrayList<>();
+    Members members = Loopback.members(3);
     for (int id = 1; id <= 3; id++) {
-      ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
-      reserved.add(socket);
-      members.add(new Member(NodeId.of(id), "127.0.0.1", socket.getLocalPort()));
-    }
-    for (ServerSocket socket : reserved) {
-      socket.close();
-    }
-    for (int id = 1; id <= 3; id++) {
-      sites.add(new Site(Members.of(members), id, directory(id)));
+      sites.add(new Site(members, id, directory(id)));
     }
   }
 

@@ -3,12 +3,10 @@ package io.github.multipaxos.testkit.node;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.github.multipaxos.model.Member;
 import io.github.multipaxos.model.Members;
 import io.github.multipaxos.model.NodeId;
+import io.github.multipaxos.transport.netty.Loopback;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -34,7 +32,7 @@ class LostDirectoryTest {
 
   @BeforeEach
   void begin() throws IOException {
-    members = freeAddresses(3);
+    members = Loopback.members(3);
     one = site(1, "one");
     two = site(2, "two");
     three = site(3, "three");
@@ -44,20 +42,6 @@ class LostDirectoryTest {
     Site site = new Site(members, id, parent.resolve(directory));
     sites.add(site);
     return site;
-  }
-
-  private static Members freeAddresses(int count) throws IOException {
-    List<Member> members = new ArrayList<>();
-    List<ServerSocket> reserved = new ArrayList<>();
-    for (int id = 1; id <= count; id++) {
-      ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
-      reserved.add(socket);
-      members.add(new Member(NodeId.of(id), "127.0.0.1", socket.getLocalPort()));
-    }
-    for (ServerSocket socket : reserved) {
-      socket.close();
-    }
-    return Members.of(members);
   }
 
   @AfterEach
@@ -185,7 +169,7 @@ class LostDirectoryTest {
   void aMemberMayGetAnotherAddress() throws Exception {
     startAll();
     sites.forEach(Site::close);
-    Members moved = freeAddresses(3);
+    Members moved = Loopback.members(3);
 
     Site first = one.with(moved);
     Site second = two.with(moved);

@@ -20,10 +20,9 @@ import io.github.multipaxos.testkit.Stateless;
 import io.github.multipaxos.testkit.memory.MemoryDisk;
 import io.github.multipaxos.testkit.memory.MemoryLog;
 import io.github.multipaxos.testkit.memory.MemoryNetwork;
+import io.github.multipaxos.transport.netty.Loopback;
 import io.github.multipaxos.transport.netty.NettyTransport;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -132,10 +131,7 @@ class StartTest {
   @Test
   void leavesTheTransportOfAnotherNodeOpen() throws IOException {
     Transport shared = NettyTransport.create();
-    String members;
-    try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-      members = "1=127.0.0.1:" + free.getLocalPort();
-    }
+    String members = Loopback.members(1).toString();
     try (PaxosNode<Long, Long> node = complete().members(members).transport(shared).start()) {
       MemoryDisk other = new MemoryDisk();
 

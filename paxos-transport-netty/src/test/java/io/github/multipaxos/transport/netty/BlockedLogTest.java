@@ -58,7 +58,7 @@ class BlockedLogTest {
 
   @Test
   void peersConnectAndTalkWhileNoLineCanBeWritten() throws Exception {
-    Members members = TestMembers.of(2);
+    Members members = Loopback.members(2);
     try (TestNode one = TestNode.start(members, NettyOptions.defaults(), 1, 1);
         TestNode two = TestNode.start(members, NettyOptions.defaults(), 2, 1)) {
       await().atMost(LIMIT).until(() -> one.isConnected(2) && two.isConnected(1));

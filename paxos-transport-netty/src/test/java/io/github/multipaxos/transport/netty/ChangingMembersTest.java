@@ -56,7 +56,7 @@ class ChangingMembersTest {
 
   @Test
   void connectsWithANodeThatIsNoMemberAndForgetsItWhenItHasGone() throws IOException {
-    Members all = TestMembers.of(3);
+    Members all = Loopback.members(3);
     TestNode one = keep(TestNode.start(without(all, 3), OPTIONS, 1, 1));
     TestNode joining = TestNode.join(all, OPTIONS, 3);
 
@@ -68,7 +68,7 @@ class ChangingMembersTest {
 
   @Test
   void connectsWithAMemberThatWasAddedAndKeepsOneThatWasRemovedWhileItIsThere() throws IOException {
-    Members all = TestMembers.of(3);
+    Members all = Loopback.members(3);
     TestNode one = keep(TestNode.join(without(all, 3), OPTIONS, 1));
     TestNode three = keep(TestNode.join(without(all, 1), OPTIONS, 3)); // does not know node 1
 
@@ -84,8 +84,8 @@ class ChangingMembersTest {
   /** Node 1 has an outdated address of node 3, and learns the right one from node 3. */
   @Test
   void findsAMemberThatHasMoved() throws IOException {
-    Members now = TestMembers.of(3);
-    Member moved = new Member(NodeId.of(3), "127.0.0.1", TestMembers.port(TestMembers.of(1), 1));
+    Members now = Loopback.members(3);
+    Member moved = new Member(NodeId.of(3), "127.0.0.1", TestMembers.port(Loopback.members(1), 1));
     Members outdated = without(now, 3).with(moved);
     TestNode one = keep(TestNode.start(outdated, OPTIONS, 1, 1));
     TestNode three = keep(TestNode.start(now, OPTIONS, 3, 1));
@@ -97,7 +97,7 @@ class ChangingMembersTest {
   @Test
   void refusesAConnectedNodeThatIsTooOldWhenTheClusterIsUpgraded() throws IOException {
     Versions upgraded = new Versions(2, 1);
-    Members all = TestMembers.of(3);
+    Members all = Loopback.members(3);
     TestNode one = keep(TestNode.start(all, OPTIONS, 1, upgraded));
     TestNode two = keep(TestNode.start(all, OPTIONS, 2, upgraded));
     TestNode old = keep(TestNode.start(all, OPTIONS, 3, Versions.FIRST));

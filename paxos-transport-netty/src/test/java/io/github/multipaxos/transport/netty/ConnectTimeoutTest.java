@@ -24,7 +24,7 @@ class ConnectTimeoutTest {
   @Test
   @EnabledOnOs(OS.LINUX)
   void endsAnAttemptThatNobodyAnswers() throws Exception {
-    Members members = TestMembers.of(2);
+    Members members = Loopback.members(2);
     NettyOptions options = NettyOptions.builder().connectTimeout(Duration.ofMillis(123)).build();
     List<SocketChannel> waiting = new ArrayList<>();
     try (LogCapture log = LogCapture.begin();

@@ -38,7 +38,7 @@ class ConnectionProblemTest {
 
   @BeforeEach
   void begin() throws IOException {
-    members = TestMembers.of(2);
+    members = Loopback.members(2);
   }
 
   @AfterEach

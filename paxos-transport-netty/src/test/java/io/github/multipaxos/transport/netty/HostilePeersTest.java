@@ -63,7 +63,7 @@ class HostilePeersTest {
   }
 
   private void begin(NettyOptions options) throws Exception {
-    members = TestMembers.of(3);
+    members = Loopback.members(3);
     port = TestMembers.port(members, 1);
     one = closed(TestNode.start(members, options, 1, 1));
     two = closed(TestNode.start(members, options, 2, 2));

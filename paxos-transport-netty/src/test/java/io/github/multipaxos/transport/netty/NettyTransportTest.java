@@ -82,7 +82,7 @@ class NettyTransportTest {
 
   @Test
   void carriesMessagesOfEveryKindBothWays() throws Exception {
-    Members members = TestMembers.of(2);
+    Members members = Loopback.members(2);
     TestNode one = start(members, 1);
     TestNode two = start(members, 2);
     awaitConnected(one, two);
@@ -102,7 +102,7 @@ class NettyTransportTest {
   @Test
   void carriesAHundredThousandMessagesEachWayInOrder() throws Exception {
     int count = 100_000;
-    Members members = TestMembers.of(2);
+    Members members = Loopback.members(2);
     TestNode one = start(members, 1);
     TestNode two = start(members, 2);
     awaitConnected(one, two);
@@ -124,7 +124,7 @@ class NettyTransportTest {
   @Test
   void keepsTheOrderOfEachThread() throws Exception {
     int count = 10_000;
-    Members members = TestMembers.of(2);
+    Members members = Loopback.members(2);
     TestNode one = start(members, 1);
     TestNode two = start(members, 2);
     awaitConnected(one, two);
@@ -150,7 +150,7 @@ class NettyTransportTest {
 
   @Test
   void sendsOneMessageToSeveralPeers() throws Exception {
-    Members members = TestMembers.of(3);
+    Members members = Loopback.members(3);
     TestNode one = start(members, 1);
     TestNode two = start(members, 2);
     TestNode three = start(members, 3);
@@ -173,7 +173,7 @@ class NettyTransportTest {
 
   @Test
   void carriesDecreesOfEightMebibytes() throws Exception {
-    Members members = TestMembers.of(2);
+    Members members = Loopback.members(2);
     TestNode one = start(members, 1);
     TestNode two = start(members, 2);
     awaitConnected(one, two);
@@ -186,7 +186,7 @@ class NettyTransportTest {
 
   @Test
   void dropsAMessageThatIsLargerThanAFrameAndSaysSo() throws Exception {
-    Members members = TestMembers.of(2);
+    Members members = Loopback.members(2);
     TestNode one = start(members, 1);
     TestNode two = start(members, 2);
     awaitConnected(one, two);
@@ -204,7 +204,7 @@ class NettyTransportTest {
 
   @Test
   void keepsForAPeerAsManyBytesAsAreSetAndDropsTheRest() throws Exception {
-    Members members = TestMembers.of(2);
+    Members members = Loopback.members(2);
     NettyOptions options =
         NettyOptions.builder().maxFrameBytes(1 << 20).outboundBytes(1 << 20).build();
     TestNode one = TestNode.start(members, options, 1, 1);
@@ -225,7 +225,7 @@ class NettyTransportTest {
 
   @Test
   void dropsWhatIsForNobody() throws Exception {
-    Members members = TestMembers.of(2);
+    Members members = Loopback.members(2);
     TestNode one = start(members, 1);
 
     one.sendNow(1, new ReadIndexRequest(1, 1));
@@ -242,7 +242,7 @@ class NettyTransportTest {
 
   @Test
   void findsAPeerAgainThatWasRestarted() throws Exception {
-    Members members = TestMembers.of(2);
+    Members members = Loopback.members(2);
     TestNode one = start(members, 1);
     for (long boot = 1; boot <= 5; boot++) {
       TestNode two = start(members, 2, boot);
@@ -261,7 +261,7 @@ class NettyTransportTest {
 
   @Test
   void findsPeersByTheirHostNames() throws Exception {
-    Members numbers = TestMembers.of(2);
+    Members numbers = Loopback.members(2);
     Members names = Members.parse(numbers.toString().replace("127.0.0.1", "localhost"));
     TestNode one = start(names, 1);
     TestNode two = start(names, 2);
@@ -271,7 +271,7 @@ class NettyTransportTest {
 
   @Test
   void listensWhereItIsTold() throws Exception {
-    Members members = TestMembers.of(2);
+    Members members = Loopback.members(2);
     int port = TestMembers.port(members, 1);
     Members elsewhere =
         Members.of(
@@ -292,7 +292,7 @@ class NettyTransportTest {
 
   @Test
   void saysWhichAddressItCannotListenOn() throws Exception {
-    Members members = TestMembers.of(1);
+    Members members = Loopback.members(1);
     int port = TestMembers.port(members, 1);
     Set<String> before = threads();
 
@@ -320,7 +320,7 @@ class NettyTransportTest {
 
   @Test
   void reportsAnErrorInItsKeepAlivesAndSendsThemAgain() throws Exception {
-    Members members = TestMembers.of(2);
+    Members members = Loopback.members(2);
     TestNode one = start(members, 1);
     TestNode two = start(members, 2);
     awaitConnected(one, two);
@@ -337,7 +337,7 @@ class NettyTransportTest {
 
   @Test
   void leavesNoThreadBehind() throws Exception {
-    Members members = TestMembers.of(3);
+    Members members = Loopback.members(3);
     TestNode one = start(members, 1);
     TestNode two = start(members, 2); // node 3 is being looked for, by both
     awaitConnected(one, two);
@@ -351,7 +351,7 @@ class NettyTransportTest {
 
   @Test
   void doesNothingOnceClosed() throws Exception {
-    Members members = TestMembers.of(2);
+    Members members = Loopback.members(2);
     TestNode one = start(members, 1);
     TestNode two = start(members, 2);
     awaitConnected(one, two);
@@ -368,7 +368,7 @@ class NettyTransportTest {
 
   @Test
   void deliversWhatWasSentBeforeItWasClosed() throws Exception {
-    Members members = TestMembers.of(2);
+    Members members = Loopback.members(2);
     TestNode one = start(members, 1);
     TestNode two = start(members, 2);
     awaitConnected(one, two);
@@ -381,7 +381,7 @@ class NettyTransportTest {
 
   @Test
   void isStartedOnce() throws Exception {
-    Members members = TestMembers.of(1);
+    Members members = Loopback.members(1);
     TestNode one = start(members, 1);
 
     assertThatIllegalStateException()
@@ -393,7 +393,7 @@ class NettyTransportTest {
 
   @Test
   void readsNoFurtherWhileTheNodeIsFullAndLosesNothing() throws Exception {
-    Members members = TestMembers.of(2);
+    Members members = Loopback.members(2);
     TestNode one = start(members, 1);
     TestNode two = start(members, 2);
     awaitConnected(one, two);
@@ -419,7 +419,7 @@ class NettyTransportTest {
 
   @Test
   void losesNoResumeThatComesBeforeThePause() throws Exception {
-    Members members = TestMembers.of(2);
+    Members members = Loopback.members(2);
     TestNode one = start(members, 1);
     TestNode two = start(members, 2);
     awaitConnected(one, two);
@@ -434,7 +434,7 @@ class NettyTransportTest {
 
   @Test
   void losesNoResumeHoweverOftenItIsPaused() throws Exception {
-    Members members = TestMembers.of(2);
+    Members members = Loopback.members(2);
     TestNode one = start(members, 1);
     TestNode two = start(members, 2);
     awaitConnected(one, two);

@@ -25,7 +25,7 @@ class OneWayLinkTest {
 
   @Test
   void nothingIsSentToAPeerThatCannotAnswer() throws Exception {
-    Members members = TestMembers.of(2);
+    Members members = Loopback.members(2);
     try (ServerSocket two =
             new ServerSocket(TestMembers.port(members, 2), 5, InetAddress.getLoopbackAddress());
         TestNode one = TestNode.start(members, NettyOptions.defaults(), 1, 1);

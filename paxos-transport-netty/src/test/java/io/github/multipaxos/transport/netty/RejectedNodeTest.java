@@ -40,7 +40,7 @@ class RejectedNodeTest {
 
   @BeforeEach
   void begin() throws IOException {
-    members = TestMembers.of(2);
+    members = Loopback.members(2);
   }
 
   @AfterEach

@@ -56,7 +56,7 @@ class TlsFuzzTest {
   @BeforeEach
   void start() throws IOException {
     log = LogCapture.begin();
-    members = TestMembers.of(3);
+    members = Loopback.members(3);
     one = start(1);
     two = start(2);
   }

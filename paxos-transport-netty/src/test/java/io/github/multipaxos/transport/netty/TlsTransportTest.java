@@ -54,7 +54,7 @@ class TlsTransportTest {
   @BeforeEach
   void begin() throws IOException {
     log = LogCapture.begin();
-    members = TestMembers.of(3);
+    members = Loopback.members(3);
   }
 
   @AfterEach

@@ -1,0 +1,71 @@
+package io.github.multipaxos.transport.netty;
+
+import io.github.multipaxos.model.Member;
+import io.github.multipaxos.model.Members;
+import io.github.multipaxos.model.NodeId;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.BindException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.IntStream;
+
+/**
+ * Finds free ports on 127.0.0.1, for tests and examples that run a cluster on one machine.
+ * Thread-safe.
+ *
+ * <p>The ports of all members must be known before the first node starts. Binding port 0 and
+ * closing the socket is not reliable for that: the operating system may give the same port to
+ * another socket before the node listens, or while the node restarts. This class uses the ports
+ * 10000 to 32767, which lie below the default ephemeral range of Linux, macOS and Windows. It
+ * returns a port for a second time only after it has tried all others. The ports are not reserved:
+ * another process can still bind one explicitly.
+ *
+ * @since 0.1.0
+ */
+public final class Loopback {
+
+  private static final String HOST = "127.0.0.1";
+  private static final int FIRST_PORT = 10_000;
+  private static final int PORTS = 32_768 - FIRST_PORT;
+
+  /** Starts at random, so that concurrent builds are unlikely to try the same ports. */
+  private static final AtomicLong NEXT = new AtomicLong(ThreadLocalRandom.current().nextInt(PORTS));
+
+  private Loopback() {}
+
+  /**
+   * Returns members with the ids 1 to {@code size}, each with a {@linkplain #freePort free port}.
+   *
+   * @throws IllegalArgumentException if {@link Members} does not allow that many or that few
+   *     members
+   * @throws UncheckedIOException if no port can be bound
+   */
+  public static Members members(int size) {
+    return Members.of(
+        IntStream.rangeClosed(1, size)
+            .mapToObj(id -> new Member(NodeId.of(id), HOST, freePort()))
+            .toList());
+  }
+
+  /**
+   * Returns a TCP port that is not in use at the time of the call.
+   *
+   * @throws UncheckedIOException if no port can be bound
+   */
+  public static int freePort() {
+    for (int attempt = 1; ; attempt++) {
+      int port = FIRST_PORT + Math.floorMod(NEXT.getAndIncrement(), PORTS);
+      try (ServerSocket socket = new ServerSocket(port, 1, InetAddress.getByName(HOST))) {
+        return socket.getLocalPort();
+      } catch (IOException e) {
+        if (!(e instanceof BindException) || attempt == PORTS) {
+          throw new UncheckedIOException(
+              "cannot find a free port on " + HOST + ": " + e.getMessage(), e);
+        }
+      }
+    }
+  }
+}
