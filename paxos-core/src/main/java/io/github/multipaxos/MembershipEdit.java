@@ -35,6 +35,9 @@ public final class MembershipEdit {
   /** The leaving voters that an edit has removed explicitly. */
   private final Set<NodeId> removed = new TreeSet<>();
 
+  /** The leaving voters for which an edit has named another successor. */
+  private final Set<NodeId> replaced = new TreeSet<>();
+
   /** The requested quorum sizes; null for majority quorums. */
   private @Nullable Quorums sizes;
 
@@ -77,15 +80,16 @@ public final class MembershipEdit {
    * replaced would leave at once, and could never return.
    */
   private void requireNoAccidentalRemoval(ClusterConfiguration now) {
-    removed.forEach(node -> requireReplacementCancelled(node.value()));
+    removed.forEach(this::requireReplacementCancelled);
+    replaced.forEach(this::requireReplacementCancelled);
     Set<NodeId> lost = new TreeSet<>(leaving.keySet());
     lost.removeAll(members.keySet());
     lost.removeAll(removed);
-    long voters = members.keySet().stream().filter(this::isVoter).count();
-    boolean shrinks =
-        voters + removed.size()
-            < now.all(Kind.VOTER).size() + Math.min(joining.size(), leaving.size());
-    if (cancelsJoining() && shrinks && !lost.isEmpty()) {
+    // Each lost voter needs a new one that does not already make up for another removal.
+    long successors =
+        members.keySet().stream().filter(it -> isVoter(it) && !leaving.containsKey(it)).count()
+            - now.all(Kind.VOTER).size();
+    if (cancelsJoining() && !lost.isEmpty() && successors < Math.min(joining.size(), lost.size())) {
       throw new IllegalArgumentException(
           "the voters "
               + lost
@@ -94,7 +98,7 @@ public final class MembershipEdit {
     }
   }
 
-  private void requireReplacementCancelled(int leavingId) {
+  private void requireReplacementCancelled(NodeId leavingId) {
     if (!cancelsJoining()) {
       throw new IllegalArgumentException(
           "node "
@@ -222,6 +226,10 @@ public final class MembershipEdit {
     requireAddress(newId, address);
     ConfiguredMember taken = members.get(NodeId.of(newId));
     if (taken != null && taken.kind() == Kind.VOTER && members.containsKey(NodeId.of(oldId))) {
+      if (joining.contains(NodeId.of(newId))) {
+        throw new IllegalArgumentException(
+            "node " + newId + " is joining already; name the id of another new node");
+      }
       throw new IllegalArgumentException(
           "node "
               + newId
@@ -236,9 +244,12 @@ public final class MembershipEdit {
     }
     ConfiguredMember old = members.getOrDefault(NodeId.of(oldId), leaving.get(NodeId.of(oldId)));
     if (isLeaving(oldId)) {
-      requireReplacementCancelled(oldId);
+      replaced.add(NodeId.of(oldId));
     } else {
       remove(oldId);
+    }
+    if (isLeaving(newId)) {
+      return add(newId, address); // it stays as it is
     }
     if (old != null) {
       members.put(NodeId.of(newId), new ConfiguredMember(old.kind(), address, 0, old.settings()));

@@ -83,7 +83,7 @@ class MembershipEditTest {
 
     assertThat(next(waiting, new MembershipEdit(waiting).replace(1, 4, "host-d:1")).members())
         .isEqualTo(next(now, new MembershipEdit(now).replace(1, 4, "host-d:1")).members());
-    assertThatThrownBy(() -> new MembershipEdit(waiting).replace(1, 5, "host-e:1"))
+    assertThatThrownBy(() -> ids(waiting, to -> to.replace(1, 5, "host-e:1")))
         .hasMessageContaining("node 1 is leaving already, when the new members [4]");
   }
 
@@ -98,6 +98,7 @@ class MembershipEditTest {
     assertThat(ids(waiting, to -> to.remove(4).add(1, "host-a:1"))).containsExactly(1, 2, 3);
     assertThat(ids(waiting, to -> to.remove(4).remove(1))).containsExactly(2, 3);
     assertThat(ids(waiting, to -> to.remove(4).replace(1, 5, "e:1"))).containsExactly(2, 3, 5);
+    assertThat(ids(waiting, to -> to.replace(1, 5, "e:1").remove(4))).containsExactly(2, 3, 5);
     assertThat(ids(waiting, to -> to.replace(4, 5, "e:1"))).containsExactly(2, 3, 5);
     assertThat(ids(waiting, to -> to.remove(3))).containsExactly(2, 4);
   }
@@ -122,6 +123,41 @@ class MembershipEditTest {
 
     assertThat(MembershipEdit.wanted(waiting, to -> to.remove(4).add(3, "host-c:1")).members())
         .isEqualTo(now.members());
+  }
+
+  @Test
+  void neverLosesAReplacedVoterThatTheChangeDoesNotName() {
+    ClusterConfiguration one = next(now, new MembershipEdit(now).replace(1, 4, "d:1"));
+    ClusterConfiguration shrinking = next(one, new MembershipEdit(one).remove(2));
+    ClusterConfiguration two = next(one, new MembershipEdit(one).replace(2, 5, "e:1"));
+
+    assertThatThrownBy(() -> ids(shrinking, to -> to.remove(4).remove(2)))
+        .hasMessageContaining("the voters [1] are being replaced");
+    assertThatThrownBy(() -> ids(shrinking, to -> to.remove(4).add(2, "b:1")))
+        .hasMessageContaining("the voters [1] are being replaced");
+    assertThatThrownBy(() -> ids(one, to -> to.remove(4).replace(2, 5, "e:1")))
+        .hasMessageContaining("the voters [1] are being replaced");
+    assertThatThrownBy(() -> ids(two, to -> to.remove(4).remove(5).remove(1).add(1, "a:1")))
+        .hasMessageContaining("the voters [2] are being replaced");
+    assertThat(ids(shrinking, to -> to.remove(4).remove(2).add(1, "a:1"))).containsExactly(1, 3);
+    assertThat(ids(shrinking, to -> to.replace(4, 5, "e:1"))).containsExactly(3, 5);
+  }
+
+  @Test
+  void keepsTheSettingsOfALeavingMemberThatReplacesTheNewOne() {
+    ClusterConfiguration waiting = next(now, new MembershipEdit(now).add(4, "d:1").remove(3));
+
+    assertThat(MembershipEdit.wanted(waiting, to -> to.replace(4, 3, "host-c:1")).members())
+        .isEqualTo(now.members());
+  }
+
+  @Test
+  void doesNotReplaceAMemberByOneThatIsJoining() {
+    ClusterConfiguration waiting =
+        next(now, new MembershipEdit(now).replace(1, 4, "d:1").replace(2, 5, "e:1"));
+
+    assertThatThrownBy(() -> ids(waiting, to -> to.replace(5, 4, "d:1")))
+        .hasMessage("node 4 is joining already; name the id of another new node");
   }
 
   private static List<Integer> ids(ClusterConfiguration from, Consumer<MembershipEdit> change) {
