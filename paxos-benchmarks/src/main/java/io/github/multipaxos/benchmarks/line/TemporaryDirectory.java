@@ -1,6 +1,8 @@
 package io.github.multipaxos.benchmarks.line;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.DirectoryNotEmptyException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -13,6 +15,8 @@ public final class TemporaryDirectory implements AutoCloseable {
 
   /** A file system in memory. */
   private static final Path MEMORY = Path.of("/dev/shm");
+
+  private static final int MAX_ATTEMPTS = 10;
 
   private final Path path;
 
@@ -36,8 +40,24 @@ public final class TemporaryDirectory implements AutoCloseable {
     return path;
   }
 
-  /** Deletes a directory and its contents if it exists. Other processes may delete it, too. */
+  /**
+   * Deletes a directory and its contents if it exists. Starts again if other threads or processes
+   * create or delete files in it at the same time.
+   */
   public static void remove(Path directory) throws IOException {
+    for (int attempt = 1; ; attempt++) {
+      try {
+        removeOnce(directory);
+        return;
+      } catch (DirectoryNotEmptyException | UncheckedIOException e) {
+        if (attempt == MAX_ATTEMPTS) {
+          throw e;
+        }
+      }
+    }
+  }
+
+  private static void removeOnce(Path directory) throws IOException {
     List<Path> all;
     try (Stream<Path> walk = Files.walk(directory)) {
       all = walk.sorted(Comparator.reverseOrder()).toList();
