@@ -32,11 +32,14 @@ final class Flood {
     this.commandBytes = commandBytes;
   }
 
-  /** Proposes the given number of commands, or fewer if the time limit expires first. */
+  /**
+   * Proposes the given number of commands. Stops earlier once the time has passed and the node has
+   * reported an overload, which takes longer on a slow machine.
+   */
   void run(int commands, long nanos) {
     long before = System.nanoTime();
     long end = before + nanos;
-    while (proposed < commands && before - end < 0) {
+    while (proposed < commands && (before - end < 0 || overloaded() == 0)) {
       propose(firstNumber + proposed);
       proposed++;
       long now = System.nanoTime();

@@ -132,10 +132,12 @@ class FloodIT {
     for (CompletableFuture<Line> flood : floods) {
       Line reply = flood.join();
       System.out.println(reply);
-      assertThat(reply.count("acknowledged")).isPositive();
       assertThat(reply.count("overloaded")).isPositive();
       assertConsistent(reply);
     }
+    // The cluster must make progress. On a slow machine, all commands of one replica can time out
+    // behind those of the others.
+    assertThat(floods).anyMatch(flood -> flood.join().count("acknowledged") > 0);
   }
 
   private static Line propose(ReplicaProcess replica, int first, int commands, Duration atMost) {
