@@ -5,18 +5,19 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Random;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import redis.clients.jedis.Jedis;
 import redis.clients.jedis.Pipeline;
+import redis.clients.jedis.Response;
 
 /** Checks that a cluster repairs log segments that were corrupted while the nodes were down. */
 class DamagedLogIT {
@@ -36,18 +37,15 @@ class DamagedLogIT {
             KvCluster.start(3, directory, "--segment-size", "1MiB", "--status-port", "0");
         LivenessProbe probe = LivenessProbe.start(cluster);
         KvWorkload workload = KvWorkload.start(cluster, CLIENTS)) {
-      fill(cluster.awaitLeader());
+      JedisConnections.retrying(cluster.awaitLeader(), DamagedLogIT::fill);
+      for (KvProcess node : cluster.nodes()) {
+        JedisConnections.retrying(node, Jedis::dbSize); // returns when the node has every value
+      }
       CrashIT.awaitProgress(workload, 200);
       cluster.nodes().forEach(KvProcess::kill);
-      int segments = segments(cluster.node(1)).size() - 1; // the newest may hold no record yet
-      List<Integer> chosen = new ArrayList<>();
-      for (int i = 0; i < segments; i++) {
-        chosen.add(i);
-      }
-      Collections.shuffle(chosen, random);
-      for (int id = 1; id <= 3; id++) {
-        damage(segments(cluster.node(id)).get(chosen.get(id - 1)), random);
-      }
+      damage(cluster.node(1), 800, random); // more than two segments apart, and before the last one
+      damage(cluster.node(2), 1500, random);
+      damage(cluster.node(3), 100, random);
 
       cluster.startAll();
 
@@ -59,19 +57,23 @@ class DamagedLogIT {
             .as("log of node %s about its corrupt segment", node.id())
             .isPositive();
       }
-      System.out.println("repaired one of " + segments + " segments on each node: " + workload);
+      System.out.println("repaired a segment on each node: " + workload);
     }
   }
 
-  private static void fill(KvProcess leader) {
-    String value = "x".repeat(VALUE_BYTES);
-    try (Jedis jedis = JedisConnections.open(leader)) {
-      Pipeline pipeline = jedis.pipelined();
-      for (int i = 0; i < VALUES; i++) {
-        pipeline.set("filler-" + i, value);
-      }
-      pipeline.sync();
-    }
+  private static List<String> fill(Jedis jedis) {
+    Pipeline pipeline = jedis.pipelined();
+    List<Response<String>> replies =
+        IntStream.range(0, VALUES)
+            .mapToObj(
+                i -> pipeline.set("filler-" + i, mark(i).repeat(VALUE_BYTES / mark(i).length())))
+            .toList();
+    pipeline.sync();
+    return replies.stream().map(Response::get).toList(); // throws if a write has failed
+  }
+
+  private static String mark(int value) {
+    return "<value " + value + ">";
   }
 
   private static List<Path> segments(KvProcess node) throws IOException {
@@ -83,12 +85,22 @@ class DamagedLogIT {
     }
   }
 
-  private static void damage(Path segment, Random random) throws IOException {
+  /**
+   * Overwrites the place at which a node has stored a value. Each node fills its segments
+   * differently.
+   */
+  private static void damage(KvProcess node, int value, Random random) throws IOException {
     byte[] noise = new byte[DAMAGED_BYTES];
     random.nextBytes(noise);
-    try (FileChannel channel = FileChannel.open(segment, StandardOpenOption.WRITE)) {
-      long at = 8192 + (long) (random.nextDouble() * (channel.size() / 2));
-      channel.write(ByteBuffer.wrap(noise), at);
+    for (Path segment : segments(node)) {
+      int at = Files.readString(segment, StandardCharsets.ISO_8859_1).indexOf(mark(value));
+      if (at >= 0) {
+        try (FileChannel channel = FileChannel.open(segment, StandardOpenOption.WRITE)) {
+          channel.write(ByteBuffer.wrap(noise), Math.min(at, channel.size() - noise.length));
+        }
+        return;
+      }
     }
+    throw new AssertionError("the log of node " + node.id() + " lacks value " + value);
   }
 }

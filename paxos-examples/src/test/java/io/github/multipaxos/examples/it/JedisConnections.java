@@ -1,9 +1,14 @@
 package io.github.multipaxos.examples.it;
 
+import java.time.Duration;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Function;
+import org.awaitility.Awaitility;
 import redis.clients.jedis.DefaultJedisClientConfig;
 import redis.clients.jedis.HostAndPort;
 import redis.clients.jedis.Jedis;
 import redis.clients.jedis.RedisProtocol;
+import redis.clients.jedis.exceptions.JedisDataException;
 
 /** Opens client connections to a node. */
 final class JedisConnections {
@@ -12,6 +17,30 @@ final class JedisConnections {
   static final int SOCKET_TIMEOUT_MILLIS = 9_000;
 
   private JedisConnections() {}
+
+  /**
+   * Executes idempotent commands, and repeats them if they fail, for example during an election.
+   */
+  static <T> T retrying(KvProcess node, Function<Jedis, T> commands) {
+    AtomicReference<T> result = new AtomicReference<>();
+    Awaitility.await("an answer of node " + node.id())
+        .atMost(Duration.ofSeconds(120))
+        .pollDelay(Duration.ZERO)
+        .ignoreExceptionsMatching(JedisConnections::isTransient)
+        .until(
+            () -> {
+              try (Jedis jedis = open(node)) {
+                result.set(commands.apply(jedis));
+                return true;
+              }
+            });
+    return result.get();
+  }
+
+  private static boolean isTransient(Throwable error) {
+    return error instanceof JedisDataException
+        && error.getMessage().matches("(REJECTED|OVERLOADED|UNKNOWN).*");
+  }
 
   static Jedis open(KvProcess node) {
     return new Jedis(

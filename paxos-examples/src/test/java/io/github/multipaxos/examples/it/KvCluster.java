@@ -164,24 +164,30 @@ final class KvCluster implements AutoCloseable {
   /** Starts a cluster with additional options and returns when every node is ready for clients. */
   static KvCluster start(int size, Path directory, String... options) {
     KvCluster cluster = new KvCluster(size, directory, List.of(options));
-    try {
-      cluster.startAll();
-      return cluster;
-    } catch (RuntimeException | Error e) {
-      cluster.close();
-      throw e;
-    }
+    return cluster.create();
   }
 
   /** Starts a cluster of nodes that run another release. */
   static KvCluster startRelease(int size, Path directory, Path jar) {
     KvCluster cluster = new KvCluster(size, directory, List.of());
     cluster.nodes.forEach(node -> node.use(jar));
+    return cluster.create();
+  }
+
+  /**
+   * Starts all nodes, and waits until they vote. A new node votes only after it has met every other
+   * member, so a test that stopped one earlier could lose the quorum.
+   */
+  private KvCluster create() {
     try {
-      cluster.startAll();
-      return cluster;
+      startAll();
+      Awaitility.await("every node to vote")
+          .atMost(Duration.ofSeconds(60))
+          .until(
+              () -> nodes.size() == 1 || nodes.stream().allMatch(it -> it.logged("votes now") > 0));
+      return this;
     } catch (RuntimeException | Error e) {
-      cluster.close();
+      close();
       throw e;
     }
   }

@@ -57,7 +57,8 @@ final class KvWorkload implements AutoCloseable {
   private void run(int process) {
     Random random = new Random(process);
     while (!stopped) {
-      KvProcess node = nodes.get(random.nextInt(nodes.size()));
+      List<KvProcess> members = List.copyOf(nodes); // they may change at any time
+      KvProcess node = members.get(random.nextInt(members.size()));
       try (Jedis jedis = JedisConnections.open(node)) {
         jedis.connect();
         while (!stopped && ask(jedis, process, random)) {

@@ -8,7 +8,6 @@ import java.util.List;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import redis.clients.jedis.Jedis;
 
 /** Continues a cluster of real processes after two of its three members are lost permanently. */
 class LostQuorumIT {
@@ -19,9 +18,7 @@ class LostQuorumIT {
   void continuesWithTheSurvivorAndRefusesTheLostMembers() {
     try (KvCluster cluster = KvCluster.start(3, directory)) {
       KvProcess survivor = cluster.node(1);
-      try (Jedis jedis = JedisConnections.open(survivor)) {
-        jedis.set("before", "1");
-      }
+      JedisConnections.retrying(survivor, jedis -> jedis.set("before", "1"));
       cluster.node(2).kill();
       cluster.node(3).kill();
       survivor.terminate();
@@ -47,10 +44,9 @@ class LostQuorumIT {
           List.of("ADD", "5", added.get(0).peerAddress(), "ADD", "6", added.get(1).peerAddress()),
           List.of(alone, added.get(0), added.get(1)));
       alone.kill(); // the new members are a majority
-      try (Jedis jedis = JedisConnections.open(added.get(1))) {
-        assertThat(jedis.get("before")).isEqualTo("1");
-        jedis.set("after", "1");
-      }
+      String before = JedisConnections.retrying(added.get(1), jedis -> jedis.get("before"));
+      assertThat(before).isEqualTo("1");
+      JedisConnections.retrying(added.get(1), jedis -> jedis.set("after", "1"));
       alone.start(); // with itself as the only member
       alone.awaitReady();
       cluster.awaitLeader();

@@ -107,6 +107,8 @@ class SnapshotIT {
   /** Writes values of 4 KiB to the given number of keys through one node. */
   private static void fill(KvProcess node, int values, int keys) {
     String filler = "x".repeat(FILLER_BYTES);
+    JedisConnections.retrying(
+        node, Jedis::dbSize); // the quorum may need a node that is still starting
     try (Jedis jedis = JedisConnections.open(node)) {
       for (int i = 0; i < values; i++) {
         jedis.set("filler-" + i % keys, filler);
