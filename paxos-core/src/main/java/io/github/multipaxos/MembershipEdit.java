@@ -32,11 +32,17 @@ public final class MembershipEdit {
   /** The members that a change in progress is adding as voters. */
   private final Set<NodeId> joining;
 
-  /** The leaving voters that an edit has removed explicitly. */
+  /** The members that vote now, including the leaving ones. */
+  private final Set<NodeId> voting;
+
+  /** The members that an edit has removed explicitly. */
   private final Set<NodeId> removed = new TreeSet<>();
 
-  /** The leaving voters for which an edit has named another successor. */
-  private final Set<NodeId> replaced = new TreeSet<>();
+  /** The member that each new member replaces, as far as the edits say so. */
+  private final SortedMap<NodeId, NodeId> predecessors = new TreeMap<>();
+
+  /** Whether an edit has dropped a new voter without naming another new one in its place. */
+  private boolean dropsNewVoter;
 
   /** The requested quorum sizes; null for majority quorums. */
   private @Nullable Quorums sizes;
@@ -50,6 +56,7 @@ public final class MembershipEdit {
   public MembershipEdit(ClusterConfiguration now) {
     this.members = new TreeMap<>();
     this.joining = now.all(Kind.JOINING);
+    this.voting = now.membership().voters();
     this.sizes = now.quorums().isMajority() ? null : now.quorums();
     SortedMap<NodeId, ConfiguredMember> current = now.members();
     current.forEach(
@@ -71,35 +78,38 @@ public final class MembershipEdit {
           "it is not known which versions a new member supports; add it first, and upgrade the"
               + " cluster in the next change");
     }
-    edit.requireNoAccidentalRemoval(now);
+    edit.requireNoAccidentalRemoval();
     return edit.wanted();
   }
 
   /**
    * Rejects an edit that cancels only half of a replacement in progress. The voter that was to be
-   * replaced would leave at once, and could never return.
+   * replaced would leave at once, and could never return. The configuration does not record who
+   * replaces whom, so an edit that drops a new voter must name every voter that leaves.
    */
-  private void requireNoAccidentalRemoval(ClusterConfiguration now) {
-    removed.forEach(this::requireReplacementCancelled);
-    replaced.forEach(this::requireReplacementCancelled);
-    Set<NodeId> lost = new TreeSet<>(leaving.keySet());
+  private void requireNoAccidentalRemoval() {
+    Set<NodeId> lost = new TreeSet<>(voting);
     lost.removeAll(members.keySet());
     lost.removeAll(removed);
-    // Each lost voter needs a new one that does not already make up for another removal.
-    long successors =
-        members.keySet().stream().filter(it -> isVoter(it) && !leaving.containsKey(it)).count()
-            - now.all(Kind.VOTER).size();
-    if (cancelsJoining() && !lost.isEmpty() && successors < Math.min(joining.size(), lost.size())) {
+    lost.removeAll(predecessors.values());
+    if (dropsNewVoter && !lost.isEmpty()) {
       throw new IllegalArgumentException(
           "the voters "
               + lost
-              + " are being replaced, and too few new voters would remain;"
-              + " in the same change, add the old voter again to keep it, or remove it explicitly");
+              + " are being replaced, perhaps by a new voter that this change drops; in the same"
+              + " change, add each again to keep it, remove it, or name its replacement");
     }
+    removed.forEach(this::requireReplacementCancelled);
+    predecessors.forEach(
+        (successor, old) -> {
+          if (!joining.contains(successor)) {
+            requireReplacementCancelled(old);
+          }
+        });
   }
 
   private void requireReplacementCancelled(NodeId leavingId) {
-    if (!cancelsJoining()) {
+    if (isLeaving(leavingId.value()) && !dropsNewVoter && !cancelsJoining()) {
       throw new IllegalArgumentException(
           "node "
               + leavingId
@@ -115,6 +125,25 @@ public final class MembershipEdit {
 
   private boolean cancelsJoining() {
     return !joining.stream().allMatch(this::isVoter);
+  }
+
+  private boolean isNewVoter(NodeId node) {
+    return isVoter(node) && !voting.contains(node);
+  }
+
+  private void drop(NodeId node) {
+    dropsNewVoter |= isNewVoter(node);
+    predecessors.remove(node);
+    members.remove(node);
+  }
+
+  private ConfiguredMember member(NodeId node) {
+    ConfiguredMember member = members.getOrDefault(node, leaving.get(node));
+    if (member == null) {
+      throw new IllegalArgumentException(
+          "node " + node + " is not a member; the members are " + members.keySet());
+    }
+    return member;
   }
 
   private boolean isVoter(NodeId node) {
@@ -144,6 +173,7 @@ public final class MembershipEdit {
    */
   public MembershipEdit addLearner(int id, String address) {
     requireAddress(id, address);
+    drop(NodeId.of(id));
     members.put(NodeId.of(id), new ConfiguredMember(Kind.LEARNER, address, 0));
     return this;
   }
@@ -187,18 +217,15 @@ public final class MembershipEdit {
 
   /**
    * Removes a member, whether it is running or not. Its id cannot be reused. A change that removes
-   * the new member of a replacement in progress must also add, replace or remove the old member.
-   * Removing only one of the two is rejected.
+   * the new member of a replacement in progress must also add, replace or remove every leaving
+   * voter. Removing only one of the two is rejected.
    *
    * @throws IllegalArgumentException if there is no such member
    */
   public MembershipEdit remove(int id) {
-    if (isLeaving(id)) {
-      removed.add(NodeId.of(id));
-    } else if (members.remove(NodeId.of(id)) == null) {
-      throw new IllegalArgumentException(
-          "node " + id + " is not a member; the members are " + members.keySet());
-    }
+    member(NodeId.of(id)); // throws if there is none
+    drop(NodeId.of(id));
+    removed.add(NodeId.of(id));
     return this;
   }
 
@@ -224,36 +251,30 @@ public final class MembershipEdit {
               + " those of the old one; start the new node with an id that no member has had");
     }
     requireAddress(newId, address);
-    ConfiguredMember taken = members.get(NodeId.of(newId));
-    if (taken != null && taken.kind() == Kind.VOTER && members.containsKey(NodeId.of(oldId))) {
-      if (joining.contains(NodeId.of(newId))) {
-        throw new IllegalArgumentException(
-            "node " + newId + " is joining already; name the id of another new node");
-      }
+    NodeId from = NodeId.of(oldId);
+    NodeId to = NodeId.of(newId);
+    ConfiguredMember old = member(from);
+    if (isNewVoter(from) && isLeaving(newId)) {
+      return remove(oldId).add(newId, address); // it stays as it is
+    }
+    if (voting.contains(to)) {
       throw new IllegalArgumentException(
           "node "
               + newId
               + " is a voter already, so the cluster would shrink; name the id of the new node, or remove node "
               + oldId);
     }
-    if (joining.contains(NodeId.of(newId))
-        && taken != null
-        && leaving.containsKey(NodeId.of(oldId))) {
-      members.put(NodeId.of(newId), taken.at(address)); // repeats the replacement in progress
-      return this;
-    }
-    ConfiguredMember old = members.getOrDefault(NodeId.of(oldId), leaving.get(NodeId.of(oldId)));
-    if (isLeaving(oldId)) {
-      replaced.add(NodeId.of(oldId));
+    if (!isVoter(to)) {
+      members.put(to, new ConfiguredMember(old.kind(), address, 0, old.settings()));
+    } else if (isLeaving(oldId) && joining.contains(to)) {
+      members.put(to, member(to).at(address)); // repeats the replacement in progress
     } else {
-      remove(oldId);
+      throw new IllegalArgumentException(
+          "node " + newId + " is joining already; name the id of another new node");
     }
-    if (isLeaving(newId)) {
-      return add(newId, address); // it stays as it is
-    }
-    if (old != null) {
-      members.put(NodeId.of(newId), new ConfiguredMember(old.kind(), address, 0, old.settings()));
-    }
+    members.remove(from);
+    predecessors.put(to, predecessors.getOrDefault(from, from));
+    predecessors.remove(from);
     return this;
   }
 

@@ -108,8 +108,10 @@ class MembershipEditTest {
     ClusterConfiguration waiting =
         next(now, new MembershipEdit(now).replace(1, 4, "d:1").replace(2, 5, "e:1"));
 
-    assertThat(ids(waiting, to -> to.remove(4).remove(1))).containsExactly(3, 5);
-    assertThat(ids(waiting, to -> to.remove(1).remove(4))).containsExactly(3, 5);
+    assertThat(ids(waiting, to -> to.remove(4).remove(1).replace(2, 5, "e:1")))
+        .containsExactly(3, 5);
+    assertThat(ids(waiting, to -> to.remove(1).remove(4).replace(2, 5, "e:1")))
+        .containsExactly(3, 5);
     assertThatThrownBy(() -> ids(waiting, to -> to.remove(1)))
         .hasMessageContaining("leaving already");
     assertThatThrownBy(() -> ids(waiting, to -> to.remove(4).remove(5).remove(1)))
@@ -158,6 +160,14 @@ class MembershipEditTest {
 
     assertThatThrownBy(() -> ids(waiting, to -> to.replace(5, 4, "d:1")))
         .hasMessage("node 4 is joining already; name the id of another new node");
+  }
+
+  @Test
+  void doesNotGiveAWitnessTheSettingsOfALeavingVoter() {
+    ClusterConfiguration waiting = next(now, new MembershipEdit(now).replace(1, 4, "d:1"));
+
+    assertThatThrownBy(() -> ids(waiting, to -> to.replace(4, 5, "e:1").replace(1, 3, "c:1")))
+        .hasMessageContaining("node 3 is a voter already");
   }
 
   private static List<Integer> ids(ClusterConfiguration from, Consumer<MembershipEdit> change) {
