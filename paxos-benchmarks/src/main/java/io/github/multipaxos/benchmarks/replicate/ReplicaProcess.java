@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 /** Starts and controls a process that runs replicas. */
 final class ReplicaProcess implements AutoCloseable {
 
-  private static final Duration REPLY_TIMEOUT = Duration.ofSeconds(30);
+  private static final Duration REPLY_TIMEOUT = Duration.ofSeconds(90);
   private static final long CLOSE_SECONDS = 5;
   private static final int LAST_LINES = 5;
 

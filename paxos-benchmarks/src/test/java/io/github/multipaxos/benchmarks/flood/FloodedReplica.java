@@ -18,12 +18,18 @@ import java.time.Duration;
 import java.util.BitSet;
 
 /**
- * Runs one replica with the default configuration in its own process and overloads it on request.
+ * Runs one replica with the default memory limits in its own process and overloads it on request.
  * The process exits when its stdin is closed.
  */
 public final class FloodedReplica {
 
-  private static final Duration TIMEOUT = Duration.ofSeconds(15);
+  private static final Duration TIMEOUT = Duration.ofSeconds(45);
+
+  /**
+   * Longer than the pauses of three flooded JVMs that share two slow cores. With the default, each
+   * such pause deposes the leader, and no command may complete before the flood ends.
+   */
+  private static final Duration ELECTION_TIMEOUT = Duration.ofSeconds(5);
 
   private final PaxosNode<byte[], Long> node;
   private final NumberedCommands machine;
@@ -53,9 +59,10 @@ public final class FloodedReplica {
     }
   }
 
-  /** Uses a long timeout for slow machines and few snapshots to reduce disk usage. */
+  /** Uses long timeouts for slow machines and few snapshots to reduce disk usage. */
   private static PaxosConfig config() {
     return PaxosConfig.builder()
+        .electionTimeout(ELECTION_TIMEOUT)
         .operationTimeout(TIMEOUT)
         .closeTimeout(Duration.ZERO)
         .snapshotBytes(64L << 20)

@@ -107,7 +107,7 @@ class FloodIT {
 
   private ReplicaProcess awaitLeader() {
     return Awaitility.await("a leader")
-        .atMost(Duration.ofSeconds(30))
+        .atMost(Duration.ofSeconds(60))
         .until(this::leader, leaders -> !leaders.isEmpty())
         .get(0);
   }
@@ -132,12 +132,10 @@ class FloodIT {
     for (CompletableFuture<Line> flood : floods) {
       Line reply = flood.join();
       System.out.println(reply);
+      assertThat(reply.count("acknowledged")).as("%s", reply).isPositive();
       assertThat(reply.count("overloaded")).isPositive();
       assertConsistent(reply);
     }
-    // The cluster must make progress. On a slow machine, all commands of one replica can time out
-    // behind those of the others.
-    assertThat(floods).anyMatch(flood -> flood.join().count("acknowledged") > 0);
   }
 
   private static Line propose(ReplicaProcess replica, int first, int commands, Duration atMost) {
