@@ -184,7 +184,9 @@ final class KvCluster implements AutoCloseable {
       Awaitility.await("every node to vote")
           .atMost(Duration.ofSeconds(60))
           .until(
-              () -> nodes.size() == 1 || nodes.stream().allMatch(it -> it.logged("votes now") > 0));
+              () ->
+                  nodes.size() == 1
+                      || nodes.stream().allMatch(it -> it.logged("this node votes now") > 0));
       return this;
     } catch (RuntimeException | Error e) {
       close();

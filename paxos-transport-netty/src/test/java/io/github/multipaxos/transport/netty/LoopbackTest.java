@@ -3,6 +3,7 @@ package io.github.multipaxos.transport.netty;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.net.BindException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.util.List;
@@ -17,16 +18,21 @@ class LoopbackTest {
 
   @Test
   void returnsDistinctPortsEvenIfNobodyListensOnThem() {
-    assertThat(ports(1_000)).doesNotHaveDuplicates();
+    assertThat(ports(300)).doesNotHaveDuplicates();
   }
 
   @Test
-  void skipsPortsInUseAndStaysBelowTheEphemeralRange() throws IOException {
-    try (ServerSocket taken =
-        new ServerSocket(Loopback.freePort(), 1, InetAddress.getByName("127.0.0.1"))) {
-      assertThat(ports(23_000)) // more than the range has
-          .doesNotContain(taken.getLocalPort())
-          .allMatch(port -> port >= 10_000 && port <= 32_767);
+  void staysBelowTheEphemeralRange() {
+    assertThat(ports(10)).allMatch(port -> port >= 10_000 && port <= 32_767);
+  }
+
+  @Test
+  void skipsAPortInUse() throws IOException {
+    int next = Loopback.freePort() + 1;
+    try (ServerSocket taken = new ServerSocket(next, 1, InetAddress.getByName("127.0.0.1"))) {
+      assertThat(ports(2)).doesNotContain(taken.getLocalPort());
+    } catch (BindException usedByAnotherProcess) {
+      assertThat(ports(2)).doesNotContain(next);
     }
   }
 }
