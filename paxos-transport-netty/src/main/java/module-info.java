@@ -5,8 +5,8 @@ module io.github.multipaxos.transport.netty {
   requires io.netty.buffer;
   requires io.netty.codec;
   requires io.netty.common;
-  requires io.netty.handler;
-  requires io.netty.transport;
+  requires transitive io.netty.handler; // in the signatures of the package tls
+  requires transitive io.netty.transport;
   requires io.netty.transport.classes.epoll;
   requires org.slf4j;
   requires static com.google.protobuf; // only its constants, which the compiler inlines

@@ -1,5 +1,5 @@
 /**
- * Sorted maps and sets that behave alike on the JVM and in browsers.
+ * Sorted maps, sorted sets and sets of ranges that behave alike on the JVM and in browsers.
  *
  * <p>The protocol also runs in browsers, compiled by TeaVM. The class library of TeaVM lacks the
  * unmodifiable sorted collections of {@link java.util.Collections}, and its {@link

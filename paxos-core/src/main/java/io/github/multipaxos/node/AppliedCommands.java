@@ -1,8 +1,8 @@
 package io.github.multipaxos.node;
 
+import io.github.multipaxos.collection.SequenceSet;
 import io.github.multipaxos.model.CommandId;
 import io.github.multipaxos.model.NodeId;
-import io.github.multipaxos.model.SequenceSet;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;

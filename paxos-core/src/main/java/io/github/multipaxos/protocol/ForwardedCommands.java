@@ -1,12 +1,12 @@
 package io.github.multipaxos.protocol;
 
+import io.github.multipaxos.collection.SequenceSet;
 import io.github.multipaxos.message.Forward;
 import io.github.multipaxos.message.Refused;
 import io.github.multipaxos.model.Ballot;
 import io.github.multipaxos.model.Command;
 import io.github.multipaxos.model.CommandId;
 import io.github.multipaxos.model.NodeId;
-import io.github.multipaxos.model.SequenceSet;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;

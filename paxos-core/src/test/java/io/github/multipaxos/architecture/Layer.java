@@ -17,7 +17,17 @@ enum Layer {
   /** The API for applications: the root package, except for the entry class. */
   API("", "model", "spi"),
   /** The only layer with threads. */
-  NODE("node", "model", "message", "record", "protocol", "spi", "logging", "concurrent", ""),
+  NODE(
+      "node",
+      "collection",
+      "model",
+      "message",
+      "record",
+      "protocol",
+      "spi",
+      "logging",
+      "concurrent",
+      ""),
   /** The entry class, the only class of the root package that uses the node layer. */
   DOOR("PaxosNode", "model", "spi", "", "node"),
   /** Built on the API, like any application. */

@@ -1,7 +1,6 @@
 package io.github.multipaxos.log;
 
 import io.github.multipaxos.log.engine.OpenLog;
-import io.github.multipaxos.log.file.StorageDirectory;
 import io.github.multipaxos.model.ClusterId;
 import io.github.multipaxos.model.Decree;
 import io.github.multipaxos.model.Epoch;
@@ -17,7 +16,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
-import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -39,6 +37,7 @@ public final class FileLog implements DurableLog {
   private volatile @Nullable OpenLog open;
   private volatile boolean closed;
 
+  /** Also called by {@code SimulatedLog}, through reflection. */
   private FileLog(OpenLog.Setup setup) {
     this.setup = setup;
   }
@@ -54,22 +53,6 @@ public final class FileLog implements DurableLog {
   /** Returns a log in {@code directory}. Opening it creates the directory if necessary. */
   public static FileLog in(Path directory, FileLogOptions options) {
     return new FileLog(OpenLog.Setup.onDisk(directory, options));
-  }
-
-  /**
-   * Returns a log that uses the given storage and scheduler, for simulations.
-   *
-   * @param scheduler runs the writes and background tasks of this log; must not be shared with
-   *     another log
-   * @param randomNumbers generates the random id of a new data directory (its incarnation) and the
-   *     random id of each boot
-   */
-  public static FileLog in(
-      StorageDirectory directory,
-      FileLogOptions options,
-      LogScheduler scheduler,
-      LongSupplier randomNumbers) {
-    return new FileLog(new OpenLog.Setup(directory, options, scheduler, randomNumbers));
   }
 
   @Override

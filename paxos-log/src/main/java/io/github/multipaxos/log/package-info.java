@@ -7,11 +7,11 @@
  *
  * <dl>
  *   <dt>{@code file}
- *   <dd>the file system operations that the log needs
+ *   <dd>the file system operations and the threads that the log needs
  *   <dt>{@code format}
  *   <dd>file names, and definitions shared by all file formats
  *   <dt>this package, except for {@code FileLog}
- *   <dd>settings, exceptions, and the scheduler interface
+ *   <dd>settings and exceptions
  *   <dt>{@code identity}
  *   <dd>the node that owns the log, and its known peers
  *   <dt>{@code snapshot}
@@ -31,7 +31,7 @@
  *   <dt>{@code tool}
  *   <dd>command line tools to inspect a log, and to recover or restore a cluster
  *   <dt>{@code memory}
- *   <dd>A directory in memory that simulates crashes, for tests and the simulator.
+ *   <dd>runs {@code FileLog} on a directory in memory that simulates crashes
  * </dl>
  *
  * <p>The log maintains the following three invariants. Durable records are never truncated or

@@ -12,6 +12,7 @@ import io.github.multipaxos.log.fixture.PowerCut;
 import io.github.multipaxos.log.fixture.SampleRecords;
 import io.github.multipaxos.log.memory.SimulatedDirectory;
 import io.github.multipaxos.log.memory.SimulatedDirectory.Survival;
+import io.github.multipaxos.log.memory.SimulatedLog;
 import io.github.multipaxos.record.LogRecord;
 import java.io.IOException;
 import java.lang.reflect.Proxy;
@@ -218,7 +219,7 @@ class CrashTest {
                 (proxy, method, arguments) ->
                     method.getName().equals("force") ? null : method.invoke(directory, arguments));
     ManualScheduler threads = new ManualScheduler();
-    FileLog log = FileLog.in(forgetful, CheckedLog.SMALL, threads, () -> 1);
+    FileLog log = SimulatedLog.in(forgetful, CheckedLog.SMALL, threads, () -> 1);
     List<LogRecord> acknowledged = new ArrayList<>();
     log.open(
         SampleRecords.CLUSTER,

@@ -9,6 +9,7 @@ import io.github.multipaxos.log.fixture.ManualScheduler;
 import io.github.multipaxos.log.fixture.SampleRecords;
 import io.github.multipaxos.log.fixture.WatchedDirectory;
 import io.github.multipaxos.log.memory.SimulatedDirectory;
+import io.github.multipaxos.log.memory.SimulatedLog;
 import io.github.multipaxos.log.snapshot.FileSnapshotStore;
 import io.github.multipaxos.log.snapshot.SnapshotSamples;
 import io.github.multipaxos.model.Identity;
@@ -27,7 +28,7 @@ class UnreadableFileTest {
   private final CheckedLog node = new CheckedLog(new SimulatedDirectory());
 
   static FileLog logIn(StorageDirectory directory) {
-    return FileLog.in(directory, CheckedLog.SMALL, new ManualScheduler(), () -> 1);
+    return SimulatedLog.in(directory, CheckedLog.SMALL, new ManualScheduler(), () -> 1);
   }
 
   static Identity open(FileLog log) throws IOException {

@@ -1,6 +1,6 @@
 package io.github.multipaxos.log.engine;
 
-import io.github.multipaxos.log.LogScheduler;
+import io.github.multipaxos.log.file.LogScheduler;
 import io.github.multipaxos.record.LogRecord;
 import io.github.multipaxos.spi.DurableLog.SyncListener;
 import java.util.List;

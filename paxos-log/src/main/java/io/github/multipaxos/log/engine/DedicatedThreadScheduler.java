@@ -1,7 +1,7 @@
 package io.github.multipaxos.log.engine;
 
 import io.github.multipaxos.concurrent.InlineBudget;
-import io.github.multipaxos.log.LogScheduler;
+import io.github.multipaxos.log.file.LogScheduler;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

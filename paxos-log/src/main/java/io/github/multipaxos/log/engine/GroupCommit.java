@@ -2,8 +2,8 @@ package io.github.multipaxos.log.engine;
 
 import io.github.multipaxos.log.Durability;
 import io.github.multipaxos.log.FileLogOptions;
-import io.github.multipaxos.log.LogScheduler;
 import io.github.multipaxos.log.engine.AppendQueue.QueuedAppend;
+import io.github.multipaxos.log.file.LogScheduler;
 import io.github.multipaxos.log.frame.BatchEncoder;
 import io.github.multipaxos.log.segment.SegmentOffset;
 import io.github.multipaxos.log.segment.SlotIndex;

@@ -1,8 +1,8 @@
 package io.github.multipaxos.log.engine;
 
 import io.github.multipaxos.log.FileLogOptions;
-import io.github.multipaxos.log.LogScheduler;
 import io.github.multipaxos.log.file.DiskDirectory;
+import io.github.multipaxos.log.file.LogScheduler;
 import io.github.multipaxos.log.file.StorageDirectory;
 import io.github.multipaxos.log.identity.IdentityFile;
 import io.github.multipaxos.model.ClusterId;

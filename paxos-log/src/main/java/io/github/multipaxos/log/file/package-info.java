@@ -1,6 +1,6 @@
 /**
- * The file system operations that the log needs. Tests and simulators implement them to simulate
- * the loss of unsynced data.
+ * The file system operations and the threads that the log needs. Tests and simulators implement
+ * them to simulate the loss of unsynced data.
  *
  * <p>A write is durable only after {@link io.github.multipaxos.log.file.StorageFile#force}, unless
  * it is made with {@link io.github.multipaxos.log.file.StorageFile#writeDurably}. The creation,

@@ -1,7 +1,7 @@
 package io.github.multipaxos.log.segment;
 
-import io.github.multipaxos.log.LogScheduler;
 import io.github.multipaxos.log.file.FileErrors;
+import io.github.multipaxos.log.file.LogScheduler;
 import io.github.multipaxos.log.file.StorageDirectory;
 import io.github.multipaxos.log.file.StorageFile;
 import io.github.multipaxos.log.format.LogFormat;

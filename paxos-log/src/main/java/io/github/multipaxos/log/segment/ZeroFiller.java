@@ -1,6 +1,6 @@
 package io.github.multipaxos.log.segment;
 
-import io.github.multipaxos.log.LogScheduler;
+import io.github.multipaxos.log.file.LogScheduler;
 import io.github.multipaxos.log.file.StorageDirectory;
 import io.github.multipaxos.log.file.StorageFile;
 import java.io.IOException;

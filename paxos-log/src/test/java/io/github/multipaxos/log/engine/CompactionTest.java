@@ -16,6 +16,7 @@ import io.github.multipaxos.log.fixture.WatchedDirectory;
 import io.github.multipaxos.log.format.DataDirectoryFiles;
 import io.github.multipaxos.log.format.LogFormat;
 import io.github.multipaxos.log.memory.SimulatedDirectory;
+import io.github.multipaxos.log.memory.SimulatedLog;
 import io.github.multipaxos.model.Decree;
 import io.github.multipaxos.record.LogRecord;
 import io.github.multipaxos.record.LogRecord.ChosenThrough;
@@ -319,7 +320,7 @@ class CompactionTest {
           Runnable[] before = {() -> {}};
           node = new CheckedLog(files);
           FileLog log =
-              FileLog.in(
+              SimulatedLog.in(
                   WatchedDirectory.beforeOpening(files, before),
                   CheckedLog.SMALL,
                   node.threads(),

@@ -3,7 +3,7 @@ package io.github.multipaxos.log.engine;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.github.multipaxos.log.LogScheduler;
+import io.github.multipaxos.log.file.LogScheduler;
 import java.time.Duration;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;

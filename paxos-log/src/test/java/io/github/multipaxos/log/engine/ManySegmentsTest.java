@@ -12,6 +12,7 @@ import io.github.multipaxos.log.fixture.ManualScheduler;
 import io.github.multipaxos.log.fixture.SampleRecords;
 import io.github.multipaxos.log.format.DataDirectoryFiles;
 import io.github.multipaxos.log.memory.SimulatedDirectory;
+import io.github.multipaxos.log.memory.SimulatedLog;
 import io.github.multipaxos.record.LogRecord;
 import io.github.multipaxos.record.LogRecord.Compacted;
 import java.io.IOException;
@@ -44,7 +45,7 @@ class ManySegmentsTest {
 
   private static FileLog openIn(SimulatedDirectory directory, ManualScheduler threads)
       throws IOException {
-    FileLog log = FileLog.in(directory, CheckedLog.SMALL, threads, () -> 1);
+    FileLog log = SimulatedLog.in(directory, CheckedLog.SMALL, threads, () -> 1);
     log.open(
         SampleRecords.CLUSTER,
         SampleRecords.NODE,

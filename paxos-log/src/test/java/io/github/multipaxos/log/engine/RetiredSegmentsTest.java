@@ -17,6 +17,7 @@ import io.github.multipaxos.log.inspect.LogFinding;
 import io.github.multipaxos.log.inspect.LogInspection;
 import io.github.multipaxos.log.inspect.LogVisitor;
 import io.github.multipaxos.log.memory.SimulatedDirectory;
+import io.github.multipaxos.log.memory.SimulatedLog;
 import io.github.multipaxos.model.Decree;
 import io.github.multipaxos.record.LogRecord.Compacted;
 import java.io.IOException;
@@ -141,7 +142,7 @@ class RetiredSegmentsTest {
   }
 
   private FileLog openIn(StorageDirectory files) throws IOException {
-    FileLog log = FileLog.in(files, CheckedLog.SMALL, node.threads(), () -> 1);
+    FileLog log = SimulatedLog.in(files, CheckedLog.SMALL, node.threads(), () -> 1);
     log.open(
         SampleRecords.CLUSTER,
         SampleRecords.NODE,

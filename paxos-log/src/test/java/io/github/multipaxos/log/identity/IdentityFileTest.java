@@ -11,6 +11,7 @@ import io.github.multipaxos.log.fixture.SampleRecords;
 import io.github.multipaxos.log.format.UnsupportedFormatException;
 import io.github.multipaxos.log.memory.SimulatedDirectory;
 import io.github.multipaxos.log.memory.SimulatedDirectory.Survival;
+import io.github.multipaxos.log.memory.SimulatedLog;
 import io.github.multipaxos.model.Boots;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -88,7 +89,8 @@ class IdentityFileTest {
     List<Long> numbers = new ArrayList<>(List.of(55L));
 
     FileLog log =
-        FileLog.in(directory, CheckedLog.SMALL, new ManualScheduler(), () -> numbers.remove(0));
+        SimulatedLog.in(
+            directory, CheckedLog.SMALL, new ManualScheduler(), () -> numbers.remove(0));
     Boots second =
         log.open(
                 SampleRecords.CLUSTER,

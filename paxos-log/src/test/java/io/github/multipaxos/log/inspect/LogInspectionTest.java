@@ -16,6 +16,7 @@ import io.github.multipaxos.log.fixture.TwoSegmentLog;
 import io.github.multipaxos.log.frame.ForgedFrame;
 import io.github.multipaxos.log.inspect.LogFinding.Kind;
 import io.github.multipaxos.log.memory.SimulatedDirectory;
+import io.github.multipaxos.log.memory.SimulatedLog;
 import io.github.multipaxos.record.LogRecord;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -256,7 +257,7 @@ class LogInspectionTest {
   @Test
   void doesNotReadASegmentOfAnotherLog() throws IOException {
     SimulatedDirectory other = new SimulatedDirectory();
-    FileLog stranger = FileLog.in(other, CheckedLog.SMALL, new ManualScheduler(), () -> 99);
+    FileLog stranger = SimulatedLog.in(other, CheckedLog.SMALL, new ManualScheduler(), () -> 99);
     stranger.open(
         SampleRecords.CLUSTER,
         SampleRecords.NODE,

@@ -13,6 +13,7 @@ import io.github.multipaxos.log.fixture.ManualScheduler;
 import io.github.multipaxos.log.fixture.SampleRecords;
 import io.github.multipaxos.log.fixture.TwoSegmentLog;
 import io.github.multipaxos.log.memory.SimulatedDirectory;
+import io.github.multipaxos.log.memory.SimulatedLog;
 import io.github.multipaxos.log.segment.ForgedHeader;
 import io.github.multipaxos.log.segment.SegmentHeader;
 import io.github.multipaxos.record.LogRecord;
@@ -249,7 +250,7 @@ class DamageTest {
     for (long incarnation : new long[] {98, 99}) {
       SimulatedDirectory directory = new SimulatedDirectory();
       ManualScheduler threads = new ManualScheduler();
-      FileLog log = FileLog.in(directory, CheckedLog.SMALL, threads, () -> incarnation);
+      FileLog log = SimulatedLog.in(directory, CheckedLog.SMALL, threads, () -> incarnation);
       log.open(
           SampleRecords.CLUSTER,
           SampleRecords.NODE,
@@ -274,7 +275,7 @@ class DamageTest {
   void aSegmentOfAnotherLogIsNotRead() throws IOException {
     CheckedLog node = crashedNode();
     SimulatedDirectory other = new SimulatedDirectory();
-    FileLog stranger = FileLog.in(other, CheckedLog.SMALL, new ManualScheduler(), () -> 99);
+    FileLog stranger = SimulatedLog.in(other, CheckedLog.SMALL, new ManualScheduler(), () -> 99);
     stranger.open(
         SampleRecords.CLUSTER,
         SampleRecords.NODE,

@@ -12,6 +12,7 @@ import io.github.multipaxos.log.fixture.ManualScheduler;
 import io.github.multipaxos.log.fixture.SampleRecords;
 import io.github.multipaxos.log.format.LogFormat;
 import io.github.multipaxos.log.memory.SimulatedDirectory;
+import io.github.multipaxos.log.memory.SimulatedLog;
 import io.github.multipaxos.model.Ballot;
 import io.github.multipaxos.record.LogRecord;
 import io.github.multipaxos.record.LogRecord.ChosenThrough;
@@ -157,7 +158,7 @@ class MultipleDamageTest {
   private static List<LogRecord> recover(SimulatedDirectory disk) throws IOException {
     List<LogRecord> replayed = new ArrayList<>();
     FileLog log =
-        FileLog.in(disk, CheckedLog.SMALL, new ManualScheduler(), () -> 0x1122334455667788L);
+        SimulatedLog.in(disk, CheckedLog.SMALL, new ManualScheduler(), () -> 0x1122334455667788L);
     log.open(
         SampleRecords.CLUSTER,
         SampleRecords.NODE,

@@ -3,7 +3,7 @@ package io.github.multipaxos.log.segment;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.github.multipaxos.log.LogScheduler;
+import io.github.multipaxos.log.file.LogScheduler;
 import io.github.multipaxos.log.file.StorageFile;
 import io.github.multipaxos.log.fixture.SampleRecords;
 import io.github.multipaxos.log.fixture.WatchedDirectory;

@@ -1,10 +1,11 @@
 package io.github.multipaxos.testkit.simulation;
 
 import io.github.multipaxos.log.Durability;
-import io.github.multipaxos.log.FileLog;
 import io.github.multipaxos.log.FileLogOptions;
 import io.github.multipaxos.log.memory.SimulatedDirectory;
+import io.github.multipaxos.log.memory.SimulatedLog;
 import io.github.multipaxos.spi.DurableLog;
+import io.github.multipaxos.testkit.simulation.engine.Timeline;
 import org.jspecify.annotations.Nullable;
 
 /** The real file log on a simulated disk. */
@@ -57,7 +58,7 @@ final class FileStorage implements Storage, ReplaceableDisk {
       directory.losePowerAfter(
           random.below(40)); // soon, so that power may fail while the log is opened
     }
-    return FileLog.in(directory, options, own, random::nextLong);
+    return SimulatedLog.in(directory, options, own, random::nextLong);
   }
 
   private long syncNanos() {

@@ -3,6 +3,8 @@ package io.github.multipaxos.testkit.simulation;
 import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.testkit.network.Link;
 import io.github.multipaxos.testkit.network.MessageNetwork;
+import io.github.multipaxos.testkit.simulation.engine.Links;
+import io.github.multipaxos.testkit.simulation.engine.Timeline;
 import java.util.Collection;
 
 /**

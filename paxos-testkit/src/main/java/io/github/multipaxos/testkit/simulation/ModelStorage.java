@@ -11,6 +11,7 @@ import io.github.multipaxos.spi.PeerMemory;
 import io.github.multipaxos.testkit.memory.MemoryDisk;
 import io.github.multipaxos.testkit.memory.MemoryLog;
 import io.github.multipaxos.testkit.proxy.Decorator;
+import io.github.multipaxos.testkit.simulation.engine.Timeline;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,5 +1,6 @@
 package io.github.multipaxos.testkit.simulation;
 
+import io.github.multipaxos.testkit.simulation.engine.Timeline;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

@@ -2,8 +2,6 @@ package io.github.multipaxos.testkit.simulation;
 
 import io.github.multipaxos.message.Message;
 import io.github.multipaxos.model.NodeId;
-import io.github.multipaxos.protocol.Effects;
-import io.github.multipaxos.protocol.Notice;
 import io.github.multipaxos.record.LogRecord;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -16,20 +14,11 @@ import org.jspecify.annotations.Nullable;
  */
 public interface RunObserver<C, R> {
 
-  /** A replica has made a step. Of its effects, only messages that are not vows have been sent. */
-  default void onStep(NodeId node, Effects effects) {}
-
   /** A node sends a message. */
   default void onSend(NodeId from, NodeId to, Message message) {}
 
   /** A record is durable on the disk of a node. */
   default void onDurable(NodeId node, LogRecord record) {}
-
-  /** A node has learnt that a slot is chosen, and passes its decree to the application. */
-  default void onChosen(NodeId node, Effects.ChosenDecree chosen) {}
-
-  /** A node has issued a notice. */
-  default void onNotice(NodeId node, Notice notice) {}
 
   /** The process of a node has ended. */
   default void onProcessEnd(NodeId node) {}

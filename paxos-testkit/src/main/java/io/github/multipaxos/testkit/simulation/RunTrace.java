@@ -6,6 +6,7 @@ import io.github.multipaxos.protocol.Effects;
 import io.github.multipaxos.protocol.Notice;
 import io.github.multipaxos.record.LogRecord;
 import io.github.multipaxos.testkit.scenario.ScenarioLines;
+import io.github.multipaxos.testkit.simulation.engine.Timeline;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

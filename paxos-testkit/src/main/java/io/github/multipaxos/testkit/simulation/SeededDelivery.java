@@ -13,6 +13,8 @@ import io.github.multipaxos.testkit.network.Delivery;
 import io.github.multipaxos.testkit.network.MessageNetwork;
 import io.github.multipaxos.testkit.network.NodeEndpoint;
 import io.github.multipaxos.testkit.network.Packet;
+import io.github.multipaxos.testkit.simulation.engine.SimulatedNetwork;
+import io.github.multipaxos.testkit.simulation.engine.Timeline;
 import io.github.multipaxos.transport.netty.wire.ProtocolVersion;
 import java.util.ArrayList;
 import java.util.Comparator;

@@ -1,6 +1,7 @@
 package io.github.multipaxos.testkit.simulation;
 
 import io.github.multipaxos.node.TimeSource;
+import io.github.multipaxos.testkit.simulation.engine.Timeline;
 
 /** The clocks of one machine. Both may be wrong, but the monotonic clock never goes back. */
 final class SimulatedClock implements TimeSource {

@@ -341,12 +341,11 @@ final class SimulatedProcess<C, R> {
     delays.onStep(events, effects, core.chosenThrough());
     for (Effects.ChosenDecree chosen : effects.chosen()) {
       world.trace().add(machine.id(), chosen);
-      world.observer().onChosen(machine.id(), chosen);
+      world.steps().onChosen(machine.id(), chosen);
       world.global().requireChosen(machine.id(), chosen.slot(), chosen.decree());
     }
     for (Notice notice : effects.notices()) {
       world.trace().add(machine.id(), notice);
-      world.observer().onNotice(machine.id(), notice);
       world.coverage().mark("notice " + notice.getClass().getSimpleName());
       if (notice instanceof Notice.Leads) {
         machine.onLeads();

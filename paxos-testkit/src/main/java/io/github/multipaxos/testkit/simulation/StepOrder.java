@@ -4,6 +4,7 @@ import io.github.multipaxos.message.Message;
 import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.protocol.Effects;
 import io.github.multipaxos.record.LogRecord;
+import io.github.multipaxos.testkit.simulation.engine.CoreObserver;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -12,14 +13,16 @@ import org.jspecify.annotations.Nullable;
  * Reports the durable records and the vows of a step after the step itself. A node that syncs its
  * log during a turn has already sent the vows when it reports the step.
  */
-final class StepOrder implements RunObserver<Object, Object> {
+final class StepOrder implements RunObserver<Object, Object>, CoreObserver {
 
   private final RunObserver<?, ?> observer;
+  private final CoreObserver core;
   private final List<Runnable> delayed = new ArrayList<>();
   private @Nullable NodeId turning;
 
   StepOrder(RunObserver<?, ?> observer) {
     this.observer = observer;
+    this.core = observer instanceof CoreObserver both ? both : new CoreObserver() {};
   }
 
   /** Begins a turn of that node. One node at a time has a turn. */
@@ -29,7 +32,7 @@ final class StepOrder implements RunObserver<Object, Object> {
 
   @Override
   public void onStep(NodeId node, Effects effects) {
-    observer.onStep(node, effects);
+    core.onStep(node, effects);
     endTurn();
   }
 
@@ -38,6 +41,11 @@ final class StepOrder implements RunObserver<Object, Object> {
     turning = null;
     delayed.forEach(Runnable::run);
     delayed.clear();
+  }
+
+  @Override
+  public void onChosen(NodeId node, Effects.ChosenDecree chosen) {
+    core.onChosen(node, chosen);
   }
 
   @Override

@@ -1,6 +1,8 @@
 package io.github.multipaxos.testkit.simulation;
 
 import io.github.multipaxos.model.NodeId;
+import io.github.multipaxos.testkit.simulation.engine.SimulatedNetwork;
+import io.github.multipaxos.testkit.simulation.engine.Timeline;
 import io.github.multipaxos.testkit.simulation.wire.StreamNetwork;
 
 /** Creates the parts that differ between tiers. */

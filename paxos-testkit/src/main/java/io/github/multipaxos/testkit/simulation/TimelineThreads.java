@@ -1,6 +1,7 @@
 package io.github.multipaxos.testkit.simulation;
 
-import io.github.multipaxos.log.LogScheduler;
+import io.github.multipaxos.log.file.LogScheduler;
+import io.github.multipaxos.testkit.simulation.engine.Timeline;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

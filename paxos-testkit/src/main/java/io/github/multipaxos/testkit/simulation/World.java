@@ -4,6 +4,8 @@ import io.github.multipaxos.Codec;
 import io.github.multipaxos.PaxosConfig;
 import io.github.multipaxos.StateMachine;
 import io.github.multipaxos.model.Decree;
+import io.github.multipaxos.testkit.simulation.engine.SimulatedNetwork;
+import io.github.multipaxos.testkit.simulation.engine.Timeline;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

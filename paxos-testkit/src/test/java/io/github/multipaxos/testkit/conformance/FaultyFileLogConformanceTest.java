@@ -1,9 +1,9 @@
 package io.github.multipaxos.testkit.conformance;
 
-import io.github.multipaxos.log.FileLog;
 import io.github.multipaxos.log.file.StorageDirectory;
 import io.github.multipaxos.log.file.StorageFile;
 import io.github.multipaxos.log.memory.SimulatedDirectory;
+import io.github.multipaxos.log.memory.SimulatedLog;
 import io.github.multipaxos.spi.DurableLog;
 import io.github.multipaxos.testkit.simulation.RandomSource;
 import java.io.Closeable;
@@ -76,7 +76,7 @@ class FaultyFileLogConformanceTest implements DurableLogConformance, SnapshotSto
 
     @Override
     public DurableLog newLog() {
-      return FileLog.in(
+      return SimulatedLog.in(
           guarded(StorageDirectory.class, directory),
           FileLogConformanceTest.OPTIONS,
           new PooledThreads(),

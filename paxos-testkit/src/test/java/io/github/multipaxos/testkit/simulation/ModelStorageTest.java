@@ -10,6 +10,7 @@ import io.github.multipaxos.model.Vote;
 import io.github.multipaxos.record.LogRecord;
 import io.github.multipaxos.record.LogRecord.Voted;
 import io.github.multipaxos.spi.DurableLog;
+import io.github.multipaxos.testkit.simulation.engine.Timeline;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashSet;

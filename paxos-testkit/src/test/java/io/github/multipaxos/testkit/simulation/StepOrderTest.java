@@ -9,6 +9,7 @@ import io.github.multipaxos.message.Message.Vow;
 import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.protocol.Effects;
 import io.github.multipaxos.record.LogRecord;
+import io.github.multipaxos.testkit.simulation.engine.CoreObserver;
 import java.util.ArrayList;
 import java.util.IdentityHashMap;
 import java.util.List;
@@ -18,7 +19,7 @@ import org.junit.jupiter.api.Test;
 class StepOrderTest {
 
   /** Counts the records and vows that were reported before the step that they belong to. */
-  private static final class Early implements RunObserver<Long, Long> {
+  private static final class Early implements RunObserver<Long, Long>, CoreObserver {
     private final Map<Object, Boolean> stepped = new IdentityHashMap<>();
     private final List<Object> early = new ArrayList<>();
     private long durable;

@@ -13,6 +13,7 @@ import io.github.multipaxos.testkit.simulation.Fault;
 import io.github.multipaxos.testkit.simulation.RunObserver;
 import io.github.multipaxos.testkit.simulation.SeedLine;
 import io.github.multipaxos.testkit.simulation.Simulation;
+import io.github.multipaxos.testkit.simulation.engine.CoreObserver;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -43,7 +44,7 @@ class SimulatedTraceCheckTest {
   }
 
   /** Writes the events of a simulation to a trace. */
-  private static final class TraceObserver implements RunObserver<Long, Long> {
+  private static final class TraceObserver implements RunObserver<Long, Long>, CoreObserver {
     private final Trace trace;
 
     TraceObserver(int nodes, Appendable out) {

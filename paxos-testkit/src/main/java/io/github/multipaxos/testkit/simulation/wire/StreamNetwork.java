@@ -2,10 +2,10 @@ package io.github.multipaxos.testkit.simulation.wire;
 
 import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.spi.Transport;
-import io.github.multipaxos.testkit.simulation.Links;
 import io.github.multipaxos.testkit.simulation.RandomSource;
-import io.github.multipaxos.testkit.simulation.SimulatedNetwork;
-import io.github.multipaxos.testkit.simulation.Timeline;
+import io.github.multipaxos.testkit.simulation.engine.Links;
+import io.github.multipaxos.testkit.simulation.engine.SimulatedNetwork;
+import io.github.multipaxos.testkit.simulation.engine.Timeline;
 import io.github.multipaxos.transport.netty.wire.Refusal;
 import java.util.HashSet;
 import java.util.Set;

@@ -14,6 +14,7 @@ import io.github.multipaxos.testkit.check.KeyValue.Output;
 import io.github.multipaxos.testkit.simulation.Finding;
 import io.github.multipaxos.testkit.simulation.RunObserver;
 import io.github.multipaxos.testkit.simulation.SimulationFailure;
+import io.github.multipaxos.testkit.simulation.engine.CoreObserver;
 import io.github.multipaxos.testkit.simulation.suite.Suite;
 import java.util.HashMap;
 import java.util.Map;
@@ -25,7 +26,8 @@ import java.util.function.LongUnaryOperator;
  * events and its effects explain (invariant I25). Returns how many slots a node was behind when it
  * voted, at most. Public, because {@link StepCounter} loads it.
  */
-public final class CountedRun implements LongUnaryOperator, RunObserver<Input, Output> {
+public final class CountedRun
+    implements LongUnaryOperator, RunObserver<Input, Output>, CoreObserver {
 
   /** The most calls and iterations for each element of a step. About 200 are needed. */
   private static final long PER_ELEMENT = 300;

@@ -1,4 +1,4 @@
-package io.github.multipaxos.testkit.simulation;
+package io.github.multipaxos.testkit.simulation.engine;
 
 import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.spi.Transport;

@@ -1,6 +1,5 @@
-package io.github.multipaxos.model;
+package io.github.multipaxos.collection;
 
-import io.github.multipaxos.collection.SortedMaps;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;

@@ -1,4 +1,4 @@
-package io.github.multipaxos.model;
+package io.github.multipaxos.collection;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,4 +1,4 @@
-package io.github.multipaxos.log;
+package io.github.multipaxos.log.file;
 
 import java.time.Duration;
 

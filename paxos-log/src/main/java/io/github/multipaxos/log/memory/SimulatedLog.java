@@ -1,0 +1,41 @@
+package io.github.multipaxos.log.memory;
+
+import io.github.multipaxos.log.FileLog;
+import io.github.multipaxos.log.FileLogOptions;
+import io.github.multipaxos.log.engine.OpenLog;
+import io.github.multipaxos.log.file.LogScheduler;
+import io.github.multipaxos.log.file.StorageDirectory;
+import java.lang.reflect.Constructor;
+import java.util.function.LongSupplier;
+
+/**
+ * Creates the production log on simulated storage and threads. These types are internal, so {@link
+ * FileLog} must not have a public method that takes them.
+ */
+public final class SimulatedLog {
+
+  private SimulatedLog() {}
+
+  /**
+   * Returns a log that uses the given storage and scheduler.
+   *
+   * @param scheduler runs the writes and background tasks of this log; must not be shared with
+   *     another log
+   * @param randomNumbers generates the random id of a new data directory (its incarnation) and the
+   *     random id of each boot
+   */
+  public static FileLog in(
+      StorageDirectory directory,
+      FileLogOptions options,
+      LogScheduler scheduler,
+      LongSupplier randomNumbers) {
+    try {
+      Constructor<FileLog> constructor = FileLog.class.getDeclaredConstructor(OpenLog.Setup.class);
+      constructor.setAccessible(true); // allowed within the module
+      return constructor.newInstance(
+          new OpenLog.Setup(directory, options, scheduler, randomNumbers));
+    } catch (ReflectiveOperationException e) {
+      throw new AssertionError(e);
+    }
+  }
+}

@@ -1,0 +1,5 @@
+/** Virtual time, and the interfaces between the parts of the simulator. Not API. */
+@NullMarked
+package io.github.multipaxos.testkit.simulation.engine;
+
+import org.jspecify.annotations.NullMarked;
