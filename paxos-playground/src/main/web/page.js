@@ -162,7 +162,7 @@ function actions(view) {
   }
   return view.nodes.length === 0 ? [] : [
     make("p", { class: "quiet" }, "Choose a node or a message to take over."),
-    view.messages.length > 0 ? button("Deliver all messages", "settle") : null,
+    view.messages.length > 0 ? button("Deliver all messages", "stabilize") : null,
     button("Let time pass", "tick all"),
     view.cuts.length > 0 ? button("Repair all links", "heal") : null,
   ].filter(Boolean);

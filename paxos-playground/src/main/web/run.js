@@ -85,7 +85,7 @@ class Run {
 
   /** Returns the result of a directive, or an object with the member "error". */
   static execute(line) {
-    const ticks = /^(?:tick \S+ |settle .*ticks=)(\S+)/.exec(line);
+    const ticks = /^(?:tick \S+ |stabilize .*ticks=)(\S+)/.exec(line);
     if (ticks && Number(ticks[1]) > Run.MAX_TICKS) {
       return { error: `this page runs at most ${Run.MAX_TICKS} ticks in one step` };
     }

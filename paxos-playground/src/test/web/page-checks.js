@@ -58,7 +58,7 @@ const checks = {
       visit(hash);
       expectText("problem", "no lesson");
     }
-    for (const line of ["%E0%A", "deliv", "crash+1+unsynced=-1", "settle+ticks=1001", "tick+all+1001"]) {
+    for (const line of ["%E0%A", "deliv", "crash+1+unsynced=-1", "stabilize+ticks=1001", "tick+all+1001"]) {
       visit(CLUSTER + ";" + line);
       expectText("problem", "Step 2 cannot run");
     }

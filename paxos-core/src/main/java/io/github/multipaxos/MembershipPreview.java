@@ -29,8 +29,8 @@ public record MembershipPreview(
   public static MembershipPreview of(NodeStatus status, Consumer<MembershipEdit> change) {
     SortedMap<NodeId, ConfiguredMember> present = status.members().members();
     WantedMembers wanted = MembershipEdit.wanted(status.members(), change);
-    CommandId nobody = ClusterConfiguration.NO_REQUEST;
-    ClusterConfiguration next = status.members().towards(wanted, nobody);
+    CommandId noRequest = ClusterConfiguration.NO_REQUEST;
+    ClusterConfiguration next = status.members().towards(wanted, noRequest);
     ClusterConfiguration last = next.isChanging() ? next.completed(member -> 0) : next;
     SortedSet<NodeId> unreachable = new TreeSet<>(last.membership().voters());
     unreachable.removeIf(

@@ -33,7 +33,7 @@ final class Admission {
    * Reserves capacity for an operation of {@code operationBytes}. Returns null on success, and
    * otherwise the exception with which the operation must be rejected.
    */
-  @Nullable RejectedException admit(long operationBytes) {
+  @Nullable RejectedException tryAcquire(long operationBytes) {
     RejectedException refusal = refusal();
     if (refusal != null) {
       return refusal;

@@ -137,7 +137,7 @@ final class ClientOperations<C, R> {
       return rejected(proposalEnds, tooLarge(payload.length));
     }
     long bytes = Math.max(1, payload.length);
-    RejectedException refusal = admission.admit(bytes);
+    RejectedException refusal = admission.tryAcquire(bytes);
     if (refusal != null) {
       return rejected(proposalEnds, refusal);
     }
@@ -199,7 +199,7 @@ final class ClientOperations<C, R> {
       return rejected(readEnds, removed());
     }
     Duration timeout = bounded(wanted);
-    RejectedException refusal = admission.admit(0);
+    RejectedException refusal = admission.tryAcquire(0);
     if (refusal != null) {
       return rejected(readEnds, refusal);
     }

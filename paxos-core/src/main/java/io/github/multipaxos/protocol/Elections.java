@@ -67,7 +67,7 @@ final class Elections {
       return;
     }
     boolean isSelf = ballot.node().equals(config.self());
-    if (!isSelf && !(proposer.state() instanceof Following)) {
+    if (!isSelf && !(proposer.state() instanceof Follower)) {
       stepDown("follows " + ballot);
     }
     if (timer.onLeader(ballot, clock.tick()) && !isSelf) {
@@ -231,7 +231,7 @@ final class Elections {
   void onTimeoutNow(Message.TimeoutNow timeoutNow, Ballot promised, long chosenThrough) {
     Ballot released = timeoutNow.ballot();
     if (released.equals(timer.leader())
-        && proposer.state() instanceof Following
+        && proposer.state() instanceof Follower
         && !guard.refuses(config.self(), released, clock.tick())) {
       proposer.startPhaseOne(released, promised, chosenThrough, clock.tick());
     }
@@ -242,7 +242,7 @@ final class Elections {
    * the pre-vote, because no other node leads in the new configuration.
    */
   void campaignAsSuccessor(Ballot promised, long chosenThrough) {
-    boolean isIdle = proposer.state() instanceof Following && leader().equals(Ballot.NONE);
+    boolean isIdle = proposer.state() instanceof Follower && leader().equals(Ballot.NONE);
     if (isIdle && !guard.refusesSelf(clock.tick())) {
       proposer.campaign(promised, chosenThrough, clock.tick());
     }
@@ -280,7 +280,7 @@ final class Elections {
    */
   private void onPause(long ticks) {
     outbox.notice(new MachineNotice.Paused(ticks));
-    if (!(proposer.state() instanceof Following)) {
+    if (!(proposer.state() instanceof Follower)) {
       stepDown("paused");
     }
     timer.loseLeader(clock.tick());
@@ -291,7 +291,7 @@ final class Elections {
     boolean isActive = leadership.isQuorumActive(tick);
     boolean canMove = placement.isIsolated() && leadership.transfer().hasSuccessor(tick);
     if (!isActive || (canMove && placement.shouldStepDown(tick))) { // rules E4 and E7
-      stepDown(isActive ? "no links with a quorum" : "no quorum heard");
+      stepDown(isActive ? "no links with a quorum" : "no contact with a quorum");
       return;
     }
     if (canMove && placement.shouldTransfer(tick)) {
@@ -315,7 +315,7 @@ final class Elections {
     if (proposer.hasFailed(tick)) {
       stepDown("not answered");
       timer.backOff(tick);
-    } else if (proposer.state() instanceof Following
+    } else if (proposer.state() instanceof Follower
         && timer.isExpired(isLast ? tick - 2L * config.timing().electionTicks() : tick)
         && !guard.refusesSelf(tick)) {
       proposer.startPreVote(promised, tick);

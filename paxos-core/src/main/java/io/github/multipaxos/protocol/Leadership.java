@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * discarded when the node steps down, and none of it is persisted, because the acceptors persist
  * the votes.
  */
-final class Leadership implements Proposing {
+final class Leadership implements ProposerState {
 
   private final ProtocolConfig config;
   private final Outbox outbox;

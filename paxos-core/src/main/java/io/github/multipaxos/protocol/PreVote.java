@@ -13,7 +13,7 @@ import java.util.TreeSet;
  * starts phase 1 with it (rule E1). A node that cannot reach a quorum therefore does not raise its
  * ballot, and does not disrupt the leader when the partition heals.
  */
-final class PreVote implements Proposing {
+final class PreVote implements ProposerState {
 
   private final Membership membership;
   private final PreVoteRequest request;

@@ -19,7 +19,7 @@ import java.util.TreeMap;
  * promises until a prepare quorum has promised, and keeps for each slot the reported vote with the
  * highest ballot.
  */
-final class Preparation implements Proposing {
+final class Preparation implements ProposerState {
 
   private final Membership membership;
   private final Prepare prepare;

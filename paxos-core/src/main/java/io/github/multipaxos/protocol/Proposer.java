@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The proposer role of Paxos: campaigns for leadership, and proposes decrees while this node leads.
- * It is always in one of four states: {@link Following}, {@link PreVote}, {@link Preparation} or
+ * It is always in one of four states: {@link Follower}, {@link PreVote}, {@link Preparation} or
  * {@link Leadership}. This class handles the transitions; each state class implements the behaviour
  * in its state.
  */
@@ -29,7 +29,7 @@ final class Proposer {
   private final VotingRight votingRight;
   private final VoterClocks clocks;
   private final CurrentEpoch epoch;
-  private Proposing state = Following.INSTANCE;
+  private ProposerState state = Follower.INSTANCE;
   private Ballot highestSeen = Ballot.NONE;
   private long attempts;
   private long preVoteTick;
@@ -49,7 +49,7 @@ final class Proposer {
     this.clocks = clocks;
   }
 
-  Proposing state() {
+  ProposerState state() {
     return state;
   }
 
@@ -57,7 +57,7 @@ final class Proposer {
     if (state instanceof Leadership) {
       return Role.LEADER;
     }
-    return state instanceof Following ? Role.FOLLOWER : Role.CANDIDATE;
+    return state instanceof Follower ? Role.FOLLOWER : Role.CANDIDATE;
   }
 
   Optional<Leadership> leadership() {
@@ -258,7 +258,7 @@ final class Proposer {
   void stepDown(String reason) {
     int openSlots = leadership().map(Leadership::openSlots).orElse(0);
     ballot().ifPresent(mine -> outbox.notice(new Notice.StepsDown(mine, openSlots, reason)));
-    state = Following.INSTANCE;
+    state = Follower.INSTANCE;
   }
 
   /**

@@ -26,7 +26,7 @@
  *       ProtocolTiming}, {@code RecoveredState}.
  *   <li>Acceptor: {@code Acceptor}, {@code Votes}, {@code BallotRuns}, {@code VotingRight}.
  *   <li>Learner and commit index: {@code Learner}, {@code ChosenAhead}, {@code ChosenBallots}.
- *   <li>Proposer and its states: {@code Proposer}, {@code Proposing}, {@code Following}, {@code
+ *   <li>Proposer and its states: {@code Proposer}, {@code ProposerState}, {@code Follower}, {@code
  *       PreVote}, {@code Preparation}, {@code Leadership}.
  *   <li>Elections and phase 1: {@code Elections}, {@code ElectionTimer}, {@code Jitter}, {@code
  *       PromisePages}, {@code PromiseQuorum}.

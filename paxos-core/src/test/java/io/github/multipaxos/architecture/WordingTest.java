@@ -2,6 +2,8 @@ package io.github.multipaxos.architecture;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -10,6 +12,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -44,24 +47,21 @@ class WordingTest {
 
   /** Names of nested types that mean the same in each class that has one. */
   private static final Set<String> SHARED_NAMES =
-      Set.of(
-          "Append",
-          "Builder",
-          "Delete",
-          "Kind",
-          "Link",
-          "Number",
-          "Reason",
-          "Rejected",
-          "SentMessage",
-          "SlotInBallot");
+      Set.of("Append", "Builder", "Delete", "Kind", "Link", "Number", "Rejected");
+
+  private static List<Path> exceptTests() {
+    List<Path> sources = new ArrayList<>(Sources.ofAllModules());
+    sources.removeAll(Sources.ofAllModules(Sources.TEST));
+    sources.removeAll(Sources.ofAllModules(Sources.IT));
+    return sources;
+  }
 
   private static String codeOf(Path source) {
     return LITERAL_OR_COMMENT.matcher(Sources.read(source)).replaceAll(" ");
   }
 
   private static List<String> avoidedIn(String source) {
-    return COMMENT
+    return LITERAL_OR_COMMENT
         .matcher(source)
         .results()
         .map(MatchResult::group)
@@ -72,7 +72,7 @@ class WordingTest {
   }
 
   @Test
-  void commentsUseTheTermsOfTheField() {
+  void commentsAndMessagesUseTheTermsOfTheField() {
     List<Path> sources = Sources.ofAllModules(Sources.MAIN);
 
     assertThat(sources).hasSizeGreaterThan(400);
@@ -82,9 +82,26 @@ class WordingTest {
   }
 
   @Test
+  void theGuidesUseTheTermsOfTheField() throws IOException {
+    try (Stream<Path> files = Files.list(Path.of("..", "docs"))) {
+      assertThat(Stream.concat(files, Stream.of(Path.of("..", "README.md"))))
+          .filteredOn(file -> file.toString().endsWith(".md"))
+          .hasSizeGreaterThan(20)
+          .allSatisfy(
+              page ->
+                  assertThat(
+                          AVOIDED
+                              .matcher(Sources.read(page).replaceAll("`[^`\n]*`", ""))
+                              .results()
+                              .map(MatchResult::group))
+                      .isEmpty());
+    }
+  }
+
+  @Test
   void eachClassHasANameOfItsOwn() {
     Map<String, List<Path>> byName = new TreeMap<>();
-    for (Path source : Sources.ofAllModules(Sources.MAIN)) {
+    for (Path source : exceptTests()) {
       TYPE.matcher(codeOf(source))
           .results()
           .map(type -> type.group(1))
@@ -98,11 +115,8 @@ class WordingTest {
   }
 
   @Test
-  void identifiersOfTheLibraryUseTheTermsOfTheField() {
-    List<Path> sources =
-        Sources.ofAllModules(Sources.MAIN).stream()
-            .filter(it -> it.toString().matches(".*paxos-(core|log|transport-netty).src.*"))
-            .toList();
+  void identifiersUseTheTermsOfTheField() {
+    List<Path> sources = Sources.ofAllModules(Sources.MAIN);
 
     assertThat(sources).hasSizeGreaterThan(300);
     for (Path source : sources) {
@@ -113,13 +127,19 @@ class WordingTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"/** Whoever leads. */", "// it hands over", "/* lets go\n * of it */"})
+  @ValueSource(
+      strings = {
+        "/** Whoever leads. */",
+        "// it hands over",
+        "log(\"lost for good\")",
+        "/* lets go\n * of it */"
+      })
   void findsAnAvoidedTerm(String source) {
     assertThat(avoidedIn(source)).hasSize(1);
   }
 
   @Test
-  void looksAtCommentsOnly() {
+  void ignoresCode() {
     assertThat(avoidedIn("NodeId nobody = NodeId.NOBODY; // the usual term")).isEmpty();
   }
 }

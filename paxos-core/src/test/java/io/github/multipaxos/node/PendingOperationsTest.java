@@ -25,7 +25,7 @@ class PendingOperationsTest {
   private final UserCode userCode = new UserCode(new Pages().settings("1=a:1"));
 
   private PendingOperation<String> admitted() {
-    assertThat(admission.admit(10)).isNull();
+    assertThat(admission.tryAcquire(10)).isNull();
     return new PendingOperation<>(10, 0, Duration.ZERO, userCode, (began, failure) -> {});
   }
 

@@ -89,7 +89,7 @@ class EffectDispatcherTest {
 
     @Override
     public void reportFailures(Effects effects) {
-      done.add("settle");
+      done.add("stabilize");
     }
 
     @Override
@@ -148,7 +148,14 @@ class EffectDispatcherTest {
 
     assertThat(done)
         .containsExactly(
-            "send Nack", "flush", "append 1", "Install", "Resume", "apply", "settle", "read back");
+            "send Nack",
+            "flush",
+            "append 1",
+            "Install",
+            "Resume",
+            "apply",
+            "stabilize",
+            "read back");
 
     sync();
 
@@ -164,7 +171,14 @@ class EffectDispatcherTest {
 
     assertThat(done)
         .containsExactly(
-            "send Nack", "flush", "Install", "Resume", "apply", "settle", "read back", "append 1");
+            "send Nack",
+            "flush",
+            "Install",
+            "Resume",
+            "apply",
+            "stabilize",
+            "read back",
+            "append 1");
 
     sync();
 

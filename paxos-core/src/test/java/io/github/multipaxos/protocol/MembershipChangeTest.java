@@ -46,13 +46,13 @@ class MembershipChangeTest {
 
   private void change(int node, Map<Integer, Kind> kinds) {
     cluster.node(node).step(new Event.MembershipRequested(request(node, kinds)));
-    cluster.settle();
+    cluster.stabilize();
     cluster.ticks(Samples.HEARTBEAT_TICKS + 1);
   }
 
   private void propose(int node, long sequence) {
     cluster.node(node).propose(command(node, sequence));
-    cluster.settle();
+    cluster.stabilize();
   }
 
   private List<Long> applied(int node) {
@@ -173,7 +173,7 @@ class MembershipChangeTest {
     change(1, Map.of(1, Kind.VOTER, 2, Kind.VOTER));
 
     cluster.node(2).step(new Event.MembershipRequested(late));
-    cluster.settle();
+    cluster.stabilize();
 
     assertThat(cluster.node(2).noticed(Notice.ChangeRefused.class))
         .singleElement()

@@ -59,7 +59,7 @@ class ProposerTest {
   }
 
   private State state() {
-    Proposing state = proposer.state();
+    ProposerState state = proposer.state();
     if (state instanceof Leadership) {
       return State.LEADING;
     } else if (state instanceof Preparation) {

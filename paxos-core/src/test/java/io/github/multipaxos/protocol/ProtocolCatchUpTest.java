@@ -250,7 +250,7 @@ class ProtocolCatchUpTest {
     cluster.isolate(3);
     for (long sequence = 1; sequence <= 50; sequence++) {
       cluster.node(1).propose(command(1, sequence));
-      cluster.settle();
+      cluster.stabilize();
     }
 
     cluster.heal();

@@ -35,7 +35,7 @@ class ProtocolClusterSizeTest {
         cluster.node(i).propose(command(i, round));
         cluster.node(i).read(round);
       }
-      cluster.settle();
+      cluster.stabilize();
     }
     cluster.ticks(4);
 
@@ -108,12 +108,12 @@ class ProtocolClusterSizeTest {
     QuietCluster cluster = new QuietCluster(2);
     cluster.elect(2);
     cluster.node(2).propose(command(2, 1));
-    cluster.settle();
+    cluster.stabilize();
     assertThat(cluster.node(1).core.chosenThrough()).isEqualTo(2);
 
     cluster.isolate(1);
     cluster.node(2).propose(command(2, 2));
-    cluster.settle();
+    cluster.stabilize();
     assertThat(cluster.node(2).core.chosenThrough()).isEqualTo(2);
     cluster.heal();
     cluster.ticks(4L * ELECTION_TICKS);

@@ -278,17 +278,17 @@ class ProtocolReadTest {
     QuietCluster cluster = new QuietCluster(3);
     cluster.elect(1);
     cluster.node(1).propose(command(1, 1));
-    cluster.settle();
+    cluster.stabilize();
     cluster.stop(1);
     cluster.ticks(5L * ELECTION_TICKS);
     cluster.node(3).propose(command(3, 1));
-    cluster.settle();
+    cluster.stabilize();
     assertThat(cluster.node(3).core.chosenThrough())
         .isGreaterThan(cluster.node(1).core.chosenThrough());
     assertThat(cluster.node(1).core.role()).isEqualTo(Role.LEADER);
 
     cluster.node(1).read(1);
-    cluster.settle();
+    cluster.stabilize();
     assertThat(cluster.node(1).reads).isEmpty();
     cluster.heal();
     cluster.ticks(2L * ELECTION_TICKS);

@@ -40,11 +40,11 @@ class ProtocolTransferTest {
   void transfersLeadershipWithoutAPreVote() {
     QuietCluster cluster = new QuietCluster(3);
     cluster.elect(1);
-    cluster.settle();
+    cluster.stabilize();
     long preVotes = cluster.count(PreVoteRequest.class);
 
     transferLeadership(cluster.node(1), NODE_3);
-    cluster.settle();
+    cluster.stabilize();
 
     assertThat(cluster.leaders()).containsExactly(3);
     assertThat(cluster.node(1).core.leader()).isEqualTo(cluster.node(3).core.leader());
@@ -56,12 +56,12 @@ class ProtocolTransferTest {
   void losesNoCommandDuringATransfer() {
     QuietCluster cluster = new QuietCluster(3);
     cluster.elect(1);
-    cluster.settle();
+    cluster.stabilize();
 
     cluster.node(1).propose(command(1, 1));
     transferLeadership(cluster.node(1), NODE_3);
     cluster.node(1).propose(command(1, 2));
-    cluster.settle();
+    cluster.stabilize();
     cluster.ticks(ELECTION_TICKS);
 
     assertThat(cluster.leaders()).containsExactly(3);
@@ -237,7 +237,7 @@ class ProtocolTransferTest {
 
     transferLeadership(cluster.node(1), NodeId.NOBODY);
     cluster.node(1).propose(command(1, 1));
-    cluster.settle();
+    cluster.stabilize();
 
     assertThat(cluster.leaders()).containsExactly(1);
     assertThat(cluster.node(1).core.chosenThrough()).isEqualTo(2);

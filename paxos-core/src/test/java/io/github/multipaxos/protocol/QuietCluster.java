@@ -93,7 +93,7 @@ final class QuietCluster {
   }
 
   /** Syncs disks and delivers messages until nothing is left to do. */
-  void settle() {
+  void stabilize() {
     do {
       deliverOne();
       nodes.forEach(this::collect);
@@ -147,7 +147,7 @@ final class QuietCluster {
           node.jump(1);
         }
       }
-      settle();
+      stabilize();
     }
   }
 
@@ -155,9 +155,9 @@ final class QuietCluster {
   void elect(int id) {
     for (int i = 0; i < 1000 && node(id).core.role() != Role.LEADER; i++) {
       node(id).jump(1);
-      settle();
+      stabilize();
     }
-    settle();
+    stabilize();
   }
 
   /** Returns the nodes that consider themselves the leader and whose clocks are running. */

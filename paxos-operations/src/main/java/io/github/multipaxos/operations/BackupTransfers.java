@@ -28,7 +28,7 @@ final class BackupTransfers implements AutoCloseable {
   }
 
   /** Ends the transfers that no longer make progress. Called from time to time. */
-  void look() {
+  void abortStalled() {
     long now = System.nanoTime();
     running.stream()
         .filter(it -> now - it.lastNanos > MAX_WAIT_NANOS)

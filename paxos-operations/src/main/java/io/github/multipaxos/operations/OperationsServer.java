@@ -72,7 +72,7 @@ public final class OperationsServer implements AutoCloseable {
     threads.eachSecond(() -> rates.add(node.status().chosenSlot(), System.nanoTime()));
     StatusReport report = new StatusReport(history, rates, options.data().map(DataDirectory::new));
     BackupTransfers backups = new BackupTransfers();
-    threads.eachSecond(backups::look);
+    threads.eachSecond(backups::abortStalled);
     OperatorRequests requests = new OperatorRequests(node, options, threads, backups);
     server.createContext("/", new RequestHandler(node::status, report, metrics, options, requests));
     server.setExecutor(threads);

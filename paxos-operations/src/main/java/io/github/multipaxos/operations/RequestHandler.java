@@ -17,7 +17,7 @@ import java.util.function.Supplier;
 final class RequestHandler implements HttpHandler {
 
   private static final String TEXT = HttpAnswer.TEXT;
-  private static final int PAUSE_LOOKS = 20;
+  private static final int PAUSE_CHECKS = 20;
 
   private final Supplier<NodeStatus> node;
   private final StatusReport report;
@@ -127,7 +127,7 @@ final class RequestHandler implements HttpHandler {
   private NodeStatus afterPause() {
     NodeStatus status = node.get();
     try {
-      for (int look = 0; look < PAUSE_LOOKS && isBlocked(status); look++) {
+      for (int attempt = 0; attempt < PAUSE_CHECKS && isBlocked(status); attempt++) {
         Thread.sleep(25);
         status = node.get();
       }

@@ -90,7 +90,7 @@ class PlaygroundPageIT {
 
   @Test
   void runsTheScenarioOfALink() throws Exception {
-    String document = open("#run=cluster+nodes=1,2,3+leader=1;propose+1+x=red;settle+ticks=1");
+    String document = open("#run=cluster+nodes=1,2,3+leader=1;propose+1+x=red;stabilize+ticks=1");
 
     assertThat(document)
         .contains("step 3 of 3")
@@ -103,7 +103,7 @@ class PlaygroundPageIT {
     String document =
         open(
             "#run=cluster+nodes=1,2,3,4+leader=1+broken=majority;cut+1,2+3,4;propose+1+x=red;"
-                + "settle;elect+3");
+                + "stabilize;elect+3");
 
     assertThat(document)
         .contains(

@@ -35,13 +35,13 @@ final class ReplicaTrio {
   /** Votes are kept until a snapshot covers them. */
   private static final int SNAPSHOT_SLOTS = 1024;
 
-  private final SortedMap<NodeId, Node> nodes = new TreeMap<>();
-  private final Queue<Delivery> network = new ArrayDeque<>();
-  private final Node leader;
+  private final SortedMap<NodeId, TrioNode> nodes = new TreeMap<>();
+  private final Queue<QueuedEvent> network = new ArrayDeque<>();
+  private final TrioNode leader;
   private long tick;
   private long snapshotSlot;
 
-  private record Delivery(Node to, Event event) {}
+  private record QueuedEvent(TrioNode to, Event event) {}
 
   ReplicaTrio() {
     SortedMap<NodeId, Long> seeds = new TreeMap<>();
@@ -49,7 +49,7 @@ final class ReplicaTrio {
       seeds.put(NodeId.of(id), (long) id);
     }
     Membership membership = Membership.majorityOf(seeds.keySet());
-    seeds.forEach((id, seed) -> nodes.put(id, new Node(config(id, membership, seed))));
+    seeds.forEach((id, seed) -> nodes.put(id, new TrioNode(config(id, membership, seed))));
     leader = node(LEADER);
     for (tick = 1; tick < ELECTION_TICKS; tick++) {
       nodes.values().forEach(node -> run(node, List.of(new Event.Tick(tick, tick, 0))));
@@ -70,8 +70,8 @@ final class ReplicaTrio {
         seed);
   }
 
-  private Node node(NodeId id) {
-    Node node = nodes.get(id);
+  private TrioNode node(NodeId id) {
+    TrioNode node = nodes.get(id);
     if (node == null) {
       throw new IllegalArgumentException("there is no replica " + id);
     }
@@ -92,16 +92,16 @@ final class ReplicaTrio {
 
   private void snapshot() {
     snapshotSlot = leader.core.chosenThrough();
-    for (Node node : nodes.values()) {
+    for (TrioNode node : nodes.values()) {
       long slot = Math.min(snapshotSlot, node.core.chosenThrough());
       run(node, List.of(new Event.SnapshotTaken(slot, slot)));
     }
   }
 
   /** Passes the events to the node, and delivers messages until there are none. */
-  private void run(Node at, List<Event> events) {
+  private void run(TrioNode at, List<Event> events) {
     at.step(events);
-    Delivery next = network.poll();
+    QueuedEvent next = network.poll();
     while (next != null) {
       List<Event> event = new ArrayList<>();
       event.add(next.event());
@@ -111,14 +111,14 @@ final class ReplicaTrio {
   }
 
   /** A replica whose disk is always ready, and which counts the decrees that are to be applied. */
-  private final class Node implements EffectHandler {
+  private final class TrioNode implements EffectHandler {
 
     private final NodeId id;
     private final ProtocolCore core;
     private final EffectDispatcher dispatcher;
     private int chosen;
 
-    Node(ProtocolConfig config) {
+    TrioNode(ProtocolConfig config) {
       RecoveredState empty = new RecoveredState();
       this.id = config.self();
       this.core = new ProtocolCore(config, empty);
@@ -131,12 +131,12 @@ final class ReplicaTrio {
 
     @Override
     public void send(NodeId to, Message message) {
-      network.add(new Delivery(node(to), new Event.Received(id, message)));
+      network.add(new QueuedEvent(node(to), new Event.Received(id, message)));
     }
 
     @Override
     public void receive(Event.Received vow) {
-      network.add(new Delivery(this, vow));
+      network.add(new QueuedEvent(this, vow));
     }
 
     @Override

@@ -38,16 +38,16 @@ final class ReplicaHost implements AutoCloseable {
   }
 
   /** Executes a command and returns the reply. */
-  Line answer(Line asked) {
+  Line answer(Line request) {
     try {
-      return switch (asked.verb()) {
+      return switch (request.verb()) {
         case "leader" -> Line.of("leader").with("id", leader());
-        case "drive" -> drive(asked);
+        case "drive" -> drive(request);
         case "mark" -> mark();
         case "collect" -> collect();
         case "drain" -> drain();
         case "usage" -> usage();
-        default -> throw new IllegalArgumentException("unknown command '" + asked.verb() + "'");
+        default -> throw new IllegalArgumentException("unknown command '" + request.verb() + "'");
       };
     } catch (InterruptedException | RuntimeException e) {
       String message = e.getMessage();
@@ -64,14 +64,19 @@ final class ReplicaHost implements AutoCloseable {
     return 0;
   }
 
-  private Line drive(Line asked) {
-    ReplicaAdapter replica = replicas.get(asked.count("id"));
+  private Line drive(Line request) {
+    ReplicaAdapter replica = replicas.get(request.count("id"));
     if (replica == null) {
-      throw new IllegalArgumentException("replica " + asked.text("id") + " is not in this process");
+      throw new IllegalArgumentException(
+          "replica " + request.text("id") + " is not in this process");
     }
     ClosedLoop next =
         new ClosedLoop(
-            replica, asked.count("payload"), asked.count("window"), asked.count("reads"), retries);
+            replica,
+            request.count("payload"),
+            request.count("window"),
+            request.count("reads"),
+            retries);
     loop = next;
     next.start();
     return Line.of("driving");

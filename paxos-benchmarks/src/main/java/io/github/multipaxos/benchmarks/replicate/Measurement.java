@@ -42,22 +42,22 @@ final class Measurement {
       throw new FailedRunException(
           system.name() + " has no linearizable reads; remove it from --systems or omit --reads");
     }
-    progress.tell("starting");
+    progress.report("starting");
     try (ProcessCluster cluster = ProcessCluster.start(system, setting)) {
       int leader = cluster.awaitLeader();
       int driven = driven(leader);
       ReplicaProcess driver = cluster.host(driven);
       warmUp(driver, driven);
-      progress.tell("measuring");
+      progress.report("measuring");
       Totals before = Totals.of(cluster);
       long allocatedBefore = allocatedBytes(driver);
-      driver.ask(Line.of("mark"), "marked");
+      driver.call(Line.of("mark"), "marked");
       measure(cluster, leader, driven);
-      Line figures = driver.ask(Line.of("collect"), "figures");
+      Line figures = driver.call(Line.of("collect"), "figures");
       cluster.resume();
       long allocated = allocatedBytes(driver) - allocatedBefore;
       Totals after = Totals.of(cluster);
-      driver.ask(Line.of("drain"), "draining");
+      driver.call(Line.of("drain"), "draining");
       return figures(figures, before, after, allocated);
     }
   }
@@ -71,11 +71,11 @@ final class Measurement {
 
   private void warmUp(ReplicaProcess driver, int driven)
       throws InterruptedException, FailedRunException {
-    progress.tell("warming up");
+    progress.report("warming up");
     if (setting.warmupSeconds() > 0 && load.window() < WARMUP_WINDOW) {
       drive(driver, driven, WARMUP_WINDOW);
       pause(setting.warmupSeconds() / 2);
-      driver.ask(Line.of("drain"), "draining");
+      driver.call(Line.of("drain"), "draining");
       drive(driver, driven, load.window());
       pause(setting.warmupSeconds() / 2);
     } else {
@@ -86,13 +86,13 @@ final class Measurement {
 
   private void drive(ReplicaProcess driver, int driven, int window)
       throws InterruptedException, FailedRunException {
-    Line asked =
+    Line request =
         Line.of("drive")
             .with("id", driven)
             .with("payload", load.payloadBytes())
             .with("window", window)
             .with("reads", setting.readPercent());
-    driver.ask(asked, "driving");
+    driver.call(request, "driving");
   }
 
   private void measure(ProcessCluster cluster, int leader, int driven)
@@ -143,7 +143,7 @@ final class Measurement {
 
   private static long allocatedBytes(ReplicaProcess driver)
       throws InterruptedException, FailedRunException {
-    return driver.ask(Line.of("usage"), "usage").number("allocated");
+    return driver.call(Line.of("usage"), "usage").number("allocated");
   }
 
   private Figures figures(Line line, Totals before, Totals after, long allocatedBytes)
@@ -187,7 +187,7 @@ final class Measurement {
       long peakBytes = 0;
       long writtenBytes = 0;
       for (ReplicaProcess process : cluster.alive()) {
-        Line usage = process.ask(Line.of("usage"), "usage");
+        Line usage = process.call(Line.of("usage"), "usage");
         cpuNanos += usage.number("cpu");
         compilerNanos += usage.number("compiler");
         peakBytes = Math.max(peakBytes, usage.number("peak"));

@@ -114,7 +114,7 @@ final class ProcessCluster implements AutoCloseable {
     long deadline = System.nanoTime() + LEADER_TIMEOUT.toNanos();
     while (System.nanoTime() < deadline) {
       for (ReplicaProcess process : processes) {
-        int id = process.ask(Line.of("leader"), "leader").count("id");
+        int id = process.call(Line.of("leader"), "leader").count("id");
         if (id != 0) {
           return id;
         }

@@ -26,14 +26,14 @@ final class ProgressLog {
   }
 
   /** Prints the current phase of the measurement. */
-  void tell(String doing) {
+  void report(String doing) {
     out.println("[" + (done + 1) + "/" + measurements + left() + "] " + what + " " + doing);
     out.flush();
   }
 
   /** Prints the result of the measurement and completes it. */
   void over(String result) {
-    tell(result);
+    report(result);
     done++;
   }
 

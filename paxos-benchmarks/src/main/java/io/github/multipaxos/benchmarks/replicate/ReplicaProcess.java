@@ -75,13 +75,13 @@ final class ReplicaProcess implements AutoCloseable {
   }
 
   /** Sends a request and waits for the reply, which must have the expected verb. */
-  Line ask(Line question, String expected) throws FailedRunException, InterruptedException {
-    send(question);
+  Line call(Line request, String expected) throws FailedRunException, InterruptedException {
+    send(request);
     return expect(expected);
   }
 
-  private void send(Line question) {
-    questions.println(question);
+  private void send(Line request) {
+    questions.println(request);
     questions.flush();
   }
 

@@ -46,7 +46,7 @@ final class AeronReplica implements ReplicaAdapter {
   private final CountingService service = new CountingService();
   private @Nullable ClusteredMediaDriver member;
   private @Nullable ClusteredServiceContainer container;
-  private @Nullable ClusterClient client;
+  private @Nullable AeronClient client;
 
   private AeronReplica(ReplicaPlacement placement, Supplier<IdleStrategy> idle) {
     this.placement = placement;
@@ -148,7 +148,7 @@ final class AeronReplica implements ReplicaAdapter {
   @Override
   public Driver driver(Workload workload) {
     CloseHelper.close(client);
-    ClusterClient next = ClusterClient.start(clientContext(), workload, idle.get());
+    AeronClient next = AeronClient.start(clientContext(), workload, idle.get());
     client = next;
     return next;
   }

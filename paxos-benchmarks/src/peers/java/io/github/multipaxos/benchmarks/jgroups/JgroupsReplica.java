@@ -74,8 +74,8 @@ final class JgroupsReplica implements ReplicaAdapter {
   }
 
   private static void begin(
-      Completions completions, long startNanos, int operations, Operation operation) {
-    BiConsumer<byte @Nullable [], @Nullable Throwable> settle =
+      Completions completions, long startNanos, int operations, RaftCall operation) {
+    BiConsumer<byte @Nullable [], @Nullable Throwable> recordResult =
         (result, failure) -> {
           if (failure == null) {
             completions.completed(startNanos, 1);
@@ -85,7 +85,7 @@ final class JgroupsReplica implements ReplicaAdapter {
         };
     for (int i = 0; i < operations; i++) {
       try {
-        operation.begin().whenComplete(settle);
+        operation.begin().whenComplete(recordResult);
       } catch (Exception e) {
         completions.failed(1, e); // there is no leader
       }
@@ -93,7 +93,7 @@ final class JgroupsReplica implements ReplicaAdapter {
   }
 
   /** A call of the library. */
-  private interface Operation {
+  private interface RaftCall {
     CompletableFuture<byte[]> begin() throws Exception;
   }
 

@@ -99,7 +99,7 @@ final class JraftReplica implements ReplicaAdapter {
     return new Driver() {
       @Override
       public void propose(long startNanos, int operations) {
-        Closure done = status -> settle(workload.proposals(), startNanos, status);
+        Closure done = status -> recordResult(workload.proposals(), startNanos, status);
         for (int i = 0; i < operations; i++) {
           node.apply(new Task(ByteBuffer.wrap(payload), done));
         }
@@ -119,12 +119,12 @@ final class JraftReplica implements ReplicaAdapter {
       @Override
       public void run(Status status, long index, byte[] context) {
         machine.count();
-        settle(reads, startNanos, status);
+        recordResult(reads, startNanos, status);
       }
     };
   }
 
-  private static void settle(Completions completions, long startNanos, Status status) {
+  private static void recordResult(Completions completions, long startNanos, Status status) {
     if (status.isOk()) {
       completions.completed(startNanos, 1);
     } else {

@@ -121,9 +121,9 @@ final class RatisReplica implements ReplicaAdapter {
       int operations,
       Message message,
       RaftClientRequest.Type type) {
-    BiConsumer<RaftClientReply, Throwable> settle = settle(completions, startNanos);
+    BiConsumer<RaftClientReply, Throwable> recordResult = recordResult(completions, startNanos);
     for (int i = 0; i < operations; i++) {
-      submitters.execute(() -> submit(message, type).whenComplete(settle));
+      submitters.execute(() -> submit(message, type).whenComplete(recordResult));
     }
   }
 
@@ -144,7 +144,7 @@ final class RatisReplica implements ReplicaAdapter {
     }
   }
 
-  private static BiConsumer<RaftClientReply, Throwable> settle(
+  private static BiConsumer<RaftClientReply, Throwable> recordResult(
       Completions completions, long startNanos) {
     return (reply, failure) -> {
       if (failure == null && reply.isSuccess()) {

@@ -80,23 +80,23 @@ public final class FloodedReplica {
     }
   }
 
-  private Line answer(Line asked) {
+  private Line answer(Line request) {
     try {
-      return switch (asked.verb()) {
+      return switch (request.verb()) {
         case "leader" ->
             Line.of("leader").with("isSelf", node.status().role() == Role.LEADER ? 1 : 0);
-        case "flood" -> flood(asked);
+        case "flood" -> flood(request);
         case "state" -> state();
-        default -> throw new IllegalArgumentException("nobody knows '" + asked.verb() + "' here");
+        default -> throw new IllegalArgumentException("nobody knows '" + request.verb() + "' here");
       };
     } catch (RuntimeException e) {
       return Line.of("error").with("message", e.toString());
     }
   }
 
-  private Line flood(Line asked) {
-    Flood flood = new Flood(node, asked.count("first"), asked.count("bytes"));
-    flood.run(asked.count("commands"), Duration.ofMillis(asked.number("millis")).toNanos());
+  private Line flood(Line request) {
+    Flood flood = new Flood(node, request.count("first"), request.count("bytes"));
+    flood.run(request.count("commands"), Duration.ofMillis(request.number("millis")).toNanos());
     int unanswered = flood.await(TIMEOUT.plusSeconds(5).toNanos());
     BitSet applied = node.read(Consistency.LINEARIZABLE, machine::applied).join();
     BitSet lost = flood.acknowledged();

@@ -115,7 +115,7 @@ class FloodIT {
   private List<ReplicaProcess> leader() throws Exception {
     List<ReplicaProcess> leaders = new ArrayList<>();
     for (ReplicaProcess replica : replicas) {
-      if (replica.ask(Line.of("leader"), "leader").count("isSelf") == 1) {
+      if (replica.call(Line.of("leader"), "leader").count("isSelf") == 1) {
         leaders.add(replica);
       }
     }
@@ -139,14 +139,14 @@ class FloodIT {
   }
 
   private static Line propose(ReplicaProcess replica, int first, int commands, Duration atMost) {
-    Line asked =
+    Line request =
         Line.of("flood")
             .with("first", first)
             .with("commands", commands)
             .with("bytes", COMMAND_BYTES)
             .with("millis", atMost.toMillis());
     try {
-      return replica.ask(asked, "flooded");
+      return replica.call(request, "flooded");
     } catch (FailedRunException | InterruptedException e) {
       throw new AssertionError(e);
     }
@@ -168,7 +168,7 @@ class FloodIT {
     }
     List<Line> states = new ArrayList<>();
     for (ReplicaProcess replica : replicas) {
-      states.add(replica.ask(Line.of("state"), "state"));
+      states.add(replica.call(Line.of("state"), "state"));
     }
     System.out.println(states);
 

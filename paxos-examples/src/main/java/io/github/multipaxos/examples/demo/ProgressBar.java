@@ -15,7 +15,7 @@ final class ProgressBar {
   private final boolean terminal;
   private final int total;
   private final int step;
-  private int shown;
+  private int displayed;
 
   ProgressBar(PrintStream out, boolean terminal, int total) {
     this.out = out;
@@ -26,17 +26,17 @@ final class ProgressBar {
 
   /** Updates the number of finished steps. Thread-safe. */
   synchronized void reached(int done) {
-    if (done < shown + step && done < total || done <= shown) {
+    if (done < displayed + step && done < total || done <= displayed) {
       return;
     }
-    shown = done;
+    displayed = done;
     out.print((terminal ? "\r" : "") + line(done) + (terminal && done < total ? "" : "\n"));
     out.flush();
   }
 
   /** Prints a line without damaging the bar. Thread-safe. */
   synchronized void say(String text) {
-    out.println((terminal && shown > 0 && shown < total ? "\n" : "") + text);
+    out.println((terminal && displayed > 0 && displayed < total ? "\n" : "") + text);
   }
 
   private String line(int done) {

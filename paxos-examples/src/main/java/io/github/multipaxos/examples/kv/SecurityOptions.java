@@ -56,7 +56,7 @@ final class SecurityOptions {
       names = "--trusted-network",
       description =
           "Allow connections from other machines without encryption and authentication. Only for"
-              + " networks that nobody else can reach.")
+              + " networks that no one else can reach.")
   private boolean isTrustedNetwork;
 
   @Option(
@@ -110,7 +110,7 @@ final class SecurityOptions {
           "--bind "
               + host
               + " lets other machines connect; set a password and the --tls-... options, or"
-              + " --trusted-network if nobody else can reach this machine");
+              + " --trusted-network if no one else can reach this machine");
     }
     return security;
   }

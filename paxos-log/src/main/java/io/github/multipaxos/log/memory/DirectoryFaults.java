@@ -80,7 +80,7 @@ final class DirectoryFaults {
    * Records an operation, and calls the test's {@link SimulatedDirectory.FileFault}, which may
    * throw.
    */
-  void announce(String operation) throws IOException {
+  void beforeOperation(String operation) throws IOException {
     if (isRecording) {
       operations.add(operation);
     }
@@ -93,7 +93,7 @@ final class DirectoryFaults {
    */
   boolean operate(String operation) throws IOException {
     requirePower();
-    announce(operation);
+    beforeOperation(operation);
     if (operationsLeft != NEVER && operationsLeft-- <= 0) {
       isPowerLost = true;
     }

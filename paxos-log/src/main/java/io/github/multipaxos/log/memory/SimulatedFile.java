@@ -65,7 +65,7 @@ final class SimulatedFile implements StorageFile {
       inode.failToForce(random.sectors(1));
       throw failure();
     }
-    faults.announce("force " + names.nameOf(inode));
+    faults.beforeOperation("force " + names.nameOf(inode));
     inode.force((int) offset, bytes);
   }
 

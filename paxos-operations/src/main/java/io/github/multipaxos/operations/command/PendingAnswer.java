@@ -25,7 +25,7 @@ record PendingAnswer<T>(CompletableFuture<HttpResponse<T>> answer) {
       try {
         return answer.get(SECONDS_BETWEEN_LOOKS, TimeUnit.SECONDS);
       } catch (TimeoutException e) {
-        look(waiting);
+        pollProgress(waiting);
       } catch (ExecutionException e) {
         throw unknown(String.valueOf(e.getCause()));
       }
@@ -33,7 +33,7 @@ record PendingAnswer<T>(CompletableFuture<HttpResponse<T>> answer) {
   }
 
   /** A node that became unreachable may still have executed the request. */
-  private static void look(Endpoint.ProgressPoll waiting)
+  private static void pollProgress(Endpoint.ProgressPoll waiting)
       throws Failure, IOException, InterruptedException {
     try {
       waiting.poll();

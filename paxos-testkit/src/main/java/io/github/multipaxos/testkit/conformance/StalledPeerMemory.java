@@ -37,8 +37,8 @@ final class StalledPeerMemory extends Decorator<PeerMemory> {
     whenDurable.run();
   }
 
-  public void put(KnownPeer met, Runnable whenDurable) {
-    target.put(met, () -> runOrHold(whenDurable));
+  public void put(KnownPeer knownPeer, Runnable whenDurable) {
+    target.put(knownPeer, () -> runOrHold(whenDurable));
   }
 
   public void admit(Runnable whenDurable) {

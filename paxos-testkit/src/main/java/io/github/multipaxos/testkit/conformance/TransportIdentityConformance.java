@@ -72,14 +72,14 @@ public interface TransportIdentityConformance extends TransportFixture {
         PeerProbe two = start(members, 2, 20, bootHistory(5), new MemoryPeers())) {
       one.awaitConnection(two);
 
-      Optional<KnownPeer> met = memory.of(NodeId.of(2));
+      Optional<KnownPeer> knownPeer = memory.of(NodeId.of(2));
       assertEquals(
           Optional.of(20L),
-          met.map(KnownPeer::incarnation),
+          knownPeer.map(KnownPeer::incarnation),
           "the transport must store the incarnation of the peer before it connects");
       assertEquals(
           Optional.of(5L),
-          met.map(KnownPeer::boot),
+          knownPeer.map(KnownPeer::boot),
           "the transport must store the boot count of the peer before it connects");
     }
   }

@@ -14,7 +14,7 @@ import java.util.function.Consumer;
  */
 public final class MemoryPeers implements PeerMemory {
 
-  private final SortedMap<NodeId, KnownPeer> met = new TreeMap<>();
+  private final SortedMap<NodeId, KnownPeer> knownPeers = new TreeMap<>();
   private boolean isAdmitted;
   private boolean isRejected;
 
@@ -24,7 +24,7 @@ public final class MemoryPeers implements PeerMemory {
   /** Returns a copy of this store. */
   public synchronized MemoryPeers copy() {
     MemoryPeers copy = new MemoryPeers();
-    copy.met.putAll(met);
+    copy.knownPeers.putAll(knownPeers);
     copy.isAdmitted = isAdmitted;
     copy.isRejected = isRejected;
     return copy;
@@ -46,9 +46,9 @@ public final class MemoryPeers implements PeerMemory {
       }
 
       @Override
-      public void put(KnownPeer met, Runnable whenDurable) {
-        opened.put(met, () -> {});
-        syncs.accept(() -> MemoryPeers.this.put(met, whenDurable));
+      public void put(KnownPeer peer, Runnable whenDurable) {
+        opened.put(peer, () -> {});
+        syncs.accept(() -> MemoryPeers.this.put(peer, whenDurable));
       }
 
       @Override
@@ -77,13 +77,13 @@ public final class MemoryPeers implements PeerMemory {
 
   @Override
   public synchronized Optional<KnownPeer> of(NodeId peer) {
-    return Optional.ofNullable(met.get(peer));
+    return Optional.ofNullable(knownPeers.get(peer));
   }
 
   @Override
   public void put(KnownPeer peer, Runnable whenDurable) {
     synchronized (this) {
-      met.put(peer.node(), peer);
+      knownPeers.put(peer.node(), peer);
     }
     whenDurable.run();
   }

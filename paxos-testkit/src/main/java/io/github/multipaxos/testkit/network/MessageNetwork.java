@@ -130,28 +130,28 @@ public final class MessageNetwork {
   }
 
   /**
-   * Returns whether {@code judge} rejects the data directory of {@code other} (rule N3). If so,
-   * {@code other} is notified, unless it has met another directory under the id of {@code judge}
+   * Returns whether {@code verifier} rejects the data directory of {@code other} (rule N3). If so,
+   * {@code other} is notified, unless it has met another directory under the id of {@code verifier}
    * (rule N7).
    */
-  private static boolean refuses(NodeEndpoint judge, NodeEndpoint other) {
-    Identity shown = other.self();
-    Optional<KnownPeer> met = judge.peers().of(shown.node());
-    Optional<Amnesia> amnesia = met.flatMap(it -> it.amnesiaOf(shown));
-    if (amnesia.isPresent() && !hasMetAnother(other, judge)) {
-      NodeId id = judge.self().node();
+  private static boolean refuses(NodeEndpoint verifier, NodeEndpoint other) {
+    Identity presented = other.self();
+    Optional<KnownPeer> knownPeer = verifier.peers().of(presented.node());
+    Optional<Amnesia> amnesia = knownPeer.flatMap(it -> it.amnesiaOf(presented));
+    if (amnesia.isPresent() && !knowsAnotherDirectory(other, verifier)) {
+      NodeId id = verifier.self().node();
       if (amnesia.get() != Amnesia.OTHER_DIRECTORY) {
         other.peers().reject();
       }
-      other.reject(id, amnesia.get().explain(id, met.get(), shown));
+      other.reject(id, amnesia.get().explain(id, knownPeer.get(), presented));
     }
     return amnesia.isPresent();
   }
 
-  private static boolean hasMetAnother(NodeEndpoint one, NodeEndpoint other) {
+  private static boolean knowsAnotherDirectory(NodeEndpoint one, NodeEndpoint other) {
     return one.peers()
         .of(other.self().node())
-        .filter(met -> met.incarnation() != other.self().incarnation())
+        .filter(knownPeer -> knownPeer.incarnation() != other.self().incarnation())
         .isPresent();
   }
 

@@ -27,16 +27,16 @@ final class Campaign {
    */
   static void elect(ScriptedCluster cluster, ScriptedNode node) {
     campaign(cluster, node);
-    cluster.settle();
+    cluster.stabilize();
     for (int tick = 0;
         tick < cluster.settings().timing().electionTicks() && !node.isLeading();
         tick++) {
       node.pass(1); // it may have to fetch missing decrees first
-      cluster.settle();
+      cluster.stabilize();
     }
     if (!node.isLeading()) {
       throw new UsageException(
-          "node " + node.id() + " did not become the leader; `campaign` and `settle` show why");
+          "node " + node.id() + " did not become the leader; `campaign` and `stabilize` show why");
     }
   }
 

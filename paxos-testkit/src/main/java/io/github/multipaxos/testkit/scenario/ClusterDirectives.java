@@ -64,14 +64,14 @@ final class ClusterDirectives {
                 + " promised="
                 + node.core().promised()
             : "down promised=" + memory.promised();
-    tell(cluster, node, role + " chosen=" + node.handedThrough());
-    tell(cluster, node, ("chosen   " + decrees(node, node.handedThrough())).strip());
+    printLine(cluster, node, role + " chosen=" + node.handedThrough());
+    printLine(cluster, node, ("chosen   " + decrees(node, node.handedThrough())).strip());
     memory
         .votes()
         .tailMap(node.handedThrough() + 1)
         .forEach(
             (slot, vote) ->
-                tell(cluster, node, "vote     slot=" + slot + " " + ValueFormatter.of(vote)));
+                printLine(cluster, node, "vote     slot=" + slot + " " + ValueFormatter.of(vote)));
   }
 
   /**
@@ -89,7 +89,7 @@ final class ClusterDirectives {
     return decrees.toString();
   }
 
-  private static void tell(ScriptedCluster cluster, ScriptedNode node, String sentence) {
+  private static void printLine(ScriptedCluster cluster, ScriptedNode node, String sentence) {
     cluster.transcript().answer(String.format("%-5s %s", node.id(), sentence));
   }
 }

@@ -90,8 +90,8 @@ final class MessageFormatter {
       return "ballot=" + forward.ballot() + " " + ValueFormatter.of(forward.commands());
     } else if (message instanceof Refused refused) {
       return of(refused);
-    } else if (message instanceof ReadIndexRequest ask) {
-      return "boot=" + ask.boot() + " ask=" + ask.requestId() + lease(ask.mayLease());
+    } else if (message instanceof ReadIndexRequest request) {
+      return "boot=" + request.boot() + " ask=" + request.requestId() + lease(request.mayLease());
     } else if (message instanceof ReadIndexResponse index) {
       return "boot="
           + index.boot()
@@ -104,8 +104,8 @@ final class MessageFormatter {
       return "first=" + fetch.firstSlot() + " through=" + fetch.throughSlot();
     } else if (message instanceof Decrees decrees) {
       return of(decrees);
-    } else if (message instanceof SnapshotRequest ask) {
-      return "slot=" + ask.slot() + " offset=" + ask.offset();
+    } else if (message instanceof SnapshotRequest request) {
+      return "slot=" + request.slot() + " offset=" + request.offset();
     } else if (message instanceof SnapshotPart part) {
       return of(part);
     }

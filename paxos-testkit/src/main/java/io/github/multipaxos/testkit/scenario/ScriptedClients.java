@@ -40,8 +40,8 @@ final class ScriptedClients {
   }
 
   Event readLeased(long withinTicks) {
-    Event.ClientRead asked = (Event.ClientRead) read(withinTicks);
-    return new Event.LeasedReadRequested(asked.read(), asked.deadlineTick());
+    Event.ClientRead request = (Event.ClientRead) read(withinTicks);
+    return new Event.LeasedReadRequested(request.read(), request.deadlineTick());
   }
 
   /**
@@ -65,7 +65,7 @@ final class ScriptedClients {
   }
 
   /** Tells clients which of their operations have failed. */
-  void settle(Effects effects) {
+  void reportFailures(Effects effects) {
     for (Long read : effects.failedReads()) {
       floorByRead.remove(read);
       cluster.transcript().event(node.id(), "gives up", "r" + read);

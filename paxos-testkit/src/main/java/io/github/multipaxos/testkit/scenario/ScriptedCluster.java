@@ -15,7 +15,7 @@ import java.util.TreeMap;
 final class ScriptedCluster {
 
   /** More packets than any finite exchange between a few nodes takes. */
-  private static final int SETTLE_PACKETS = 10_000;
+  private static final int MAX_STABILIZE_PACKETS = 10_000;
 
   private final ClusterSettings settings;
   private final Transcript transcript;
@@ -146,10 +146,10 @@ final class ScriptedCluster {
   }
 
   /** Delivers all messages, oldest first, until none is in flight. */
-  void settle() {
+  void stabilize() {
     for (int delivered = 0; !inFlight.isEmpty(); delivered++) {
-      if (delivered == SETTLE_PACKETS) {
-        throw new UsageException("the cluster does not settle");
+      if (delivered == MAX_STABILIZE_PACKETS) {
+        throw new UsageException("the cluster does not stabilize");
       }
       Packet packet = inFlight.get(0);
       deliver(List.of(packet), node(packet.to()));

@@ -91,7 +91,7 @@ final class ScriptedNode implements EffectHandler {
    * node itself, such as its own vows, follow at once.
    */
   void step(List<Event> events) {
-    turn(events);
+    runOnce(events);
     takeInbox();
   }
 
@@ -105,7 +105,7 @@ final class ScriptedNode implements EffectHandler {
     return others;
   }
 
-  private void turn(List<Event> events) {
+  private void runOnce(List<Event> events) {
     Effects effects = core.step(cluster.settings().broken().distort(id, nodes(), events));
     effects.notices().forEach(notice -> cluster.transcript().event(id, notice.toString()));
     dispatcher.dispatch(effects, tick);
@@ -119,7 +119,7 @@ final class ScriptedNode implements EffectHandler {
     while (!inbox.isEmpty()) {
       List<Event> events = List.copyOf(inbox);
       inbox.clear();
-      turn(events);
+      runOnce(events);
     }
   }
 
@@ -206,7 +206,7 @@ final class ScriptedNode implements EffectHandler {
 
   @Override
   public void reportFailures(Effects effects) {
-    clients.settle(effects);
+    clients.reportFailures(effects);
   }
 
   @Override

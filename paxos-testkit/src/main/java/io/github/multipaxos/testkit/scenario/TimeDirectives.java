@@ -9,7 +9,7 @@ final class TimeDirectives {
       List.of(
           new Directive("tick N|all [TIMES]", TimeDirectives::tick),
           new Directive("pause N TICKS", TimeDirectives::pause),
-          new Directive("settle [ticks=N] [brief]", TimeDirectives::settle));
+          new Directive("stabilize [ticks=N] [brief]", TimeDirectives::stabilize));
 
   private TimeDirectives() {}
 
@@ -43,16 +43,16 @@ final class TimeDirectives {
    * Delivers all messages. Then, the given number of times, ticks all clocks and delivers all
    * messages again.
    */
-  private static void settle(ScenarioRun run, Words words) {
+  private static void stabilize(ScenarioRun run, Words words) {
     long ticks = words.option("ticks", 0);
     if (words.take("brief")) {
       run.transcript().detail(Transcript.Detail.BRIEF);
     }
     words.end();
-    run.cluster().settle();
+    run.cluster().stabilize();
     for (long i = 0; i < ticks; i++) {
       tickAll(run.cluster());
-      run.cluster().settle();
+      run.cluster().stabilize();
     }
   }
 }

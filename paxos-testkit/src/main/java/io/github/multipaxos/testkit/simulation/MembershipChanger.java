@@ -217,10 +217,10 @@ final class MembershipChanger<C, R> {
     switch (random.below(8)) {
       case 0 -> add(wanted, next, Kind.LEARNER);
       case 1 -> remove(wanted, Kind.LEARNER);
-      case 2 -> turn(wanted, Kind.LEARNER, Kind.VOTER);
+      case 2 -> changeKind(wanted, Kind.LEARNER, Kind.VOTER);
       case 3 -> {
         if (voters > leastVoters) {
-          turn(wanted, Kind.VOTER, Kind.LEARNER);
+          changeKind(wanted, Kind.VOTER, Kind.LEARNER);
         }
       }
       case 4 -> replaceAll(wanted, next);
@@ -329,7 +329,7 @@ final class MembershipChanger<C, R> {
     }
   }
 
-  private void turn(SortedMap<NodeId, ConfiguredMember> members, Kind from, Kind to) {
+  private void changeKind(SortedMap<NodeId, ConfiguredMember> members, Kind from, Kind to) {
     NodeId node = pick(members, from);
     boolean isBroken = broken != null && broken.id().equals(node);
     if (node != null && !isBroken) { // it could not catch up if it became a voter again

@@ -166,7 +166,7 @@ final class OperationTracker {
     operation.state = state;
   }
 
-  long asked() {
+  long requested() {
     return operations.size();
   }
 

@@ -12,7 +12,7 @@ import java.time.Duration;
  * @param simulated the virtual time of the whole run
  * @param events the number of simulated events
  * @param chosenSlots the number of chosen slots
- * @param asked the number of operations that clients started
+ * @param requested the number of operations that clients started
  * @param answered the number of operations that were answered
  * @param rejected the number of operations that certainly had no effect
  * @param unknown the number of operations with an unknown outcome
@@ -27,7 +27,7 @@ public record Report(
     Duration simulated,
     long events,
     long chosenSlots,
-    long asked,
+    long requested,
     long answered,
     long rejected,
     long unknown,

@@ -96,14 +96,14 @@ final class Run<C, R> implements LivenessPhase.Runner {
   @Override
   public void until(long nanos, BooleanSupplier holds, Supplier<String> otherwise) {
     long end = world.timeline().nanos() + nanos;
-    long look = 0;
+    long nextCheckNanos = 0;
     while (world.timeline().runNext(end)) {
       requireNoFailure();
-      if (world.timeline().nanos() >= look) {
+      if (world.timeline().nanos() >= nextCheckNanos) {
         if (holds.getAsBoolean()) {
           return;
         }
-        look = world.timeline().nanos() + 1_000_000;
+        nextCheckNanos = world.timeline().nanos() + 1_000_000;
       }
     }
     if (!holds.getAsBoolean()) {
@@ -122,7 +122,7 @@ final class Run<C, R> implements LivenessPhase.Runner {
         Duration.ofNanos(world.timeline().nanos()),
         world.timeline().done(),
         world.global().chosenThrough(),
-        operations.asked(),
+        operations.requested(),
         operations.answered(),
         operations.rejected(),
         operations.unknown(),

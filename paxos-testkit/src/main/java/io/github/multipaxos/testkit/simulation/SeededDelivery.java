@@ -219,9 +219,9 @@ final class SeededDelivery implements SimulatedNetwork, Delivery {
   private void meet(PeerMemory peers, NodeId peer) {
     NodeEndpoint other = network.endpoint(peer);
     if (other != null) {
-      KnownPeer met = KnownPeer.of(other.self());
-      if (peers.of(peer).filter(met::isSameProcess).isEmpty()) {
-        peers.put(met, () -> {});
+      KnownPeer knownPeer = KnownPeer.of(other.self());
+      if (peers.of(peer).filter(knownPeer::isSameProcess).isEmpty()) {
+        peers.put(knownPeer, () -> {});
       }
     }
   }

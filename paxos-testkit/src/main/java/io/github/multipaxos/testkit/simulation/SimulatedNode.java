@@ -137,7 +137,7 @@ final class SimulatedNode<C, R> {
     return pausedUntilNanos;
   }
 
-  /** Draws how long a turn takes. */
+  /** Draws how long an iteration takes. */
   long costNanos() {
     long factor = world.timeline().nanos() < slowUntilNanos ? slowness : 1;
     return factor * random.between(5 * MICROS, 30 * MICROS);
@@ -149,12 +149,14 @@ final class SimulatedNode<C, R> {
   }
 
   /**
-   * Draws whether a turn of the protocol also applies what it has chosen. A node does that while
-   * its state machine is fast.
+   * Draws whether an iteration of the protocol also applies what it has chosen. A node does that
+   * while its state machine is fast.
    */
   boolean appliesInline() {
     boolean appliesInline = applyNanos == 0 && random.chance(INLINE);
-    world.coverage().mark(appliesInline ? "applied during the turn" : "applied after the turn");
+    world
+        .coverage()
+        .mark(appliesInline ? "applied during the iteration" : "applied after the iteration");
     return appliesInline;
   }
 

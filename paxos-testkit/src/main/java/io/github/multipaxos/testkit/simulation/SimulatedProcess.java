@@ -31,7 +31,7 @@ final class SimulatedProcess<C, R> {
 
   private static final long WATCHDOG_NANOS = 500_000_000;
   private static final long RETRY_NANOS = 1_000_000;
-  private static final int APPLY_TURNS = 64;
+  private static final int APPLY_ITERATIONS = 64;
   private static final ClusterId CLUSTER = new ClusterId("simulated");
 
   private final World<C, R> world;
@@ -43,8 +43,8 @@ final class SimulatedProcess<C, R> {
   private final Deque<Runnable> pendingCallbacks = new ArrayDeque<>();
   private boolean isOver;
   private boolean isClosing;
-  private boolean isTurning;
-  private boolean isTurnPlanned;
+  private boolean isIterating;
+  private boolean isIterationPlanned;
   private boolean isApplyPlanned;
   private long busyUntilNanos;
   private Role role = Role.FOLLOWER;
@@ -189,8 +189,8 @@ final class SimulatedProcess<C, R> {
   }
 
   /**
-   * Runs a callback of the log, at once if the log calls during a turn. Callbacks keep their order,
-   * even if the process is paused.
+   * Runs a callback of the log, at once if the log calls during an iteration. Callbacks keep their
+   * order, even if the process is paused.
    */
   private void callBack(Runnable callback) {
     if (isOver) {
@@ -198,8 +198,8 @@ final class SimulatedProcess<C, R> {
     }
     pendingCallbacks.add(callback);
     if (pendingCallbacks.size() == 1) {
-      if (isTurning) {
-        world.coverage().mark("log synced during the turn");
+      if (isIterating) {
+        world.coverage().mark("log synced during the iteration");
         callBackAll();
       } else {
         whenRunning(this::callBackAll);
@@ -219,31 +219,31 @@ final class SimulatedProcess<C, R> {
     after(machine.costNanos(), () -> check(task));
   }
 
-  /** Runs or plans a turn, because the inbox has events or time has passed. */
+  /** Runs or plans an iteration, because the inbox has events or time has passed. */
   void wake() {
-    if (isOver || isTurnPlanned || isTurning) { // the log may call back during a turn
+    if (isOver || isIterationPlanned || isIterating) { // the log may call back during an iteration
       return;
     }
     long wait = busyUntilNanos - world.timeline().nanos();
     if (wait > 0 || isPaused()) {
-      isTurnPlanned = true;
+      isIterationPlanned = true;
       after(
           wait,
           () -> {
-            isTurnPlanned = false;
-            turn();
+            isIterationPlanned = false;
+            iterate();
           });
     } else {
-      turn();
+      iterate();
     }
   }
 
-  private void turn() {
-    isTurning = true;
-    world.steps().beginTurn(machine.id());
+  private void iterate() {
+    isIterating = true;
+    world.steps().beginIteration(machine.id());
     check(node::runOnce);
-    world.steps().endTurn();
-    isTurning = false;
+    world.steps().endIteration();
+    isIterating = false;
     busyUntilNanos = world.timeline().nanos() + machine.costNanos();
     if (!isOver && node.hasEvents()) {
       wake();
@@ -283,7 +283,7 @@ final class SimulatedProcess<C, R> {
   }
 
   private void apply() {
-    for (int turn = 0; turn < APPLY_TURNS && !isOver; turn++) {
+    for (int i = 0; i < APPLY_ITERATIONS && !isOver; i++) {
       if (!applyOne()) {
         if (!isOver && !node.isUpToDate()) {
           isApplyPlanned = true;

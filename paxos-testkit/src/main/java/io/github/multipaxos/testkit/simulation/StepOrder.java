@@ -11,34 +11,34 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Reports the durable records and the vows of a step after the step itself. A node that syncs its
- * log during a turn has already sent the vows when it reports the step.
+ * log during an iteration has already sent the vows when it reports the step.
  */
 final class StepOrder implements RunObserver<Object, Object>, CoreObserver {
 
   private final RunObserver<?, ?> observer;
   private final CoreObserver core;
   private final List<Runnable> delayed = new ArrayList<>();
-  private @Nullable NodeId turning;
+  private @Nullable NodeId iterating;
 
   StepOrder(RunObserver<?, ?> observer) {
     this.observer = observer;
     this.core = observer instanceof CoreObserver both ? both : new CoreObserver() {};
   }
 
-  /** Begins a turn of that node. One node at a time has a turn. */
-  void beginTurn(NodeId node) {
-    turning = node;
+  /** Begins an iteration of that node. One node at a time has an iteration. */
+  void beginIteration(NodeId node) {
+    iterating = node;
   }
 
   @Override
   public void onStep(NodeId node, Effects effects) {
     core.onStep(node, effects);
-    endTurn();
+    endIteration();
   }
 
-  /** Ends the turn. It may have made no step. */
-  void endTurn() {
-    turning = null;
+  /** Ends the iteration. It may have made no step. */
+  void endIteration() {
+    iterating = null;
     delayed.forEach(Runnable::run);
     delayed.clear();
   }
@@ -68,7 +68,7 @@ final class StepOrder implements RunObserver<Object, Object>, CoreObserver {
   }
 
   private void report(NodeId node, Runnable event) {
-    if (node.equals(turning)) {
+    if (node.equals(iterating)) {
       delayed.add(event);
     } else {
       event.run();

@@ -9,14 +9,14 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs the work of a log's threads in virtual time. Each turn takes as long as a sync. Not
+ * Runs the work of a log's threads in virtual time. Each iteration takes as long as a sync. Not
  * thread-safe.
  */
 final class TimelineThreads implements LogScheduler {
 
   private static final long IDLE_NANOS = 50_000_000;
 
-  /** A turn that takes no longer runs immediately if the log calls {@link #writeNow}. */
+  /** An iteration that takes no longer runs immediately if the log calls {@link #writeNow}. */
   private static final long QUICK_NANOS = 100_000;
 
   private final Timeline timeline;
@@ -30,7 +30,7 @@ final class TimelineThreads implements LogScheduler {
   /**
    * Creates a scheduler that is not started.
    *
-   * @param latencyNanos returns how long the next turn takes
+   * @param latencyNanos returns how long the next iteration takes
    */
   TimelineThreads(Timeline timeline, LongSupplier latencyNanos) {
     this.timeline = timeline;
@@ -47,7 +47,7 @@ final class TimelineThreads implements LogScheduler {
   public void wake() {
     if (!isPlanned && !isStopped) {
       isPlanned = true;
-      timeline.after(latencyNanos.getAsLong(), this::turn);
+      timeline.after(latencyNanos.getAsLong(), this::iterate);
     }
   }
 
@@ -57,22 +57,22 @@ final class TimelineThreads implements LogScheduler {
       isPlanned = true;
       long latency = latencyNanos.getAsLong();
       if (latency <= QUICK_NANOS) {
-        turn();
+        iterate();
       } else {
-        timeline.after(latency, this::turn);
+        timeline.after(latency, this::iterate);
       }
     }
   }
 
-  /** Runs all delayed tasks and the planned turn immediately. */
+  /** Runs all delayed tasks and the planned iteration immediately. */
   public void runPendingNow() {
     List.copyOf(tasks).forEach(this::run);
     if (isPlanned) {
-      turn();
+      iterate();
     }
   }
 
-  private void turn() {
+  private void iterate() {
     if (!isPlanned || isStopped || work == null) {
       return;
     }

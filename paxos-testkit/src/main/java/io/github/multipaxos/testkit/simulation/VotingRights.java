@@ -54,18 +54,18 @@ final class VotingRights {
   }
 
   /** Records that a note is durable on the disk of {@code owner}. */
-  void onNoted(NodeId owner, KnownPeer met) {
-    known.computeIfAbsent(met.node(), node -> new TreeMap<>()).put(owner, met);
+  void onNoted(NodeId owner, KnownPeer knownPeer) {
+    known.computeIfAbsent(knownPeer.node(), node -> new TreeMap<>()).put(owner, knownPeer);
   }
 
   /** Records that {@code owner} has written a note without a sync (rule N8). */
-  void onNotedUnsynced(NodeId owner, KnownPeer met) {
-    unsynced.computeIfAbsent(owner, node -> new ArrayList<>()).add(met);
+  void onNotedUnsynced(NodeId owner, KnownPeer knownPeer) {
+    unsynced.computeIfAbsent(owner, node -> new ArrayList<>()).add(knownPeer);
   }
 
   /** Handles a write of the page cache of {@code owner}, which is up, to its disk. */
   void onWrittenBack(NodeId owner) {
-    onOpened(owner).forEach(met -> onNoted(owner, met));
+    onOpened(owner).forEach(knownPeer -> onNoted(owner, knownPeer));
   }
 
   /**
@@ -85,7 +85,7 @@ final class VotingRights {
    */
   void onConfirmed(NodeId node, boolean hasHandshakes) {
     require(
-        !hasHandshakes || isKnownTo(othersAtFirst(node), node, met -> true),
+        !hasHandshakes || isKnownTo(othersAtFirst(node), node, knownPeer -> true),
         "I14",
         "node %s considers its directory confirmed, but only %s have noted it",
         node,
@@ -144,7 +144,7 @@ final class VotingRights {
    * Returns whether every other member has durably noted that boot of {@code node}, or a later one.
    */
   boolean isBootKnown(NodeId node, long boot) {
-    return isKnownToAll(node, met -> met.boot() >= boot);
+    return isKnownToAll(node, knownPeer -> knownPeer.boot() >= boot);
   }
 
   /**
@@ -153,7 +153,8 @@ final class VotingRights {
    */
   boolean isPositionKnown(NodeId node, long boot, LogPosition copied) {
     return forgetful.isEmpty()
-        && isKnownToAll(node, met -> met.boot() == boot && copied.isBehind(met.reached()));
+        && isKnownToAll(
+            node, knownPeer -> knownPeer.boot() == boot && copied.isBehind(knownPeer.reached()));
   }
 
   private boolean isKnownToAll(NodeId node, Predicate<KnownPeer> what) {

@@ -75,7 +75,7 @@ final class WatchedLog implements DurableLog {
     storage.tolerateRot(); // even if this process fails to start
     world.votingRights().onOpened(node);
     for (NodeId member : voters) { // notes that are found have been synced again
-      log.peers().of(member).ifPresent(met -> world.votingRights().onNoted(node, met));
+      log.peers().of(member).ifPresent(knownPeer -> world.votingRights().onNoted(node, knownPeer));
     }
     if (log.peers().isAdmitted()) {
       world.votingRights().onAdmitted(node);

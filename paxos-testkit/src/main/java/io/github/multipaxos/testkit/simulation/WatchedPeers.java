@@ -23,16 +23,17 @@ final class WatchedPeers extends Decorator<PeerMemory> {
     this.callbacks = callbacks;
   }
 
-  public void put(KnownPeer met, Runnable whenDurable) {
-    boolean isSynced = target.of(met.node()).filter(met::isSameProcess).isEmpty(); // rule N8
+  public void put(KnownPeer knownPeer, Runnable whenDurable) {
+    boolean isSynced =
+        target.of(knownPeer.node()).filter(knownPeer::isSameProcess).isEmpty(); // rule N8
     target.put(
-        met,
+        knownPeer,
         () -> {
           if (isSynced) {
             world.votingRights().onWrittenBack(node); // all notes are in one file
-            world.votingRights().onNoted(node, met);
+            world.votingRights().onNoted(node, knownPeer);
           } else {
-            world.votingRights().onNotedUnsynced(node, met);
+            world.votingRights().onNotedUnsynced(node, knownPeer);
           }
           callbacks.accept(whenDurable);
         });

@@ -47,7 +47,7 @@ class AtMostOnceTest {
   @EnumSource
   void aCallerOnAFollowerGetsItsResultWhenTheLeaderDies(Death death) {
     try (Cluster<Journal> cluster = Cluster.stubborn(3).startLed()) {
-      Journals.settle(cluster);
+      Journals.stabilize(cluster);
       TestMember<Journal> leader = cluster.testMember(Cluster.LEADER);
       Observations<SentMessage> reached = new Observations<>();
       cluster
@@ -71,7 +71,7 @@ class AtMostOnceTest {
 
       assertThat(answer).isInstanceOf(Answer.Done.class);
       assertThat(((Answer.Done) answer).result()).asString().startsWith("3:");
-      assertThat(Journals.settle(cluster)).containsOnlyOnce("forwarded");
+      assertThat(Journals.stabilize(cluster)).containsOnlyOnce("forwarded");
     }
   }
 }

@@ -46,7 +46,7 @@ class CloseTest {
           .extracting(NodeEvent.RoleChanged::role)
           .isEqualTo(Role.FOLLOWER);
       assertThat(successor.node().status().ballot()).isGreaterThan(ballot);
-      assertThat(Journals.settle(cluster)).contains(before);
+      assertThat(Journals.stabilize(cluster)).contains(before);
     }
   }
 
@@ -66,7 +66,7 @@ class CloseTest {
 
       assertThat(underWay).allMatch(CompletableFuture::isDone);
       assertThat(underWay).allMatch(it -> Answer.of(it).isDone());
-      assertThat(Journals.settle(cluster)).contains("under way 0", "under way 199");
+      assertThat(Journals.stabilize(cluster)).contains("under way 0", "under way 199");
     }
   }
 
@@ -185,7 +185,7 @@ class CloseTest {
   void leavesNoThreadBehindAndLetsGoOfLogAndTransport() throws InterruptedException {
     Set<Thread> before = Threads.named("paxos-");
     try (Cluster<Journal> cluster = Cluster.steady(3).startLed()) {
-      Journals.settle(cluster);
+      Journals.stabilize(cluster);
 
       cluster.running().forEach(TestMember::close);
 

@@ -79,11 +79,11 @@ class ConcurrencyTest {
       KeyValue.Input input = anything(random, client + "." + round + "." + i);
       History<KeyValue.Input, KeyValue.Output>.Invocation invocation =
           history.invoke(client, input);
-      settle(invocation, Answer.of(ask(testMember, input)));
+      recordAnswer(invocation, Answer.of(ask(testMember, input)));
     }
   }
 
-  private static void settle(
+  private static void recordAnswer(
       History<KeyValue.Input, KeyValue.Output>.Invocation invocation, Answer answer) {
     if (answer instanceof Answer.Done done && done.result() instanceof KeyValue.Output output) {
       invocation.ok(output);

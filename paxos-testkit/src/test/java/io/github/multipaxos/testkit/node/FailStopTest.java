@@ -60,7 +60,7 @@ class FailStopTest {
   void stopsWhenItsLogFailsAndTheOthersGoOn(BiConsumer<MemoryDisk, String> failure) {
     try (Cluster<Journal> cluster = Cluster.steady(3).startLed()) {
       TestMember<Journal> failing = cluster.testMember(3);
-      Journals.settle(cluster);
+      Journals.stabilize(cluster);
       beforeItsNextVote(
           cluster, failing, any -> false, () -> failure.accept(failing.disk(), "bad sector 17"));
 
@@ -73,7 +73,7 @@ class FailStopTest {
       assertThat(Answer.of(failing.propose("late"))).isEqualTo(Answer.STOPPED);
       assertThat(Answer.of(failing.read(Journal::size))).isEqualTo(Answer.STOPPED);
       failing.close();
-      assertThat(Journals.settle(cluster)).doesNotContain("late");
+      assertThat(Journals.stabilize(cluster)).doesNotContain("late");
     }
   }
 
@@ -90,7 +90,7 @@ class FailStopTest {
       leader.close();
       leader.restart();
 
-      assertThat(Journals.settle(cluster)).contains(before, meanwhile);
+      assertThat(Journals.stabilize(cluster)).contains(before, meanwhile);
     }
   }
 
@@ -187,7 +187,7 @@ class FailStopTest {
 
       assertThat(answer.isDone()).isTrue();
       assertThat(reason).contains("cannot bear poison");
-      assertThat(Journals.settle(cluster)).startsWith("poison", meanwhile);
+      assertThat(Journals.stabilize(cluster)).startsWith("poison", meanwhile);
     }
   }
 
@@ -211,7 +211,7 @@ class FailStopTest {
       Threads.awaitEnd("paxos-" + cluster.name() + "-3");
       cluster.network().loseIf(sent -> false);
       failing.start();
-      Journals.settle(cluster);
+      Journals.stabilize(cluster);
     }
   }
 

@@ -28,7 +28,7 @@ class HealingTest {
       sentMessages.awaitOne("the leader to say that it lacks something", HealingTest::isLacking);
       cluster.network().healAll();
 
-      assertThat(Journals.settle(cluster)).contains(command);
+      assertThat(Journals.stabilize(cluster)).contains(command);
       assertThat(cluster.testMember(Cluster.LEADER).node().status().failure()).isEmpty();
     }
   }

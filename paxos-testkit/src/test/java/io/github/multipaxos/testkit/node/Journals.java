@@ -14,7 +14,7 @@ final class Journals {
    * demands that all have applied the same commands at the same moments, each once. Returns the
    * commands.
    */
-  static List<String> settle(Cluster<Journal> cluster) {
+  static List<String> stabilize(Cluster<Journal> cluster) {
     List<TestMember<Journal>> testMembers = cluster.running();
     String last = testMembers.get(0).write();
     testMembers.forEach(testMember -> testMember.machine().await(last));

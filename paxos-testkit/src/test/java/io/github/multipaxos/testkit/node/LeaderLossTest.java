@@ -105,7 +105,7 @@ class LeaderLossTest {
   /** Every answer is one of three, in time, and agrees with what was applied. */
   private void assertAnswersAreTrue(Cluster<Journal> cluster) {
     loads.forEach(Load::close);
-    Set<String> applied = new HashSet<>(Journals.settle(cluster));
+    Set<String> applied = new HashSet<>(Journals.stabilize(cluster));
     for (Load load : loads) {
       assertThat(load.ended())
           .allSatisfy(

@@ -37,7 +37,7 @@ class NoQuorumTest {
       assertThat(answer).isEqualTo(Answer.NOBODY_LED);
       assertThat(Answer.of(patient).isDone()).isTrue();
       cluster.testMember(3).start();
-      assertThat(Journals.settle(cluster)).contains("patient").doesNotContain("refused");
+      assertThat(Journals.stabilize(cluster)).contains("patient").doesNotContain("refused");
     }
   }
 
@@ -72,7 +72,7 @@ class NoQuorumTest {
       cluster.network().healAll();
 
       assertThat(answer).isEqualTo(Answer.UNKNOWN_AT_DEADLINE);
-      assertThat(Journals.settle(cluster)).contains("forwarded");
+      assertThat(Journals.stabilize(cluster)).contains("forwarded");
     }
   }
 
@@ -91,7 +91,7 @@ class NoQuorumTest {
       cluster.network().healAll();
 
       assertThat(answer).isInstanceOf(Answer.Done.class);
-      assertThat(Journals.settle(cluster)).containsOnlyOnce("forwarded");
+      assertThat(Journals.stabilize(cluster)).containsOnlyOnce("forwarded");
     }
   }
 
@@ -123,7 +123,7 @@ class NoQuorumTest {
         assertThat(answer.equals(Answer.UNKNOWN_AT_DEADLINE)).isEqualTo(isTooMany);
       }
       cluster.testMembers().forEach(testMember -> testMember.disk().resumeSyncs());
-      assertThat(Journals.settle(cluster)).contains("on leader", "on follower");
+      assertThat(Journals.stabilize(cluster)).contains("on leader", "on follower");
     }
   }
 

@@ -122,7 +122,7 @@ class OverloadTest {
       assertThat(refusals).containsOnly(Answer.OVERLOADED);
       List<Answer> answers = forwarded.stream().map(Answer::of).toList();
       assertThat(answers).haveAtLeast(5, isDone());
-      List<String> applied = Journals.settle(cluster);
+      List<String> applied = Journals.stabilize(cluster);
       assertThat(applied).contains(before);
       assertThat(answers).allMatch(it -> it.isDone() || it.equals(Answer.OVERLOADED));
       for (int i = 0; i < 80; i++) {
@@ -143,7 +143,7 @@ class OverloadTest {
       }
 
       assertThat(large).allMatch(it -> Answer.of(it).isDone());
-      assertThat(Journals.settle(cluster)).hasSizeGreaterThan(500);
+      assertThat(Journals.stabilize(cluster)).hasSizeGreaterThan(500);
     }
   }
 

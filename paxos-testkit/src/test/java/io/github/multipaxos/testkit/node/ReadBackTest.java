@@ -41,7 +41,7 @@ class ReadBackTest {
           .hasWithin(A_WHILE, all -> all.stream().anyMatch(it -> it.firstSlot() >= slot));
       slow.disk().resumeSyncs();
 
-      assertThat(Journals.settle(cluster)).contains("held").doesNotContain("abandoned");
+      assertThat(Journals.stabilize(cluster)).contains("held").doesNotContain("abandoned");
     }
   }
 

@@ -30,7 +30,7 @@ class ReplicationTest {
       }
 
       asked.values().forEach(Answer::of);
-      List<String> commands = Journals.settle(cluster);
+      List<String> commands = Journals.stabilize(cluster);
       asked.forEach(
           (command, future) -> {
             String node = command.substring(0, 1);
@@ -54,7 +54,7 @@ class ReplicationTest {
         }
       }
 
-      assertThat(Journals.settle(cluster)).startsWith(written.toArray(String[]::new));
+      assertThat(Journals.stabilize(cluster)).startsWith(written.toArray(String[]::new));
     }
   }
 
@@ -70,7 +70,7 @@ class ReplicationTest {
       }
 
       assertThat(asked).allSatisfy(future -> assertThat(Answer.of(future).isDone()).isTrue());
-      assertThat(Journals.settle(cluster)).hasSizeGreaterThanOrEqualTo(3000);
+      assertThat(Journals.stabilize(cluster)).hasSizeGreaterThanOrEqualTo(3000);
       assertThat(cluster.testMember(1).machine().entries())
           .isSortedAccordingTo(
               (one, next) ->

@@ -26,7 +26,7 @@ class RestartTest {
       cluster.testMember(3).close();
       cluster.testMember(3).restart();
 
-      assertThat(Journals.settle(cluster)).startsWith(before.toArray(String[]::new));
+      assertThat(Journals.stabilize(cluster)).startsWith(before.toArray(String[]::new));
       assertThat(cluster.testMember(3).node().status().identity().boot()).isEqualTo(2);
     }
   }
@@ -67,7 +67,7 @@ class RestartTest {
         loads.forEach(load -> acknowledged.addAll(load.commands(Answer::isDone)));
         cluster.start();
 
-        assertThat(Journals.settle(cluster)).containsAll(acknowledged);
+        assertThat(Journals.stabilize(cluster)).containsAll(acknowledged);
       }
     }
   }
@@ -96,7 +96,7 @@ class RestartTest {
 
       cluster.network().healAll();
 
-      assertThat(Journals.settle(cluster)).hasSizeGreaterThan(MANY);
+      assertThat(Journals.stabilize(cluster)).hasSizeGreaterThan(MANY);
       assertThat(givers.all()).contains(NodeId.of(1));
     }
   }
@@ -114,7 +114,7 @@ class RestartTest {
       load.close();
 
       assertThat(load.ended()).allMatch(it -> it.answer().isDone());
-      assertThat(Journals.settle(cluster)).containsAll(load.commands(Answer::isDone));
+      assertThat(Journals.stabilize(cluster)).containsAll(load.commands(Answer::isDone));
     }
   }
 

@@ -29,7 +29,7 @@ class ShortageTest {
       leader.disk().endShortage();
 
       String after = leader.write();
-      assertThat(Journals.settle(cluster)).contains(after).doesNotContain("refused");
+      assertThat(Journals.stabilize(cluster)).contains(after).doesNotContain("refused");
       assertThat(leader.node().status().failure()).isEmpty();
     }
   }
@@ -47,7 +47,7 @@ class ShortageTest {
       cluster.testMembers().forEach(testMember -> testMember.disk().endShortage());
 
       cluster.testMembers().forEach(TestMember::write);
-      assertThat(Journals.settle(cluster)).doesNotContain("refused");
+      assertThat(Journals.stabilize(cluster)).doesNotContain("refused");
     }
   }
 }

@@ -33,7 +33,7 @@ class SlowMachineTest {
       int appliedHere = slow.machine().size();
       boolean isStillUp = slow.node().status().failure().isEmpty();
       gate.open();
-      List<String> applied = Journals.settle(cluster);
+      List<String> applied = Journals.stabilize(cluster);
 
       assertThat(isStillUp).isTrue();
       assertThat(appliedHere).isEqualTo(atTheGate);
@@ -79,7 +79,7 @@ class SlowMachineTest {
       assertThat(isHeld).isTrue();
       assertThat(leader.leads()).isTrue();
       assertThat(Answer.of(held)).isEqualTo(new Answer.Done("2:1"));
-      assertThat(Journals.settle(cluster)).containsAll(written);
+      assertThat(Journals.stabilize(cluster)).containsAll(written);
     }
   }
 }

@@ -112,7 +112,7 @@ class SnapshotFailureTest {
       assertThat(away.node().status().failure()).isEmpty();
       disk.fill(false);
 
-      Journals.settle(cluster);
+      Journals.stabilize(cluster);
       assertThat(away.node().status().snapshotSlot()).isPositive();
     }
   }
@@ -136,7 +136,7 @@ class SnapshotFailureTest {
       assertThat(reason)
           .contains("a snapshot could not be restored")
           .contains("cannot be captured now");
-      Journals.settle(cluster);
+      Journals.stabilize(cluster);
     }
   }
 

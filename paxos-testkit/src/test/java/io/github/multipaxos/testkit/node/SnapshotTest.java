@@ -123,7 +123,7 @@ class SnapshotTest {
       damageAll(failing);
       failing.restart();
 
-      assertThat(Journals.settle(cluster)).startsWith(all.toArray(String[]::new));
+      assertThat(Journals.stabilize(cluster)).startsWith(all.toArray(String[]::new));
       NodeStatus status = failing.node().status();
       assertThat(status.snapshotSlot())
           .isIn(
@@ -163,12 +163,12 @@ class SnapshotTest {
       failing.restart();
       assertThat(failing.node().status().snapshotSlot()).isEqualTo(ahead);
       write(cluster.testMember(1), 5); // so that it has written down that more is chosen
-      Journals.settle(cluster);
+      Journals.stabilize(cluster);
       failing.close();
       failing.disk().snapshots().corrupt(0);
       failing.restart();
 
-      assertThat(Journals.settle(cluster)).containsAll(unsynced);
+      assertThat(Journals.stabilize(cluster)).containsAll(unsynced);
       assertThat(failing.node().status().failure()).isEmpty();
       assertThat(logs.of(failing).failures().all()).isEmpty();
     }

@@ -52,7 +52,7 @@ class SnapshotTransferTest {
       load.close();
 
       assertThat(load.ended()).allMatch(it -> it.answer().isDone());
-      assertThat(Journals.settle(cluster)).containsAll(load.commands(Answer::isDone));
+      assertThat(Journals.stabilize(cluster)).containsAll(load.commands(Answer::isDone));
       assertThat(parts.size()).isPositive();
     }
   }
@@ -96,7 +96,7 @@ class SnapshotTransferTest {
 
       long startNanos = System.nanoTime();
       cluster.network().healAll();
-      Journals.settle(cluster);
+      Journals.stabilize(cluster);
       long nanos = System.nanoTime() - startNanos;
 
       List<SnapshotTransfer> seen = transfers.all();
@@ -140,7 +140,7 @@ class SnapshotTransferTest {
       cluster.testMember(3).losePower();
       int before = parts.size();
       cluster.testMember(3).restart();
-      Journals.settle(cluster);
+      Journals.stabilize(cluster);
 
       List<SnapshotPart> after = parts.all().subList(before, parts.size());
       assertThat(after.get(0).snapshot()).isEqualTo(parts.all().get(0).snapshot());
@@ -174,7 +174,7 @@ class SnapshotTransferTest {
       CompletableFuture<String> mine = proposeUnseen(cluster, "mine", Duration.ofSeconds(50));
 
       assertThat(Answer.of(mine)).isEqualTo(RESULT_LOST);
-      assertThat(Journals.settle(cluster)).containsOnlyOnce("mine");
+      assertThat(Journals.stabilize(cluster)).containsOnlyOnce("mine");
       assertThat(cluster.testMember(3).node().status().pendingOperations()).isZero();
     }
   }

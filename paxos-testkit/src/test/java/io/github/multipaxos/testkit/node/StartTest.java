@@ -240,7 +240,7 @@ class StartTest {
   @Test
   void tellsItsStatus() {
     try (Cluster<Journal> cluster = Cluster.steady(3).startLed()) {
-      Journals.settle(cluster);
+      Journals.stabilize(cluster);
       long slot = cluster.testMember(1).machine().entries().get(0).at().slot();
 
       for (TestMember<Journal> testMember : List.of(cluster.testMember(2), cluster.testMember(3))) {

@@ -23,7 +23,7 @@ class TransferTest {
       assertThat(answer).isEqualTo(new Answer.Done(null));
       assertThat(leader.leads()).isFalse();
       assertThat(leader.node().status().leader()).contains(NodeId.of(3));
-      assertThat(cluster.awaitLeader(3).write()).isIn(Journals.settle(cluster));
+      assertThat(cluster.awaitLeader(3).write()).isIn(Journals.stabilize(cluster));
     }
   }
 
@@ -83,7 +83,7 @@ class TransferTest {
 
       assertThat(Answer.of(inVain)).isIn(Answer.NOBODY_LED, Answer.NOT_LEADING);
       assertThat(Answer.of(meanwhile)).isIn(new Answer.Done(leader.id() + ":1"), LOST);
-      assertThat(leader.write()).isIn(Journals.settle(cluster));
+      assertThat(leader.write()).isIn(Journals.stabilize(cluster));
     }
   }
 

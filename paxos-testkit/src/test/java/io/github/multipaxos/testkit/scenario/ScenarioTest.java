@@ -98,13 +98,13 @@ class ScenarioTest {
         cluster nodes=1,2,3,4,5
         ----
 
-        settle ticks=100
+        stabilize ticks=100
         ----
 
         propose 3 x=red
-        settle ticks=10
+        stabilize ticks=10
         crash 1
-        settle ticks=100
+        stabilize ticks=100
         ----
         """;
 
@@ -162,7 +162,7 @@ class ScenarioTest {
         "tick 1 often                  | `often` is not a number; usage: tick N",
         "tick 0                        | `0` is not a node; usage: tick N",
         "deliver 2 Chosen              | no message matches; `show network` lists all ",
-        "settle at once                | `at once` is not understood; usage: settle ",
+        "stabilize at once                | `at once` is not understood; usage: stabilize ",
         "restart 1                     | node 1 is up; crash it first; usage: restart N",
         "campaign 1                    | node 1 leads already; usage: campaign N",
         "cut 1                         | the other end is missing; usage: cut A->B ",

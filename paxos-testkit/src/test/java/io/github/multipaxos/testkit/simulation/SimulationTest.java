@@ -68,8 +68,8 @@ class SimulationTest {
   void answersEverythingWhileNothingGoesWrong() {
     Report report = counters(5).seed(1).faults(Faults.none()).run();
 
-    assertThat(report.unknown()).isLessThan(report.asked() / 50); // local reads, and the last
-    assertThat(report.rejected()).isLessThan(report.asked() / 50);
+    assertThat(report.unknown()).isLessThan(report.requested() / 50); // local reads, and the last
+    assertThat(report.rejected()).isLessThan(report.requested() / 50);
     assertThat(report.coverage().counts()).doesNotContainKey("node halted");
   }
 
@@ -81,7 +81,9 @@ class SimulationTest {
 
     assertThat(report.coverage().counts())
         .containsKeys(
-            "log synced during the turn", "applied during the turn", "applied after the turn");
+            "log synced during the iteration",
+            "applied during the iteration",
+            "applied after the iteration");
   }
 
   /** A run fails if either of the two clusters does not pass all its checks at the end. */

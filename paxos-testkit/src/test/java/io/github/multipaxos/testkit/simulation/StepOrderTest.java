@@ -61,7 +61,7 @@ class StepOrderTest {
             .observer(observer)
             .run();
 
-    assertThat(report.coverage().counts()).containsKey("log synced during the turn");
+    assertThat(report.coverage().counts()).containsKey("log synced during the iteration");
     assertThat(observer.durable).isPositive();
     assertThat(observer.early).isEmpty();
   }

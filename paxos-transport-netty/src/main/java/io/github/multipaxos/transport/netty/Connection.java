@@ -44,7 +44,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
    */
   interface Handler {
     /** Called when the handshake has succeeded, before any call of {@link #received}. */
-    void admitted(Connection connection, Peer peer);
+    void established(Connection connection, Peer peer);
 
     /** Called for each frame that arrives after the handshake, except keep-alive frames. */
     void received(Connection connection, Frame frame) throws MalformedFrameException;
@@ -254,9 +254,9 @@ final class Connection extends ChannelInboundHandlerAdapter {
 
   private void onHandshakeFrame(Frame first) throws MalformedFrameException {
     HandshakeResult outcome = handshake.receive(first);
-    if (outcome instanceof HandshakeResult.Established admitted) {
+    if (outcome instanceof HandshakeResult.Established established) {
       isRecording = true;
-      handshake.persistIdentity(admitted.peer(), () -> admit(admitted));
+      handshake.persistIdentity(established.peer(), () -> establish(established));
     } else if (outcome instanceof HandshakeResult.RefusedLocally refused) {
       refuse(refused.refusal());
     } else if (outcome instanceof HandshakeResult.RefusedByPeer refused) {
@@ -282,15 +282,15 @@ final class Connection extends ChannelInboundHandlerAdapter {
     }
   }
 
-  private void admit(HandshakeResult.Established admitted) {
+  private void establish(HandshakeResult.Established established) {
     if (closeReason != null) {
       return; // closed during the write to disk
     }
     cancelDeadline();
-    admitted.reply().ifPresent(this::send);
-    peer = admitted.peer();
+    established.reply().ifPresent(this::send);
+    peer = established.peer();
     reader.limit(options.maxFrameBytes());
-    handler.admitted(this, peer);
+    handler.established(this, peer);
   }
 
   private void cancelDeadline() {

@@ -187,23 +187,23 @@ final class Dialler implements Connection.Handler {
   // ---- connected
 
   @Override
-  public void admitted(Connection admitted, Peer peer) {
+  public void established(Connection established, Peer peer) {
     if (closed) {
-      admitted.close(CloseReason.Kind.CLOSED, "this node closes");
+      established.close(CloseReason.Kind.CLOSED, "this node closes");
       return;
     }
     Connection first = connection;
-    renewal.opened(admitted.tls(), first != null, Instant.now());
+    renewal.opened(established.tls(), first != null, Instant.now());
     if (first != null && first.tls() != null) {
-      successor = admitted;
+      successor = established;
       first.finish();
     } else {
-      connection = admitted;
+      connection = established;
       renewing = false;
     }
     log.reset(unreachable);
     backoffReset = connections.schedule(backoff.maxMillis(), backoff::reset);
-    link.dialled(admitted, peer);
+    link.dialled(established, peer);
   }
 
   @Override

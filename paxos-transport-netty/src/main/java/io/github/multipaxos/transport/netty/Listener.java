@@ -67,7 +67,7 @@ final class Listener implements Connection.Handler {
   }
 
   @Override
-  public void admitted(Connection connection, Peer peer) {
+  public void established(Connection connection, Peer peer) {
     unidentified.remove(connection);
     if (closed) {
       connection.close(CloseReason.Kind.CLOSED, "this node closes");

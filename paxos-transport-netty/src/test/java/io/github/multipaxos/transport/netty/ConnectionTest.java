@@ -53,7 +53,7 @@ class ConnectionTest {
     private Peer peer;
 
     @Override
-    public void admitted(Connection connection, Peer peer) {
+    public void established(Connection connection, Peer peer) {
       this.peer = peer;
     }
 

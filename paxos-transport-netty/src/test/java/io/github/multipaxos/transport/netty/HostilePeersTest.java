@@ -86,14 +86,14 @@ class HostilePeersTest {
     return closed(RawPeer.dial(port));
   }
 
-  private RawPeer admitted(Hello hello) throws IOException {
+  private RawPeer established(Hello hello) throws IOException {
     RawPeer peer = dial().say(hello);
     assertThat(peer.hear()).isInstanceOf(Hello.class);
     return peer;
   }
 
-  private RawPeer admitted() throws IOException {
-    return admitted(RawPeer.hello(3, 1, 33, 5));
+  private RawPeer established() throws IOException {
+    return established(RawPeer.hello(3, 1, 33, 5));
   }
 
   private void othersAreServed() {
@@ -108,7 +108,7 @@ class HostilePeersTest {
   /** Node 1 has dialled the peer at node 3's address; it sends once that has dialled it, too. */
   private void connectThree() throws IOException {
     if (!one.isConnected(3)) {
-      admitted();
+      established();
       await().until(() -> one.isConnected(3));
     }
   }
@@ -212,7 +212,7 @@ class HostilePeersTest {
     for (RawPeer early : flood.subList(0, 3 * Listener.MAX_UNIDENTIFIED)) {
       assertThat(early.isClosedByOther()).isTrue();
     }
-    RawPeer three = admitted();
+    RawPeer three = established();
     three.say(new Frame.MessageFrame(new ReadIndexRequest(3, 3)));
     await().until(() -> one.receivedFrom(3).contains(new ReadIndexRequest(3, 3)));
   }
@@ -278,11 +278,11 @@ class HostilePeersTest {
 
   @Test
   void refusesAnotherIncarnationAndAnOlderBoot() throws Exception {
-    admitted().close();
+    established().close();
     await().until(() -> isRefusedFor(RawPeer.hello(3, 1, 44, 5), Reason.OTHER_INCARNATION));
     await().until(() -> isRefusedFor(RawPeer.hello(3, 1, 33, 4), Reason.LOWER_BOOT));
 
-    RawPeer restarted = admitted(RawPeer.hello(3, 1, 33, 6));
+    RawPeer restarted = established(RawPeer.hello(3, 1, 33, 6));
 
     restarted.say(new Frame.MessageFrame(new ReadIndexRequest(6, 1)));
     await().until(() -> one.receivedFrom(3).contains(new ReadIndexRequest(6, 1)));
@@ -340,7 +340,7 @@ class HostilePeersTest {
     Refusal refusal = new Refusal(Reason.LOWER_BOOT, "stop; check your directory");
 
     assertThat(dial().say(refusal).isClosedByOther()).isTrue();
-    assertThat(admitted().say(refusal).isClosedByOther()).isTrue();
+    assertThat(established().say(refusal).isClosedByOther()).isTrue();
 
     othersAreServed();
     assertThat(one.rejecters()).isEmpty();
@@ -368,11 +368,11 @@ class HostilePeersTest {
 
   @Test
   void replacesAConnectionByANewerOneOfTheSameProcess() throws Exception {
-    RawPeer first = admitted();
+    RawPeer first = established();
     first.say(new Frame.MessageFrame(new ReadIndexRequest(1, 1)));
     await().until(() -> one.receivedFrom(3).size() == 1);
 
-    RawPeer second = admitted();
+    RawPeer second = established();
     second.say(new Frame.MessageFrame(new ReadIndexRequest(1, 2)));
 
     assertThat(first.isClosedByOther()).isTrue();
@@ -381,19 +381,19 @@ class HostilePeersTest {
 
   @Test
   void closesOnGarbageFromAnAdmittedPeerAndTakesItBack() throws Exception {
-    RawPeer three = admitted();
+    RawPeer three = established();
 
     three.write(ByteBuffer.allocate(9).putInt(1).putInt(12345).put((byte) 0).array());
 
     assertThat(three.isClosedByOther()).isTrue();
-    admitted().say(new Frame.MessageFrame(new ReadIndexRequest(1, 1)));
+    established().say(new Frame.MessageFrame(new ReadIndexRequest(1, 1)));
     await().until(() -> one.receivedFrom(3).size() == 1);
     othersAreServed();
   }
 
   @Test
   void closesOnAFrameThatIsTooLarge() throws Exception {
-    RawPeer three = admitted();
+    RawPeer three = established();
 
     three.write(ByteBuffer.allocate(8).putInt((16 << 20) + 1).putInt(0).array());
 
@@ -403,7 +403,7 @@ class HostilePeersTest {
 
   @Test
   void closesOnASecondHello() throws Exception {
-    RawPeer three = admitted();
+    RawPeer three = established();
 
     three.say(RawPeer.hello(3, 1, 33, 5));
 
@@ -450,7 +450,7 @@ class HostilePeersTest {
     end();
     begin(
         options().keepAlive(Duration.ofMillis(100)).silenceTimeout(Duration.ofSeconds(1)).build());
-    RawPeer three = admitted();
+    RawPeer three = established();
 
     assertThat(three.isClosedByOther()).isTrue();
     othersAreServed();
@@ -488,7 +488,7 @@ class HostilePeersTest {
   @Test
   void doesNotSufferFromAReceiverThatThrows() throws Exception {
     try (LogCapture log = LogCapture.begin()) {
-      RawPeer three = admitted();
+      RawPeer three = established();
       one.failOnce(new IllegalStateException("no good"));
 
       three.say(new Frame.MessageFrame(new ReadIndexRequest(1, 1)));

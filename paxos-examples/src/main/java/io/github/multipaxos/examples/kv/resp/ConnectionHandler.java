@@ -212,12 +212,12 @@ final class ConnectionHandler extends SimpleChannelInboundHandler<Request> {
 
   private void begin(RequestBatch batch, Duration left, ChannelHandlerContext ctx) {
     batchInFlight = true;
-    ask(batch, left)
+    submit(batch, left)
         .whenComplete(
             (reply, failure) -> ctx.executor().execute(() -> endBatch(batch, reply, failure, ctx)));
   }
 
-  private CompletableFuture<Reply> ask(RequestBatch batch, Duration left) {
+  private CompletableFuture<Reply> submit(RequestBatch batch, Duration left) {
     try {
       return batch.requests().get(0).action() instanceof RequestAction.DescribeServer describe
           ? service.describe(describe)

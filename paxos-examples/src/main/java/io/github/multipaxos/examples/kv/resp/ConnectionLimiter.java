@@ -80,7 +80,7 @@ final class ConnectionLimiter extends ChannelInboundHandlerAdapter {
   }
 
   /** Counts a new connection and returns true, or refuses and closes it and returns false. */
-  boolean admit(Channel channel) {
+  boolean tryAcquire(Channel channel) {
     if (clients.incrementAndGet() <= maxClients) {
       channel.closeFuture().addListener(closed -> clients.decrementAndGet());
       return true;

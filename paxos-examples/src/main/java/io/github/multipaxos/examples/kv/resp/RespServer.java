@@ -70,7 +70,7 @@ public final class RespServer implements AutoCloseable {
         new ChannelInitializer<SocketChannel>() {
           @Override
           protected void initChannel(SocketChannel channel) throws IOException {
-            if (connections.admit(channel)) {
+            if (connections.tryAcquire(channel)) {
               InfoReply info = new InfoReply(channel.localAddress().getPort(), startNanos);
               configure(
                   channel,

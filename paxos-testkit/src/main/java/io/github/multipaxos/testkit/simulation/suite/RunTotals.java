@@ -18,7 +18,7 @@ final class RunTotals {
   private long simulatedNanos;
   private long events;
   private long slots;
-  private long asked;
+  private long requested;
   private long answered;
   private long findings;
 
@@ -28,7 +28,7 @@ final class RunTotals {
     simulatedNanos += report.simulated().toNanos();
     events += report.events();
     slots += report.chosenSlots();
-    asked += report.asked();
+    requested += report.requested();
     answered += report.answered();
     findings += isGood ? 0 : 1;
     coverage.add(report.coverage());
@@ -78,7 +78,7 @@ final class RunTotals {
             Locale.ROOT,
             "%,d slots chosen, %,d operations asked for, %,d answered%n",
             slots,
-            asked,
+            requested,
             answered));
     coverage
         .counts()

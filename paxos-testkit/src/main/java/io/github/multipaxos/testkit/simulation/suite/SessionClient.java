@@ -70,8 +70,8 @@ final class SessionClient {
 
   private SessionCommand<String> exec(SessionId held, long sequence) {
     lastSequence = Math.max(lastSequence, Math.min(sequence, acknowledged + MAX_IN_FLIGHT));
-    long told = Math.min(acknowledged, sequence - 1);
-    return new SessionCommand.Exec<>(held, sequence, told, effect(held, sequence));
+    long reported = Math.min(acknowledged, sequence - 1);
+    return new SessionCommand.Exec<>(held, sequence, reported, effect(held, sequence));
   }
 
   /**

@@ -95,31 +95,31 @@ final class SessionTrial
 
   @Override
   public void onAnswer(long operation, @Nullable SessionReply<String> reply, long nanos) {
-    SentCommand asked = operations.get(operation);
-    if (asked == null || reply == null) {
+    SentCommand request = operations.get(operation);
+    if (request == null || reply == null) {
       return; // a read
     }
-    if (asked.command() instanceof Exec<String> exec) {
+    if (request.command() instanceof Exec<String> exec) {
       count(reply);
-      check(exec, asked, reply);
+      check(exec, request, reply);
     } else if (reply instanceof SessionReply.Opened<String> open) {
       require(opened.add(open.session()), "session %s is opened twice", open.session());
       clients[(int) (open.ttlMillis() - TTL_MILLIS)].onOpened(open.session());
     } else {
       count(reply);
-      if (asked.command() instanceof SessionCommand.Close<String> close) {
+      if (request.command() instanceof SessionCommand.Close<String> close) {
         end(close.session());
-      } else if (asked.command() instanceof SessionCommand.KeepAlive<String> keepAlive
+      } else if (request.command() instanceof SessionCommand.KeepAlive<String> keepAlive
           && reply instanceof SessionReply.Rejected) {
         end(keepAlive.session());
       }
     }
   }
 
-  private void check(Exec<String> exec, SentCommand asked, SessionReply<String> reply) {
+  private void check(Exec<String> exec, SentCommand request, SessionReply<String> reply) {
     boolean isExpired = reply.equals(new SessionReply.Rejected<>(RejectionCause.EXPIRED));
     require(
-        isExpired || !asked.isOfEndedSession(),
+        isExpired || !request.isOfEndedSession(),
         "%s is answered %s after its session had ended",
         exec,
         reply);

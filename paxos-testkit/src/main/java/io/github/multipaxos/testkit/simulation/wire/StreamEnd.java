@@ -133,9 +133,9 @@ final class StreamEnd {
 
   private void shakeHands(Frame first) throws MalformedFrameException {
     HandshakeResult outcome = handshake.receive(first);
-    if (outcome instanceof HandshakeResult.Established admitted) {
+    if (outcome instanceof HandshakeResult.Established established) {
       isNoting = true;
-      handshake.persistIdentity(admitted.peer(), () -> admit(admitted));
+      handshake.persistIdentity(established.peer(), () -> establish(established));
     } else if (outcome instanceof HandshakeResult.RefusedLocally refused) {
       send(refused.refusal());
       owner.onRefused(refused.refusal());
@@ -156,10 +156,10 @@ final class StreamEnd {
   /**
    * Completes the handshake when the peer is durably noted, unless the stream has ended meanwhile.
    */
-  private void admit(HandshakeResult.Established admitted) {
+  private void establish(HandshakeResult.Established established) {
     if (!isClosed) {
-      admitted.reply().ifPresent(this::send);
-      peer = admitted.peer();
+      established.reply().ifPresent(this::send);
+      peer = established.peer();
       reader.limit(StreamTransport.MAX_FRAME_BYTES);
       owner.onAdmitted(this);
     }

@@ -187,7 +187,7 @@ final class StreamTransport implements Transport {
     StreamEnd old = end.isDialler() ? link.dialled : link.accepted;
     StreamEnd pair = end.isDialler() ? link.accepted : link.dialled;
     if (end.isDialler()) {
-      tellConfirmed(peer.node());
+      notifyConfirmed(peer.node());
       link.dialled = end;
     } else {
       link.accepted = end;
@@ -202,7 +202,7 @@ final class StreamTransport implements Transport {
     update(peer.node(), link, "the node was restarted");
   }
 
-  private void tellConfirmed(NodeId peer) {
+  private void notifyConfirmed(NodeId peer) {
     if (!isOver && receiver != null) {
       receiver.confirmed(peer);
     }

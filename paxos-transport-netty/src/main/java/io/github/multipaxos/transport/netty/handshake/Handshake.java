@@ -226,7 +226,7 @@ public final class Handshake {
         + " of cluster '"
         + cluster
         + "', it names "
-        + (certificate == null ? "nobody" : CertificateNames.describe(certificate))
+        + (certificate == null ? "an unknown subject" : CertificateNames.describe(certificate))
         + "; give node "
         + node
         + " a certificate with the URI paxos://"

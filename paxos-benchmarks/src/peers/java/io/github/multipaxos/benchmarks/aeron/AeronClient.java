@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * A client of the cluster with a thread that sends commands and polls for their replies. Each
  * command starts with its number, and the reply contains the same number.
  */
-final class ClusterClient implements Driver, Agent, EgressListener, AutoCloseable {
+final class AeronClient implements Driver, Agent, EgressListener, AutoCloseable {
 
   private static final long KEEP_ALIVE_NANOS = TimeUnit.SECONDS.toNanos(1);
 
@@ -43,7 +43,7 @@ final class ClusterClient implements Driver, Agent, EgressListener, AutoCloseabl
   private int answered;
   private long keptAliveNanos = System.nanoTime();
 
-  private ClusterClient(AeronCluster.Context context, Workload workload, IdleStrategy idle) {
+  private AeronClient(AeronCluster.Context context, Workload workload, IdleStrategy idle) {
     if (workload.payloadBytes() < Long.BYTES) {
       throw new IllegalArgumentException(
           "aeron numbers its commands to tell the answers apart; give it at least 8 bytes");
@@ -55,8 +55,8 @@ final class ClusterClient implements Driver, Agent, EgressListener, AutoCloseabl
         new AgentRunner(idle, e -> System.err.println("aeron: its client fails: " + e), null, this);
   }
 
-  static ClusterClient start(AeronCluster.Context context, Workload workload, IdleStrategy idle) {
-    ClusterClient client = new ClusterClient(context, workload, idle);
+  static AeronClient start(AeronCluster.Context context, Workload workload, IdleStrategy idle) {
+    AeronClient client = new AeronClient(context, workload, idle);
     AgentRunner.startOnThread(client.runner);
     return client;
   }
