@@ -167,7 +167,7 @@ final class LogStatistics implements LogVisitor {
     Identity whose = identity;
     line(lines, "cluster", whose == null ? "unknown" : whose.cluster().name());
     line(lines, "node", whose == null ? "unknown" : whose.node().toString());
-    line(lines, "members", epoch == null ? "unknown" : voters(epoch));
+    line(lines, "initial members", epoch == null ? "unknown" : voters(epoch));
     line(lines, "incarnation", whose == null ? "unknown" : Long.toHexString(whose.incarnation()));
     line(lines, "boot", whose == null || whose.boot() == 0 ? "unknown" : "" + whose.boot());
     line(lines, "boot id", whose == null ? "unknown" : bootId(whose.boots()));

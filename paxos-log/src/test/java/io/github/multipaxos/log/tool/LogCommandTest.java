@@ -274,7 +274,7 @@ class LogCommandTest {
         .containsExactly(
             "cluster|orders",
             "node|3",
-            "members|[3], epoch 0",
+            "initial members|[3], epoch 0",
             "incarnation|1122334455667788",
             "boot|1",
             "boot id|1122334455667788",
