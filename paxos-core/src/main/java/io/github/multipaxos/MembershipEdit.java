@@ -96,7 +96,7 @@ public final class MembershipEdit {
       throw new IllegalArgumentException(
           "the voters "
               + lost
-              + " are being replaced, perhaps by a new voter that this change drops; in the same"
+              + " are leaving, and this change drops a new voter that may replace them; in the same"
               + " change, add each again to keep it, remove it, or name its replacement");
     }
     removed.forEach(this::requireReplacementCancelled);

@@ -92,9 +92,9 @@ class MembershipEditTest {
     ClusterConfiguration waiting = next(now, new MembershipEdit(now).replace(1, 4, "host-d:1"));
 
     assertThatThrownBy(() -> ids(waiting, to -> to.remove(4)))
-        .hasMessageContaining("the voters [1] are being replaced");
+        .hasMessageContaining("the voters [1] are leaving");
     assertThatThrownBy(() -> ids(waiting, to -> to.addLearner(4, "host-d:1")))
-        .hasMessageContaining("the voters [1] are being replaced");
+        .hasMessageContaining("the voters [1] are leaving");
     assertThat(ids(waiting, to -> to.remove(4).add(1, "host-a:1"))).containsExactly(1, 2, 3);
     assertThat(ids(waiting, to -> to.remove(4).remove(1))).containsExactly(2, 3);
     assertThat(ids(waiting, to -> to.remove(4).replace(1, 5, "e:1"))).containsExactly(2, 3, 5);
@@ -115,7 +115,7 @@ class MembershipEditTest {
     assertThatThrownBy(() -> ids(waiting, to -> to.remove(1)))
         .hasMessageContaining("leaving already");
     assertThatThrownBy(() -> ids(waiting, to -> to.remove(4).remove(5).remove(1)))
-        .hasMessageContaining("the voters [2] are being replaced");
+        .hasMessageContaining("the voters [2] are leaving");
   }
 
   /** As a voter with a state machine, which it lacks, the node would stop. */
@@ -134,13 +134,13 @@ class MembershipEditTest {
     ClusterConfiguration two = next(one, new MembershipEdit(one).replace(2, 5, "e:1"));
 
     assertThatThrownBy(() -> ids(shrinking, to -> to.remove(4).remove(2)))
-        .hasMessageContaining("the voters [1] are being replaced");
+        .hasMessageContaining("the voters [1] are leaving");
     assertThatThrownBy(() -> ids(shrinking, to -> to.remove(4).add(2, "b:1")))
-        .hasMessageContaining("the voters [1] are being replaced");
+        .hasMessageContaining("the voters [1] are leaving");
     assertThatThrownBy(() -> ids(one, to -> to.remove(4).replace(2, 5, "e:1")))
-        .hasMessageContaining("the voters [1] are being replaced");
+        .hasMessageContaining("the voters [1] are leaving");
     assertThatThrownBy(() -> ids(two, to -> to.remove(4).remove(5).remove(1).add(1, "a:1")))
-        .hasMessageContaining("the voters [2] are being replaced");
+        .hasMessageContaining("the voters [2] are leaving");
     assertThat(ids(shrinking, to -> to.remove(4).remove(2).add(1, "a:1"))).containsExactly(1, 3);
     assertThat(ids(shrinking, to -> to.replace(4, 5, "e:1"))).containsExactly(3, 5);
   }
