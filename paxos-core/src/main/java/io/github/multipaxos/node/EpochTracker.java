@@ -21,7 +21,6 @@ import io.github.multipaxos.protocol.Event;
 import io.github.multipaxos.protocol.Notice;
 import io.github.multipaxos.protocol.ProtocolCore;
 import io.github.multipaxos.protocol.ProtocolTiming;
-import io.github.multipaxos.protocol.SafetyViolation;
 import io.github.multipaxos.spi.PeerMemory;
 import java.util.ArrayList;
 import java.util.List;
@@ -202,13 +201,9 @@ final class EpochTracker {
           next.versions().commands());
     }
     configuration = next;
-    if (next.isVoter(self.node())) { // other members check when the leader contacts them
-      missingStateMachine(next.epoch())
-          .ifPresent(
-              problem -> {
-                throw new SafetyViolation(problem);
-              });
-    }
+    // A later configuration may correct this, so only a heartbeat of this one stops the node.
+    missingStateMachine(next.epoch())
+        .ifPresent(it -> LOG.warn("stops unless the members have changed again: {}", it));
     relays.begin(addresses(next), next.membership());
     // A first member with a new directory must never be confirmed again (rule N4).
     peers.evict(it -> !firstMembers.contains(it) && MembershipStatus.of(it, next).isRemoved());
@@ -239,7 +234,7 @@ final class EpochTracker {
               + " was started as a witness, without a state machine, but the cluster has it as a "
               + member.kind().name().toLowerCase(Locale.ROOT)
               + " member with one; start it with a state machine, or make it a witness with"
-              + " changeMembers(to -> to.addWitness(…)) on another member");
+              + " changeMembers(to -> to.addWitness(…)) or 'paxos members witness' on another member");
     }
     return Optional.empty();
   }

@@ -102,7 +102,14 @@ public record NodeSettings<C, R>(
 
   /** Returns the newest feature level and command version that this node supports. */
   Versions supported() {
-    return Versions.supported(level, machine.newestCommandVersion());
+    int commands = machine.newestCommandVersion();
+    if (commands == Versions.ANY_COMMANDS && !isWitness()) {
+      throw new IllegalArgumentException(
+          "newestCommandVersion() returns "
+              + commands
+              + ", which is reserved for witnesses; return the newest version that apply() implements");
+    }
+    return Versions.supported(level, commands);
   }
 
   /**

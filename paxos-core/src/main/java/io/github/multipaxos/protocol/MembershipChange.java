@@ -147,6 +147,16 @@ final class MembershipChange {
   }
 
   private Optional<StopSign> decide(PendingChange request, long tick) {
+    SortedSet<NodeId> witnesses = upgrade.withoutStateMachine(request.next, tick);
+    if (!witnesses.isEmpty()) {
+      // A report from before a restart with a state machine must have time to expire.
+      if (tick - request.tick
+          > (long) VersionUpgrade.REPORT_TIMEOUTS * config.timing().electionTicks()) {
+        pending = null;
+        refuse(request, whyWitnessesStay(witnesses));
+      }
+      return Optional.empty();
+    }
     SortedSet<NodeId> missing = missing(request.next, request.tick);
     SortedSet<NodeId> tooOld = upgrade.tooOld(request.next, tick);
     if (tooOld.isEmpty() && canServeWithout(missing, request.next)) {
@@ -158,6 +168,13 @@ final class MembershipChange {
       refuse(request, tooOld.isEmpty() ? whyNotReady(request.next, missing) : whyTooOld(tooOld));
     }
     return Optional.empty();
+  }
+
+  private static String whyWitnessesStay(SortedSet<NodeId> witnesses) {
+    return "the witnesses "
+        + witnesses
+        + " run without a state machine, and would stop; restart them with one first, or add them"
+        + " as witnesses to change only their addresses";
   }
 
   private static String whyTooOld(SortedSet<NodeId> tooOld) {

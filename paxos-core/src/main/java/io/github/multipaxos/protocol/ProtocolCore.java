@@ -42,7 +42,8 @@ public final class ProtocolCore {
     this.config = config;
     this.outbox = new Outbox(config.self());
     this.epoch = new CurrentEpoch(config, recovered.configuration());
-    this.votingRight = new VotingRight(epoch, recovered.isAdmitted());
+    this.votingRight =
+        new VotingRight(epoch, recovered.isAdmitted(), config.upgrades().supported());
     this.acceptor = new Acceptor(outbox, clock, recovered, config.limits().pageBytes());
     this.learner = new Learner(config, outbox, recovered);
     acceptor.enter(epoch.configuration().epoch()); // the epoch's promise may have been lost

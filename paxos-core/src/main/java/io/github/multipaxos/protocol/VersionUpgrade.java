@@ -21,7 +21,7 @@ final class VersionUpgrade {
   /**
    * The time after which a member's report of its supported versions expires, in election timeouts.
    */
-  private static final int REPORT_TIMEOUTS = 2;
+  static final int REPORT_TIMEOUTS = 2;
 
   private final ProtocolConfig config;
   private final CurrentEpoch epoch;
@@ -110,5 +110,25 @@ final class VersionUpgrade {
       tooOld.removeIf(member -> supportedBy(member, tick).supports(next.versions()));
     }
     return tooOld;
+  }
+
+  /**
+   * Returns the witnesses that would need a state machine in {@code next}, but report that they
+   * have none (rule M9). They would stop.
+   */
+  SortedSet<NodeId> withoutStateMachine(ClusterConfiguration next, long tick) {
+    SortedSet<NodeId> lacking = new TreeSet<>();
+    epoch
+        .configuration()
+        .members()
+        .forEach(
+            (node, now) -> {
+              if (now.isWitness()
+                  && !next.members().getOrDefault(node, now).isWitness()
+                  && supportedBy(node, tick).commands() == Versions.ANY_COMMANDS) {
+                lacking.add(node);
+              }
+            });
+    return lacking;
   }
 }

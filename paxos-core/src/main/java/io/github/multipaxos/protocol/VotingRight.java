@@ -8,6 +8,7 @@ import io.github.multipaxos.message.Message.PreVoteRequest;
 import io.github.multipaxos.message.Message.Prepare;
 import io.github.multipaxos.message.Message.TimeoutNow;
 import io.github.multipaxos.model.Ballot;
+import io.github.multipaxos.model.Versions;
 import java.util.Optional;
 
 /**
@@ -25,20 +26,23 @@ import java.util.Optional;
 final class VotingRight {
 
   private final CurrentEpoch epoch;
+  private final boolean hasStateMachine;
   private boolean isGranted;
 
-  VotingRight(CurrentEpoch epoch, boolean isGranted) {
+  VotingRight(CurrentEpoch epoch, boolean isGranted, Versions supported) {
+    this.hasStateMachine = supported.commands() != Versions.ANY_COMMANDS;
     this.epoch = epoch;
     this.isGranted = isGranted;
   }
 
   /**
-   * Returns whether this node may campaign. A witness never campaigns. A node also must not
-   * campaign if it has promised a ballot of a newer configuration than the one in its log, which
-   * can happen after it has lost log records.
+   * Returns whether this node may campaign. A witness never campaigns, even if its configuration
+   * has it as a voter with a state machine. A node also must not campaign if it has promised a
+   * ballot of a newer configuration than the one in its log, which can happen after it has lost log
+   * records.
    */
   boolean mayCampaign(Ballot promised) {
-    return isGranted && epoch.mayLead() && !epoch.isBefore(promised);
+    return isGranted && hasStateMachine && epoch.mayLead() && !epoch.isBefore(promised);
   }
 
   /**

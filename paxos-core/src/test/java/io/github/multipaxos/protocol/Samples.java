@@ -14,6 +14,7 @@ import io.github.multipaxos.model.Decree.StopSign;
 import io.github.multipaxos.model.Membership;
 import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.model.Quorums;
+import io.github.multipaxos.model.Versions;
 import io.github.multipaxos.model.Vote;
 import io.github.multipaxos.record.LogRecord;
 import java.util.Collections;
@@ -154,7 +155,7 @@ final class Samples {
         config,
         outbox,
         new DivergenceDetector(config, outbox),
-        new VotingRight(epoch, true),
+        new VotingRight(epoch, true, Versions.FIRST),
         new VoterClocks(config, outbox, new Clock()),
         epoch);
   }

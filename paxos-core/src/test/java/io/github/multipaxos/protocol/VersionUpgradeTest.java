@@ -3,7 +3,9 @@ package io.github.multipaxos.protocol;
 import static io.github.multipaxos.protocol.Samples.ELECTION_TICKS;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.multipaxos.MembershipEdit;
 import io.github.multipaxos.message.MembershipRequest;
+import io.github.multipaxos.message.Message;
 import io.github.multipaxos.message.SupportedVersions;
 import io.github.multipaxos.model.ClusterConfiguration;
 import io.github.multipaxos.model.CommandId;
@@ -17,6 +19,7 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -28,6 +31,8 @@ class VersionUpgradeTest {
   private static final Versions NEW = new Versions(2, 3);
   private static final UpgradeTerms OLD_RELEASE = UpgradeTerms.NONE;
   private static final UpgradeTerms NEW_RELEASE = new UpgradeTerms(NEW, DELAY_TICKS);
+  private static final UpgradeTerms WITNESS =
+      new UpgradeTerms(new Versions(2, Versions.ANY_COMMANDS), DELAY_TICKS);
   private static final UpgradeTerms BY_HAND = new UpgradeTerms(NEW, 0);
 
   private final QuietCluster cluster = new QuietCluster(3);
@@ -81,8 +86,7 @@ class VersionUpgradeTest {
 
   @Test
   void aWitnessSupportsAllCommands() {
-    UpgradeTerms witness = new UpgradeTerms(new Versions(2, Versions.ANY_COMMANDS), DELAY_TICKS);
-    start(NEW_RELEASE, NEW_RELEASE, witness);
+    start(NEW_RELEASE, NEW_RELEASE, WITNESS);
 
     cluster.ticks(2 * DELAY_TICKS);
 
@@ -259,5 +263,42 @@ class VersionUpgradeTest {
 
     assertThat(used(1)).isEqualTo(newer.supported());
     assertThat(cluster.node(2).noticed(Notice.ChangeRefused.class)).hasSize(1);
+  }
+
+  /** Rule M9. The configuration has node 3 as a voter that may lead. */
+  @Test
+  void aNodeWithoutAStateMachineNeverCampaigns() {
+    start(BY_HAND, BY_HAND, WITNESS);
+    cluster.isolate(1);
+    cluster.ticks(20 * ELECTION_TICKS);
+
+    assertThat(cluster.leaders()).containsExactly(2);
+    cluster.freeze(2);
+    cluster.ticks(20 * ELECTION_TICKS);
+    assertThat(cluster.delivered)
+        .noneMatch(
+            it -> it.from().equals(NodeId.of(3)) && it.message() instanceof Message.PreVoteRequest);
+  }
+
+  /** The leader still has the report of the earlier process, and the new one sends none. */
+  @Test
+  void makesAWitnessAReplicaRightAfterItsRestartWithAStateMachine() {
+    start(OLD_RELEASE, OLD_RELEASE, WITNESS);
+    change(to -> to.addWitness(3, "c:1"));
+    change(to -> to.add(3, "c:1"));
+    assertThat(cluster.node(1).core.configuration().membership().leaders()).hasSize(2);
+
+    cluster.restart(3, OLD_RELEASE);
+    change(to -> to.add(3, "c:1"));
+
+    assertThat(cluster.node(1).core.configuration().membership().leaders()).hasSize(3);
+  }
+
+  private void change(UnaryOperator<MembershipEdit> edit) {
+    ClusterConfiguration now = cluster.node(1).core.configuration();
+    CommandId id = new CommandId(NodeId.of(1), 1, now.epoch() + 1);
+    ClusterConfiguration next = now.towards(edit.apply(new MembershipEdit(now)).wanted(), id);
+    cluster.node(1).step(new Event.MembershipRequested(new MembershipRequest(next)));
+    cluster.ticks(5 * ELECTION_TICKS);
   }
 }

@@ -262,6 +262,27 @@ class StartTest {
     }
   }
 
+  /** The node would be taken for a witness, and would never lead. */
+  @Test
+  void refusesTheCommandVersionOfAWitness() throws IOException {
+    Stateless<Long, Long> machine =
+        new Stateless<>() {
+          @Override
+          public Long apply(Long command, Moment at) {
+            return command;
+          }
+
+          @Override
+          public int newestCommandVersion() {
+            return Integer.MAX_VALUE;
+          }
+        };
+
+    assertThatThrownBy(() -> complete(machine).start())
+        .hasMessageContaining("reserved for witnesses");
+    complete().start().close();
+  }
+
   private static Map<NodeId, Boolean> connectedToAllBut(TestMember<Journal> testMember) {
     Map<NodeId, Boolean> connected = new HashMap<>();
     for (int id = 1; id <= 3; id++) {

@@ -9,6 +9,7 @@ import io.github.multipaxos.Consistency;
 import io.github.multipaxos.PaxosConfig;
 import io.github.multipaxos.RejectedException;
 import io.github.multipaxos.model.NodeId;
+import io.github.multipaxos.model.Versions;
 import io.github.multipaxos.testkit.memory.MemoryCluster;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
@@ -210,5 +211,41 @@ class WitnessTest {
     cluster.restart(2);
 
     write(2, 3);
+  }
+
+  /** The witness would stop, and with node 2 down the cluster would stop too. */
+  @Test
+  void isNotMadeAReplicaWhileItRunsWithoutAStateMachine() throws Exception {
+    addWitness();
+    cluster.kill(2);
+    write(1, 1);
+    await()
+        .atMost(Duration.ofSeconds(60))
+        .until(
+            () ->
+                cluster.node(1).status().supported().values().stream()
+                    .anyMatch(it -> it.commands() == Versions.ANY_COMMANDS));
+
+    assertThatThrownBy(
+            () -> change(cluster.node(1).changeMembers(to -> to.add(3, cluster.addressOf(3)))))
+        .hasCauseInstanceOf(RejectedException.class)
+        .hasMessageContaining("the witnesses [3] run without a state machine");
+    write(1, 3);
+  }
+
+  @Test
+  void returnsAfterItWasMadeAReplicaByMistakeAndAWitnessAgain() throws Exception {
+    addWitness();
+    cluster.kill(3);
+    change(cluster.node(1).changeMembers(to -> to.add(3, cluster.addressOf(3))));
+    cluster.restart(3);
+    assertThat(cluster.node(3).awaitStop().orElseThrow()).contains("was started as a witness");
+    cluster.kill(3);
+
+    change(cluster.node(1).changeMembers(to -> to.addWitness(3, cluster.addressOf(3))));
+    cluster.restart(3);
+    cluster.kill(2);
+
+    write(1, 3);
   }
 }
