@@ -26,7 +26,9 @@ import org.jspecify.annotations.Nullable;
  * needs them to detect a wrong or outdated data directory (rules N5, N8 and N9).
  *
  * <p>An overriding method must keep the guarantees of {@link Transport}. In particular, {@code
- * send} and {@code receive} are called by several threads and must not block.
+ * send} and {@code receive} are called by several threads and must neither block nor throw. To drop
+ * an incoming message, return true from {@code receive}: false would pause the transport, and the
+ * node would not resume it.
  *
  * @since 0.1.0
  */
