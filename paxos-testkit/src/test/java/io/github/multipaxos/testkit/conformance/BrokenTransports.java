@@ -14,9 +14,11 @@ import io.github.multipaxos.testkit.memory.MemoryPeers;
 import io.github.multipaxos.testkit.proxy.Decorator;
 import java.io.IOException;
 import java.util.ArrayDeque;
+import java.util.Collections;
 import java.util.Deque;
 import java.util.HashSet;
 import java.util.Set;
+import java.util.SortedSet;
 import java.util.concurrent.CountDownLatch;
 
 /** Transports that break one promise each. */
@@ -375,10 +377,8 @@ final class BrokenTransports {
   static Transport takingAnyMembers(Transport transport) {
     return new InterceptedTransport(transport) {
       @Override
-      public void start(Identity self, Members members, PeerMemory peers, Receiver receiver)
-          throws IOException {
-        Members three = Members.parse("1=a:1,2=b:1,3=c:1");
-        super.start(self, members.ids().size() == 2 ? three : members, peers, receiver);
+      public SortedSet<NodeId> firstMembers() {
+        return Collections.emptySortedSet();
       }
     };
   }
