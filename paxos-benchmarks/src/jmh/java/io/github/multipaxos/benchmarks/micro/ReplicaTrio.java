@@ -36,12 +36,12 @@ final class ReplicaTrio {
   private static final int SNAPSHOT_SLOTS = 1024;
 
   private final SortedMap<NodeId, TrioNode> nodes = new TreeMap<>();
-  private final Queue<QueuedEvent> network = new ArrayDeque<>();
+  private final Queue<AddressedEvent> network = new ArrayDeque<>();
   private final TrioNode leader;
   private long tick;
   private long snapshotSlot;
 
-  private record QueuedEvent(TrioNode to, Event event) {}
+  private record AddressedEvent(TrioNode to, Event event) {}
 
   ReplicaTrio() {
     SortedMap<NodeId, Long> seeds = new TreeMap<>();
@@ -101,7 +101,7 @@ final class ReplicaTrio {
   /** Passes the events to the node, and delivers messages until there are none. */
   private void run(TrioNode at, List<Event> events) {
     at.step(events);
-    QueuedEvent next = network.poll();
+    AddressedEvent next = network.poll();
     while (next != null) {
       List<Event> event = new ArrayList<>();
       event.add(next.event());
@@ -131,12 +131,12 @@ final class ReplicaTrio {
 
     @Override
     public void send(NodeId to, Message message) {
-      network.add(new QueuedEvent(node(to), new Event.Received(id, message)));
+      network.add(new AddressedEvent(node(to), new Event.Received(id, message)));
     }
 
     @Override
     public void receive(Event.Received vow) {
-      network.add(new QueuedEvent(this, vow));
+      network.add(new AddressedEvent(this, vow));
     }
 
     @Override

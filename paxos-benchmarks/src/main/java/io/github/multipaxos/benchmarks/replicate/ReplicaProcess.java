@@ -26,7 +26,7 @@ final class ReplicaProcess implements AutoCloseable {
   private final List<Integer> ids;
   private final Process process;
   private final Path errors;
-  private final PrintStream questions;
+  private final PrintStream requests;
   private final BlockingQueue<Optional<String>> answers = new LinkedBlockingQueue<>();
   private @Nullable ProcessSuspension suspension;
 
@@ -35,7 +35,7 @@ final class ReplicaProcess implements AutoCloseable {
     this.ids = List.copyOf(ids);
     this.process = process;
     this.errors = errors;
-    this.questions = new PrintStream(process.getOutputStream(), false, StandardCharsets.UTF_8);
+    this.requests = new PrintStream(process.getOutputStream(), false, StandardCharsets.UTF_8);
   }
 
   /** Starts a process. Use {@link #awaitReady} to wait until its replicas accept connections. */
@@ -81,8 +81,8 @@ final class ReplicaProcess implements AutoCloseable {
   }
 
   private void send(Line request) {
-    questions.println(request);
-    questions.flush();
+    requests.println(request);
+    requests.flush();
   }
 
   private Line expect(String verb) throws FailedRunException, InterruptedException {
@@ -147,8 +147,8 @@ final class ReplicaProcess implements AutoCloseable {
     } catch (IOException e) {
       process.destroyForcibly();
     }
-    questions.println("stop");
-    questions.flush();
+    requests.println("stop");
+    requests.flush();
     try {
       if (!process.waitFor(CLOSE_SECONDS, TimeUnit.SECONDS)) {
         kill();

@@ -154,9 +154,7 @@ final class SimulatedNode<C, R> {
    */
   boolean appliesInline() {
     boolean appliesInline = applyNanos == 0 && random.chance(INLINE);
-    world
-        .coverage()
-        .mark(appliesInline ? "applied during the iteration" : "applied after the iteration");
+    world.coverage().mark("applied " + (appliesInline ? "during" : "after") + " the iteration");
     return appliesInline;
   }
 

@@ -25,7 +25,7 @@ final class StepOrder implements RunObserver<Object, Object>, CoreObserver {
     this.core = observer instanceof CoreObserver both ? both : new CoreObserver() {};
   }
 
-  /** Begins an iteration of that node. One node at a time has an iteration. */
+  /** Begins an iteration of that node. One node at a time runs an iteration. */
   void beginIteration(NodeId node) {
     iterating = node;
   }
