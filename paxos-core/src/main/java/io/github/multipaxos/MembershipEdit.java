@@ -266,8 +266,9 @@ public final class MembershipEdit {
     }
     if (!isVoter(to)) {
       members.put(to, new ConfiguredMember(old.kind(), address, 0, old.settings()));
-    } else if (isLeaving(oldId) && joining.contains(to)) {
-      members.put(to, member(to).at(address)); // repeats the replacement in progress
+    } else if (isLeaving(oldId)
+        && (joining.contains(to) || !voting.contains(predecessors.getOrDefault(to, to)))) {
+      members.put(to, member(to).at(address)); // repeats or names a replacement
     } else {
       throw new IllegalArgumentException(
           "node " + newId + " is joining already; name the id of another new node");

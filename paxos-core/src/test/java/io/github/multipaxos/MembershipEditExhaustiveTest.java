@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 /** Tries all short changes while nodes 4 and 5 join the voters 1 to 3. Node 6 is unused. */
 class MembershipEditExhaustiveTest {
 
-  private static final int MAX_EDITS = 2; // 3 takes about 15 s
+  private static final int MAX_EDITS = Integer.getInteger("edits", 2); // 3 takes about 15 s
   private static final List<Integer> VOTERS = List.of(1, 2, 3);
   private static final ClusterConfiguration FIRST =
       ClusterConfiguration.first(VOTERS.stream().map(NodeId::of).toList());

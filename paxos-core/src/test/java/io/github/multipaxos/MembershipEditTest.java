@@ -112,6 +112,8 @@ class MembershipEditTest {
         .containsExactly(3, 5);
     assertThat(ids(waiting, to -> to.remove(1).remove(4).replace(2, 5, "e:1")))
         .containsExactly(3, 5);
+    assertThat(ids(waiting, to -> to.remove(4).remove(1).replace(5, 6, "f:1").replace(2, 6, "f:1")))
+        .containsExactly(3, 6);
     assertThatThrownBy(() -> ids(waiting, to -> to.remove(1)))
         .hasMessageContaining("leaving already");
     assertThatThrownBy(() -> ids(waiting, to -> to.remove(4).remove(5).remove(1)))
