@@ -21,6 +21,7 @@ import io.github.multipaxos.protocol.Event;
 import io.github.multipaxos.protocol.Notice;
 import io.github.multipaxos.protocol.ProtocolCore;
 import io.github.multipaxos.protocol.ProtocolTiming;
+import io.github.multipaxos.protocol.SafetyViolation;
 import io.github.multipaxos.spi.PeerMemory;
 import java.util.ArrayList;
 import java.util.List;
@@ -201,9 +202,7 @@ final class EpochTracker {
           next.versions().commands());
     }
     configuration = next;
-    // A later configuration may correct this, so only a heartbeat of this one stops the node.
-    missingStateMachine(next.epoch())
-        .ifPresent(it -> LOG.warn("stops unless the members have changed again: {}", it));
+    missingStateMachine(next.epoch()).ifPresent(this::onMissingStateMachine);
     relays.begin(addresses(next), next.membership());
     // A first member with a new directory must never be confirmed again (rule N4).
     peers.evict(it -> !firstMembers.contains(it) && MembershipStatus.of(it, next).isRemoved());
@@ -216,6 +215,17 @@ final class EpochTracker {
     if (admission.onConfiguration(next)) {
       inbox.accept(new Event.Admitted());
     }
+  }
+
+  /**
+   * Stops only if no other node may lead. Otherwise a later configuration may have made this node a
+   * witness, and the next heartbeat decides (rule M9).
+   */
+  private void onMissingStateMachine(String problem) {
+    if (configuration.membership().leaders().stream().allMatch(self.node()::equals)) {
+      throw new SafetyViolation(problem);
+    }
+    LOG.warn("stops unless the members have changed again: {}", problem);
   }
 
   /**

@@ -48,7 +48,7 @@ final class MembershipChange {
     this.outbox = outbox;
     this.epoch = epoch;
     this.peers = peers;
-    this.upgrade = new VersionUpgrade(config, outbox, epoch);
+    this.upgrade = new VersionUpgrade(config, outbox, epoch, tick);
     this.behindTick = tick;
   }
 
@@ -157,7 +157,9 @@ final class MembershipChange {
       }
       return Optional.empty();
     }
-    SortedSet<NodeId> missing = missing(request.next, request.tick);
+    // After the wait above, an answer since the request may be too old to rely on.
+    long answeredTick = Math.max(request.tick, tick - config.timing().electionTicks());
+    SortedSet<NodeId> missing = missing(request.next, answeredTick);
     SortedSet<NodeId> tooOld = upgrade.tooOld(request.next, tick);
     if (tooOld.isEmpty() && canServeWithout(missing, request.next)) {
       pending = null;

@@ -27,6 +27,7 @@ final class VersionUpgrade {
   private final CurrentEpoch epoch;
   private final UpgradeDelays delays;
   private final SortedMap<NodeId, VersionReport> reports = new TreeMap<>();
+  private final long electedTick;
   private Versions candidate = Versions.FIRST;
   private long sinceTick;
 
@@ -37,7 +38,8 @@ final class VersionUpgrade {
    */
   private record VersionReport(long round, long tick, Versions versions) {}
 
-  VersionUpgrade(ProtocolConfig config, Outbox outbox, CurrentEpoch epoch) {
+  VersionUpgrade(ProtocolConfig config, Outbox outbox, CurrentEpoch epoch, long tick) {
+    this.electedTick = tick;
     this.config = config;
     this.epoch = epoch;
     this.delays = new UpgradeDelays(config.upgrades(), outbox);
@@ -114,9 +116,11 @@ final class VersionUpgrade {
 
   /**
    * Returns the witnesses that would need a state machine in {@code next}, but report that they
-   * have none (rule M9). They would stop.
+   * have none (rule M9). They would stop. A new leader assumes this of every witness until the
+   * reports have had time to arrive.
    */
   SortedSet<NodeId> withoutStateMachine(ClusterConfiguration next, long tick) {
+    boolean isNewLeader = tick - electedTick < config.timing().electionTicks();
     SortedSet<NodeId> lacking = new TreeSet<>();
     epoch
         .configuration()
@@ -125,7 +129,7 @@ final class VersionUpgrade {
             (node, now) -> {
               if (now.isWitness()
                   && !next.members().getOrDefault(node, now).isWitness()
-                  && supportedBy(node, tick).commands() == Versions.ANY_COMMANDS) {
+                  && (isNewLeader || supportedBy(node, tick).commands() == Versions.ANY_COMMANDS)) {
                 lacking.add(node);
               }
             });

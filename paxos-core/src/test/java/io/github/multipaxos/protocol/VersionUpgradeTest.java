@@ -294,11 +294,49 @@ class VersionUpgradeTest {
     assertThat(cluster.node(1).core.configuration().membership().leaders()).hasSize(3);
   }
 
+  /** Rule M8. The report expires because the node is dead, not because it was restarted. */
+  @Test
+  void doesNotRelyOnAWitnessThatDiesWhileTheChangeWaits() {
+    start(OLD_RELEASE, OLD_RELEASE, WITNESS);
+    change(to -> to.addWitness(3, "c:1"));
+    for (int phase = 0; phase < ELECTION_TICKS; phase++) { // at each distance from the last report
+      request(to -> to.add(3, "c:1").remove(2));
+      cluster.ticks(ELECTION_TICKS / 4);
+      cluster.isolate(3);
+      cluster.ticks(5 * ELECTION_TICKS);
+
+      assertThat(cluster.node(1).core.configuration().epoch()).isEqualTo(1);
+      cluster.heal();
+      cluster.ticks(2 * ELECTION_TICKS + phase);
+    }
+  }
+
+  @Test
+  void aNewLeaderWaitsForTheReportOfAWitness() {
+    start(OLD_RELEASE, OLD_RELEASE, WITNESS);
+    cluster.isolate(3);
+    request(to -> to.addWitness(3, "c:1"));
+    while (cluster.node(1).core.configuration().epoch() == 0) {
+      cluster.ticks(1);
+    }
+
+    request(to -> to.add(3, "c:1"));
+    cluster.ticks(ELECTION_TICKS / 3);
+    cluster.heal();
+    cluster.ticks(5 * ELECTION_TICKS);
+
+    assertThat(cluster.node(1).core.configuration().epoch()).isEqualTo(1);
+  }
+
   private void change(UnaryOperator<MembershipEdit> edit) {
+    request(edit);
+    cluster.ticks(5 * ELECTION_TICKS);
+  }
+
+  private void request(UnaryOperator<MembershipEdit> edit) {
     ClusterConfiguration now = cluster.node(1).core.configuration();
     CommandId id = new CommandId(NodeId.of(1), 1, now.epoch() + 1);
     ClusterConfiguration next = now.towards(edit.apply(new MembershipEdit(now)).wanted(), id);
     cluster.node(1).step(new Event.MembershipRequested(new MembershipRequest(next)));
-    cluster.ticks(5 * ELECTION_TICKS);
   }
 }

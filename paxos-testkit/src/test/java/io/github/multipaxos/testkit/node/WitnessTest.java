@@ -7,10 +7,14 @@ import static org.awaitility.Awaitility.await;
 import io.github.multipaxos.Codec;
 import io.github.multipaxos.Consistency;
 import io.github.multipaxos.PaxosConfig;
+import io.github.multipaxos.PaxosNode;
 import io.github.multipaxos.RejectedException;
 import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.model.Versions;
 import io.github.multipaxos.testkit.memory.MemoryCluster;
+import io.github.multipaxos.testkit.memory.MemoryDisk;
+import io.github.multipaxos.testkit.memory.MemoryLog;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -247,5 +251,36 @@ class WitnessTest {
     cluster.kill(2);
 
     write(1, 3);
+  }
+
+  /** No other node may lead, so no heartbeat would ever stop this one. */
+  @Test
+  void stopsAtOnceIfItIsToBeTheOnlyReplica() throws Exception {
+    MemoryDisk disk = new MemoryDisk();
+    PaxosNode<Long, Long> replica = start(PaxosNode.builder(new Sum(), Codec.longs()), disk);
+    try (replica) {
+      change(
+          cluster.node(1).changeMembers(to -> to.add(3, cluster.addressOf(3)).remove(1).remove(2)));
+      await()
+          .atMost(Duration.ofSeconds(60))
+          .until(() -> replica.status().members().isVoter(NodeId.of(3)));
+      replica.propose(1L).join();
+    }
+
+    try (PaxosNode<Long, Long> witness = start(PaxosNode.witness(), disk)) {
+      await().atMost(Duration.ofSeconds(30)).until(() -> witness.status().failure().isPresent());
+      assertThat(witness.awaitStop().orElseThrow()).contains("was started as a witness");
+    }
+  }
+
+  private PaxosNode<Long, Long> start(PaxosNode.Builder<Long, Long> builder, MemoryDisk disk)
+      throws IOException {
+    return builder
+        .cluster(cluster.node(1).status().identity().cluster().name())
+        .joinsAs(3, cluster.addressOf(3))
+        .config(CONFIG)
+        .log(MemoryLog.threaded(disk))
+        .transport(cluster.network().newTransport())
+        .start();
   }
 }
