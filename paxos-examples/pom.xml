@@ -70,6 +70,12 @@
       <artifactId>paxos-testkit</artifactId>
       <scope>test</scope>
     </dependency>
+    <!-- Optional in the test kit, whose exported classes ExportedSignaturesTest loads. -->
+    <dependency>
+      <groupId>com.fasterxml.jackson.core</groupId>
+      <artifactId>jackson-core</artifactId>
+      <scope>test</scope>
+    </dependency>
     <dependency>
       <groupId>io.netty</groupId>
       <artifactId>netty-pkitesting</artifactId>
