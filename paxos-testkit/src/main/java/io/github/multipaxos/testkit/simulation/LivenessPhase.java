@@ -98,10 +98,12 @@ final class LivenessPhase<C, R> {
     long sinceNanos = world.timeline().nanos();
     runner.run(DELAYED_NANOS);
     requireStableLeader(runner, QUIET_TIMEOUTS * electionNanos);
+    // The clock advances with batches. A node that needs a snapshot answers long after the last.
+    long elapsedNanos = world.timeline().nanos() - sinceNanos;
     answer(runner, ANSWER_TIMEOUTS * electionNanos);
     requireStableBallot(ballot);
     if (!ballot.equals(Ballot.NONE) && ballot.equals(leadingBallot())) {
-      world.times().requireMoved(sinceMillis, world.timeline().nanos() - sinceNanos);
+      world.times().requireMoved(sinceMillis, elapsedNanos);
     }
     forgetful.forEach(this::requireRejected);
   }
