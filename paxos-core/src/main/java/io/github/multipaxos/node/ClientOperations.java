@@ -30,8 +30,8 @@ import java.util.function.Supplier;
 
 /**
  * Accepts proposals and reads from the threads of the application. Encodes commands, applies the
- * {@link Admission} limits, and completes the future of each operation with a result, a {@link
- * RejectedException} or an {@link OutcomeUnknownException} (rule C1).
+ * {@link OperationLimiter} limits, and completes the future of each operation with a result, a
+ * {@link RejectedException} or an {@link OutcomeUnknownException} (rule C1).
  *
  * @param <C> the command type
  * @param <R> the result type
@@ -61,7 +61,7 @@ final class ClientOperations<C, R> {
   private final Stopwatch stopwatch;
   private final EndListener proposalEnds;
   private final EndListener readEnds;
-  private final Admission admission;
+  private final OperationLimiter limiter;
   private final PendingOperations<PendingOperation<R>> proposals;
   private final PendingOperations<ReadOperation<?>> reads;
   private volatile MembershipStatus memberStatus = MembershipStatus.MEMBER;
@@ -89,10 +89,11 @@ final class ClientOperations<C, R> {
     this.readEnds = stopwatch::readEnds;
     this.ticks = ticks;
     this.inbox = inbox;
-    this.admission =
-        new Admission(config.maxPendingOperations(), config.maxPendingBytes(), config.heartbeat());
-    this.proposals = new PendingOperations<>(admission);
-    this.reads = new PendingOperations<>(admission);
+    this.limiter =
+        new OperationLimiter(
+            config.maxPendingOperations(), config.maxPendingBytes(), config.heartbeat());
+    this.proposals = new PendingOperations<>(limiter);
+    this.reads = new PendingOperations<>(limiter);
   }
 
   /**
@@ -103,8 +104,8 @@ final class ClientOperations<C, R> {
     memberStatus = MembershipStatus.of(self.node(), members);
   }
 
-  Admission admission() {
-    return admission;
+  OperationLimiter limiter() {
+    return limiter;
   }
 
   Stopwatch stopwatch() {
@@ -137,7 +138,7 @@ final class ClientOperations<C, R> {
       return rejected(proposalEnds, tooLarge(payload.length));
     }
     long bytes = Math.max(1, payload.length);
-    RejectedException refusal = admission.tryAcquire(bytes);
+    RejectedException refusal = limiter.tryAcquire(bytes);
     if (refusal != null) {
       return rejected(proposalEnds, refusal);
     }
@@ -199,7 +200,7 @@ final class ClientOperations<C, R> {
       return rejected(readEnds, removed());
     }
     Duration timeout = bounded(wanted);
-    RejectedException refusal = admission.tryAcquire(0);
+    RejectedException refusal = limiter.tryAcquire(0);
     if (refusal != null) {
       return rejected(readEnds, refusal);
     }
@@ -314,7 +315,7 @@ final class ClientOperations<C, R> {
     if (!problem.isEmpty()) {
       return problem;
     }
-    Optional<String> shortage = admission.shortage();
+    Optional<String> shortage = limiter.shortage();
     if (shortage.isPresent()) {
       return "use another node until this one can write to its log again: " + shortage.get();
     }

@@ -360,7 +360,7 @@ final class NodeParts<C, R> {
    * descriptors (rule E6).
    */
   private void onShortage(Optional<String> reason) {
-    clientOperations.admission().onShortage(reason);
+    clientOperations.limiter().onShortage(reason);
     if (reason.isPresent()) {
       inbox.put(new Event.TransferLeadership(NodeId.NOBODY, statusView.absent()));
     }
@@ -379,14 +379,14 @@ final class NodeParts<C, R> {
         Math.min(applier.appliedThrough(), view.chosenThrough()),
         snapshots.newest().slot(),
         view.transfer(),
-        clientOperations.admission().operations(),
-        clientOperations.admission().bytes(),
+        clientOperations.limiter().operations(),
+        clientOperations.limiter().bytes(),
         epochs.configuration(),
         statusView.peers(epochs::address, relays),
         statusView.supported(),
         votingAdmission.awaited(),
         settings.config().tick().multipliedBy(protocol.ticksSinceIteration()),
-        clientOperations.admission().shortage(),
+        clientOperations.limiter().shortage(),
         found.damage().found(),
         relays.certificateValidity(),
         failStop.reason());

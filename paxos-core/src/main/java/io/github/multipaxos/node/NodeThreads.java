@@ -193,7 +193,7 @@ final class NodeThreads {
     parts
         .node()
         .clientOperations()
-        .admission()
+        .limiter()
         .close(parts.failStop().reason().orElse("the node is closed"));
     closeProtocol();
     parts.node().statusView().stop();

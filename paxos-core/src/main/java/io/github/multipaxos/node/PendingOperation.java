@@ -26,7 +26,7 @@ class PendingOperation<T> {
   /**
    * Creates an operation.
    *
-   * @param bytes the size that counts towards the limit of {@link Admission}
+   * @param bytes the size that counts towards the limit of {@link OperationLimiter}
    * @param beganNanos the time of the call, by {@link TimeSource#nanos}
    * @param timeout how long the caller waits
    * @param userCode tracks the callbacks that run when the future completes

@@ -30,17 +30,20 @@ final class PendingOperations<O extends PendingOperation<?>> {
    */
   private static final int TABLE_SIZE = 1 << 13;
 
-  private final Admission admission;
+  private final OperationLimiter limiter;
   private final AtomicLong lastNumber = new AtomicLong();
   private final AtomicReferenceArray<@Nullable O> table = new AtomicReferenceArray<>(TABLE_SIZE);
   private final Map<Long, O> overflow = new ConcurrentHashMap<>();
   private volatile @Nullable Supplier<PaxosException> failure;
 
-  PendingOperations(Admission admission) {
-    this.admission = admission;
+  PendingOperations(OperationLimiter limiter) {
+    this.limiter = limiter;
   }
 
-  /** Adds an operation that has passed {@link Admission} and returns its number, counted from 1. */
+  /**
+   * Adds an operation that has passed {@link OperationLimiter} and returns its number, counted from
+   * 1.
+   */
   long add(O operation) {
     long number = lastNumber.incrementAndGet();
     operation.setNumber(number);
@@ -70,7 +73,7 @@ final class PendingOperations<O extends PendingOperation<?>> {
     if (operation == null || !tryRemove(operation)) {
       return null;
     }
-    admission.release(operation.bytes());
+    limiter.release(operation.bytes());
     return operation;
   }
 

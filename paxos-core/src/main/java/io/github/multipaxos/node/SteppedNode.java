@@ -161,7 +161,7 @@ public final class SteppedNode<C, R> {
    * leadership.
    */
   public void beginClose() {
-    parts.clientOperations().admission().close("the node is closing");
+    parts.clientOperations().limiter().close("the node is closing");
     transferLeadership(NodeId.NOBODY);
   }
 

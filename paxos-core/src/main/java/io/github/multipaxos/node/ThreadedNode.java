@@ -134,7 +134,7 @@ public final class ThreadedNode<C, R> implements AutoCloseable {
 
   /** Transfers leadership; see {@code PaxosNode}. */
   public CompletableFuture<Void> transferLeadership(NodeId target) {
-    RejectedException refusal = parts.clientOperations().admission().refusal();
+    RejectedException refusal = parts.clientOperations().limiter().refusal();
     if (refusal != null) {
       return CompletableFuture.failedFuture(refusal);
     }
@@ -185,7 +185,7 @@ public final class ThreadedNode<C, R> implements AutoCloseable {
   /** Changes the members; see {@code PaxosNode}. */
   public CompletableFuture<ClusterConfiguration> changeMembers(
       Function<ClusterConfiguration, WantedMembers> change) {
-    RejectedException refusal = parts.clientOperations().admission().refusal();
+    RejectedException refusal = parts.clientOperations().limiter().refusal();
     return refusal == null
         ? NodeFuture.of(parts.epochs().change(change), parts.clientOperations().userCode())
         : CompletableFuture.failedFuture(refusal);
@@ -196,7 +196,7 @@ public final class ThreadedNode<C, R> implements AutoCloseable {
     if (parts.settings().isWitness()) {
       return CompletableFuture.failedFuture(parts.clientOperations().noStateMachine());
     }
-    RejectedException refusal = parts.clientOperations().admission().refusal();
+    RejectedException refusal = parts.clientOperations().limiter().refusal();
     return refusal == null
         ? NodeFuture.of(parts.applier().takeSnapshot(), parts.clientOperations().userCode())
         : CompletableFuture.failedFuture(refusal);
@@ -260,7 +260,7 @@ public final class ThreadedNode<C, R> implements AutoCloseable {
    */
   @Override
   public void close() {
-    parts.clientOperations().admission().close("node " + parts.identity().node() + " is closing");
+    parts.clientOperations().limiter().close("node " + parts.identity().node() + " is closing");
     if (threads.isOwn(Thread.currentThread())) {
       threads.close();
       return;

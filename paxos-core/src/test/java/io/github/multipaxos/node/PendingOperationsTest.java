@@ -18,14 +18,15 @@ class PendingOperationsTest {
   /** Many more operations than places, so that most numbers find their place taken. */
   private static final int MANY = 30_000;
 
-  private final Admission admission = new Admission(MANY, Long.MAX_VALUE, Duration.ofMillis(1));
+  private final OperationLimiter limiter =
+      new OperationLimiter(MANY, Long.MAX_VALUE, Duration.ofMillis(1));
   private final PendingOperations<PendingOperation<String>> pending =
-      new PendingOperations<>(admission);
+      new PendingOperations<>(limiter);
 
   private final UserCode userCode = new UserCode(new Pages().settings("1=a:1"));
 
-  private PendingOperation<String> admitted() {
-    assertThat(admission.tryAcquire(10)).isNull();
+  private PendingOperation<String> acquired() {
+    assertThat(limiter.tryAcquire(10)).isNull();
     return new PendingOperation<>(10, 0, Duration.ZERO, userCode, (began, failure) -> {});
   }
 
@@ -37,7 +38,7 @@ class PendingOperationsTest {
   void returnsEachOperationOnceHoweverManyThereAre() {
     List<PendingOperation<String>> operations = new ArrayList<>();
     for (int i = 0; i < MANY; i++) {
-      operations.add(admitted());
+      operations.add(acquired());
       assertThat(pending.add(operations.get(i))).isEqualTo(i + 1);
     }
 
@@ -52,18 +53,18 @@ class PendingOperationsTest {
       assertThat(pending.take(i)).isSameAs(operations.get(i - 1));
     }
     assertThat(pending.isEmpty()).isTrue();
-    assertThat(admission.operations()).isZero();
-    assertThat(admission.bytes()).isZero();
+    assertThat(limiter.operations()).isZero();
+    assertThat(limiter.bytes()).isZero();
   }
 
   @Test
   void failsAllPendingAndAllLaterOperations() {
     List<PendingOperation<String>> operations =
-        IntStream.range(0, MANY / 2).mapToObj(i -> admitted()).toList();
+        IntStream.range(0, MANY / 2).mapToObj(i -> acquired()).toList();
     operations.forEach(pending::add);
 
     pending.failAll(PendingOperationsTest::stopped);
-    PendingOperation<String> late = admitted();
+    PendingOperation<String> late = acquired();
     pending.add(late);
 
     assertThat(operations)
@@ -71,20 +72,20 @@ class PendingOperationsTest {
         .hasSize(MANY / 2);
     assertThat(late.future()).isCompletedExceptionally();
     assertThat(pending.isEmpty()).isTrue();
-    assertThat(admission.operations()).isZero();
+    assertThat(limiter.operations()).isZero();
   }
 
   @Test
   void failsOnlyTheSelectedOperations() {
     for (int i = 0; i < 20_000; i++) {
-      pending.add(admitted());
+      pending.add(acquired());
     }
 
     pending.failIf(number -> number % 2 == 0, PendingOperationsTest::stopped);
 
     assertThat(pending.get(19_999)).isNotNull();
     assertThat(pending.get(20_000)).isNull();
-    assertThat(admission.operations()).isEqualTo(10_000);
+    assertThat(limiter.operations()).isEqualTo(10_000);
   }
 
   /**
@@ -105,7 +106,7 @@ class PendingOperationsTest {
     other.start();
 
     for (int i = 0; i < 100_000; i++) {
-      PendingOperation<String> operation = admitted();
+      PendingOperation<String> operation = acquired();
       operation.future().whenComplete((result, failure) -> failed.addAndGet(1));
       if (pending.take(pending.add(operation)) != null) {
         taken.incrementAndGet();
@@ -115,6 +116,6 @@ class PendingOperationsTest {
     other.join();
 
     assertThat(taken.get() + failed.get()).isEqualTo(100_000);
-    assertThat(admission.operations()).isZero();
+    assertThat(limiter.operations()).isZero();
   }
 }

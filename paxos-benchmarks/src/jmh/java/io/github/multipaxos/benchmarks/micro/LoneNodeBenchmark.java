@@ -24,7 +24,7 @@ import org.openjdk.jmh.annotations.TearDown;
 
 /**
  * Measures the path of a command through a cluster with a single node, from {@code propose} to the
- * result: admission, step, log, apply and completion, without peers and syncs.
+ * result: operation limits, step, log, apply and completion, without peers and syncs.
  */
 @State(Scope.Thread)
 @BenchmarkMode(Mode.AverageTime)

@@ -39,16 +39,16 @@ class OverloadTest {
       TestMember<Journal> testMember =
           cluster.testMember(1).config(it -> it.maxPendingOperations(10));
       cluster.start();
-      testMember.machine().holdUp("admitted-0", gate);
+      testMember.machine().holdUp("accepted-0", gate);
 
-      List<CompletableFuture<?>> admitted = new ArrayList<>();
-      admitted.add(testMember.propose("admitted-0"));
+      List<CompletableFuture<?>> accepted = new ArrayList<>();
+      accepted.add(testMember.propose("accepted-0"));
       gate.awaitSomebody();
       for (int i = 1; i < 8; i++) {
-        admitted.add(testMember.propose("admitted-" + i));
+        accepted.add(testMember.propose("accepted-" + i));
       }
-      admitted.add(testMember.read(Journal::size));
-      admitted.add(testMember.readLocally(Journal::size));
+      accepted.add(testMember.read(Journal::size));
+      accepted.add(testMember.readLocally(Journal::size));
       List<CompletableFuture<?>> refused =
           List.of(
               testMember.propose("no"),
@@ -61,7 +61,7 @@ class OverloadTest {
       assertThat(isAtOnce).isTrue();
       assertThat(pending).isEqualTo(10);
       assertThat(refused).allMatch(it -> Answer.of(it).equals(Answer.OVERLOADED));
-      assertThat(admitted).allMatch(it -> Answer.of(it).isDone());
+      assertThat(accepted).allMatch(it -> Answer.of(it).isDone());
       assertThat(Answer.of(testMember.propose("yes")).isDone()).isTrue();
       assertThat(testMember.machine().commands()).hasSize(9).doesNotContain("no");
       assertThat(testMember.node().status().pendingOperations()).isZero();

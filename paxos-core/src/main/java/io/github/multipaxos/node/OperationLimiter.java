@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * this node has in flight. An operation is rejected before it is sent to any peer, so a rejected
  * command is guaranteed not to be applied.
  */
-final class Admission {
+final class OperationLimiter {
 
   private final int maxOperations;
   private final long maxBytes;
@@ -23,7 +23,7 @@ final class Admission {
   private volatile @Nullable String closed;
   private volatile @Nullable String shortage;
 
-  Admission(int maxOperations, long maxBytes, Duration retryAfter) {
+  OperationLimiter(int maxOperations, long maxBytes, Duration retryAfter) {
     this.retryAfter = retryAfter;
     this.maxOperations = maxOperations;
     this.maxBytes = maxBytes;
