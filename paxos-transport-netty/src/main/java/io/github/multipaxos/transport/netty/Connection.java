@@ -76,9 +76,9 @@ final class Connection extends ChannelInboundHandlerAdapter {
 
   private @Nullable Channel channel;
   private @Nullable Future<?> deadline;
-  private boolean isRecording; // the peer's identity must be persisted before admission
+  private boolean isRecording; // the peer's identity must be persisted first
   private @Nullable Peer peer;
-  private TrafficCounter traffic = new TrafficCounter(); // replaced by the peer's on admission
+  private TrafficCounter traffic = new TrafficCounter(); // replaced by the peer's once established
   private @Nullable TlsSession tls;
   private @Nullable CloseReason closeReason;
   private long receivedNanos;

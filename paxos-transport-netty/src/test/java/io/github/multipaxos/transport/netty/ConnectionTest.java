@@ -164,7 +164,7 @@ class ConnectionTest {
     }
   }
 
-  /** Returns how many frames got through, to a peer that was admitted first. */
+  /** Returns how many frames got through, to a peer that has completed the handshake. */
   private int closesOrWaits(byte[] bytes, SplittableRandom random) {
     Recorder recorder = new Recorder();
     EmbeddedChannel channel = new EmbeddedChannel(answering(recorder));

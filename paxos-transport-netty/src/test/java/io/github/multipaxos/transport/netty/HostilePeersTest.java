@@ -364,7 +364,7 @@ class HostilePeersTest {
     assertThat(two.rejecters()).isEmpty();
   }
 
-  // ---- admitted peers
+  // ---- peers that have completed the handshake
 
   @Test
   void replacesAConnectionByANewerOneOfTheSameProcess() throws Exception {

@@ -74,12 +74,12 @@ class HandshakeTest {
     return outcome(Handshake.inbound(local, known), hello);
   }
 
-  /** As a connection does: an admitted peer is recorded before anything else. */
+  /** As a connection does: an accepted peer is recorded before anything else. */
   private static HandshakeResult outcome(Handshake handshake, Hello hello)
       throws MalformedFrameException {
     HandshakeResult outcome = handshake.receive(hello);
-    if (outcome instanceof HandshakeResult.Established admitted) {
-      handshake.persistIdentity(admitted.peer(), () -> {});
+    if (outcome instanceof HandshakeResult.Established established) {
+      handshake.persistIdentity(established.peer(), () -> {});
     }
     return outcome;
   }
@@ -190,7 +190,7 @@ class HandshakeTest {
 
   /** A node that joins, or that was removed, has no members to compare. */
   @Test
-  void admitsAnUnknownNodeThatStatesNoMembers() throws Exception {
+  void acceptsAnUnknownNodeThatStatesNoMembers() throws Exception {
     assertThat(answer(new TestHello().nodes(4, 1).build()))
         .isInstanceOf(HandshakeResult.Established.class);
   }
@@ -473,9 +473,9 @@ class HandshakeTest {
     memory.holdUp(true);
     List<String> told = new ArrayList<>();
 
-    HandshakeResult.Established admitted =
+    HandshakeResult.Established established =
         (HandshakeResult.Established) answering.receive(fromTwo(22, 5, 222));
-    answering.persistIdentity(admitted.peer(), () -> told.add("noted"));
+    answering.persistIdentity(established.peer(), () -> told.add("noted"));
 
     assertThat(told).isEmpty();
     refuses(fromTwo(33, 1, 333), Reason.OTHER_INCARNATION);
