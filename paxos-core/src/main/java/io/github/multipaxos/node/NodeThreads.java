@@ -49,7 +49,7 @@ final class NodeThreads {
   /** The components that are started and shut down together. */
   record Parts(
       NodeParts<?, ?> node,
-      PendingTransfer transfer,
+      PendingLeadershipTransfer transfer,
       EventPublisher publisher,
       ExecutorService reader,
       ExecutorService writer) {

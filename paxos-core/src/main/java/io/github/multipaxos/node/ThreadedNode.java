@@ -37,7 +37,7 @@ import org.jspecify.annotations.Nullable;
 public final class ThreadedNode<C, R> implements AutoCloseable {
 
   private final NodeParts<C, R> parts;
-  private final PendingTransfer transfer;
+  private final PendingLeadershipTransfer transfer;
   private final NodeThreads threads;
   private final EventPublisher publisher;
 
@@ -56,7 +56,7 @@ public final class ThreadedNode<C, R> implements AutoCloseable {
         Executors.newSingleThreadExecutor(
             task -> NodeThreads.thread(settings, failStop, "snapshots", task));
     EventPublisher publisher = new EventPublisher(settings.listener(), failStop);
-    PendingTransfer transfer = new PendingTransfer();
+    PendingLeadershipTransfer transfer = new PendingLeadershipTransfer();
     FlightJournal journal = new FlightJournal(new FlightRecording(settings));
     Environment environment =
         new Environment(
@@ -99,7 +99,7 @@ public final class ThreadedNode<C, R> implements AutoCloseable {
 
   private ThreadedNode(
       NodeParts<C, R> parts,
-      PendingTransfer transfer,
+      PendingLeadershipTransfer transfer,
       NodeThreads threads,
       EventPublisher publisher) {
     this.publisher = publisher;

@@ -70,7 +70,7 @@ public final class PaxosCommand implements Callable<Integer> {
         new CommandLine(new PaxosCommand())
             .addSubcommand(new StatusCommand())
             .addSubcommand(new MembersCommand())
-            .addSubcommand(new TransferCommand())
+            .addSubcommand(new LeadershipTransferCommand())
             .addSubcommand(new SnapshotCommand())
             .addSubcommand(new BackupCommand())
             .addSubcommand(new GenerateCompletion());

@@ -12,12 +12,12 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
-class PendingTransferTest {
+class PendingLeadershipTransferTest {
 
   private static final NodeId TARGET = NodeId.of(2);
   private static final Ballot BALLOT = new Ballot(1, NodeId.of(1));
 
-  private final PendingTransfer transfer = new PendingTransfer();
+  private final PendingLeadershipTransfer transfer = new PendingLeadershipTransfer();
   private final CompletableFuture<Void> future = transfer.await(TARGET, BALLOT);
 
   private RejectedException rejection() {

@@ -18,7 +18,7 @@ import picocli.CommandLine.Spec;
       "Ask the node that leads, which 'paxos status' names. No operation fails.",
       ""
     })
-final class TransferCommand implements Callable<Integer> {
+final class LeadershipTransferCommand implements Callable<Integer> {
 
   @Spec private CommandSpec spec;
   @Mixin private Endpoint node;

@@ -10,7 +10,7 @@ import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /** Tracks a leadership transfer requested on this node until it completes or fails. */
-final class PendingTransfer {
+final class PendingLeadershipTransfer {
 
   private @Nullable NodeId target;
   private Ballot since = Ballot.NONE;
