@@ -258,11 +258,11 @@ class FaultySlotTest {
   private static List<LogRecord> log(State state, int acceptor, boolean isLost) {
     List<LogRecord> log = new ArrayList<>();
     int latest = state.ballots().get(acceptor);
-    for (int round = 1; round <= latest; round++) {
-      int decree = state.decrees().get(round - 1);
-      boolean isKept = isLost ? round < latest && decree != 0 : round == latest;
+    for (int counter = 1; counter <= latest; counter++) {
+      int decree = state.decrees().get(counter - 1);
+      boolean isKept = isLost ? counter < latest && decree != 0 : counter == latest;
       if (isKept) {
-        log.add(voted(1, ballot(round, 1 + round % 3), named(decree)));
+        log.add(voted(1, ballot(counter, 1 + counter % 3), named(decree)));
       }
     }
     if (isLost) {

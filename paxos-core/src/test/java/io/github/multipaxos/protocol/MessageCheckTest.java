@@ -125,7 +125,7 @@ class MessageCheckTest {
 
   @ParameterizedTest
   @MethodSource("ownersKinds")
-  void rejectsAnImpossiblyHighRound(Function<Ballot, Message> kind) {
+  void rejectsAnImpossiblyHighCounter(Function<Ballot, Message> kind) {
     assertThat(fault(kind.apply(ballot(LIMIT, 2)), 2)).isEmpty();
     assertThat(fault(kind.apply(ballot(LIMIT + 1, 2)), 2))
         .hasValueSatisfying(it -> assertThat(it).contains("far above 10.1"));
@@ -141,7 +141,7 @@ class MessageCheckTest {
 
   @ParameterizedTest
   @MethodSource("tellingKinds")
-  void rejectsAMessageThatReportsSuchARound(Function<Ballot, Message> kind) {
+  void rejectsAMessageThatReportsSuchACounter(Function<Ballot, Message> kind) {
     assertThat(fault(kind.apply(ballot(LIMIT, 3)), 2)).isEmpty();
     assertThat(fault(kind.apply(ballot(LIMIT + 1, 3)), 2)).isPresent();
   }

@@ -39,8 +39,8 @@ class PreVoteTest {
     "4, 2, 3, true, false",
   })
   void countsOnlyGrantsOfThisBallotInThisAttempt(
-      long round, int node, long attempt, boolean granted, boolean isCounted) {
-    preVote.onPreVoteResponse(NODE_2, answer(ballot(round, node), attempt, granted));
+      long counter, int node, long attempt, boolean granted, boolean isCounted) {
+    preVote.onPreVoteResponse(NODE_2, answer(ballot(counter, node), attempt, granted));
 
     assertThat(preVote.isSupported()).isEqualTo(isCounted);
   }

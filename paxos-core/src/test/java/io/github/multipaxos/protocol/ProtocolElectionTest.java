@@ -286,8 +286,8 @@ class ProtocolElectionTest {
 
   @Test
   void startsNoPreVoteRightAfterItHasPromised() {
-    for (int round = 1; round <= 5; round++) {
-      node.receive(3, new Prepare(ballot(round, 3), 1));
+    for (int counter = 1; counter <= 5; counter++) {
+      node.receive(3, new Prepare(ballot(counter, 3), 1));
       node.ticks(ELECTION_TICKS - 1);
     }
     assertThat(node.said(PreVoteRequest.class)).isEmpty();

@@ -141,10 +141,10 @@ class RecoveryTest {
     List<LogRecord> log = new ArrayList<>();
     for (int slot = 0; slot < slots.size(); slot++) {
       State state = slots.get(slot);
-      int round = state.ballots().get(acceptor);
-      if (round > 0) {
-        Decree decree = NAMED.get(state.decrees().get(round - 1));
-        log.add(new Voted(slot + 1L, Samples.vote(ballot(round, 1 + round % 3), decree)));
+      int counter = state.ballots().get(acceptor);
+      if (counter > 0) {
+        Decree decree = NAMED.get(state.decrees().get(counter - 1));
+        log.add(new Voted(slot + 1L, Samples.vote(ballot(counter, 1 + counter % 3), decree)));
       }
     }
     Outbox outbox = new Outbox(NodeId.of(acceptor + 1));

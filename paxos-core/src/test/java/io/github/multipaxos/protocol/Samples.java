@@ -58,8 +58,8 @@ final class Samples {
 
   private Samples() {}
 
-  static Ballot ballot(long round, int node) {
-    return new Ballot(round, NodeId.of(node));
+  static Ballot ballot(long counter, int node) {
+    return new Ballot(counter, NodeId.of(node));
   }
 
   static Vote vote(Ballot ballot, Decree decree) {

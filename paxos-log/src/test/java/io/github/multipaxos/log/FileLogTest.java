@@ -209,9 +209,9 @@ class FileLogTest {
     try (FileLog log = FileLog.in(directory(), OPTIONS)) {
       log.open(CLUSTER, NODE, Set.of(NODE), record -> {}, FAILS);
       persist(log, voted(1, 1, "0"));
-      for (int round = 1; round < 300; round++) {
+      for (int counter = 1; counter < 300; counter++) {
         log.append(
-            List.of(voted(1, round, Integer.toString(round)), voted(round + 1, 1, "y")), () -> {});
+            List.of(voted(1, counter, Integer.toString(counter)), voted(counter + 1, 1, "y")), () -> {});
 
         assertThat(log.read(1, 1, Long.MAX_VALUE)).hasSize(1);
       }

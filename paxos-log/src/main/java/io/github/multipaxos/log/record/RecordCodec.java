@@ -137,7 +137,7 @@ public final class RecordCodec {
   }
 
   private static Ballot readBallot(ByteBuffer from) {
-    long round = from.getLong();
-    return new Ballot(round, NodeId.of(from.getInt()));
+    long counter = from.getLong();
+    return new Ballot(counter, NodeId.of(from.getInt()));
   }
 }

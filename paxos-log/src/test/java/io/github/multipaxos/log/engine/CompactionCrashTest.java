@@ -66,15 +66,15 @@ class CompactionCrashTest {
 
     private void story() throws IOException {
       append(promised(1));
-      for (int round = 2; round <= 4; round++) {
+      for (int counter = 2; counter <= 4; counter++) {
         for (int i = 0; i < 8; i++) {
-          append(voted(++slot, round, "x".repeat(500)));
+          append(voted(++slot, counter, "x".repeat(500)));
           node.threads().tasks();
         }
-        if (round == 3) {
-          append(voted(500, round, "far above"));
+        if (counter == 3) {
+          append(voted(500, counter, "far above"));
         }
-        append(new Compacted(slot - 2), promised(round), new ChosenThrough(slot - 1));
+        append(new Compacted(slot - 2), promised(counter), new ChosenThrough(slot - 1));
         node.log().compact(slot - 2);
       }
       node.close();

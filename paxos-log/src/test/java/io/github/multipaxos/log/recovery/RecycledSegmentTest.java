@@ -52,11 +52,11 @@ class RecycledSegmentTest {
     node.directory().fault(this::note);
     node.open();
     long slot = 0;
-    for (int round = 1; round <= 3; round++) {
+    for (int counter = 1; counter <= 3; counter++) {
       for (int i = 0; i < 40; i++) {
-        node.persist(voted(++slot, round, "x".repeat(slot % 7 == 0 ? 4000 : 150 * (i % 9))));
+        node.persist(voted(++slot, counter, "x".repeat(slot % 7 == 0 ? 4000 : 150 * (i % 9))));
       }
-      node.persist(new Compacted(slot), promised(round), new ChosenThrough(slot));
+      node.persist(new Compacted(slot), promised(counter), new ChosenThrough(slot));
       node.log().compact(slot);
     }
     while (lives.get(name) < 3) {

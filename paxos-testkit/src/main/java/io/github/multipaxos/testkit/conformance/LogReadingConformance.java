@@ -223,8 +223,8 @@ public interface LogReadingConformance extends LogFixture {
     }
   }
 
-  private static Vote vote(int round, String text) {
-    return new Vote(SampleRecords.ballot(round, 1), SampleRecords.decree(text));
+  private static Vote vote(int counter, String text) {
+    return new Vote(SampleRecords.ballot(counter, 1), SampleRecords.decree(text));
   }
 
   /** "The other rules of read apply." */

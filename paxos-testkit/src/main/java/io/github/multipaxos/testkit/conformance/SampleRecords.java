@@ -23,8 +23,8 @@ final class SampleRecords {
 
   private SampleRecords() {}
 
-  static Ballot ballot(long round, int node) {
-    return new Ballot(round, NodeId.of(node));
+  static Ballot ballot(long counter, int node) {
+    return new Ballot(counter, NodeId.of(node));
   }
 
   static Decree decree(String text) {
@@ -40,8 +40,8 @@ final class SampleRecords {
     return decree(Bytes.wrap(new byte[payloadBytes]));
   }
 
-  static LogRecord voted(long slot, long round, String text) {
-    return new LogRecord.Voted(slot, new Vote(ballot(round, 1), decree(text)));
+  static LogRecord voted(long slot, long counter, String text) {
+    return new LogRecord.Voted(slot, new Vote(ballot(counter, 1), decree(text)));
   }
 
   static LogRecord voted(long slot) {

@@ -41,8 +41,8 @@ class FingerprintTest {
   void differsForDifferentContent() {
     Set<Fingerprint.Value> values = new HashSet<>();
     for (int number = 0; number < 50; number++) {
-      for (int round = 0; round < 50; round++) {
-        values.add(Fingerprint.of(new Thing(number, new Ballot(round, NodeId.of(1)))));
+      for (int counter = 0; counter < 50; counter++) {
+        values.add(Fingerprint.of(new Thing(number, new Ballot(counter, NodeId.of(1)))));
       }
     }
     values.add(Fingerprint.of(new Thing(1)));

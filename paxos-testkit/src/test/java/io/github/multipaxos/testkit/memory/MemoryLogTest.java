@@ -271,16 +271,16 @@ class MemoryLogTest {
         (reason, cause) -> events.add("failed: " + reason));
   }
 
-  private void append(MemoryLog log, String name, int... rounds) {
+  private void append(MemoryLog log, String name, int... counters) {
     List<LogRecord> records = new ArrayList<>();
-    for (int round : rounds) {
-      records.add(promised(round));
+    for (int counter : counters) {
+      records.add(promised(counter));
     }
     log.append(records, () -> events.add(name));
   }
 
-  private static LogRecord promised(int round) {
-    return new LogRecord.Promised(new Ballot(round, NODE));
+  private static LogRecord promised(int counter) {
+    return new LogRecord.Promised(new Ballot(counter, NODE));
   }
 
   private static List<LogRecord> replayOf(MemoryDisk disk) throws IOException {

@@ -26,8 +26,8 @@ class BallotsTest {
     return new CommandBatch(0, 0, List.of(new Command(new CommandId(ONE, 1, 1), Bytes.utf8(text))));
   }
 
-  private static Ballot ballot(int round, NodeId node) {
-    return new Ballot(round, node);
+  private static Ballot ballot(int counter, NodeId node) {
+    return new Ballot(counter, node);
   }
 
   @Test

@@ -104,7 +104,7 @@ public final class TraceModule {
   private static Ballot ballot(String text) {
     String[] parts = text.split("\\.");
     if (parts.length != 2) {
-      throw new IllegalArgumentException("a ballot is \"round.node\", was \"" + text + "\"");
+      throw new IllegalArgumentException("a ballot is \"counter.node\", was \"" + text + "\"");
     }
     return new Ballot(Long.parseLong(parts[0]), NodeId.of(Integer.parseInt(parts[1])));
   }

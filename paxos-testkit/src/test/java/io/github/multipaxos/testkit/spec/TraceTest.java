@@ -138,7 +138,7 @@ class TraceTest {
     assertThatThrownBy(() -> TraceModule.read(file))
         .isInstanceOf(IOException.class)
         .hasMessage(
-            file + ":2: a ballot is \"round.node\", was \"three\"; see docs/spec/README.md");
+            file + ":2: a ballot is \"counter.node\", was \"three\"; see docs/spec/README.md");
     Files.writeString(file, "hello\n");
     assertThatThrownBy(() -> TraceModule.read(file))
         .hasMessageContaining(":1: not an event: hello");

@@ -294,8 +294,8 @@ class HandshakeTest {
     assertThat(answer(havingMet(11))).isInstanceOf(HandshakeResult.Established.class);
   }
 
-  private static LogPosition at(long round, long slot) {
-    return new LogPosition(new Ballot(round, TWO), slot);
+  private static LogPosition at(long counter, long slot) {
+    return new LogPosition(new Ballot(counter, TWO), slot);
   }
 
   private static Hello restartedAt(LogPosition opened) {
