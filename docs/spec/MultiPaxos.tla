@@ -60,7 +60,7 @@ Decrees      == Commands \cup {Noop, Stop}
 Max(S)       == CHOOSE m \in S : \A other \in S : other <= m
 Min(S)       == CHOOSE m \in S : \A other \in S : m <= other
 NoVote       == [ballot |-> 0, decree |-> None]
-LostVote     == [ballot |-> -1, decree |-> None]           \* nobody knows whether: a faulty slot (A8)
+LostVote     == [ballot |-> -1, decree |-> None]           \* the vote is unknown: a faulty slot (A8)
 Blank        == [promised |-> 0, entered |-> 1, votes |-> [s \in Slots |-> NoVote],
                  learnt |-> [s \in Slots |-> None], prefix |-> 0,
                  snapshot |-> << >>, settled |-> 0, trusted |-> MaxSlot]
@@ -220,7 +220,7 @@ MayPropose(b, d) == d = Stop => Epoch[b] + 1 \in DOMAIN Voters
 Prepares(n, b) == role[n].ballot = b /\ ~role[n].leads
 Leads(n, b)    == role[n].ballot = b /\ role[n].leads
 
-(* Nobody will look at the promises of a ballot that nobody prepares any more. *)
+(* No node reads the promises of a ballot that no candidate prepares any more. *)
 PromisesWithout(b) == {p \in promises : p.ballot # b}
 
 StepDown(n) == /\ role' = [role EXCEPT ![n] = Following]
@@ -537,7 +537,7 @@ LoseSnapshot(n) ==
              [s \in Slots |-> IF s <= PrefixOf(k) THEN k[s] ELSE d.learnt[s]])
 
 ---------------------------------------------------------------------------------
-(* One linearizable read: at worst its client has, a moment before the leader hears of it, been told
+(* One linearizable read: at worst its client has, a moment before the leader receives it, been told
    of everything that any application was ever handed.
 
    Rule R1. Its index is the leader's prefix, but not before the leader's barrier is chosen. *)
@@ -622,7 +622,7 @@ LogHoldsPrefix == ~Snapshots =>
 PrefixesAgree == \A n, m \in Nodes, s \in Slots :
   known[n][s] # None /\ known[m][s] # None => known[n][s] = known[m][s]
 
-(* Only what somebody proposed is voted for and chosen; one decree for a ballot and slot (P6). *)
+(* Only a proposed decree is voted for and chosen; one decree for a ballot and slot (P6). *)
 Validity == \A n \in Nodes, s \in Slots : LET vote == Memory(n).votes[s] IN
   vote.ballot > 0 => vote.decree \in Decrees /\ proposed[vote.ballot][s] = vote.decree
 

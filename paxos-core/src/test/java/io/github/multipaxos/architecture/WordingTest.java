@@ -18,8 +18,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Checks that the main sources of all modules use the terms of the field, and that one name means
- * one thing. The glossary has the terms to use instead.
+ * Checks that the main sources of all modules, the documentation and the headers of mutants use the
+ * terms of the field, and that one name means one thing. The glossary has the terms to use instead.
  */
 class WordingTest {
 
@@ -71,6 +71,24 @@ class WordingTest {
         .toList();
   }
 
+  /** Returns the avoided terms outside code spans, also those that a line break divides. */
+  private static List<String> avoidedInProse(String text) {
+    String prose = text.replaceAll("`[^`\n]*`", "``").replaceAll("\\s+", " ");
+    return AVOIDED.matcher(prose).results().map(MatchResult::group).toList();
+  }
+
+  /** Returns the files with one of the suffixes in the folder and its subfolders. */
+  private static List<Path> filesIn(Path folder, String... suffixes) throws IOException {
+    try (Stream<Path> files = Files.walk(folder)) {
+      return files.filter(file -> Stream.of(suffixes).anyMatch(file.toString()::endsWith)).toList();
+    }
+  }
+
+  /** Returns the description that precedes the differences in a patch. */
+  private static String headerOf(Path patch) {
+    return Sources.read(patch).split("(?m)^(diff --git|---) ", 2)[0];
+  }
+
   @Test
   void commentsAndMessagesUseTheTermsOfTheField() {
     List<Path> sources = Sources.ofAllModules(Sources.MAIN);
@@ -82,20 +100,21 @@ class WordingTest {
   }
 
   @Test
-  void theGuidesUseTheTermsOfTheField() throws IOException {
-    try (Stream<Path> files = Files.list(Path.of("..", "docs"))) {
-      assertThat(Stream.concat(files, Stream.of(Path.of("..", "README.md"))))
-          .filteredOn(file -> file.toString().endsWith(".md"))
-          .hasSizeGreaterThan(20)
-          .allSatisfy(
-              page ->
-                  assertThat(
-                          AVOIDED
-                              .matcher(Sources.read(page).replaceAll("`[^`\n]*`", ""))
-                              .results()
-                              .map(MatchResult::group))
-                      .isEmpty());
-    }
+  void theDocumentationUsesTheTermsOfTheField() throws IOException {
+    List<Path> pages = new ArrayList<>(filesIn(Path.of("..", "docs"), ".md", ".tla"));
+    pages.add(Path.of("..", "README.md"));
+
+    assertThat(pages)
+        .hasSizeGreaterThan(60)
+        .contains(Path.of("..", "docs", "spec", "MultiPaxos.tla"))
+        .allSatisfy(page -> assertThat(avoidedInProse(Sources.read(page))).isEmpty());
+  }
+
+  @Test
+  void theHeadersOfMutantsUseTheTermsOfTheField() throws IOException {
+    assertThat(filesIn(Path.of("..", "paxos-testkit", "src", "test", "mutants"), ".patch"))
+        .hasSizeGreaterThan(50)
+        .allSatisfy(patch -> assertThat(avoidedInProse(headerOf(patch))).isEmpty());
   }
 
   @Test
@@ -139,7 +158,13 @@ class WordingTest {
   }
 
   @Test
+  void findsAnAvoidedTermAcrossALineBreak() {
+    assertThat(avoidedInProse("lost for\n  good")).containsExactly("for good");
+  }
+
+  @Test
   void ignoresCode() {
+    assertThat(avoidedInProse("the user `nobody`")).isEmpty();
     assertThat(avoidedIn("NodeId nobody = NodeId.NOBODY; // the usual term")).isEmpty();
   }
 }
