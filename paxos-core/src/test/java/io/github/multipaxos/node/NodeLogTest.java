@@ -60,7 +60,7 @@ class NodeLogTest {
     assertThat(nanosUntilDue(alarm, start + first + again)).isEqualTo(first);
   }
 
-  /** The process was paused, so it heard nobody. */
+  /** The process was paused, so it received no messages. */
   @Test
   void doesNotWarnOfALeaderThatWasMissingDuringAPause() {
     long minute = Duration.ofMinutes(1).toNanos();
@@ -70,7 +70,7 @@ class NodeLogTest {
     assertThat(nanosUntilDue(alarm, minute)).isEqualTo(NoLeaderAlarm.INITIAL_DELAY.toNanos());
   }
 
-  /** Nobody tells a removed member who leads. */
+  /** A removed member receives no messages from the leader. */
   @Test
   void missesNoLeaderOnceTheNodeIsRemoved() {
     Members members = Members.parse("1=a:1,2=b:1,3=c:1");

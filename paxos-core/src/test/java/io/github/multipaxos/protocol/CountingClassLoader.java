@@ -14,7 +14,7 @@ import org.objectweb.asm.MethodVisitor;
 import org.objectweb.asm.Opcodes;
 
 /**
- * Loads the classes of this library anew, with an instruction at the beginning of each method and
+ * Loads the classes of this library again, with an instruction at the beginning of each method and
  * at each jump backwards that calls {@link #add}. The count is the same in every run, unlike the
  * time. Public, because the loaded classes are in another runtime package.
  */

@@ -91,7 +91,7 @@ class MembershipChangeTest {
     propose(2, 2);
     assertThat(applied(3)).containsExactly(1L, 2L);
     cluster.ticks(5 * ELECTION_TICKS);
-    assertThat(cluster.leaders()).as("the removed node disturbs nobody").hasSize(1);
+    assertThat(cluster.leaders()).as("the removed node disturbs no member").hasSize(1);
   }
 
   @Test

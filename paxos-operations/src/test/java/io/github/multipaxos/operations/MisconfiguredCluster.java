@@ -10,7 +10,7 @@ import java.io.IOException;
 
 /**
  * Node 1 of a cluster of three that cannot work: a node of another cluster listens at the address
- * of node 2, and nobody at that of node 3.
+ * of node 2, and nothing listens at that of node 3.
  */
 public final class MisconfiguredCluster implements AutoCloseable {
 

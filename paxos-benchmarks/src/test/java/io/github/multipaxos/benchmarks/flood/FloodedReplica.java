@@ -87,7 +87,7 @@ public final class FloodedReplica {
             Line.of("leader").with("isSelf", node.status().role() == Role.LEADER ? 1 : 0);
         case "flood" -> flood(request);
         case "state" -> state();
-        default -> throw new IllegalArgumentException("nobody knows '" + request.verb() + "' here");
+        default -> throw new IllegalArgumentException("unknown request '" + request.verb() + "'");
       };
     } catch (RuntimeException e) {
       return Line.of("error").with("message", e.toString());

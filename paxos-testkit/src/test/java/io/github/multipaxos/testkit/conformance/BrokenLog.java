@@ -84,14 +84,14 @@ enum BrokenLog {
       (disk, log) -> BrokenLogs.swappingTheFirstCallbacks(log), "runsCallbacksInOrder"),
   OVERLAPS_CALLBACKS(
       (disk, log) -> BrokenLogs.overlappingCallbacks(log), "runsCallbacksOneAtATime"),
-  VOUCHES_BEFORE_IT_WRITES(
-      (disk, log) -> BrokenLogs.vouchingBeforeItWrites(log),
+  CONFIRMS_BEFORE_IT_WRITES(
+      (disk, log) -> BrokenLogs.confirmingBeforeItWrites(log),
       "keepsDurableRecordsAfterAKill",
       "keepsDurableRecordsAfterAPowerCut"),
-  VOUCHES_BEFORE_IT_SYNCS(
-      (disk, log) -> BrokenLogs.vouchingBeforeItSyncs(log), "acceptsRecordsWhileASyncHangs"),
-  VOUCHES_AT_ONCE_FOR_NOTHING(
-      (disk, log) -> BrokenLogs.vouchingAtOnceForNothing(log),
+  CONFIRMS_BEFORE_IT_SYNCS(
+      (disk, log) -> BrokenLogs.confirmingBeforeItSyncs(log), "acceptsRecordsWhileASyncHangs"),
+  CONFIRMS_AT_ONCE_FOR_NOTHING(
+      (disk, log) -> BrokenLogs.confirmingAtOnceForNothing(log),
       "runsTheCallbackOfAnEmptyAppendAfterEarlierCallbacks"),
   SYNCS_FOR_NOTHING(
       (disk, log) -> BrokenLogs.syncingForNothing(log), "needsNoSyncForAnEmptyAppend"),
@@ -173,7 +173,7 @@ enum BrokenLog {
                     listener.failed(reason, cause);
                   }),
       "reportsAFailureOnce"),
-  VOUCHES_AFTER_A_FAILURE(
+  CONFIRMS_AFTER_A_FAILURE(
       (disk, log) ->
           BrokenLogs.afterAFailure(
               log, (records, whenDurable) -> BrokenLogs.runElsewhere(whenDurable)),

@@ -219,7 +219,7 @@ final class BrokenLogs {
     }.proxy();
   }
 
-  static DurableLog vouchingBeforeItWrites(DurableLog log) {
+  static DurableLog confirmingBeforeItWrites(DurableLog log) {
     return new Decorator<DurableLog>(log) {
       public void append(List<LogRecord> records, Runnable whenDurable) {
         runElsewhere(whenDurable);
@@ -228,7 +228,7 @@ final class BrokenLogs {
     }.proxy();
   }
 
-  static DurableLog vouchingBeforeItSyncs(DurableLog log) {
+  static DurableLog confirmingBeforeItSyncs(DurableLog log) {
     return new Decorator<DurableLog>(log) {
       public void append(List<LogRecord> records, Runnable whenDurable) {
         target.append(records, () -> {});
@@ -237,7 +237,7 @@ final class BrokenLogs {
     }.proxy();
   }
 
-  static DurableLog vouchingAtOnceForNothing(DurableLog log) {
+  static DurableLog confirmingAtOnceForNothing(DurableLog log) {
     return new Decorator<DurableLog>(log) {
       public void append(List<LogRecord> records, Runnable whenDurable) {
         if (records.isEmpty()) {
@@ -446,7 +446,7 @@ final class BrokenLogs {
     }
   }
 
-  /** Runs it on a thread of nobody's, and returns when it has run. */
+  /** Runs the task on a new thread, and returns when it has run. */
   static void runElsewhere(Runnable runnable) {
     Thread thread = new Thread(runnable);
     thread.start();

@@ -41,8 +41,8 @@ enum BrokenTransport {
   GIVES_NO_REASON(BrokenTransports::givingNoReason, "reportsConnectionsAndDisconnections"),
   FORGETS_WHO_HAS_LEFT(BrokenTransports::forgettingWhoHasLeft, "reconnectsAfterAPeerRestarts"),
   TALKS_TO_STRANGERS(BrokenTransports::talkingToStrangers, "exchangesNoMessagesWithAnotherCluster"),
-  VOUCHES_IN_SILENCE(
-      BrokenTransports::vouchingInSilence, "reportsThatPeersHaveConfirmedItsDirectory"),
+  CONFIRMS_IN_SILENCE(
+      BrokenTransports::confirmingInSilence, "reportsThatPeersHaveConfirmedItsDirectory"),
   REFUSES_IN_SILENCE(
       BrokenTransports::refusingInSilence,
       "rejectsANewDirectoryUnderAKnownId",

@@ -303,7 +303,7 @@ final class BrokenTransports {
     };
   }
 
-  static Transport vouchingInSilence(Transport transport) {
+  static Transport confirmingInSilence(Transport transport) {
     return new InterceptedTransport(transport) {
       @Override
       public void confirmed(NodeId peer) {}

@@ -108,7 +108,7 @@ class ConcurrencyTest {
         .thenApply(text -> Store.output(input, text));
   }
 
-  /** Makes up an operation. What it writes, nobody else ever writes. */
+  /** Makes up an operation. No other operation writes the same value. */
   private static KeyValue.Input anything(Random random, String value) {
     String key = "key" + random.nextInt(KEYS);
     return switch (random.nextInt(6)) {

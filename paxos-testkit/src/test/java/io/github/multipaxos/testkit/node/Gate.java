@@ -15,9 +15,9 @@ final class Gate {
     await(opened, "the gate to be opened");
   }
 
-  /** Waits until somebody stands before the gate. */
+  /** Waits until a thread has reached the gate. */
   void awaitSomebody() {
-    await(reached, "somebody to come to the gate");
+    await(reached, "a thread to reach the gate");
   }
 
   void open() {

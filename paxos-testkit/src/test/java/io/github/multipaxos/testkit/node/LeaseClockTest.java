@@ -68,7 +68,7 @@ class LeaseClockTest {
     }
   }
 
-  /** A network that nobody else is on. */
+  /** A network without other nodes. */
   private static final class RecordingTransport implements Transport {
     private Receiver receiver;
 

@@ -163,7 +163,7 @@ class ReplicatedTimeTest {
       }
       pass(20);
     }
-    throw new AssertionError("nobody leads");
+    throw new AssertionError("no node leads");
   }
 
   /** Returns the replicated time as of now, less the true one. */

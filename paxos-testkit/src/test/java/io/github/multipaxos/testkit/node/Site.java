@@ -107,7 +107,7 @@ final class Site implements AutoCloseable {
     return event instanceof NodeEvent.Stopped stopped && stopped.failure().isPresent();
   }
 
-  /** Somebody deletes the directory of this node, which is down. */
+  /** Deletes the directory of this node, which is down. */
   void loseDirectory() throws IOException {
     try (Stream<Path> files = Files.walk(directory)) {
       for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
@@ -121,7 +121,7 @@ final class Site implements AutoCloseable {
     return Files.readAllBytes(directory.resolve("peers"));
   }
 
-  /** Somebody copies the directory of this node, without the files that are being made. */
+  /** Copies the directory of this node, without the files that are being made. */
   void copyTo(Path target) throws IOException {
     Files.createDirectories(target);
     try (Stream<Path> files = Files.list(directory)) {

@@ -42,7 +42,7 @@ class SnapshotTransferTest {
         int before = logs.of(testMember).compactions().size();
         logs.of(testMember)
             .compactions()
-            .await("ten times the log to be let go of", all -> all.size() >= before + 10);
+            .await("ten times the log to be compacted", all -> all.size() >= before + 10);
       }
       int applied = cluster.testMember(3).machine().size();
       Observations<Message> parts = watch(cluster, SnapshotPart.class);

@@ -50,10 +50,10 @@ final class Visitor {
     void awaitMeeting() {
       try {
         if (!connected.await(Observations.MAX_WAIT.toMillis(), TimeUnit.MILLISECONDS)) {
-          throw new AssertionError("in vain waited for the visitor to meet somebody");
+          throw new AssertionError("timed out waiting for the visitor to meet a peer");
         }
       } catch (InterruptedException e) {
-        throw new AssertionError("interrupted while the visitor waited to meet somebody", e);
+        throw new AssertionError("interrupted while the visitor waited to meet a peer", e);
       }
     }
 

@@ -98,7 +98,7 @@ class WriteOnceRegisterTest {
       cluster.network().loseIf(sent -> losesClaims(sent, proposers));
 
       CompletableFuture<String> asked = follower.register().decide("colour", "red");
-      proposers.await("somebody to propose", all -> !all.isEmpty());
+      proposers.await("a node to propose", all -> !all.isEmpty());
       RegisterSeat proposer = cluster.testMember(proposers.all().get(0));
       cluster.isolate(proposer.id());
       cluster.awaitLeaderAmong(cluster.others(proposer));

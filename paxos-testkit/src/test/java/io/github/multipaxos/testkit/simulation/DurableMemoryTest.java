@@ -146,7 +146,7 @@ class DurableMemoryTest {
         .hasMessageStartingWith("I13");
   }
 
-  /** What the log might have let go of by itself does not explain what is left of it. */
+  /** Compaction alone does not explain which records remain in the log. */
   @Test
   void takesADamagedDiskWhoseOtherRecordsMightHaveBeenDropped() {
     LogRecord reached = new Reached(FIRST, 7, 7);

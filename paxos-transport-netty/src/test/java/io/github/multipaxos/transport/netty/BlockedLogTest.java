@@ -17,7 +17,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.slf4j.LoggerFactory;
 
-/** An appender may block for ever, as one that writes to a pipe which nobody reads. */
+/** An appender may block for ever, as one that writes to a pipe without a reader. */
 class BlockedLogTest {
 
   private static final Duration LIMIT = Duration.ofSeconds(30);

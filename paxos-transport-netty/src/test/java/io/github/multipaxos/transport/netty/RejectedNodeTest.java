@@ -105,7 +105,7 @@ class RejectedNodeTest {
         TestNode.identity(2, 20, boots), "diverged after boot 4 or earlier", "its boot 5");
   }
 
-  /** It is told in the keep-alives of both, so whoever leads is known to the others. */
+  /** Both nodes send their log position in keep-alives, so the others know that of any leader. */
   @Test
   void aPeerRemembersHowFarALogHadGot() throws Exception {
     LogPosition position = new LogPosition(new Ballot(7, NodeId.of(1)), 42);

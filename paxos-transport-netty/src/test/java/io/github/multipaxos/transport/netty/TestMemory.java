@@ -19,7 +19,7 @@ public final class TestMemory implements PeerMemory {
   private boolean isHeldUp;
   private boolean isAdmitted;
 
-  /** Remembers nobody yet. */
+  /** Creates a memory that knows no peers. */
   public TestMemory() {}
 
   /** Holds up every sync from now on, or lets them go on. */

@@ -203,7 +203,7 @@ final class TestNode implements Transport.Receiver, AutoCloseable {
   @Override
   public void connected(NodeId peer) {
     if (!confirmers.contains(peer)) {
-      throw new IllegalStateException(peer + " connects, and has not vouched");
+      throw new IllegalStateException(peer + " connects, and has not confirmed this directory");
     }
     if (!connected.add(peer)) {
       throw new IllegalStateException(peer + " connects twice");
@@ -231,7 +231,9 @@ final class TestNode implements Transport.Receiver, AutoCloseable {
     return confirmers.contains(NodeId.of(peer));
   }
 
-  /** Returns who has refused this node for good and why, as {@code id: sentence}. */
+  /**
+   * Returns the peers that have refused this node permanently, and why, as {@code id: sentence}.
+   */
   List<String> rejecters() {
     return List.copyOf(rejecters);
   }

@@ -228,7 +228,7 @@ class TlsTransportTest {
     refusesCaller(null, "the peer has no certificate that an authority of this node has issued");
   }
 
-  /** Says a hello as node 2 with a certificate of the same authority for somebody else. */
+  /** Sends a hello as node 2 with a certificate that the same authority issued for another name. */
   private void refusesImpostor(X509Bundle certificate) throws Exception {
     start(1);
 

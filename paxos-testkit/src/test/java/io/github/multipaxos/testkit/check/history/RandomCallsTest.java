@@ -114,7 +114,7 @@ class RandomCallsTest {
       } else if (kind == 1 && !changed.isEmpty()) {
         changed.remove(random.nextInt(changed.size()));
       } else if (kind == 2) {
-        changed.add((long) random.nextInt(8)); // seen already, or failed, or appended by nobody
+        changed.add((long) random.nextInt(8)); // seen already, or failed, or never appended
       }
       return changed;
     }

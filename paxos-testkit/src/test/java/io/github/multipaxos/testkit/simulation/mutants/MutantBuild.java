@@ -54,7 +54,8 @@ final class MutantBuild implements AutoCloseable {
   private void apply(Mutant mutant) throws IOException, InterruptedException {
     String failure = run("git", "apply", mutant.patch().toAbsolutePath().toString());
     if (!failure.isEmpty()) {
-      throw new IOException(mutant.patch() + " does not apply any more; make it anew: " + failure);
+      throw new IOException(
+          mutant.patch() + " does not apply any more; create it again: " + failure);
     }
   }
 

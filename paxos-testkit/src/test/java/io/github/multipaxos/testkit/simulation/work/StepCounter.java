@@ -16,9 +16,9 @@ import org.objectweb.asm.MethodVisitor;
 import org.objectweb.asm.Opcodes;
 
 /**
- * Loads the simulator and the library anew, and counts the calls and loop iterations in the package
- * {@code protocol} during each step of a replica. The simulator itself contains no hooks for that.
- * Public, because the loaded classes are in another runtime package. Used by one thread.
+ * Loads the simulator and the library again, and counts the calls and loop iterations in the
+ * package {@code protocol} during each step of a replica. The simulator itself contains no hooks
+ * for that. Public, because the loaded classes are in another runtime package. Used by one thread.
  */
 public final class StepCounter extends ClassLoader {
 

@@ -64,6 +64,6 @@ class BoundedSslHandlerTest {
 
     assertThat(channel.isOpen()).isFalse();
     steps.remove().run();
-    assertThat(handler.engine().getDelegatedTask()).isNotNull(); // nobody has taken it
+    assertThat(handler.engine().getDelegatedTask()).isNotNull(); // no thread has taken it
   }
 }
