@@ -39,7 +39,7 @@ class LinearizabilityCommandTest {
     "register, register-stale-read, 1, read x (line 5)",
     "list-append, list-append-good, 0, linearizable: 3 operations",
     "list-append, list-append-lost, 1, append l b (line 3)",
-    "list-append, list-append-lost-for-good, 1, append l a (line 2) -> ok (line 3) at 2..3 ns was"
+    "list-append, list-append-lost-permanently, 1, append l a (line 2) -> ok (line 3) at 2..3 ns was"
         + " lost",
     "list-append, list-append-future, 1, read l (line 1)",
     "counter, counter-good, 0, linearizable: 3 operations",
