@@ -1,7 +1,7 @@
 package io.github.multipaxos.log;
 
-import static io.github.multipaxos.log.fixture.SampleRecords.promised;
-import static io.github.multipaxos.log.fixture.SampleRecords.voted;
+import static io.github.multipaxos.log.fixture.TestRecords.promised;
+import static io.github.multipaxos.log.fixture.TestRecords.voted;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 
@@ -9,7 +9,7 @@ import io.github.multipaxos.log.file.StorageDirectory;
 import io.github.multipaxos.log.fixture.CheckedLog;
 import io.github.multipaxos.log.fixture.ManualScheduler;
 import io.github.multipaxos.log.fixture.PowerCut;
-import io.github.multipaxos.log.fixture.SampleRecords;
+import io.github.multipaxos.log.fixture.TestRecords;
 import io.github.multipaxos.log.memory.SimulatedDirectory;
 import io.github.multipaxos.log.memory.SimulatedDirectory.Survival;
 import io.github.multipaxos.log.memory.SimulatedLog;
@@ -222,9 +222,9 @@ class CrashTest {
     FileLog log = SimulatedLog.in(forgetful, CheckedLog.SMALL, threads, () -> 1);
     List<LogRecord> acknowledged = new ArrayList<>();
     log.open(
-        SampleRecords.CLUSTER,
-        SampleRecords.NODE,
-        Set.of(SampleRecords.NODE),
+        TestRecords.CLUSTER,
+        TestRecords.NODE,
+        Set.of(TestRecords.NODE),
         record -> {},
         (reason, cause) -> {});
     log.append(List.of(promised(1)), () -> acknowledged.add(promised(1)));

@@ -1,10 +1,10 @@
 package io.github.multipaxos.log;
 
-import static io.github.multipaxos.log.fixture.SampleRecords.CLUSTER;
-import static io.github.multipaxos.log.fixture.SampleRecords.NODE;
-import static io.github.multipaxos.log.fixture.SampleRecords.decree;
-import static io.github.multipaxos.log.fixture.SampleRecords.promised;
-import static io.github.multipaxos.log.fixture.SampleRecords.voted;
+import static io.github.multipaxos.log.fixture.TestRecords.CLUSTER;
+import static io.github.multipaxos.log.fixture.TestRecords.NODE;
+import static io.github.multipaxos.log.fixture.TestRecords.decree;
+import static io.github.multipaxos.log.fixture.TestRecords.promised;
+import static io.github.multipaxos.log.fixture.TestRecords.voted;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -211,7 +211,8 @@ class FileLogTest {
       persist(log, voted(1, 1, "0"));
       for (int counter = 1; counter < 300; counter++) {
         log.append(
-            List.of(voted(1, counter, Integer.toString(counter)), voted(counter + 1, 1, "y")), () -> {});
+            List.of(voted(1, counter, Integer.toString(counter)), voted(counter + 1, 1, "y")),
+            () -> {});
 
         assertThat(log.read(1, 1, Long.MAX_VALUE)).hasSize(1);
       }

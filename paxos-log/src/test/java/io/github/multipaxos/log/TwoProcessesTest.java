@@ -1,7 +1,7 @@
 package io.github.multipaxos.log;
 
-import static io.github.multipaxos.log.fixture.SampleRecords.CLUSTER;
-import static io.github.multipaxos.log.fixture.SampleRecords.NODE;
+import static io.github.multipaxos.log.fixture.TestRecords.CLUSTER;
+import static io.github.multipaxos.log.fixture.TestRecords.NODE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 

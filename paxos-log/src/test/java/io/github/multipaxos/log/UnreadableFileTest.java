@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.github.multipaxos.log.file.StorageDirectory;
 import io.github.multipaxos.log.fixture.CheckedLog;
 import io.github.multipaxos.log.fixture.ManualScheduler;
-import io.github.multipaxos.log.fixture.SampleRecords;
+import io.github.multipaxos.log.fixture.TestRecords;
 import io.github.multipaxos.log.fixture.WatchedDirectory;
 import io.github.multipaxos.log.memory.SimulatedDirectory;
 import io.github.multipaxos.log.memory.SimulatedLog;
@@ -33,9 +33,9 @@ class UnreadableFileTest {
 
   static Identity open(FileLog log) throws IOException {
     return log.open(
-        SampleRecords.CLUSTER,
-        SampleRecords.NODE,
-        Set.of(SampleRecords.NODE),
+        TestRecords.CLUSTER,
+        TestRecords.NODE,
+        Set.of(TestRecords.NODE),
         record -> {},
         (reason, cause) -> {});
   }
@@ -72,7 +72,7 @@ class UnreadableFileTest {
     Runnable[] before = {() -> {}};
     FileLog log = logIn(WatchedDirectory.beforeOpening(files, before));
     open(log);
-    log.append(List.of(SampleRecords.voted(1, 1, "one")), () -> {});
+    log.append(List.of(TestRecords.voted(1, 1, "one")), () -> {});
     log.close();
     FileLog again = logIn(WatchedDirectory.beforeOpening(files, before));
     open(again);
@@ -95,13 +95,12 @@ class UnreadableFileTest {
     Runnable[] before = {() -> sneak(new FileSystemException("x", null, "Too many open files"))};
     StorageDirectory directory = WatchedDirectory.beforeOpening(node.directory().copy(), before);
 
-    assertThatThrownBy(
-            () -> FileSnapshotStore.in(directory, SampleRecords.CLUSTER, directory.list()))
+    assertThatThrownBy(() -> FileSnapshotStore.in(directory, TestRecords.CLUSTER, directory.list()))
         .isInstanceOf(ShortageException.class)
         .hasMessageEndingWith("snapshot-0000000000000000007.bin: Too many open files");
     before[0] = () -> {};
 
-    assertThat(FileSnapshotStore.in(directory, SampleRecords.CLUSTER, directory.list()).list())
+    assertThat(FileSnapshotStore.in(directory, TestRecords.CLUSTER, directory.list()).list())
         .containsExactly(snapshot);
   }
 

@@ -1,13 +1,13 @@
 package io.github.multipaxos.log.engine;
 
-import static io.github.multipaxos.log.fixture.SampleRecords.promised;
-import static io.github.multipaxos.log.fixture.SampleRecords.voted;
+import static io.github.multipaxos.log.fixture.TestRecords.promised;
+import static io.github.multipaxos.log.fixture.TestRecords.voted;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.multipaxos.log.fixture.CheckedLog;
 import io.github.multipaxos.log.fixture.CrashOutcomes;
 import io.github.multipaxos.log.fixture.PowerCut;
-import io.github.multipaxos.log.fixture.SampleRecords;
+import io.github.multipaxos.log.fixture.TestRecords;
 import io.github.multipaxos.log.format.DataDirectoryFiles;
 import io.github.multipaxos.log.identity.IdentityFile;
 import io.github.multipaxos.log.memory.SimulatedDirectory;
@@ -132,7 +132,7 @@ class CompactionCrashTest {
     List<Long> numbers = DataDirectoryFiles.segmentsIn(directory.list());
     try (IdentityFile identity =
         IdentityFile.open(
-            directory, SampleRecords.CLUSTER, SampleRecords.NODE, Set.of(SampleRecords.NODE))) {
+            directory, TestRecords.CLUSTER, TestRecords.NODE, Set.of(TestRecords.NODE))) {
       assertThat(numbers.get(0)).isEqualTo(identity.firstSegment());
       assertThat(numbers.get(numbers.size() - 1)).isEqualTo(identity.lastSegment());
     }

@@ -1,7 +1,7 @@
 package io.github.multipaxos.log.engine;
 
-import static io.github.multipaxos.log.fixture.SampleRecords.promised;
-import static io.github.multipaxos.log.fixture.SampleRecords.voted;
+import static io.github.multipaxos.log.fixture.TestRecords.promised;
+import static io.github.multipaxos.log.fixture.TestRecords.voted;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 

@@ -1,16 +1,16 @@
 package io.github.multipaxos.log.engine;
 
 import static io.github.multipaxos.log.fixture.CheckedLog.text;
-import static io.github.multipaxos.log.fixture.SampleRecords.decree;
-import static io.github.multipaxos.log.fixture.SampleRecords.learnt;
-import static io.github.multipaxos.log.fixture.SampleRecords.promised;
-import static io.github.multipaxos.log.fixture.SampleRecords.voted;
+import static io.github.multipaxos.log.fixture.TestRecords.decree;
+import static io.github.multipaxos.log.fixture.TestRecords.learnt;
+import static io.github.multipaxos.log.fixture.TestRecords.promised;
+import static io.github.multipaxos.log.fixture.TestRecords.voted;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.github.multipaxos.log.FileLog;
 import io.github.multipaxos.log.fixture.CheckedLog;
-import io.github.multipaxos.log.fixture.SampleRecords;
+import io.github.multipaxos.log.fixture.TestRecords;
 import io.github.multipaxos.log.fixture.TwoSegmentLog;
 import io.github.multipaxos.log.fixture.WatchedDirectory;
 import io.github.multipaxos.log.format.DataDirectoryFiles;
@@ -327,9 +327,9 @@ class CompactionTest {
                   () -> 1);
           try {
             log.open(
-                SampleRecords.CLUSTER,
-                SampleRecords.NODE,
-                Set.of(SampleRecords.NODE),
+                TestRecords.CLUSTER,
+                TestRecords.NODE,
+                Set.of(TestRecords.NODE),
                 record -> {},
                 (reason, cause) -> {});
             for (long slot = 1; slot <= 20; slot++) {

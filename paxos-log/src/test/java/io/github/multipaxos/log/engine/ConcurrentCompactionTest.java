@@ -1,13 +1,13 @@
 package io.github.multipaxos.log.engine;
 
-import static io.github.multipaxos.log.fixture.SampleRecords.promised;
-import static io.github.multipaxos.log.fixture.SampleRecords.voted;
+import static io.github.multipaxos.log.fixture.TestRecords.promised;
+import static io.github.multipaxos.log.fixture.TestRecords.voted;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.multipaxos.log.FileLog;
 import io.github.multipaxos.log.file.DiskDirectory;
 import io.github.multipaxos.log.fixture.CheckedLog;
-import io.github.multipaxos.log.fixture.SampleRecords;
+import io.github.multipaxos.log.fixture.TestRecords;
 import io.github.multipaxos.log.identity.IdentityFile;
 import io.github.multipaxos.model.Decree;
 import io.github.multipaxos.record.LogRecord;
@@ -40,10 +40,9 @@ class ConcurrentCompactionTest {
   void theIdentityKeepsWhatEitherThreadWrites() throws Exception {
     DiskDirectory files = new DiskDirectory(directory);
     IdentityFile.create(
-        files, SampleRecords.CLUSTER, SampleRecords.NODE, Set.of(SampleRecords.NODE), () -> 1);
+        files, TestRecords.CLUSTER, TestRecords.NODE, Set.of(TestRecords.NODE), () -> 1);
     try (IdentityFile identity =
-        IdentityFile.open(
-            files, SampleRecords.CLUSTER, SampleRecords.NODE, Set.of(SampleRecords.NODE))) {
+        IdentityFile.open(files, TestRecords.CLUSTER, TestRecords.NODE, Set.of(TestRecords.NODE))) {
       FutureTask<Void> compacting =
           new FutureTask<>(
               () -> {
@@ -65,8 +64,7 @@ class ConcurrentCompactionTest {
     }
 
     try (IdentityFile found =
-        IdentityFile.open(
-            files, SampleRecords.CLUSTER, SampleRecords.NODE, Set.of(SampleRecords.NODE))) {
+        IdentityFile.open(files, TestRecords.CLUSTER, TestRecords.NODE, Set.of(TestRecords.NODE))) {
       assertThat(found.firstSegment()).isEqualTo(150);
       assertThat(found.lastSegment()).isEqualTo(1150);
     }
@@ -77,9 +75,9 @@ class ConcurrentCompactionTest {
     FileLog log = FileLog.in(directory, CheckedLog.SMALL);
     List<String> failures = new ArrayList<>();
     log.open(
-        SampleRecords.CLUSTER,
-        SampleRecords.NODE,
-        Set.of(SampleRecords.NODE),
+        TestRecords.CLUSTER,
+        TestRecords.NODE,
+        Set.of(TestRecords.NODE),
         record -> {},
         (reason, cause) -> failures.add(reason));
     AtomicLong durable = new AtomicLong();
@@ -134,7 +132,7 @@ class ConcurrentCompactionTest {
       long first = Math.max(1, through - 30);
       List<Decree> found = log.read(first, through, Long.MAX_VALUE);
       for (Decree decree : found) {
-        assertThat(decree).isEqualTo(SampleRecords.decree(TEXT));
+        assertThat(decree).isEqualTo(TestRecords.decree(TEXT));
       }
       if (marked.get() < first) {
         assertThat(found).as("slots above what was dropped").hasSize((int) (through - first + 1));
@@ -148,9 +146,9 @@ class ConcurrentCompactionTest {
     List<LogRecord> replayed = new ArrayList<>();
     FileLog log = FileLog.in(directory, CheckedLog.SMALL);
     log.open(
-        SampleRecords.CLUSTER,
-        SampleRecords.NODE,
-        Set.of(SampleRecords.NODE),
+        TestRecords.CLUSTER,
+        TestRecords.NODE,
+        Set.of(TestRecords.NODE),
         replayed::add,
         (reason, cause) -> {});
     List<Decree> found = log.read(SLOTS - 9, SLOTS, Long.MAX_VALUE);

@@ -1,12 +1,12 @@
 package io.github.multipaxos.log.engine;
 
-import static io.github.multipaxos.log.fixture.SampleRecords.promised;
-import static io.github.multipaxos.log.fixture.SampleRecords.voted;
+import static io.github.multipaxos.log.fixture.TestRecords.promised;
+import static io.github.multipaxos.log.fixture.TestRecords.voted;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.github.multipaxos.log.fixture.CheckedLog;
-import io.github.multipaxos.log.fixture.SampleRecords;
+import io.github.multipaxos.log.fixture.TestRecords;
 import io.github.multipaxos.log.memory.SimulatedDirectory;
 import io.github.multipaxos.model.Bytes;
 import io.github.multipaxos.record.LogRecord;
@@ -265,7 +265,7 @@ class WriteFailureTest {
   void aRecordOfMoreThanTheLogCanWriteEndsIt() throws IOException {
     CheckedLog node = opened();
     Bytes large = Bytes.wrap(new byte[1 << 26]);
-    LogRecord record = new LogRecord.Learnt(2, SampleRecords.decree(large));
+    LogRecord record = new LogRecord.Learnt(2, TestRecords.decree(large));
 
     node.persist(record, record, record, record);
 

@@ -2,7 +2,7 @@ package io.github.multipaxos.log.frame;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.github.multipaxos.log.fixture.SampleRecords;
+import io.github.multipaxos.log.fixture.TestRecords;
 import io.github.multipaxos.log.format.LogOwner;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
@@ -14,7 +14,7 @@ class SectorFixupsTest {
   private static final int START = 512;
   private static final int BEHIND = 0x5a;
   private static final SectorStamps SEAL =
-      new SectorStamps(new LogOwner(SampleRecords.CLUSTER, SampleRecords.NODE, 7), 3);
+      new SectorStamps(new LogOwner(TestRecords.CLUSTER, TestRecords.NODE, 7), 3);
 
   private final Random random = new Random(3);
 

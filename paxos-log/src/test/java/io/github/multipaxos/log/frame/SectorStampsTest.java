@@ -2,13 +2,13 @@ package io.github.multipaxos.log.frame;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.github.multipaxos.log.fixture.SampleRecords;
+import io.github.multipaxos.log.fixture.TestRecords;
 import io.github.multipaxos.log.format.LogOwner;
 import org.junit.jupiter.api.Test;
 
 class SectorStampsTest {
 
-  private static final LogOwner OWNER = new LogOwner(SampleRecords.CLUSTER, SampleRecords.NODE, 7);
+  private static final LogOwner OWNER = new LogOwner(TestRecords.CLUSTER, TestRecords.NODE, 7);
 
   private static SectorStamps seal(long segment) {
     return new SectorStamps(OWNER, segment);
@@ -30,7 +30,7 @@ class SectorStampsTest {
   void doesNotKnowAStampOfAnotherPlaceOrAnotherLog() {
     SectorStamps seal = seal(9);
     SectorStamps other =
-        new SectorStamps(new LogOwner(SampleRecords.CLUSTER, SampleRecords.NODE, 8), 3);
+        new SectorStamps(new LogOwner(TestRecords.CLUSTER, TestRecords.NODE, 8), 3);
 
     assertThat(seal.isEarlier(seal(3).stamp(1024), 1536)).isFalse();
     assertThat(seal.isEarlier(other.stamp(1024), 1024)).isFalse();

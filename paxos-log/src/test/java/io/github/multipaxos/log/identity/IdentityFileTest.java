@@ -7,7 +7,7 @@ import io.github.multipaxos.log.FileLog;
 import io.github.multipaxos.log.fixture.CheckedLog;
 import io.github.multipaxos.log.fixture.ManualScheduler;
 import io.github.multipaxos.log.fixture.PowerCut;
-import io.github.multipaxos.log.fixture.SampleRecords;
+import io.github.multipaxos.log.fixture.TestRecords;
 import io.github.multipaxos.log.format.UnsupportedFormatException;
 import io.github.multipaxos.log.memory.SimulatedDirectory;
 import io.github.multipaxos.log.memory.SimulatedDirectory.Survival;
@@ -34,7 +34,7 @@ class IdentityFileTest {
   private static Boots boot(SimulatedDirectory directory, long bootId) throws IOException {
     try (IdentityFile file =
         IdentityFile.open(
-            directory, SampleRecords.CLUSTER, SampleRecords.NODE, Set.of(SampleRecords.NODE))) {
+            directory, TestRecords.CLUSTER, TestRecords.NODE, Set.of(TestRecords.NODE))) {
       file.increaseBoot(bootId, 1);
       return file.identity().boots();
     }
@@ -44,7 +44,7 @@ class IdentityFileTest {
   private static SimulatedDirectory opened(int boots) throws IOException {
     SimulatedDirectory directory = new SimulatedDirectory();
     IdentityFile.create(
-        directory, SampleRecords.CLUSTER, SampleRecords.NODE, Set.of(SampleRecords.NODE), () -> 7);
+        directory, TestRecords.CLUSTER, TestRecords.NODE, Set.of(TestRecords.NODE), () -> 7);
     for (long bootId = 1; bootId <= boots; bootId++) {
       boot(directory, bootId);
     }
@@ -72,7 +72,7 @@ class IdentityFileTest {
 
     try (IdentityFile file =
         IdentityFile.open(
-            directory, SampleRecords.CLUSTER, SampleRecords.NODE, Set.of(SampleRecords.NODE))) {
+            directory, TestRecords.CLUSTER, TestRecords.NODE, Set.of(TestRecords.NODE))) {
       file.setLastSegment(9);
       file.setFirstSegment(4);
     }
@@ -93,9 +93,9 @@ class IdentityFileTest {
             directory, CheckedLog.SMALL, new ManualScheduler(), () -> numbers.remove(0));
     Boots second =
         log.open(
-                SampleRecords.CLUSTER,
-                SampleRecords.NODE,
-                Set.of(SampleRecords.NODE),
+                TestRecords.CLUSTER,
+                TestRecords.NODE,
+                Set.of(TestRecords.NODE),
                 record -> {},
                 (reason, cause) -> {})
             .boots();
@@ -182,7 +182,7 @@ class IdentityFileTest {
   void aFileOfTheFirstFormatIsRefusedForWhatItIs() throws IOException {
     SimulatedDirectory directory = new SimulatedDirectory();
     IdentityFile.create(
-        directory, SampleRecords.CLUSTER, SampleRecords.NODE, Set.of(SampleRecords.NODE), () -> 7);
+        directory, TestRecords.CLUSTER, TestRecords.NODE, Set.of(TestRecords.NODE), () -> 7);
     byte[] bytes = directory.bytes("identity").clone();
     for (int copy : new int[] {0, COPY_DISTANCE}) {
       ByteBuffer buffer = ByteBuffer.wrap(bytes, copy, 128).slice();

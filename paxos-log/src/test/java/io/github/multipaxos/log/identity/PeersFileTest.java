@@ -1,6 +1,6 @@
 package io.github.multipaxos.log.identity;
 
-import static io.github.multipaxos.log.fixture.SampleRecords.promised;
+import static io.github.multipaxos.log.fixture.TestRecords.promised;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 

@@ -1,6 +1,6 @@
 package io.github.multipaxos.log.inspect;
 
-import static io.github.multipaxos.log.fixture.SampleRecords.voted;
+import static io.github.multipaxos.log.fixture.TestRecords.voted;
 import static io.github.multipaxos.log.fixture.TwoSegmentLog.FIRST;
 import static io.github.multipaxos.log.fixture.TwoSegmentLog.OWNER;
 import static io.github.multipaxos.log.fixture.TwoSegmentLog.SECOND;

@@ -1,6 +1,6 @@
 package io.github.multipaxos.log.inspect;
 
-import static io.github.multipaxos.log.fixture.SampleRecords.voted;
+import static io.github.multipaxos.log.fixture.TestRecords.voted;
 import static io.github.multipaxos.log.fixture.TwoSegmentLog.FIRST;
 import static io.github.multipaxos.log.fixture.TwoSegmentLog.SECOND;
 import static io.github.multipaxos.log.fixture.TwoSegmentLog.THIRD;
@@ -11,7 +11,7 @@ import io.github.multipaxos.log.FileLog;
 import io.github.multipaxos.log.FileLogOptions;
 import io.github.multipaxos.log.fixture.CheckedLog;
 import io.github.multipaxos.log.fixture.ManualScheduler;
-import io.github.multipaxos.log.fixture.SampleRecords;
+import io.github.multipaxos.log.fixture.TestRecords;
 import io.github.multipaxos.log.fixture.TwoSegmentLog;
 import io.github.multipaxos.log.frame.ForgedFrame;
 import io.github.multipaxos.log.inspect.LogFinding.Kind;
@@ -259,9 +259,9 @@ class LogInspectionTest {
     SimulatedDirectory other = new SimulatedDirectory();
     FileLog stranger = SimulatedLog.in(other, CheckedLog.SMALL, new ManualScheduler(), () -> 99);
     stranger.open(
-        SampleRecords.CLUSTER,
-        SampleRecords.NODE,
-        Set.of(SampleRecords.NODE),
+        TestRecords.CLUSTER,
+        TestRecords.NODE,
+        Set.of(TestRecords.NODE),
         record -> {},
         (reason, cause) -> {});
 

@@ -1,10 +1,10 @@
 package io.github.multipaxos.log.record;
 
-import static io.github.multipaxos.log.fixture.SampleRecords.ballot;
+import static io.github.multipaxos.log.fixture.TestRecords.ballot;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.github.multipaxos.log.fixture.SampleRecords;
+import io.github.multipaxos.log.fixture.TestRecords;
 import io.github.multipaxos.model.Ballot;
 import io.github.multipaxos.model.Bytes;
 import io.github.multipaxos.model.ClusterConfiguration;
@@ -93,7 +93,7 @@ class RecordCodecTest {
   void writesTheDocumentedBytes() {
     LogRecord record =
         new LogRecord.Voted(
-            258, new Vote(new Ballot(7, NodeId.of(3)), SampleRecords.decree(Bytes.utf8("red"))));
+            258, new Vote(new Ballot(7, NodeId.of(3)), TestRecords.decree(Bytes.utf8("red"))));
 
     String hex = HexFormat.of().formatHex(encoded(record).array());
 
@@ -136,9 +136,9 @@ class RecordCodecTest {
 
   @Test
   void takesNoMoreMemoryThanThereAreBytesWhateverTheyClaim() {
-    ByteBuffer commands = encoded(new LogRecord.Learnt(1, SampleRecords.decree("red")));
+    ByteBuffer commands = encoded(new LogRecord.Learnt(1, TestRecords.decree("red")));
     commands.putInt(4 + 1 + 8 + 1 + 16, Integer.MAX_VALUE);
-    ByteBuffer payload = encoded(new LogRecord.Learnt(1, SampleRecords.decree("red")));
+    ByteBuffer payload = encoded(new LogRecord.Learnt(1, TestRecords.decree("red")));
     payload.putInt(4 + 1 + 8 + 1 + 16 + 4 + 20, Integer.MAX_VALUE);
 
     assertThatThrownBy(() -> RecordCodec.read(commands))

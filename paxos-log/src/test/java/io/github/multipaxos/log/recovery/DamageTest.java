@@ -1,8 +1,8 @@
 package io.github.multipaxos.log.recovery;
 
-import static io.github.multipaxos.log.fixture.SampleRecords.learnt;
-import static io.github.multipaxos.log.fixture.SampleRecords.promised;
-import static io.github.multipaxos.log.fixture.SampleRecords.voted;
+import static io.github.multipaxos.log.fixture.TestRecords.learnt;
+import static io.github.multipaxos.log.fixture.TestRecords.promised;
+import static io.github.multipaxos.log.fixture.TestRecords.voted;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -10,7 +10,7 @@ import io.github.multipaxos.log.DamagedLogException;
 import io.github.multipaxos.log.FileLog;
 import io.github.multipaxos.log.fixture.CheckedLog;
 import io.github.multipaxos.log.fixture.ManualScheduler;
-import io.github.multipaxos.log.fixture.SampleRecords;
+import io.github.multipaxos.log.fixture.TestRecords;
 import io.github.multipaxos.log.fixture.TwoSegmentLog;
 import io.github.multipaxos.log.memory.SimulatedDirectory;
 import io.github.multipaxos.log.memory.SimulatedLog;
@@ -149,7 +149,7 @@ class DamageTest {
     assertThat(replayed)
         .endsWith(
             new Lost("/simulated/" + SECOND + " at offset " + 512 * (last - 3)),
-            new Reached(SampleRecords.ballot(2), 5, 0));
+            new Reached(TestRecords.ballot(2), 5, 0));
   }
 
   private static int lastNonZeroSector(byte[] bytes) {
@@ -252,9 +252,9 @@ class DamageTest {
       ManualScheduler threads = new ManualScheduler();
       FileLog log = SimulatedLog.in(directory, CheckedLog.SMALL, threads, () -> incarnation);
       log.open(
-          SampleRecords.CLUSTER,
-          SampleRecords.NODE,
-          Set.of(SampleRecords.NODE),
+          TestRecords.CLUSTER,
+          TestRecords.NODE,
+          Set.of(TestRecords.NODE),
           record -> {},
           (reason, cause) -> {});
       log.append(List.of(voted(1, 1, "of " + incarnation)), () -> {});
@@ -268,7 +268,7 @@ class DamageTest {
     assertThat(CheckedLog.recover(directories.get(0)))
         .containsExactly(
             new Lost("/simulated/" + FIRST + " at offset 1536"),
-            new Reached(SampleRecords.ballot(1), 1, 0));
+            new Reached(TestRecords.ballot(1), 1, 0));
   }
 
   @Test
@@ -277,9 +277,9 @@ class DamageTest {
     SimulatedDirectory other = new SimulatedDirectory();
     FileLog stranger = SimulatedLog.in(other, CheckedLog.SMALL, new ManualScheduler(), () -> 99);
     stranger.open(
-        SampleRecords.CLUSTER,
-        SampleRecords.NODE,
-        Set.of(SampleRecords.NODE),
+        TestRecords.CLUSTER,
+        TestRecords.NODE,
+        Set.of(TestRecords.NODE),
         record -> {},
         (reason, cause) -> {});
     SimulatedDirectory directory = node.directory().copy();

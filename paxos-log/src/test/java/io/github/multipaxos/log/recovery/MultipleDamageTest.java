@@ -1,15 +1,15 @@
 package io.github.multipaxos.log.recovery;
 
-import static io.github.multipaxos.log.fixture.SampleRecords.learnt;
-import static io.github.multipaxos.log.fixture.SampleRecords.promised;
-import static io.github.multipaxos.log.fixture.SampleRecords.voted;
+import static io.github.multipaxos.log.fixture.TestRecords.learnt;
+import static io.github.multipaxos.log.fixture.TestRecords.promised;
+import static io.github.multipaxos.log.fixture.TestRecords.voted;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.multipaxos.log.DamagedLogException;
 import io.github.multipaxos.log.FileLog;
 import io.github.multipaxos.log.fixture.CheckedLog;
 import io.github.multipaxos.log.fixture.ManualScheduler;
-import io.github.multipaxos.log.fixture.SampleRecords;
+import io.github.multipaxos.log.fixture.TestRecords;
 import io.github.multipaxos.log.format.LogFormat;
 import io.github.multipaxos.log.memory.SimulatedDirectory;
 import io.github.multipaxos.log.memory.SimulatedLog;
@@ -85,7 +85,7 @@ class MultipleDamageTest {
       try {
         List<LogRecord> replayed = CheckedLog.recover(damaged(node, List.of(place)));
         ReplayCheck.hasLoss(replayed, node.acknowledged());
-        assertThat(highest(replayed)).isEqualTo(SampleRecords.ballot(5));
+        assertThat(highest(replayed)).isEqualTo(TestRecords.ballot(5));
       } catch (DamagedLogException e) {
         refused.add(place);
       }
@@ -145,7 +145,7 @@ class MultipleDamageTest {
       try {
         List<LogRecord> replayed = recover(disk);
         ReplayCheck.hasLoss(replayed, node.acknowledged());
-        assertThat(highest(replayed)).isEqualTo(SampleRecords.ballot(5));
+        assertThat(highest(replayed)).isEqualTo(TestRecords.ballot(5));
         assertThat(recover(disk)).isEqualTo(replayed);
       } catch (DamagedLogException e) {
         refused.add(place);
@@ -160,9 +160,9 @@ class MultipleDamageTest {
     FileLog log =
         SimulatedLog.in(disk, CheckedLog.SMALL, new ManualScheduler(), () -> 0x1122334455667788L);
     log.open(
-        SampleRecords.CLUSTER,
-        SampleRecords.NODE,
-        Set.of(SampleRecords.NODE),
+        TestRecords.CLUSTER,
+        TestRecords.NODE,
+        Set.of(TestRecords.NODE),
         replayed::add,
         (reason, cause) -> {});
     log.close();
@@ -199,7 +199,7 @@ class MultipleDamageTest {
     for (int i = 0; i < 12; i++) { // so that the following records have their own segments
       node.persist(promised(6));
     }
-    node.persist(new Compacted(throughSlot), new Promised(SampleRecords.ballot(6)));
+    node.persist(new Compacted(throughSlot), new Promised(TestRecords.ballot(6)));
     node.log().compact(throughSlot);
     node.close();
     return CheckedLog.recover(directory);

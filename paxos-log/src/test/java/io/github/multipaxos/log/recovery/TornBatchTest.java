@@ -1,8 +1,8 @@
 package io.github.multipaxos.log.recovery;
 
-import static io.github.multipaxos.log.fixture.SampleRecords.learnt;
-import static io.github.multipaxos.log.fixture.SampleRecords.promised;
-import static io.github.multipaxos.log.fixture.SampleRecords.voted;
+import static io.github.multipaxos.log.fixture.TestRecords.learnt;
+import static io.github.multipaxos.log.fixture.TestRecords.promised;
+import static io.github.multipaxos.log.fixture.TestRecords.voted;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.multipaxos.log.Durability;

@@ -5,7 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.github.multipaxos.log.file.LogScheduler;
 import io.github.multipaxos.log.file.StorageFile;
-import io.github.multipaxos.log.fixture.SampleRecords;
+import io.github.multipaxos.log.fixture.TestRecords;
 import io.github.multipaxos.log.fixture.WatchedDirectory;
 import io.github.multipaxos.log.format.LogFormat;
 import io.github.multipaxos.log.format.LogOwner;
@@ -24,7 +24,7 @@ class SegmentAllocatorTest {
 
   private static final int STEPS = 16;
   private static final long SEGMENT_BYTES = (long) STEPS * ZeroFiller.STEP_BYTES;
-  private static final LogOwner OWNER = new LogOwner(SampleRecords.CLUSTER, SampleRecords.NODE, 5);
+  private static final LogOwner OWNER = new LogOwner(TestRecords.CLUSTER, TestRecords.NODE, 5);
 
   private final SimulatedDirectory directory = new SimulatedDirectory();
   private final List<Long> filledAtPauses = new ArrayList<>();

@@ -1,6 +1,6 @@
 package io.github.multipaxos.log.segment;
 
-import static io.github.multipaxos.log.fixture.SampleRecords.voted;
+import static io.github.multipaxos.log.fixture.TestRecords.voted;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.multipaxos.log.FileLogOptions;

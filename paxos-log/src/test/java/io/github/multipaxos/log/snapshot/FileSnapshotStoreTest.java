@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.github.multipaxos.log.fixture.CheckedLog;
-import io.github.multipaxos.log.fixture.SampleRecords;
+import io.github.multipaxos.log.fixture.TestRecords;
 import io.github.multipaxos.log.fixture.TwoSegmentLog;
 import io.github.multipaxos.log.memory.SimulatedDirectory;
 import io.github.multipaxos.model.Bytes;
@@ -36,7 +36,7 @@ class FileSnapshotStoreTest {
 
   /** Opens only the snapshot store, which is faster than a whole log. */
   private static FileSnapshotStore find(SimulatedDirectory directory) throws IOException {
-    return FileSnapshotStore.in(directory, SampleRecords.CLUSTER, directory.list());
+    return FileSnapshotStore.in(directory, TestRecords.CLUSTER, directory.list());
   }
 
   private SnapshotStore reopened() throws IOException {

@@ -10,7 +10,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.github.multipaxos.log.fixture.CheckedLog;
 import io.github.multipaxos.log.fixture.CrashOutcomes;
-import io.github.multipaxos.log.fixture.SampleRecords;
+import io.github.multipaxos.log.fixture.TestRecords;
 import io.github.multipaxos.log.fixture.TwoSegmentLog;
 import io.github.multipaxos.log.memory.SimulatedDirectory;
 import io.github.multipaxos.model.Bytes;
@@ -198,7 +198,7 @@ class IncomingSnapshotTest {
       damaged[at] ^= (byte) (1 << at % 8);
       SimulatedDirectory copy = TwoSegmentLog.with(directory, PART, damaged);
 
-      FileSnapshotStore found = FileSnapshotStore.in(copy, SampleRecords.CLUSTER, copy.list());
+      FileSnapshotStore found = FileSnapshotStore.in(copy, TestRecords.CLUSTER, copy.list());
       int drops = fetch(found, 7, content, PART_BYTES);
 
       assertThat(drops).isEqualTo(at < SnapshotHeader.BYTES ? 0 : 1);
@@ -253,7 +253,7 @@ class IncomingSnapshotTest {
 
     SnapshotStore store =
         FileSnapshotStore.in(
-            directory.failReads(PART, 0), SampleRecords.CLUSTER, List.of(PART, "identity"));
+            directory.failReads(PART, 0), TestRecords.CLUSTER, List.of(PART, "identity"));
 
     assertThat(parts()).isEmpty();
     assertThat(offer(store, PART_BYTES)).isZero();

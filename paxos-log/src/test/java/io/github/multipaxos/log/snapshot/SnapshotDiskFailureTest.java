@@ -1,6 +1,6 @@
 package io.github.multipaxos.log.snapshot;
 
-import static io.github.multipaxos.log.fixture.SampleRecords.voted;
+import static io.github.multipaxos.log.fixture.TestRecords.voted;
 import static io.github.multipaxos.log.snapshot.SnapshotSamples.content;
 import static io.github.multipaxos.log.snapshot.SnapshotSamples.fetch;
 import static io.github.multipaxos.log.snapshot.SnapshotSamples.idOf;

@@ -1,8 +1,8 @@
 package io.github.multipaxos.log.tool;
 
-import static io.github.multipaxos.log.fixture.SampleRecords.decree;
-import static io.github.multipaxos.log.fixture.SampleRecords.learnt;
-import static io.github.multipaxos.log.fixture.SampleRecords.voted;
+import static io.github.multipaxos.log.fixture.TestRecords.decree;
+import static io.github.multipaxos.log.fixture.TestRecords.learnt;
+import static io.github.multipaxos.log.fixture.TestRecords.voted;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assumptions.assumeThat;
 

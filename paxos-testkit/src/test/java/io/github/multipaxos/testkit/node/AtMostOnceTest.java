@@ -66,11 +66,11 @@ class AtMostOnceTest {
       cluster.network().loseIf(sent -> false);
       cluster.network().heal(cluster.testMember(1).id(), cluster.testMember(3).id());
       cluster.network().heal(cluster.testMember(3).id(), cluster.testMember(1).id());
-      Answer answer = Answer.of(forwarded);
+      OperationResult answer = OperationResult.of(forwarded);
       leader.restart();
 
-      assertThat(answer).isInstanceOf(Answer.Done.class);
-      assertThat(((Answer.Done) answer).result()).asString().startsWith("3:");
+      assertThat(answer).isInstanceOf(OperationResult.Done.class);
+      assertThat(((OperationResult.Done) answer).result()).asString().startsWith("3:");
       assertThat(Journals.stabilize(cluster)).containsOnlyOnce("forwarded");
     }
   }

@@ -63,8 +63,8 @@ class BackupTest {
       node = cluster.testMember(1).node();
     }
 
-    assertThat(Answer.of(node.backup(file())))
-        .isEqualTo(new Answer.Rejected(RejectionReason.STOPPED));
+    assertThat(OperationResult.of(node.backup(file())))
+        .isEqualTo(new OperationResult.Rejected(RejectionReason.STOPPED));
     assertThat(file()).doesNotExist();
   }
 

@@ -49,7 +49,7 @@ class CallbackTest {
 
       assertHasEnded(cluster);
       testMember.node().close();
-      assertThat(Answer.of(testMember.propose("late"))).isEqualTo(Answer.STOPPED);
+      assertThat(OperationResult.of(testMember.propose("late"))).isEqualTo(OperationResult.STOPPED);
     }
   }
 

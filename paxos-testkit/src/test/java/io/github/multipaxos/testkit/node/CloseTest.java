@@ -65,7 +65,7 @@ class CloseTest {
       closing.close();
 
       assertThat(underWay).allMatch(CompletableFuture::isDone);
-      assertThat(underWay).allMatch(it -> Answer.of(it).isDone());
+      assertThat(underWay).allMatch(it -> OperationResult.of(it).isDone());
       assertThat(Journals.stabilize(cluster)).contains("under way 0", "under way 199");
     }
   }
@@ -85,7 +85,7 @@ class CloseTest {
       testMember.disk().resumeSyncs();
       closing.join();
 
-      assertThat(Answer.of(underWay).isDone()).isTrue();
+      assertThat(OperationResult.of(underWay).isDone()).isTrue();
     }
   }
 
@@ -107,9 +107,9 @@ class CloseTest {
       forwards.awaitOne("the command to be forwarded", message -> true);
       cluster.running().forEach(TestMember::close);
 
-      assertThat(Answer.of(waiting)).isEqualTo(Answer.STOPPED);
-      assertThat(Answer.of(proposed)).isEqualTo(Answer.UNKNOWN_AT_STOP);
-      assertThat(Answer.of(forwarded)).isEqualTo(Answer.UNKNOWN_AT_STOP);
+      assertThat(OperationResult.of(waiting)).isEqualTo(OperationResult.STOPPED);
+      assertThat(OperationResult.of(proposed)).isEqualTo(OperationResult.UNKNOWN_AT_STOP);
+      assertThat(OperationResult.of(forwarded)).isEqualTo(OperationResult.UNKNOWN_AT_STOP);
     }
   }
 
@@ -134,7 +134,7 @@ class CloseTest {
               testMember.readLocally(it -> it));
 
       assertThat(late).allMatch(CompletableFuture::isDone);
-      assertThat(late).allMatch(it -> Answer.of(it).equals(Answer.STOPPED));
+      assertThat(late).allMatch(it -> OperationResult.of(it).equals(OperationResult.STOPPED));
     }
   }
 
@@ -154,8 +154,10 @@ class CloseTest {
 
       Set<String> applied = new HashSet<>(cluster.testMember(1).machine().commands());
       for (Load load : loads) {
-        assertThat(load.ended()).noneMatch(it -> it.answer() instanceof Answer.Thrown);
-        assertThat(load.commands(Answer.STOPPED::equals)).isNotEmpty().noneMatch(applied::contains);
+        assertThat(load.ended()).noneMatch(it -> it.answer() instanceof OperationResult.Thrown);
+        assertThat(load.commands(OperationResult.STOPPED::equals))
+            .isNotEmpty()
+            .noneMatch(applied::contains);
       }
     }
   }
@@ -245,9 +247,10 @@ class CloseTest {
     try (Cluster<Journal> cluster = Cluster.quick(1).start()) {
       TestMember<Journal> testMember = cluster.testMember(1);
 
-      Answer answer = Answer.of(testMember.readLocally(it -> awaitStop(testMember)));
+      OperationResult answer =
+          OperationResult.of(testMember.readLocally(it -> awaitStop(testMember)));
 
-      assertThat(((Answer.Thrown) answer).cause())
+      assertThat(((OperationResult.Thrown) answer).cause())
           .hasMessageContaining("call it from a thread of your own");
     }
   }

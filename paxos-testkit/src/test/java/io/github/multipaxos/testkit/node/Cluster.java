@@ -108,7 +108,7 @@ final class Cluster<M extends StateMachine<String, String>> implements AutoClose
   /** Requests leadership transfers until that node leads. */
   void makeLead(int id) {
     while (!testMember(id).leads()) {
-      Answer.of(awaitLeader().node().transferLeadership(NodeId.of(id)));
+      OperationResult.of(awaitLeader().node().transferLeadership(NodeId.of(id)));
     }
     testMember(id)
         .events()

@@ -79,15 +79,16 @@ class ConcurrencyTest {
       KeyValue.Input input = anything(random, client + "." + round + "." + i);
       History<KeyValue.Input, KeyValue.Output>.Invocation invocation =
           history.invoke(client, input);
-      recordAnswer(invocation, Answer.of(ask(testMember, input)));
+      recordAnswer(invocation, OperationResult.of(ask(testMember, input)));
     }
   }
 
   private static void recordAnswer(
-      History<KeyValue.Input, KeyValue.Output>.Invocation invocation, Answer answer) {
-    if (answer instanceof Answer.Done done && done.result() instanceof KeyValue.Output output) {
+      History<KeyValue.Input, KeyValue.Output>.Invocation invocation, OperationResult answer) {
+    if (answer instanceof OperationResult.Done done
+        && done.result() instanceof KeyValue.Output output) {
       invocation.ok(output);
-    } else if (answer instanceof Answer.Rejected) {
+    } else if (answer instanceof OperationResult.Rejected) {
       invocation.fail();
     } else {
       invocation.info();

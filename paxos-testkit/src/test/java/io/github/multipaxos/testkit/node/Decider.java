@@ -48,8 +48,8 @@ final class Decider {
 
   private Optional<String> decide(String key) {
     while (true) {
-      Answer answer = testMembers.get(testMember).decide(key, name + " " + key);
-      if (answer instanceof Answer.Done done) {
+      OperationResult answer = testMembers.get(testMember).decide(key, name + " " + key);
+      if (answer instanceof OperationResult.Done done) {
         return Optional.of(String.valueOf(done.result()));
       } else if (clock.isShutdown()) {
         return Optional.empty();

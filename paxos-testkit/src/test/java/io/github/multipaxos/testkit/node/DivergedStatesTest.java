@@ -103,13 +103,13 @@ class DivergedStatesTest {
   void areEqualAgainWithTheSnapshotsOfOneNode() throws IOException {
     start(false);
     for (int i = 0; i < 10; i++) {
-      assertThat(Answer.of(nodes.get(0).propose(1L)).isDone()).isTrue();
+      assertThat(OperationResult.of(nodes.get(0).propose(1L)).isDone()).isTrue();
     }
     for (PaxosNode<Long, Long> node : nodes) {
       node.snapshot().join();
     }
     while (nodes.stream().allMatch(node -> node.status().failure().isEmpty())) {
-      Answer.of(nodes.get(0).propose(1L));
+      OperationResult.of(nodes.get(0).propose(1L));
     }
     stop();
 
@@ -123,7 +123,7 @@ class DivergedStatesTest {
     }
     start(true);
     for (int i = 0; i < 3 * SLOTS_UNTIL_COMPARED; i++) {
-      assertThat(Answer.of(nodes.get(i % 3).propose(1L)).isDone()).isTrue();
+      assertThat(OperationResult.of(nodes.get(i % 3).propose(1L)).isDone()).isTrue();
     }
 
     List<Long> read = new ArrayList<>();

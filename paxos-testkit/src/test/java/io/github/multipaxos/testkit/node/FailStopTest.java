@@ -69,9 +69,11 @@ class FailStopTest {
 
       assertThat(reason).contains("bad sector 17");
       assertThat(failing.node().status().failure()).contains(reason);
-      assertThat(Answer.of(underWay)).isIn(Answer.UNKNOWN_AT_STOP, new Answer.Done("3:2"));
-      assertThat(Answer.of(failing.propose("late"))).isEqualTo(Answer.STOPPED);
-      assertThat(Answer.of(failing.read(Journal::size))).isEqualTo(Answer.STOPPED);
+      assertThat(OperationResult.of(underWay))
+          .isIn(OperationResult.UNKNOWN_AT_STOP, new OperationResult.Done("3:2"));
+      assertThat(OperationResult.of(failing.propose("late"))).isEqualTo(OperationResult.STOPPED);
+      assertThat(OperationResult.of(failing.read(Journal::size)))
+          .isEqualTo(OperationResult.STOPPED);
       failing.close();
       assertThat(Journals.stabilize(cluster)).doesNotContain("late");
     }
@@ -110,7 +112,7 @@ class FailStopTest {
       assertThat(reasons.iterator().next())
           .contains("cannot bear poison")
           .contains("slot " + (cluster.testMember(1).machine().entries().get(0).at().slot() + 1));
-      assertThat(Answer.of(poison)).isEqualTo(Answer.UNKNOWN_AT_STOP);
+      assertThat(OperationResult.of(poison)).isEqualTo(OperationResult.UNKNOWN_AT_STOP);
       for (TestMember<Journal> testMember : cluster.testMembers()) {
         assertThat(testMember.machine().commands()).containsExactly(before);
         assertThat(testMember.node().status().failure()).contains(first(reasons));
@@ -134,10 +136,10 @@ class FailStopTest {
                 throwAtPoison(command);
               });
 
-      Answer poison = Answer.of(testMember.propose("poison"));
+      OperationResult poison = OperationResult.of(testMember.propose("poison"));
 
       assertThat(testMember.awaitFailure()).contains("cannot bear poison");
-      assertThat(poison).isEqualTo(Answer.UNKNOWN_AT_STOP);
+      assertThat(poison).isEqualTo(OperationResult.UNKNOWN_AT_STOP);
       assertThat(testMember.node().status().appliedSlot()).isEqualTo(slot);
     }
   }
@@ -166,7 +168,7 @@ class FailStopTest {
 
       assertThat(Set.copyOf(reasons)).hasSize(1);
       assertThat(reasons.get(0)).contains("cannot bear poison");
-      assertThat(Answer.of(poison)).isEqualTo(Answer.UNKNOWN_AT_STOP);
+      assertThat(OperationResult.of(poison)).isEqualTo(OperationResult.UNKNOWN_AT_STOP);
       assertThat(cluster.testMembers())
           .allSatisfy(
               testMember -> assertThat(testMember.machine().commands()).containsExactly(before));
@@ -179,7 +181,7 @@ class FailStopTest {
       TestMember<Journal> failing = cluster.testMember(3);
       failing.machine().beforeEach(FailStopTest::throwAtPoison);
 
-      Answer answer = Answer.of(cluster.testMember(1).propose("poison"));
+      OperationResult answer = OperationResult.of(cluster.testMember(1).propose("poison"));
       String reason = failing.awaitFailure();
       String meanwhile = cluster.testMember(1).write();
       failing.close();
@@ -205,7 +207,7 @@ class FailStopTest {
 
       CompletableFuture<String> underWay = failing.propose("under way");
 
-      assertThat(Answer.of(underWay)).isEqualTo(Answer.UNKNOWN_AT_STOP);
+      assertThat(OperationResult.of(underWay)).isEqualTo(OperationResult.UNKNOWN_AT_STOP);
       assertThat(failing.awaitFailure()).contains("bad sector 17");
       failing.close();
       Threads.awaitEnd("paxos-" + cluster.name() + "-3");

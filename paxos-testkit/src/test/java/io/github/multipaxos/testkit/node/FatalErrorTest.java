@@ -16,7 +16,7 @@ class FatalErrorTest {
   private static void assertStops(TestMember<Journal> testMember) {
     assertThat(testMember.awaitFailure()).contains("OutOfMemoryError", MESSAGE);
     assertThat(testMember.node().status().failure()).isPresent();
-    assertThat(Answer.of(testMember.propose("late"))).isEqualTo(Answer.STOPPED);
+    assertThat(OperationResult.of(testMember.propose("late"))).isEqualTo(OperationResult.STOPPED);
   }
 
   /** The state machine is not at fault, so the message must not ask to fix it. */

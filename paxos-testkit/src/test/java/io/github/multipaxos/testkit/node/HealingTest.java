@@ -57,7 +57,7 @@ class HealingTest {
           .log(plain -> (log[0] = new SpyLog(plain)).proxy());
       cluster.startLed();
       testMember.machine().holdUp("held", gate);
-      Answer.of(cluster.testMember(1).propose("held"));
+      OperationResult.of(cluster.testMember(1).propose("held"));
       gate.awaitSomebody();
       log[0].failReads(true);
       long before = testMember.node().status().chosenSlot();

@@ -53,7 +53,8 @@ class InlineApplyNodeTest {
 
   private static void propose(TestMember<Watched> testMember, String command, int times) {
     for (int i = 0; i < times; i++) {
-      assertThat(Answer.of(testMember.propose(command))).isEqualTo(new Answer.Done(command));
+      assertThat(OperationResult.of(testMember.propose(command)))
+          .isEqualTo(new OperationResult.Done(command));
     }
   }
 
@@ -83,7 +84,7 @@ class InlineApplyNodeTest {
 
       propose(testMember, "quick", 20);
       Watched machine = testMember.machine();
-      Answer.of(testMember.node().read(Consistency.LINEARIZABLE, machine::note));
+      OperationResult.of(testMember.node().read(Consistency.LINEARIZABLE, machine::note));
 
       assertThat(machine.threads).hasSize(21).containsOnly("apply");
     }

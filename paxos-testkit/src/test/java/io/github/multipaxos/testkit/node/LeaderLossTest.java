@@ -110,11 +110,12 @@ class LeaderLossTest {
       assertThat(load.ended())
           .allSatisfy(
               one -> {
-                assertThat(one.answer()).isNotInstanceOf(Answer.Thrown.class);
+                assertThat(one.answer()).isNotInstanceOf(OperationResult.Thrown.class);
                 assertThat(one.afterNanos()).isLessThan(load.deadline().plus(GRACE).toNanos());
               });
-      assertThat(applied).containsAll(load.commands(Answer::isDone));
-      assertThat(load.commands(Answer.Rejected.class::isInstance)).noneMatch(applied::contains);
+      assertThat(applied).containsAll(load.commands(OperationResult::isDone));
+      assertThat(load.commands(OperationResult.Rejected.class::isInstance))
+          .noneMatch(applied::contains);
     }
   }
 }

@@ -149,7 +149,7 @@ class ListenerTest {
           cluster.testMember(1).listener(event -> throwEither(event, exception, error));
       cluster.start();
 
-      Answer answer = Answer.of(testMember.propose("all the same"));
+      OperationResult answer = OperationResult.of(testMember.propose("all the same"));
       testMember.node().close();
 
       assertThat(answer.isDone()).isTrue();
@@ -172,14 +172,14 @@ class ListenerTest {
       cluster.testMembers().forEach(testMember -> testMember.listener(event -> gate.pass()));
       cluster.testMembers().forEach(TestMember::start);
 
-      List<Answer> answers =
+      List<OperationResult> answers =
           cluster.testMembers().stream()
-              .map(testMember -> Answer.of(testMember.propose("by " + testMember.id())))
+              .map(testMember -> OperationResult.of(testMember.propose("by " + testMember.id())))
               .toList();
       int told = cluster.testMember(1).events().size();
       gate.open();
 
-      assertThat(answers).allMatch(Answer::isDone);
+      assertThat(answers).allMatch(OperationResult::isDone);
       assertThat(told).isEqualTo(1);
       cluster.testMember(1).events().awaitOne("the leader", it -> it instanceof LeaderChanged);
     }

@@ -20,7 +20,7 @@ final class Load {
   private static final int AT_A_TIME = 16;
 
   /** A command, how it ended, and how long after it was proposed. */
-  record Ended(String command, Answer answer, long afterNanos) {}
+  record Ended(String command, OperationResult answer, long afterNanos) {}
 
   private final PaxosNode<String, String> node;
   private final String name;
@@ -56,9 +56,12 @@ final class Load {
         .whenComplete(
             (result, failure) -> {
               long nanos = System.nanoTime() - startNanos;
-              Answer answer = failure == null ? new Answer.Done(result) : Answer.ofFailure(failure);
+              OperationResult answer =
+                  failure == null
+                      ? new OperationResult.Done(result)
+                      : OperationResult.ofFailure(failure);
               ended.add(new Ended(command, answer, nanos));
-              if (answer.equals(Answer.STOPPED)) {
+              if (answer.equals(OperationResult.STOPPED)) {
                 clock.shutdown();
               }
               free.release();
@@ -79,7 +82,8 @@ final class Load {
 
   /** Waits until the node says that it has stopped. */
   void awaitStopped() {
-    ended.awaitOne("node to tell " + name + " to stop", it -> it.answer().equals(Answer.STOPPED));
+    ended.awaitOne(
+        "node to tell " + name + " to stop", it -> it.answer().equals(OperationResult.STOPPED));
   }
 
   /** Proposes nothing more, and waits for the last answer. */
@@ -106,7 +110,7 @@ final class Load {
   }
 
   /** Returns the commands that ended in such a way. */
-  List<String> commands(Predicate<Answer> how) {
+  List<String> commands(Predicate<OperationResult> how) {
     List<String> commands = new ArrayList<>();
     for (Ended one : ended.all()) {
       if (how.test(one.answer())) {

@@ -32,8 +32,8 @@ final class Logs {
 
   /** Takes a snapshot on that node and returns its slot. */
   static long snapshot(TestMember<Journal> testMember) {
-    Answer answer = Answer.of(testMember.node().snapshot());
-    return (Long) ((Answer.Done) answer).result();
+    OperationResult answer = OperationResult.of(testMember.node().snapshot());
+    return (Long) ((OperationResult.Done) answer).result();
   }
 
   /**

@@ -53,7 +53,7 @@ class LoneWriteTest {
     FileLog log = FileLog.in(directory, options);
     try (PaxosNode<Long, Long> node = start(log)) {
       for (long i = 0; i < WRITES; i++) {
-        assertThat(Answer.of(node.propose(i)).isDone()).isTrue();
+        assertThat(OperationResult.of(node.propose(i)).isDone()).isTrue();
       }
 
       assertThat(log.storedBytes(1, node.status().chosenSlot()) / options.blockBytes())
@@ -67,7 +67,7 @@ class LoneWriteTest {
     config.snapshotBytes(64L * options.blockBytes());
     try (PaxosNode<Long, Long> node = start(FileLog.in(directory, options))) {
       for (long i = 0; i < MOST_WRITES && node.status().snapshotSlot() == 0; i++) {
-        assertThat(Answer.of(node.propose(i)).isDone()).isTrue();
+        assertThat(OperationResult.of(node.propose(i)).isDone()).isTrue();
       }
 
       assertThat(node.status().snapshotSlot()).isPositive();

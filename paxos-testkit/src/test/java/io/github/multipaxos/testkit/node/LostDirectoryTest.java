@@ -85,11 +85,11 @@ class LostDirectoryTest {
     one.start();
     two.start();
 
-    Answer answer = Answer.of(one.node().propose("alone", Duration.ofSeconds(1)));
+    OperationResult answer = OperationResult.of(one.node().propose("alone", Duration.ofSeconds(1)));
 
-    assertThat(answer).isEqualTo(Answer.NOBODY_LED);
+    assertThat(answer).isEqualTo(OperationResult.NO_LEADER_IN_TIME);
     assertThat(one.node().status().awaited()).contains(NodeId.of(3));
-    assertThat(one.readLocally()).isEqualTo(new Answer.Done(List.of()));
+    assertThat(one.readLocally()).isEqualTo(new OperationResult.Done(List.of()));
     three.start();
     one.write("together");
     assertThat(one.applied()).containsExactly("together");
@@ -136,7 +136,8 @@ class LostDirectoryTest {
     three.start();
 
     assertThat(three.awaitFailure()).contains("a different data directory");
-    assertThat(Answer.of(one.node().propose("alone", Duration.ofSeconds(1))).isDone()).isFalse();
+    assertThat(OperationResult.of(one.node().propose("alone", Duration.ofSeconds(1))).isDone())
+        .isFalse();
   }
 
   /**

@@ -31,11 +31,11 @@ class NoQuorumTest {
 
       CompletableFuture<String> refused = alone.propose("refused", SHORT);
       CompletableFuture<String> patient = alone.propose("patient");
-      Answer answer = Answer.of(refused);
+      OperationResult answer = OperationResult.of(refused);
       cluster.testMember(2).start();
 
-      assertThat(answer).isEqualTo(Answer.NOBODY_LED);
-      assertThat(Answer.of(patient).isDone()).isTrue();
+      assertThat(answer).isEqualTo(OperationResult.NO_LEADER_IN_TIME);
+      assertThat(OperationResult.of(patient).isDone()).isTrue();
       cluster.testMember(3).start();
       assertThat(Journals.stabilize(cluster)).contains("patient").doesNotContain("refused");
     }
@@ -68,10 +68,11 @@ class NoQuorumTest {
       leader.write();
       cluster.others(leader).forEach(it -> cluster.network().cut(leader.id(), it.id()));
 
-      Answer answer = Answer.of(cluster.testMember(3).propose("forwarded", SHORT));
+      OperationResult answer =
+          OperationResult.of(cluster.testMember(3).propose("forwarded", SHORT));
       cluster.network().healAll();
 
-      assertThat(answer).isEqualTo(Answer.UNKNOWN_AT_DEADLINE);
+      assertThat(answer).isEqualTo(OperationResult.UNKNOWN_AT_DEADLINE);
       assertThat(Journals.stabilize(cluster)).contains("forwarded");
     }
   }
@@ -86,11 +87,11 @@ class NoQuorumTest {
       CompletableFuture<String> forwarded = cluster.testMember(3).propose("forwarded");
       forwards.awaitOne("the command to be forwarded", message -> true);
       cluster.isolate(leader.id());
-      Answer answer = Answer.of(forwarded);
+      OperationResult answer = OperationResult.of(forwarded);
       cluster.network().loseIf(sent -> false);
       cluster.network().healAll();
 
-      assertThat(answer).isInstanceOf(Answer.Done.class);
+      assertThat(answer).isInstanceOf(OperationResult.Done.class);
       assertThat(Journals.stabilize(cluster)).containsOnlyOnce("forwarded");
     }
   }
@@ -118,9 +119,9 @@ class NoQuorumTest {
       CompletableFuture<String> onFollower = cluster.testMember(3).propose("on follower", timeout);
 
       for (CompletableFuture<String> each : List.of(onLeader, onFollower)) {
-        Answer answer = Answer.of(each);
+        OperationResult answer = OperationResult.of(each);
         assertThat(answer.isDone()).isEqualTo(!isTooMany);
-        assertThat(answer.equals(Answer.UNKNOWN_AT_DEADLINE)).isEqualTo(isTooMany);
+        assertThat(answer.equals(OperationResult.UNKNOWN_AT_DEADLINE)).isEqualTo(isTooMany);
       }
       cluster.testMembers().forEach(testMember -> testMember.disk().resumeSyncs());
       assertThat(Journals.stabilize(cluster)).contains("on leader", "on follower");
@@ -141,13 +142,13 @@ class NoQuorumTest {
       gate.awaitSomebody();
       CompletableFuture<Integer> read =
           cluster.testMember(1).node().read(Consistency.LINEARIZABLE, at -> 1, SHORT);
-      Answer proposed = Answer.of(stuck);
-      Answer asked = Answer.of(read);
+      OperationResult proposed = OperationResult.of(stuck);
+      OperationResult asked = OperationResult.of(read);
       gate.open();
 
-      assertThat(proposed).isEqualTo(Answer.UNKNOWN_AT_DEADLINE);
-      assertThat(asked).isEqualTo(Answer.NOBODY_LED);
-      assertThat(Answer.of(cluster.testMember(1).propose("later")).isDone()).isTrue();
+      assertThat(proposed).isEqualTo(OperationResult.UNKNOWN_AT_DEADLINE);
+      assertThat(asked).isEqualTo(OperationResult.NO_LEADER_IN_TIME);
+      assertThat(OperationResult.of(cluster.testMember(1).propose("later")).isDone()).isTrue();
       assertThat(cluster.testMember(1).node().status().pendingOperations()).isZero();
     }
   }
@@ -162,13 +163,13 @@ class NoQuorumTest {
       CompletableFuture<String> held = testMember.propose("held", SHORT);
       gate.awaitSomebody();
       CompletableFuture<Integer> read = testMember.node().read(Consistency.LOCAL, at -> 1, SHORT);
-      Answer proposed = Answer.of(held);
-      Answer asked = Answer.of(read);
+      OperationResult proposed = OperationResult.of(held);
+      OperationResult asked = OperationResult.of(read);
       gate.open();
 
-      assertThat(proposed).isEqualTo(Answer.UNKNOWN_AT_DEADLINE);
-      assertThat(asked).isEqualTo(Answer.NOBODY_LED);
-      assertThat(Answer.of(testMember.propose("later")).isDone()).isTrue();
+      assertThat(proposed).isEqualTo(OperationResult.UNKNOWN_AT_DEADLINE);
+      assertThat(asked).isEqualTo(OperationResult.NO_LEADER_IN_TIME);
+      assertThat(OperationResult.of(testMember.propose("later")).isDone()).isTrue();
       assertThat(testMember.machine().commands()).startsWith("held");
     }
   }

@@ -26,8 +26,8 @@ class OverloadTest {
       CompletableFuture<String> fits = cluster.testMember(1).propose("x".repeat(100));
 
       assertThat(tooLarge).isDone();
-      assertThat(Answer.of(tooLarge)).isEqualTo(Answer.TOO_LARGE);
-      assertThat(Answer.of(fits).isDone()).isTrue();
+      assertThat(OperationResult.of(tooLarge)).isEqualTo(OperationResult.TOO_LARGE);
+      assertThat(OperationResult.of(fits).isDone()).isTrue();
       assertThat(cluster.testMember(1).machine().commands()).containsExactly("x".repeat(100));
     }
   }
@@ -60,9 +60,9 @@ class OverloadTest {
 
       assertThat(isAtOnce).isTrue();
       assertThat(pending).isEqualTo(10);
-      assertThat(refused).allMatch(it -> Answer.of(it).equals(Answer.OVERLOADED));
-      assertThat(accepted).allMatch(it -> Answer.of(it).isDone());
-      assertThat(Answer.of(testMember.propose("yes")).isDone()).isTrue();
+      assertThat(refused).allMatch(it -> OperationResult.of(it).equals(OperationResult.OVERLOADED));
+      assertThat(accepted).allMatch(it -> OperationResult.of(it).isDone());
+      assertThat(OperationResult.of(testMember.propose("yes")).isDone()).isTrue();
       assertThat(testMember.machine().commands()).hasSize(9).doesNotContain("no");
       assertThat(testMember.node().status().pendingOperations()).isZero();
     }
@@ -87,10 +87,10 @@ class OverloadTest {
 
       assertThat(isAtOnce).isTrue();
       assertThat(pendingBytes).isEqualTo(1000);
-      assertThat(Answer.of(tooMuch)).isEqualTo(Answer.OVERLOADED);
-      assertThat(Answer.of(first).isDone()).isTrue();
-      assertThat(Answer.of(fits).isDone()).isTrue();
-      assertThat(Answer.of(testMember.propose("d".repeat(1000))).isDone()).isTrue();
+      assertThat(OperationResult.of(tooMuch)).isEqualTo(OperationResult.OVERLOADED);
+      assertThat(OperationResult.of(first).isDone()).isTrue();
+      assertThat(OperationResult.of(fits).isDone()).isTrue();
+      assertThat(OperationResult.of(testMember.propose("d".repeat(1000))).isDone()).isTrue();
       assertThat(testMember.node().status().pendingBytes()).isZero();
     }
   }
@@ -105,26 +105,29 @@ class OverloadTest {
       cluster.startLed();
       String before = cluster.testMember(3).write();
       cluster.testMembers().forEach(testMember -> testMember.disk().stallSyncs());
-      Observations<Answer> early = new Observations<>();
+      Observations<OperationResult> early = new Observations<>();
 
       List<CompletableFuture<String>> forwarded = new ArrayList<>();
       for (int i = 0; i < 80; i++) {
         CompletableFuture<String> one = cluster.testMember(3).propose("forwarded-" + i);
         one.whenComplete(
             (done, failure) ->
-                early.add(failure == null ? new Answer.Done(done) : Answer.ofFailure(failure)));
+                early.add(
+                    failure == null
+                        ? new OperationResult.Done(done)
+                        : OperationResult.ofFailure(failure)));
         forwarded.add(one);
       }
       early.await("many of them to be refused", all -> all.size() >= 20);
-      List<Answer> refusals = early.all();
+      List<OperationResult> refusals = early.all();
       cluster.testMembers().forEach(testMember -> testMember.disk().resumeSyncs());
 
-      assertThat(refusals).containsOnly(Answer.OVERLOADED);
-      List<Answer> answers = forwarded.stream().map(Answer::of).toList();
+      assertThat(refusals).containsOnly(OperationResult.OVERLOADED);
+      List<OperationResult> answers = forwarded.stream().map(OperationResult::of).toList();
       assertThat(answers).haveAtLeast(5, isDone());
       List<String> applied = Journals.stabilize(cluster);
       assertThat(applied).contains(before);
-      assertThat(answers).allMatch(it -> it.isDone() || it.equals(Answer.OVERLOADED));
+      assertThat(answers).allMatch(it -> it.isDone() || it.equals(OperationResult.OVERLOADED));
       for (int i = 0; i < 80; i++) {
         assertThat(applied.contains("forwarded-" + i)).isEqualTo(answers.get(i).isDone());
       }
@@ -142,7 +145,7 @@ class OverloadTest {
         large.add(cluster.testMember(3).propose(i + "-".repeat(2000)));
       }
 
-      assertThat(large).allMatch(it -> Answer.of(it).isDone());
+      assertThat(large).allMatch(it -> OperationResult.of(it).isDone());
       assertThat(Journals.stabilize(cluster)).hasSizeGreaterThan(500);
     }
   }
@@ -157,15 +160,16 @@ class OverloadTest {
           .transport(it -> new CountedResumes(it, resumes));
       cluster.startLed();
 
-      Answer answer = Answer.of(cluster.testMember(3).propose("-".repeat(1 << 16)));
+      OperationResult answer =
+          OperationResult.of(cluster.testMember(3).propose("-".repeat(1 << 16)));
 
       assertThat(answer.isDone()).isTrue();
       assertThat(resumes).hasPositiveValue();
     }
   }
 
-  private static Condition<Answer> isDone() {
-    return new Condition<>(Answer::isDone, "done");
+  private static Condition<OperationResult> isDone() {
+    return new Condition<>(OperationResult::isDone, "done");
   }
 
   @Test
@@ -182,7 +186,7 @@ class OverloadTest {
           testMember.node().read(Consistency.LINEARIZABLE, at -> at, Duration.ofMillis(50)));
       operations.add(testMember.readLocally(it -> it.commands().get(17)));
       operations.add(testMember.readLocally(Journal::size));
-      operations.forEach(Answer::of);
+      operations.forEach(OperationResult::of);
 
       assertThat(testMember.node().status().pendingOperations()).isZero();
       assertThat(testMember.node().status().pendingBytes()).isZero();
@@ -194,7 +198,8 @@ class OverloadTest {
     try (Cluster<Journal> cluster = Cluster.quick(1).start()) {
       TestMember<Journal> testMember = cluster.testMember(1);
 
-      Answer answer = Answer.of(testMember.propose("patient", ChronoUnit.FOREVER.getDuration()));
+      OperationResult answer =
+          OperationResult.of(testMember.propose("patient", ChronoUnit.FOREVER.getDuration()));
 
       assertThat(answer.isDone()).isTrue();
       assertThatThrownBy(() -> testMember.propose(nullOf(String.class)))

@@ -52,7 +52,7 @@ class ReadBackTest {
 
   private void fillTheQueueOf(TestMember<Journal> slow, Cluster<Journal> cluster) {
     slow.machine().holdUp("held", gate);
-    Answer.of(cluster.testMember(1).propose("held"));
+    OperationResult.of(cluster.testMember(1).propose("held"));
     gate.awaitSomebody();
     cluster.testMember(1).write();
   }

@@ -36,7 +36,7 @@ class ReadTest {
       cluster.testMember(3).config(it -> it.applyQueueBytes(1));
       cluster.startLed();
       cluster.testMember(3).machine().holdUp("held", gate);
-      Answer.of(cluster.testMember(1).propose("held"));
+      OperationResult.of(cluster.testMember(1).propose("held"));
       for (int i = 0; i < 50; i++) {
         cluster.testMember(1).write();
       }
@@ -70,12 +70,13 @@ class ReadTest {
     try (Cluster<Journal> cluster = Cluster.quick(3)) {
       cluster.testMember(1).start();
 
-      Answer local = Answer.of(cluster.testMember(1).readLocally(Journal::size));
-      Answer linearizable =
-          Answer.of(cluster.testMember(1).node().read(Consistency.LINEARIZABLE, at -> at, SHORT));
+      OperationResult local = OperationResult.of(cluster.testMember(1).readLocally(Journal::size));
+      OperationResult linearizable =
+          OperationResult.of(
+              cluster.testMember(1).node().read(Consistency.LINEARIZABLE, at -> at, SHORT));
 
-      assertThat(local).isEqualTo(new Answer.Done(0));
-      assertThat(linearizable).isEqualTo(Answer.NOBODY_LED);
+      assertThat(local).isEqualTo(new OperationResult.Done(0));
+      assertThat(linearizable).isEqualTo(OperationResult.NO_LEADER_IN_TIME);
     }
   }
 
@@ -86,9 +87,10 @@ class ReadTest {
       cluster.isolate(cluster.testMember(3).id());
       cluster.testMember(1).write();
 
-      Answer local = Answer.of(cluster.testMember(3).readLocally(Journal::commands));
+      OperationResult local =
+          OperationResult.of(cluster.testMember(3).readLocally(Journal::commands));
 
-      assertThat(local).isEqualTo(new Answer.Done(List.of(written)));
+      assertThat(local).isEqualTo(new OperationResult.Done(List.of(written)));
     }
   }
 
@@ -99,15 +101,17 @@ class ReadTest {
       cluster.isolate(former.id());
       cluster.awaitLeader(1, 3).write();
 
-      Answer stale = Answer.of(former.node().read(Consistency.LINEARIZABLE, at -> at, SHORT));
+      OperationResult stale =
+          OperationResult.of(former.node().read(Consistency.LINEARIZABLE, at -> at, SHORT));
       boolean stillBelieves = former.leads();
       cluster.network().healAll();
       String written = cluster.testMember(1).write();
-      Answer current = Answer.of(former.read(it -> it.commands().contains(written)));
+      OperationResult current =
+          OperationResult.of(former.read(it -> it.commands().contains(written)));
 
       assertThat(stillBelieves).isTrue();
-      assertThat(stale).isEqualTo(Answer.NOBODY_LED);
-      assertThat(current).isEqualTo(new Answer.Done(true));
+      assertThat(stale).isEqualTo(OperationResult.NO_LEADER_IN_TIME);
+      assertThat(current).isEqualTo(new OperationResult.Done(true));
     }
   }
 
@@ -118,13 +122,14 @@ class ReadTest {
       Error error = new AssertionError("not even an exception");
 
       for (TestMember<Journal> testMember : cluster.testMembers()) {
-        assertThat(Answer.of(testMember.read(it -> fail(exception))))
-            .isEqualTo(new Answer.Thrown(exception));
-        assertThat(Answer.of(testMember.readLocally(it -> fail(exception))))
-            .isEqualTo(new Answer.Thrown(exception));
-        assertThat(Answer.of(testMember.read(it -> fail(error))))
-            .isEqualTo(new Answer.Thrown(error));
-        assertThat(Answer.of(testMember.propose("on " + testMember.id())).isDone()).isTrue();
+        assertThat(OperationResult.of(testMember.read(it -> fail(exception))))
+            .isEqualTo(new OperationResult.Thrown(exception));
+        assertThat(OperationResult.of(testMember.readLocally(it -> fail(exception))))
+            .isEqualTo(new OperationResult.Thrown(exception));
+        assertThat(OperationResult.of(testMember.read(it -> fail(error))))
+            .isEqualTo(new OperationResult.Thrown(error));
+        assertThat(OperationResult.of(testMember.propose("on " + testMember.id())).isDone())
+            .isTrue();
         assertThat(testMember.node().status().failure()).isEmpty();
         assertThat(testMember.node().status().pendingOperations()).isZero();
       }
@@ -139,8 +144,8 @@ class ReadTest {
   }
 
   private static Object result(CompletableFuture<?> future) {
-    Answer answer = Answer.of(future);
-    assertThat(answer).isInstanceOf(Answer.Done.class);
-    return Objects.requireNonNull(((Answer.Done) answer).result());
+    OperationResult answer = OperationResult.of(future);
+    assertThat(answer).isInstanceOf(OperationResult.Done.class);
+    return Objects.requireNonNull(((OperationResult.Done) answer).result());
   }
 }

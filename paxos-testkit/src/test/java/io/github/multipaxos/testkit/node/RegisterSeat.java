@@ -97,15 +97,15 @@ final class RegisterSeat {
     return claims;
   }
 
-  Answer decide(String key, String value) {
-    return Answer.of(register.decide(key, value));
+  OperationResult decide(String key, String value) {
+    return OperationResult.of(register.decide(key, value));
   }
 
-  Answer decide(String key, String value, Duration timeout) {
-    return Answer.of(register.decide(key, value, timeout));
+  OperationResult decide(String key, String value, Duration timeout) {
+    return OperationResult.of(register.decide(key, value, timeout));
   }
 
-  Answer read(String key) {
-    return Answer.of(register.read(key));
+  OperationResult read(String key) {
+    return OperationResult.of(register.read(key));
   }
 }

@@ -29,13 +29,14 @@ class ReplicationTest {
         }
       }
 
-      asked.values().forEach(Answer::of);
+      asked.values().forEach(OperationResult::of);
       List<String> commands = Journals.stabilize(cluster);
       asked.forEach(
           (command, future) -> {
             String node = command.substring(0, 1);
             int position = commands.indexOf(command) + 1;
-            assertThat(Answer.of(future)).isEqualTo(new Answer.Done(node + ":" + position));
+            assertThat(OperationResult.of(future))
+                .isEqualTo(new OperationResult.Done(node + ":" + position));
           });
     }
   }
@@ -49,8 +50,8 @@ class ReplicationTest {
       for (TestMember<Journal> testMember : cluster.testMembers()) {
         written.add(testMember.write());
         for (TestMember<Journal> reader : cluster.testMembers()) {
-          assertThat(Answer.of(reader.read(Journal::commands)))
-              .isEqualTo(new Answer.Done(List.copyOf(written)));
+          assertThat(OperationResult.of(reader.read(Journal::commands)))
+              .isEqualTo(new OperationResult.Done(List.copyOf(written)));
         }
       }
 
@@ -69,7 +70,8 @@ class ReplicationTest {
         }
       }
 
-      assertThat(asked).allSatisfy(future -> assertThat(Answer.of(future).isDone()).isTrue());
+      assertThat(asked)
+          .allSatisfy(future -> assertThat(OperationResult.of(future).isDone()).isTrue());
       assertThat(Journals.stabilize(cluster)).hasSizeGreaterThanOrEqualTo(3000);
       assertThat(cluster.testMember(1).machine().entries())
           .isSortedAccordingTo(
@@ -91,7 +93,7 @@ class ReplicationTest {
       CompletableFuture<String> tooFew =
           cluster.testMember(Cluster.LEADER).propose("too few", HALF);
 
-      assertThat(Answer.of(tooFew)).isEqualTo(Answer.UNKNOWN_AT_DEADLINE);
+      assertThat(OperationResult.of(tooFew)).isEqualTo(OperationResult.UNKNOWN_AT_DEADLINE);
       assertThat(cluster.testMember(1).machine().commands())
           .contains(written)
           .doesNotContain("too few");

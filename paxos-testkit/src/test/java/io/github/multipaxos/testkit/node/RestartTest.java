@@ -43,8 +43,8 @@ class RestartTest {
       cluster.testMember(1).restart();
       cluster.awaitLeader();
 
-      Answer answer = Answer.of(cluster.testMember(1).read(Journal::commands));
-      assertThat(answer).isEqualTo(new Answer.Done(before));
+      OperationResult answer = OperationResult.of(cluster.testMember(1).read(Journal::commands));
+      assertThat(answer).isEqualTo(new OperationResult.Done(before));
     }
   }
 
@@ -64,7 +64,7 @@ class RestartTest {
         cluster.testMembers().forEach(TestMember::close);
         cluster.testMembers().forEach(testMember -> testMember.disk().resumeSyncs());
         loads.forEach(Load::close);
-        loads.forEach(load -> acknowledged.addAll(load.commands(Answer::isDone)));
+        loads.forEach(load -> acknowledged.addAll(load.commands(OperationResult::isDone)));
         cluster.start();
 
         assertThat(Journals.stabilize(cluster)).containsAll(acknowledged);
@@ -114,7 +114,7 @@ class RestartTest {
       load.close();
 
       assertThat(load.ended()).allMatch(it -> it.answer().isDone());
-      assertThat(Journals.stabilize(cluster)).containsAll(load.commands(Answer::isDone));
+      assertThat(Journals.stabilize(cluster)).containsAll(load.commands(OperationResult::isDone));
     }
   }
 
@@ -123,9 +123,9 @@ class RestartTest {
     for (int i = 0; i < MANY; i++) {
       proposals.add(testMember.propose("many-" + i));
       if (i % 10 == 0) { // so that there are many slots
-        Answer.of(proposals.get(i));
+        OperationResult.of(proposals.get(i));
       }
     }
-    assertThat(proposals).allMatch(it -> Answer.of(it).isDone());
+    assertThat(proposals).allMatch(it -> OperationResult.of(it).isDone());
   }
 }

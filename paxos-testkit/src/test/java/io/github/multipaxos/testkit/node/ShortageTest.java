@@ -8,7 +8,8 @@ import org.junit.jupiter.api.Test;
 /** A node accepts commands again as soon as a resource shortage of its log ends. */
 class ShortageTest {
 
-  private static final Answer STORAGE = new Answer.Rejected(RejectionReason.STORAGE);
+  private static final OperationResult STORAGE =
+      new OperationResult.Rejected(RejectionReason.STORAGE);
   private static final String REASON = "cannot prepare the next segment: Too many open files";
 
   @Test
@@ -19,7 +20,7 @@ class ShortageTest {
 
       leader.disk().beginShortage(REASON);
 
-      assertThat(Answer.of(leader.propose("refused"))).isEqualTo(STORAGE);
+      assertThat(OperationResult.of(leader.propose("refused"))).isEqualTo(STORAGE);
       assertThat(leader.propose("refused"))
           .failsWithin(Observations.MAX_WAIT)
           .withThrowableThat()
@@ -42,7 +43,7 @@ class ShortageTest {
           .testMembers()
           .forEach(
               testMember ->
-                  assertThat(Answer.of(testMember.propose("refused"))).isEqualTo(STORAGE));
+                  assertThat(OperationResult.of(testMember.propose("refused"))).isEqualTo(STORAGE));
 
       cluster.testMembers().forEach(testMember -> testMember.disk().endShortage());
 

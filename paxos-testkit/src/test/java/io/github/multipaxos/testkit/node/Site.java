@@ -79,7 +79,7 @@ final class Site implements AutoCloseable {
 
   /** Writes something until it is chosen. */
   void write(String command) {
-    while (!Answer.of(node().propose(command, Duration.ofSeconds(5))).isDone()) {
+    while (!OperationResult.of(node().propose(command, Duration.ofSeconds(5))).isDone()) {
       continue;
     }
   }
@@ -89,8 +89,8 @@ final class Site implements AutoCloseable {
   }
 
   /** Asks the state machine, whatever this node may have missed. */
-  Answer readLocally() {
-    return Answer.of(node().read(Consistency.LOCAL, this::applied));
+  OperationResult readLocally() {
+    return OperationResult.of(node().read(Consistency.LOCAL, this::applied));
   }
 
   /** Waits until the node has stopped, and returns why. */

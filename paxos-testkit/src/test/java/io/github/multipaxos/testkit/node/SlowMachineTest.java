@@ -25,7 +25,7 @@ class SlowMachineTest {
       cluster.startLed();
       slow.machine().holdUp("held", gate);
 
-      Answer.of(cluster.testMember(1).propose("held"));
+      OperationResult.of(cluster.testMember(1).propose("held"));
       gate.awaitSomebody();
       int atTheGate = slow.machine().size();
       proposeMany(cluster.testMember(1));
@@ -56,7 +56,7 @@ class SlowMachineTest {
     for (int i = 0; i < COMMANDS; i++) {
       proposals.add(testMember.propose(String.format("%0100d", i)));
     }
-    assertThat(proposals).allMatch(it -> Answer.of(it).isDone());
+    assertThat(proposals).allMatch(it -> OperationResult.of(it).isDone());
   }
 
   @Test
@@ -78,7 +78,7 @@ class SlowMachineTest {
 
       assertThat(isHeld).isTrue();
       assertThat(leader.leads()).isTrue();
-      assertThat(Answer.of(held)).isEqualTo(new Answer.Done("2:1"));
+      assertThat(OperationResult.of(held)).isEqualTo(new OperationResult.Done("2:1"));
       assertThat(Journals.stabilize(cluster)).containsAll(written);
     }
   }

@@ -17,7 +17,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** A node continues without a snapshot, but stops if one was only partly restored. */
 class SnapshotFailureTest {
 
-  private static final Answer STORAGE = new Answer.Rejected(RejectionReason.STORAGE);
+  private static final OperationResult STORAGE =
+      new OperationResult.Rejected(RejectionReason.STORAGE);
 
   static Stream<Named<Runnable>> failures() {
     return Stream.of(
@@ -41,7 +42,7 @@ class SnapshotFailureTest {
       testMember.write();
       testMember.machine().beforeCapture(failure);
 
-      Answer answer = Answer.of(testMember.node().snapshot());
+      OperationResult answer = OperationResult.of(testMember.node().snapshot());
       testMember.write();
       testMember.machine().beforeCapture(() -> {});
 
@@ -60,7 +61,7 @@ class SnapshotFailureTest {
       testMember.write();
       testMember.machine().beforeWriting(failure);
 
-      Answer answer = Answer.of(testMember.node().snapshot());
+      OperationResult answer = OperationResult.of(testMember.node().snapshot());
       testMember.write();
       testMember.machine().beforeWriting(() -> {});
 
@@ -82,7 +83,7 @@ class SnapshotFailureTest {
       while (logs.of(testMember).failingSnapshots().failures().size() < 3) {
         testMember.write();
       }
-      Answer answer = Answer.of(testMember.node().snapshot());
+      OperationResult answer = OperationResult.of(testMember.node().snapshot());
       assertThat(answer).isEqualTo(STORAGE);
       assertThat(testMember.node().status().snapshotSlot()).isZero();
       assertThat(logs.of(testMember).compactions().all()).isEmpty();

@@ -79,7 +79,8 @@ class SnapshotTest {
       testMember.restart();
       cluster.awaitLeader();
 
-      assertThat(Answer.of(testMember.read(Journal::commands))).isEqualTo(new Answer.Done(all));
+      assertThat(OperationResult.of(testMember.read(Journal::commands)))
+          .isEqualTo(new OperationResult.Done(all));
       assertThat(testMember.node().status().snapshotSlot()).isEqualTo(slot);
       assertThat(logs.of(testMember).readBacks().all())
           .isNotEmpty()
@@ -104,7 +105,8 @@ class SnapshotTest {
       testMember.restart();
       cluster.awaitLeader();
 
-      assertThat(Answer.of(testMember.read(Journal::commands))).isEqualTo(new Answer.Done(all));
+      assertThat(OperationResult.of(testMember.read(Journal::commands)))
+          .isEqualTo(new OperationResult.Done(all));
       assertThat(testMember.node().status().snapshotSlot()).isEqualTo(first);
       assertThat(Logs.snapshots(testMember)).containsExactly(first);
     }

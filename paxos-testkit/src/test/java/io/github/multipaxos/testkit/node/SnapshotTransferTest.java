@@ -18,7 +18,8 @@ import org.junit.jupiter.api.Test;
 class SnapshotTransferTest {
 
   private static final NodeId AWAY = NodeId.of(3);
-  private static final Answer RESULT_LOST = new Answer.Unknown(UnknownOutcomeReason.RESULT_LOST);
+  private static final OperationResult RESULT_LOST =
+      new OperationResult.Unknown(UnknownOutcomeReason.RESULT_LOST);
 
   private static void write(TestMember<Journal> testMember, int count) {
     for (int i = 0; i < count; i++) {
@@ -52,7 +53,7 @@ class SnapshotTransferTest {
       load.close();
 
       assertThat(load.ended()).allMatch(it -> it.answer().isDone());
-      assertThat(Journals.stabilize(cluster)).containsAll(load.commands(Answer::isDone));
+      assertThat(Journals.stabilize(cluster)).containsAll(load.commands(OperationResult::isDone));
       assertThat(parts.size()).isPositive();
     }
   }
@@ -173,7 +174,7 @@ class SnapshotTransferTest {
     try (Cluster<Journal> cluster = Cluster.steady(3)) {
       CompletableFuture<String> mine = proposeUnseen(cluster, "mine", Duration.ofSeconds(50));
 
-      assertThat(Answer.of(mine)).isEqualTo(RESULT_LOST);
+      assertThat(OperationResult.of(mine)).isEqualTo(RESULT_LOST);
       assertThat(Journals.stabilize(cluster)).containsOnlyOnce("mine");
       assertThat(cluster.testMember(3).node().status().pendingOperations()).isZero();
     }
@@ -189,7 +190,7 @@ class SnapshotTransferTest {
 
       CompletableFuture<String> large =
           proposeUnseen(cluster, "x".repeat(1000), Duration.ofHours(1));
-      assertThat(Answer.of(large)).isEqualTo(RESULT_LOST);
+      assertThat(OperationResult.of(large)).isEqualTo(RESULT_LOST);
 
       assertThat(cluster.testMember(3).write()).isNotEmpty();
     }

@@ -31,7 +31,7 @@ class StaleReadTest {
       log[0].failures().awaitOne("the log to fail", reason -> true);
       second.open();
 
-      assertThat(Answer.of(read)).isEqualTo(Answer.STOPPED);
+      assertThat(OperationResult.of(read)).isEqualTo(OperationResult.STOPPED);
     }
   }
 
@@ -48,7 +48,7 @@ class StaleReadTest {
       second.open();
       closer.join();
 
-      assertThat(Answer.of(read)).isEqualTo(Answer.STOPPED);
+      assertThat(OperationResult.of(read)).isEqualTo(OperationResult.STOPPED);
     }
   }
 
@@ -69,10 +69,10 @@ class StaleReadTest {
   /** Returns a read that the apply thread is at, while it catches up and stands at a gate. */
   private CompletableFuture<Boolean> readWhatIsNotAppliedYet(Cluster<Journal> cluster) {
     cluster.testMember(3).machine().beforeEach(this::standAtGate);
-    Answer.of(cluster.testMember(1).propose("first"));
+    OperationResult.of(cluster.testMember(1).propose("first"));
     first.awaitSomebody();
     cluster.testMember(1).write(); // all that the queue has room for
-    Answer.of(cluster.testMember(1).propose("second"));
+    OperationResult.of(cluster.testMember(1).propose("second"));
     String last = cluster.testMember(1).write();
     cluster.network().loseIf(this::isLost);
 

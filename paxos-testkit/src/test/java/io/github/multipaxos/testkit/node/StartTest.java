@@ -58,9 +58,9 @@ class StartTest {
   @Test
   void startsWithTheDefaultsAndATextOfMembers() throws IOException {
     try (PaxosNode<Long, Long> node = complete().start()) {
-      Answer answer = Answer.of(node.propose(42L));
+      OperationResult answer = OperationResult.of(node.propose(42L));
 
-      assertThat(answer).isEqualTo(new Answer.Done(42L));
+      assertThat(answer).isEqualTo(new OperationResult.Done(42L));
       assertThat(node.status().identity().cluster()).isEqualTo(new ClusterId("default"));
     }
   }
@@ -108,7 +108,7 @@ class StartTest {
           .hasMessageContaining("in use");
 
       assertThat(Threads.named("paxos-")).isSubsetOf(before);
-      assertThat(Answer.of(node.propose(1L)).isDone()).isTrue();
+      assertThat(OperationResult.of(node.propose(1L)).isDone()).isTrue();
     }
   }
 
@@ -123,7 +123,7 @@ class StartTest {
           .hasMessageContaining("on the memory network already");
 
       assertThat(Threads.named("paxos-")).isSubsetOf(before);
-      assertThat(Answer.of(node.propose(1L)).isDone()).isTrue();
+      assertThat(OperationResult.of(node.propose(1L)).isDone()).isTrue();
     }
     complete().log(MemoryLog.threaded(other)).start().close();
   }
@@ -145,7 +145,7 @@ class StartTest {
           .isInstanceOf(IllegalStateException.class)
           .hasMessageContaining("create another");
 
-      assertThat(Answer.of(node.propose(1L)).isDone()).isTrue();
+      assertThat(OperationResult.of(node.propose(1L)).isDone()).isTrue();
     }
   }
 
@@ -164,7 +164,7 @@ class StartTest {
             .log(MemoryLog.threaded(disk))
             .transport(network.newTransport())
             .start()) {
-      Answer.of(node.propose(1L));
+      OperationResult.of(node.propose(1L));
 
       assertThat(node.awaitStop().orElseThrow())
           .contains("the codec could not decode the command at slot")
@@ -212,7 +212,7 @@ class StartTest {
     }
 
     try (PaxosNode<Long, Long> node = complete(echo).start()) {
-      assertThat(Answer.of(node.propose(1L)).isDone()).isTrue();
+      assertThat(OperationResult.of(node.propose(1L)).isDone()).isTrue();
     }
   }
 
@@ -225,7 +225,7 @@ class StartTest {
         PaxosNode<Long, Long> two =
             complete().self(2).members(members).log(MemoryLog.threaded(second)).start()) {
       while (!one.status().awaited().equals(Set.of(NodeId.of(3)))) {
-        Answer.of(two.read(Consistency.LOCAL, () -> 0));
+        OperationResult.of(two.read(Consistency.LOCAL, () -> 0));
       }
 
       assertThatThrownBy(() -> one.propose(1L, timeout).join())
@@ -244,7 +244,7 @@ class StartTest {
       long slot = cluster.testMember(1).machine().entries().get(0).at().slot();
 
       for (TestMember<Journal> testMember : List.of(cluster.testMember(2), cluster.testMember(3))) {
-        Answer.of(testMember.read(it -> it));
+        OperationResult.of(testMember.read(it -> it));
         NodeStatus status = testMember.node().status();
         assertThat(status.identity().node()).isEqualTo(testMember.id());
         assertThat(status.identity().cluster()).isEqualTo(new ClusterId(cluster.name()));

@@ -190,10 +190,10 @@ final class TestMember<M extends StateMachine<String, String>> {
   /** Writes something new, as often as it takes for one of them to succeed; returns that one. */
   String write() {
     long start = System.nanoTime();
-    Answer answer;
+    OperationResult answer;
     do {
       String command = "write-" + WRITES.incrementAndGet();
-      answer = Answer.of(propose(command, Duration.ofSeconds(5)));
+      answer = OperationResult.of(propose(command, Duration.ofSeconds(5)));
       if (answer.isDone()) {
         return command;
       }

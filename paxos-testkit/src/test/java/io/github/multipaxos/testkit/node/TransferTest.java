@@ -11,16 +11,16 @@ import org.junit.jupiter.api.Test;
 class TransferTest {
 
   /** Nothing but a pause of this very process could bring that about. */
-  private static final Answer LOST = Answer.UNKNOWN_LEADER_CHANGED;
+  private static final OperationResult LOST = OperationResult.UNKNOWN_LEADER_CHANGED;
 
   @Test
   void makesTheTargetLead() {
     try (Cluster<Journal> cluster = Cluster.steady(3).startLed()) {
       TestMember<Journal> leader = cluster.testMember(Cluster.LEADER);
 
-      Answer answer = Answer.of(leader.node().transferLeadership(NodeId.of(3)));
+      OperationResult answer = OperationResult.of(leader.node().transferLeadership(NodeId.of(3)));
 
-      assertThat(answer).isEqualTo(new Answer.Done(null));
+      assertThat(answer).isEqualTo(new OperationResult.Done(null));
       assertThat(leader.leads()).isFalse();
       assertThat(leader.node().status().leader()).contains(NodeId.of(3));
       assertThat(cluster.awaitLeader(3).write()).isIn(Journals.stabilize(cluster));
@@ -46,7 +46,7 @@ class TransferTest {
           cluster.testMember(3).node().transferLeadership(NodeId.of(3));
 
       assertThat(refused).isDone();
-      assertThat(Answer.of(refused)).isEqualTo(Answer.NOT_LEADING);
+      assertThat(OperationResult.of(refused)).isEqualTo(OperationResult.NOT_LEADING);
       assertThat(cluster.testMember(Cluster.LEADER).leads()).isTrue();
     }
   }
@@ -56,13 +56,13 @@ class TransferTest {
     try (Cluster<Journal> cluster = Cluster.steady(3).startLed()) {
       TestMember<Journal> leader = cluster.testMember(Cluster.LEADER);
 
-      Answer answer = Answer.of(leader.node().transferLeadership(NodeId.of(9)));
+      OperationResult answer = OperationResult.of(leader.node().transferLeadership(NodeId.of(9)));
 
-      assertThat(answer).isInstanceOf(Answer.Thrown.class);
-      assertThat(((Answer.Thrown) answer).cause())
+      assertThat(answer).isInstanceOf(OperationResult.Thrown.class);
+      assertThat(((OperationResult.Thrown) answer).cause())
           .isInstanceOf(IllegalArgumentException.class)
           .hasMessageContaining("node 9");
-      assertThat(Answer.of(leader.propose("goes on")).isDone()).isTrue();
+      assertThat(OperationResult.of(leader.propose("goes on")).isDone()).isTrue();
       assertThat(leader.leads()).isTrue();
     }
   }
@@ -81,8 +81,10 @@ class TransferTest {
       CompletableFuture<Void> inVain = leader.node().transferLeadership(down.id());
       CompletableFuture<String> meanwhile = leader.propose("meanwhile", Duration.ofSeconds(50));
 
-      assertThat(Answer.of(inVain)).isIn(Answer.NOBODY_LED, Answer.NOT_LEADING);
-      assertThat(Answer.of(meanwhile)).isIn(new Answer.Done(leader.id() + ":1"), LOST);
+      assertThat(OperationResult.of(inVain))
+          .isIn(OperationResult.NO_LEADER_IN_TIME, OperationResult.NOT_LEADING);
+      assertThat(OperationResult.of(meanwhile))
+          .isIn(new OperationResult.Done(leader.id() + ":1"), LOST);
       assertThat(leader.write()).isIn(Journals.stabilize(cluster));
     }
   }
@@ -96,7 +98,7 @@ class TransferTest {
       CompletableFuture<Void> first = leader.node().transferLeadership(NodeId.of(3));
       CompletableFuture<Void> second = leader.node().transferLeadership(NodeId.of(1));
 
-      assertThat(Answer.of(first)).isEqualTo(Answer.OVERLOADED);
+      assertThat(OperationResult.of(first)).isEqualTo(OperationResult.OVERLOADED);
       assertThat(second).isNotDone();
     }
   }
@@ -111,7 +113,7 @@ class TransferTest {
       CompletableFuture<Void> refused = leader.node().transferLeadership(NodeId.of(3));
 
       assertThat(refused).isDone();
-      assertThat(Answer.of(refused)).isEqualTo(Answer.STOPPED);
+      assertThat(OperationResult.of(refused)).isEqualTo(OperationResult.STOPPED);
     }
   }
 
@@ -126,7 +128,7 @@ class TransferTest {
       cluster.testMember(1).propose("the straw");
 
       leader.awaitFailure();
-      assertThat(Answer.of(asked)).isEqualTo(Answer.STOPPED);
+      assertThat(OperationResult.of(asked)).isEqualTo(OperationResult.STOPPED);
     }
   }
 }

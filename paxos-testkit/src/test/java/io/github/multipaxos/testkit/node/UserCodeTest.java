@@ -23,7 +23,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** What application code must not do on the threads of a node, and what it cannot harm there. */
 class UserCodeTest {
 
-  private static final Answer INSIDE = new Answer.Rejected(RejectionReason.INSIDE_STATE_MACHINE);
+  private static final OperationResult INSIDE =
+      new OperationResult.Rejected(RejectionReason.INSIDE_STATE_MACHINE);
 
   /** Runs an action of the test's for each command. */
   private static final class Calling implements Stateless<String, String> {
@@ -54,9 +55,10 @@ class UserCodeTest {
             return command;
           };
 
-      assertThat(Answer.of(testMember.propose("outer"))).isEqualTo(new Answer.Done("outer"));
+      assertThat(OperationResult.of(testMember.propose("outer")))
+          .isEqualTo(new OperationResult.Done("outer"));
 
-      assertThat(asked.all()).hasSize(2).allMatch(it -> Answer.of(it).equals(INSIDE));
+      assertThat(asked.all()).hasSize(2).allMatch(it -> OperationResult.of(it).equals(INSIDE));
     }
   }
 
@@ -65,13 +67,13 @@ class UserCodeTest {
     try (Cluster<Calling> cluster = cluster(false)) {
       TestMember<Calling> testMember = cluster.testMember(1);
 
-      Answer answer =
-          Answer.of(
+      OperationResult answer =
+          OperationResult.of(
               testMember.read(
                   it -> List.of(testMember.propose("inner"), testMember.readLocally(its -> its))));
 
-      assertThat(((List<?>) ((Answer.Done) answer).result()))
-          .allMatch(it -> Answer.of((CompletableFuture<?>) it).equals(INSIDE));
+      assertThat(((List<?>) ((OperationResult.Done) answer).result()))
+          .allMatch(it -> OperationResult.of((CompletableFuture<?>) it).equals(INSIDE));
     }
   }
 
@@ -99,11 +101,11 @@ class UserCodeTest {
       chained.open();
 
       for (CompletableFuture<String> waiting : List.of(joined, got, derived)) {
-        assertThat(((Answer.Thrown) Answer.of(waiting)).cause())
+        assertThat(((OperationResult.Thrown) OperationResult.of(waiting)).cause())
             .isInstanceOf(IllegalStateException.class)
             .hasMessageContaining("thenCompose");
       }
-      assertThat(Answer.of(composed)).isEqualTo(new Answer.Done("composed"));
+      assertThat(OperationResult.of(composed)).isEqualTo(new OperationResult.Done("composed"));
     }
   }
 
@@ -126,11 +128,11 @@ class UserCodeTest {
       for (int i = 0; i < 20; i++) {
         CompletableFuture<String> proposed = testMember.propose("x");
         proposed.thenRun(() -> leaveBehindUnlessOn(test));
-        Answer applied = Answer.of(proposed);
-        Answer read = Answer.of(testMember.read(it -> leaveBehind()));
+        OperationResult applied = OperationResult.of(proposed);
+        OperationResult read = OperationResult.of(testMember.read(it -> leaveBehind()));
 
-        assertThat(applied).isEqualTo(new Answer.Done("clean x"));
-        assertThat(read).isEqualTo(new Answer.Done("clean "));
+        assertThat(applied).isEqualTo(new OperationResult.Done("clean x"));
+        assertThat(read).isEqualTo(new OperationResult.Done("clean "));
       }
       assertThat(testMember.node().status().failure()).isEmpty();
     }

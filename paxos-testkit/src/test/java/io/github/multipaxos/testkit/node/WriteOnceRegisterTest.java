@@ -59,7 +59,7 @@ class WriteOnceRegisterTest {
     RegisterSeat leader = cluster.awaitLeaderAmong(cluster.testMembers());
     cluster.isolate(leader.id());
     RegisterSeat next = cluster.awaitLeaderAmong(cluster.others(leader));
-    assertThat(next.decide(key, "decided")).isEqualTo(new Answer.Done("decided"));
+    assertThat(next.decide(key, "decided")).isEqualTo(new OperationResult.Done("decided"));
     cluster.network().healAll();
   }
 
@@ -82,7 +82,8 @@ class WriteOnceRegisterTest {
     for (RegisterSeat testMember : cluster.testMembers()) {
       values.forEach(
           (key, value) ->
-              assertThat(testMember.read(key)).isEqualTo(new Answer.Done(Optional.of(value))));
+              assertThat(testMember.read(key))
+                  .isEqualTo(new OperationResult.Done(Optional.of(value))));
     }
     assertThat(values.values().stream().map(it -> it.substring(0, 9)).distinct().count())
         .as("how many deciders had their way")
@@ -105,7 +106,7 @@ class WriteOnceRegisterTest {
       cluster.network().loseIf(sent -> false);
       cluster.network().healAll();
 
-      assertThat(Answer.of(asked)).isEqualTo(new Answer.Done("red"));
+      assertThat(OperationResult.of(asked)).isEqualTo(new OperationResult.Done("red"));
     }
   }
 
@@ -124,15 +125,16 @@ class WriteOnceRegisterTest {
   void tellsAnybodyWhatIsDecidedAndNobodyWhatIsNot() {
     try (RegisterCluster cluster = new RegisterCluster(3)) {
       assertThat(cluster.testMembers().get(0).read("colour"))
-          .isEqualTo(new Answer.Done(Optional.empty()));
+          .isEqualTo(new OperationResult.Done(Optional.empty()));
 
-      Answer first = cluster.testMembers().get(1).decide("colour", "red");
+      OperationResult first = cluster.testMembers().get(1).decide("colour", "red");
 
-      assertThat(first).isEqualTo(new Answer.Done("red"));
+      assertThat(first).isEqualTo(new OperationResult.Done("red"));
       for (RegisterSeat testMember : cluster.testMembers()) {
-        assertThat(testMember.read("colour")).isEqualTo(new Answer.Done(Optional.of("red")));
-        assertThat(testMember.decide("colour", "blue")).isEqualTo(new Answer.Done("red"));
-        assertThat(testMember.read("shape")).isEqualTo(new Answer.Done(Optional.empty()));
+        assertThat(testMember.read("colour"))
+            .isEqualTo(new OperationResult.Done(Optional.of("red")));
+        assertThat(testMember.decide("colour", "blue")).isEqualTo(new OperationResult.Done("red"));
+        assertThat(testMember.read("shape")).isEqualTo(new OperationResult.Done(Optional.empty()));
       }
     }
   }
@@ -146,10 +148,11 @@ class WriteOnceRegisterTest {
 
       cluster.isolate(alone.id());
 
-      assertThat(alone.decide("colour", "blue")).isEqualTo(new Answer.Done("red"));
-      assertThat(alone.read("colour")).isEqualTo(new Answer.Done(Optional.of("red")));
+      assertThat(alone.decide("colour", "blue")).isEqualTo(new OperationResult.Done("red"));
+      assertThat(alone.read("colour")).isEqualTo(new OperationResult.Done(Optional.of("red")));
       assertThat(alone.decide("shape", "round", SHORT).isDone()).isFalse();
-      assertThat(Answer.of(alone.register().read("shape", SHORT))).isEqualTo(Answer.NOBODY_LED);
+      assertThat(OperationResult.of(alone.register().read("shape", SHORT)))
+          .isEqualTo(OperationResult.NO_LEADER_IN_TIME);
     }
   }
 
@@ -179,8 +182,8 @@ class WriteOnceRegisterTest {
       cluster.testMembers().forEach(RegisterSeat::restart);
 
       for (int i = 0; i < 20; i++) {
-        Answer answer = cluster.testMembers().get(i % 2).decide("key-" + i, "second");
-        assertThat(answer).isEqualTo(new Answer.Done("first"));
+        OperationResult answer = cluster.testMembers().get(i % 2).decide("key-" + i, "second");
+        assertThat(answer).isEqualTo(new OperationResult.Done("first"));
       }
     }
   }
@@ -191,13 +194,15 @@ class WriteOnceRegisterTest {
       WriteOnceRegister<String> register = cluster.testMembers().get(0).register();
       String most = "v".repeat(WriteOnceRegister.VALUE_BYTES_LIMIT);
 
-      assertThat(Answer.of(register.decide("colour", most + "v"))).isEqualTo(Answer.TOO_LARGE);
+      assertThat(OperationResult.of(register.decide("colour", most + "v")))
+          .isEqualTo(OperationResult.TOO_LARGE);
       assertThat(register.decide("colour", most + "v"))
           .failsWithin(Duration.ofSeconds(50))
           .withThrowableThat()
           .withMessageContaining(
               "value for key colour has 65537 bytes, the limit is 65536; store it elsewhere");
-      assertThat(Answer.of(register.decide("colour", most))).isEqualTo(new Answer.Done(most));
+      assertThat(OperationResult.of(register.decide("colour", most)))
+          .isEqualTo(new OperationResult.Done(most));
       assertThatThrownBy(() -> register.decide("", "red"))
           .isInstanceOf(IllegalArgumentException.class);
       assertThatThrownBy(() -> register.read("")).isInstanceOf(IllegalArgumentException.class);
@@ -212,9 +217,9 @@ class WriteOnceRegisterTest {
 
       testMember.close();
 
-      assertThat(testMember.decide("colour", "red")).isEqualTo(Answer.STOPPED);
-      assertThat(testMember.decide("shape", "round")).isEqualTo(Answer.STOPPED);
-      assertThat(testMember.read("colour")).isEqualTo(Answer.STOPPED);
+      assertThat(testMember.decide("colour", "red")).isEqualTo(OperationResult.STOPPED);
+      assertThat(testMember.decide("shape", "round")).isEqualTo(OperationResult.STOPPED);
+      assertThat(testMember.read("colour")).isEqualTo(OperationResult.STOPPED);
     }
   }
 
@@ -229,11 +234,11 @@ class WriteOnceRegisterTest {
             .start()) {
       Bytes red = Bytes.wrap("a red b".getBytes(StandardCharsets.UTF_8), 2, 3);
 
-      Answer answer = Answer.of(register.decide("colour", red));
+      OperationResult answer = OperationResult.of(register.decide("colour", red));
 
-      assertThat(answer).isEqualTo(new Answer.Done(Bytes.utf8("red")));
-      assertThat(Answer.of(register.read("colour")))
-          .isEqualTo(new Answer.Done(Optional.of(Bytes.utf8("red"))));
+      assertThat(answer).isEqualTo(new OperationResult.Done(Bytes.utf8("red")));
+      assertThat(OperationResult.of(register.read("colour")))
+          .isEqualTo(new OperationResult.Done(Optional.of(Bytes.utf8("red"))));
     }
   }
 }

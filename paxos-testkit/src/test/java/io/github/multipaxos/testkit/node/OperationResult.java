@@ -11,10 +11,10 @@ import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 
 /** How an operation ended. */
-sealed interface Answer {
+sealed interface OperationResult {
 
   /** It succeeded. */
-  record Done(@Nullable Object result) implements Answer {
+  record Done(@Nullable Object result) implements OperationResult {
     @Override
     public boolean isDone() {
       return true;
@@ -22,7 +22,7 @@ sealed interface Answer {
   }
 
   /** It certainly did not happen. */
-  record Rejected(RejectionReason reason) implements Answer {
+  record Rejected(RejectionReason reason) implements OperationResult {
     @Override
     public boolean isDone() {
       return false;
@@ -30,7 +30,7 @@ sealed interface Answer {
   }
 
   /** It may have happened. */
-  record Unknown(UnknownOutcomeReason reason) implements Answer {
+  record Unknown(UnknownOutcomeReason reason) implements OperationResult {
     @Override
     public boolean isDone() {
       return false;
@@ -38,24 +38,24 @@ sealed interface Answer {
   }
 
   /** It failed otherwise. */
-  record Thrown(Throwable cause) implements Answer {
+  record Thrown(Throwable cause) implements OperationResult {
     @Override
     public boolean isDone() {
       return false;
     }
   }
 
-  Answer STOPPED = new Rejected(RejectionReason.STOPPED);
-  Answer OVERLOADED = new Rejected(RejectionReason.OVERLOADED);
-  Answer TOO_LARGE = new Rejected(RejectionReason.TOO_LARGE);
-  Answer NOT_LEADING = new Rejected(RejectionReason.NOT_LEADING);
-  Answer NOBODY_LED = new Rejected(RejectionReason.DEADLINE);
-  Answer UNKNOWN_AT_DEADLINE = new Unknown(UnknownOutcomeReason.DEADLINE);
-  Answer UNKNOWN_AT_STOP = new Unknown(UnknownOutcomeReason.STOPPED);
-  Answer UNKNOWN_LEADER_CHANGED = new Unknown(UnknownOutcomeReason.LEADER_CHANGED);
+  OperationResult STOPPED = new Rejected(RejectionReason.STOPPED);
+  OperationResult OVERLOADED = new Rejected(RejectionReason.OVERLOADED);
+  OperationResult TOO_LARGE = new Rejected(RejectionReason.TOO_LARGE);
+  OperationResult NOT_LEADING = new Rejected(RejectionReason.NOT_LEADING);
+  OperationResult NO_LEADER_IN_TIME = new Rejected(RejectionReason.DEADLINE);
+  OperationResult UNKNOWN_AT_DEADLINE = new Unknown(UnknownOutcomeReason.DEADLINE);
+  OperationResult UNKNOWN_AT_STOP = new Unknown(UnknownOutcomeReason.STOPPED);
+  OperationResult UNKNOWN_LEADER_CHANGED = new Unknown(UnknownOutcomeReason.LEADER_CHANGED);
 
   /** Waits for the answer. That there is none, ever, is the one thing that must not happen. */
-  static Answer of(CompletableFuture<?> future) {
+  static OperationResult of(CompletableFuture<?> future) {
     try {
       return new Done(future.get(Observations.MAX_WAIT.toMillis(), TimeUnit.MILLISECONDS));
     } catch (ExecutionException e) {
@@ -67,7 +67,7 @@ sealed interface Answer {
     }
   }
 
-  static Answer ofFailure(Throwable failure) {
+  static OperationResult ofFailure(Throwable failure) {
     if (failure instanceof RejectedException rejected) {
       return new Rejected(rejected.reason());
     } else if (failure instanceof OutcomeUnknownException unknown) {
