@@ -202,9 +202,9 @@ public sealed interface Message {
    *
    * @param ballot the leader's ballot
    * @param round the number of the heartbeat round in this ballot, starting at 1
-   * @param barrierSlot the slot of the leader's first no-op. Lower slots may have been chosen in
-   *     earlier ballots, so the leader's commit index is up to date only after this no-op is chosen
-   *     (rule C4)
+   * @param barrierSlot the slot of the barrier, the leader's no-op after the recovered slots. Lower
+   *     slots may have been chosen in earlier ballots, so the leader's commit index is up to date
+   *     only after this no-op is chosen (rule C4)
    * @param chosenThrough the leader's commit index, as in {@link Chosen}
    * @param agreed the state hash on which a majority of the replicas agrees (rule L10)
    */

@@ -105,8 +105,8 @@ final class ClientRequests {
 
   /**
    * Lets a waiting read run once the commit index has reached its read index (rule R3). Once a new
-   * leader's first no-op is committed, also resubmits the pending commands that were sent to
-   * earlier leaders (rule C4).
+   * leader's barrier (its no-op after the recovered slots) is committed, also resubmits the pending
+   * commands that were sent to earlier leaders (rule C4).
    */
   void onPrefix(long chosenThrough, Ballot leader, long barrierSlot) {
     reads.release(chosenThrough);

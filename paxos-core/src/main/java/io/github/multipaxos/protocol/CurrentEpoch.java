@@ -127,7 +127,7 @@ final class CurrentEpoch {
   }
 
   /**
-   * Records the slot of a leader's first no-op, which belongs to that leader's configuration
+   * Records the slot of a leader's barrier (its no-op after the recovered slots), which belongs to that leader's configuration
    * (epoch). A snapshot does not say in which slot its epoch began. Without this call, a node that
    * installed one would need a later entry to learn that the new voters work, and an idle cluster
    * commits none.

@@ -38,7 +38,9 @@ final class ElectionTimer {
     return leader;
   }
 
-  /** Returns the slot of the leader's first no-op (its barrier); 0 while it is not known. */
+  /**
+   * Returns the slot of the barrier, the no-op after the recovered slots; 0 while it is not known.
+   */
   long barrierSlot() {
     return barrierSlot;
   }
@@ -96,7 +98,7 @@ final class ElectionTimer {
     }
   }
 
-  /** Records the slot of the current leader's first no-op (its barrier). */
+  /** Records the slot of the current leader's barrier. */
   void onBarrier(long slot) {
     barrierSlot = Math.max(barrierSlot, slot);
   }

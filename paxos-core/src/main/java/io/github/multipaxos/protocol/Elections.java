@@ -52,7 +52,7 @@ final class Elections {
     return timer.leader();
   }
 
-  /** Returns the slot of the leader's first no-op; 0 while it is not known. */
+  /** Returns the barrier, the slot of the no-op after the recovered slots; 0 while unknown. */
   long barrierSlot() {
     return timer.barrierSlot();
   }
@@ -76,7 +76,7 @@ final class Elections {
   }
 
   /**
-   * Records the slot of the first no-op of the leader of {@code ballot}, if this node follows that
+   * Records the slot of the barrier of the leader of {@code ballot}, if this node follows that
    * leader (rule C4).
    */
   void onBarrier(Ballot ballot, long slot) {
@@ -86,8 +86,8 @@ final class Elections {
   }
 
   /**
-   * Returns the slot of the current leader's first no-op; empty if the no-op is not committed yet,
-   * or if the leader's ballot is not {@code ballot}.
+   * Returns the slot of the current leader's barrier; empty if the barrier is not committed yet, or
+   * if the leader's ballot is not {@code ballot}.
    */
   OptionalLong chosenBarrier(Ballot ballot, long chosenThrough) {
     long slot = timer.barrierSlot();

@@ -68,7 +68,7 @@ final class Leadership implements ProposerState {
 
   /**
    * Re-proposes the decrees that may have been chosen, fills the gaps below them with no-ops, and
-   * then proposes this leader's own first no-op, the barrier (rules P3, P4 and P8). If the last
+   * then proposes the barrier, a no-op after the recovered slots (rules P3, P4 and P8). If the last
    * recovered decree is a configuration change (stop sign), the barrier is omitted, because the old
    * configuration may choose nothing after that change (rule M3).
    */

@@ -160,10 +160,10 @@ final class Learner {
   }
 
   /**
-   * Checks that a new leader has not missed committed entries (rule L12). Called once the leader's
-   * first no-op, in {@code barrierSlot}, is committed. Everything committed by earlier leaders must
-   * precede that no-op. If the new leader has missed committed entries, some member has lost votes
-   * or promises that it had persisted.
+   * Checks that a new leader has not missed committed entries (rule L12). Called once the barrier,
+   * the no-op after the recovered slots, is committed. Everything committed by earlier leaders must
+   * precede {@code barrierSlot}. If the new leader has missed committed entries, some member has
+   * lost votes or promises that it had persisted.
    */
   void onBarrier(Ballot ballot, long barrierSlot) {
     long through = chosenBallots.throughBelow(ballot);

@@ -84,7 +84,7 @@ public interface Notice {
    * @param ballot the ballot in which it leads
    * @param adopted how many decrees it proposes again because they have votes in earlier ballots
    * @param filled how many gaps it fills with no-ops
-   * @param barrierSlot the slot of its own first no-op
+   * @param barrierSlot the slot of the barrier, the no-op after the recovered slots
    */
   record Leads(Ballot ballot, long adopted, long filled, long barrierSlot) implements Notice {
     @Override

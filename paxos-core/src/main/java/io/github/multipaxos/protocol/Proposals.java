@@ -221,8 +221,8 @@ final class Proposals {
 
   /**
    * Requeues the commands submitted to earlier leaders, to retry them with the leader of {@code
-   * ballot} (rule C4). Called once this node has committed the log up to the new leader's first
-   * no-op. Commands that the new leader recovered in phase 1 precede that no-op, so they are
+   * ballot} (rule C4). Called once this node has committed the log up to the new leader's barrier
+   * no-op. Commands that the new leader recovered in phase 1 precede the barrier, so they are
    * already committed and are not retried.
    */
   void onRecovered(Ballot ballot) {

@@ -36,9 +36,9 @@ final class ReadRounds {
   }
 
   /**
-   * Handles a request for a read index. The request waits until the leader's first no-op is
-   * committed, because until then its commit index may not cover writes that earlier leaders have
-   * acknowledged (rule R1).
+   * Handles a request for a read index. The request waits until the barrier, the no-op after the
+   * recovered slots, is committed, because until then the leader's commit index may not cover
+   * writes that earlier leaders have acknowledged (rule R1).
    */
   void onReadIndexRequest(
       NodeId from, ReadIndexRequest request, long chosenThrough, long barrierSlot) {
@@ -52,7 +52,7 @@ final class ReadRounds {
 
   /**
    * Assigns the current commit index as the read index of the requests that were waiting for the
-   * leader's first no-op to be committed.
+   * barrier to be committed.
    */
   void onBarrierChosen(long chosenThrough) {
     for (DeferredRequest pending : deferred) {

@@ -271,7 +271,7 @@ final class Solo implements EffectHandler {
     return ballot;
   }
 
-  /** As {@link #lead}, until its first no-op is chosen by the votes of these peers. */
+  /** As {@link #lead}, until its barrier is chosen by the votes of these peers. */
   Ballot leadThroughBarrier(int... promisers) {
     Ballot ballot = lead(promisers);
     long barrier = core.leadership().orElseThrow().barrierSlot();
