@@ -72,9 +72,9 @@ public interface StateMachine<C, R> {
    * are computed. Divergence detection compares only replicas with the same number. Must be
    * constant while the node runs.
    *
-   * <p>Increase this version in each release that changes an existing digest, or the result of an
-   * existing command in the same state. Otherwise the first upgraded node computes a different
-   * hash, is treated as diverged, and stops.
+   * <p>Increase this version whenever a release changes how an existing digest is computed, or
+   * makes {@link #apply} return a different result for the same command and state. Otherwise the
+   * first upgraded node computes a different hash, is treated as diverged, and stops.
    */
   default int digestVersion() {
     return 0;

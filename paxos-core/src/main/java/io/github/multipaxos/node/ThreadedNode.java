@@ -212,7 +212,7 @@ public final class ThreadedNode<C, R> implements AutoCloseable {
         });
   }
 
-  /** Returns a backup; see {@code PaxosNode}. */
+  /** Takes a backup of the replicated state. The caller must close the stream. */
   public CompletableFuture<InputStream> backup() {
     return backup(in -> in);
   }

@@ -73,7 +73,8 @@ final class CurrentEpoch {
    * Handles a message from a configuration (epoch) that this node has not reached yet. Buffers a
    * prepare until the node reaches that epoch, so that the candidate need not send it again.
    *
-   * @param ballot the ballot that the message shows its sender to have promised
+   * @param ballot the sender's own ballot; for a nack or a pre-vote response, the ballot that the
+   *     sender has promised
    */
   void onEarly(Message message, Ballot ballot) {
     latest = latest.isBelow(ballot) ? ballot : latest;
@@ -127,10 +128,10 @@ final class CurrentEpoch {
   }
 
   /**
-   * Records the slot of a leader's barrier (its no-op after the recovered slots), which belongs to that leader's configuration
-   * (epoch). A snapshot does not say in which slot its epoch began. Without this call, a node that
-   * installed one would need a later entry to learn that the new voters work, and an idle cluster
-   * commits none.
+   * Records the slot of a leader's barrier (its no-op after the recovered slots), which belongs to
+   * that leader's configuration (epoch). A snapshot does not say in which slot its epoch began.
+   * Without this call, a node that installed one would need a later entry to learn that the new
+   * voters work, and an idle cluster commits none.
    */
   void onBarrier(Ballot leader, long barrierSlot) {
     if (leader.epoch() == configuration.epoch()) {

@@ -63,8 +63,8 @@ public interface EffectHandler {
   void reportFailures(Effects effects);
 
   /**
-   * Reads decrees from the log, up to the last slot that is both committed and durable locally, and
-   * sends them to a peer.
+   * Reads the requested decrees from the log, as many as fit in a message, and sends them to the
+   * peer. Never reads past the last slot that is both committed and durable locally.
    */
   void readBack(Effects.ReadBack request);
 

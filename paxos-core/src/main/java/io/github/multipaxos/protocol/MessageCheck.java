@@ -67,9 +67,9 @@ final class MessageCheck {
   }
 
   /**
-   * Returns the ballot that the message shows its sender to have promised, or {@link Ballot#NONE}.
-   * A leader or candidate has promised its own ballot; a nack or pre-vote response states the
-   * promised ballot explicitly.
+   * Returns the sender's own ballot if the message comes from a leader or candidate, and the
+   * promised ballot if it is a nack or a pre-vote response. Returns {@link Ballot#NONE} for other
+   * messages.
    */
   static Ballot promisedBySender(Message message) {
     Ballot owned = ballotOfSender(message);

@@ -23,8 +23,8 @@ public interface SnapshotStore {
 
   /**
    * Starts a new snapshot of the given slot. The snapshot is listed, and durable, as soon as {@link
-   * Draft#finish} returns. If the process dies before that, nothing remains of it. Replaces an
-   * earlier snapshot of the same slot.
+   * Draft#finish} returns. If the process dies before that, nothing remains of it. Once finished,
+   * the new snapshot replaces an earlier one of the same slot.
    */
   Draft begin(long slot) throws IOException;
 

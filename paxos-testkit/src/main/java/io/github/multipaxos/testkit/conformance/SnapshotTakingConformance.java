@@ -137,7 +137,7 @@ public interface SnapshotTakingConformance extends LogFixture {
     }
   }
 
-  /** "Replaces an earlier snapshot of the same slot." */
+  /** "Once finished, the new snapshot replaces an earlier one of the same slot." */
   @Test
   default void replacesASnapshotOfTheSameSlot() throws Exception {
     LogStorage storage = newStorage();
