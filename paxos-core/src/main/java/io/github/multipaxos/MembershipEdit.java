@@ -261,7 +261,8 @@ public final class MembershipEdit {
       throw new IllegalArgumentException(
           "node "
               + newId
-              + " is a voter already, so the cluster would shrink; name the id of the new node, or remove node "
+              + " is a voter already, so the cluster would shrink; name the id of the new node, or"
+              + " remove node "
               + oldId);
     }
     if (!isVoter(to)) {

@@ -32,7 +32,8 @@ public enum Amnesia {
   SHORTER_LOG;
 
   private static final String REMEDY =
-      ". With this directory the node must not vote again. Check which directory the node was started with, and start it with"
+      ". With this directory the node must not vote again. Check which directory the node was"
+          + " started with, and start it with"
           + " its own latest directory, or leave it stopped and replace it by a new member: the"
           + " cluster works without it while a majority of all members is up";
 

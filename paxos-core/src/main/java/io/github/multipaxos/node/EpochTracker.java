@@ -325,7 +325,8 @@ final class EpochTracker {
       throw new IllegalArgumentException(
           "node "
               + self.node()
-              + " is a witness and does not know the command versions; request the upgrade on a member with a state machine");
+              + " is a witness and does not know the command versions; request the upgrade on a"
+              + " member with a state machine");
     }
     SortedMap<NodeId, ConfiguredMember> members = new TreeMap<>(wanted.members());
     members.replaceAll(this::withAddress);

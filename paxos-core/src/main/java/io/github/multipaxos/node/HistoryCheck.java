@@ -100,7 +100,9 @@ final class HistoryCheck {
               + Long.toHexString(hash)
               + " peer="
               + Long.toHexString(peerHash.prefix().hash())
-              + ". If one of them is a new member that has reached another cluster, remove only that one. Otherwise a member was started with an older copy of its data directory while the members"
+              + ". If one of them is a new member that has reached another cluster, remove only"
+              + " that one. Otherwise a member was started with an older copy of its data directory"
+              + " while the members"
               + " that could have detected this were down. Stop all nodes and keep their"
               + " directories: each may hold acknowledged commands that the others lack. Compare"
               + " their logs, and continue with the directories that hold the right history");

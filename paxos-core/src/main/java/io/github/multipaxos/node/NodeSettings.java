@@ -158,7 +158,8 @@ public record NodeSettings<C, R>(
           "node "
               + self
               + " is a witness, but the first members of a cluster need a state machine; start it"
-              + " with joins(), a new id and an empty directory, and add it with changeMembers(to -> to.addWitness(…))");
+              + " with joins(), a new id and an empty directory, and add it with"
+              + " changeMembers(to -> to.addWitness(…))");
     }
   }
 

@@ -27,7 +27,8 @@ final class SecurityOptions {
       paramLabel = "FILE",
       description =
           "Encrypt the connections of members and clients, and let only members with a certificate"
-              + " join. The certificate of this node in PEM format, with the URI paxos://CLUSTER/ID or the host in"
+              + " join. The certificate of this node in PEM format, with the URI paxos://CLUSTER/ID"
+              + " or the host in"
               + " --members. Requires --tls-key-file and --tls-ca-cert-file. Default: no TLS.")
   private @Nullable Path certificate;
 

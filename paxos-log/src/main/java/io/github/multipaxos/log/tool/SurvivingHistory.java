@@ -61,7 +61,8 @@ final class SurvivingHistory {
               + base.directory()
               + " know different data directories of node "
               + conflict.get()
-              + ", so one of them belongs to another cluster with the same name, or was created after a disk was lost; leave that one out");
+              + ", so one of them belongs to another cluster with the same name, or was created"
+              + " after a disk was lost; leave that one out");
     }
   }
 

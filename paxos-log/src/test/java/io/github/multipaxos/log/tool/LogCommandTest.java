@@ -118,7 +118,8 @@ class LogCommandTest {
             "  next: check the disk, leave the file as it is and start the node: it fetches the"
                 + " lost records from its peers. If the node refuses to start, restore the file"
                 + " exactly as it was. If it cannot be restored, leave this node stopped and"
-                + " replace it by a new member: the other nodes serve without it while a majority of all members is running",
+                + " replace it by a new member: the other nodes serve without it while a majority"
+                + " of all members is running",
             "damaged: "
                 + path(SECOND)
                 + " at offset 512, 1536 bytes: no intact frame is there (it was frame 6), although"
@@ -127,7 +128,8 @@ class LogCommandTest {
             "  next: check the disk, leave the file as it is and start the node: it fetches the"
                 + " lost records from its peers. If the node refuses to start, restore the file"
                 + " exactly as it was. If it cannot be restored, leave this node stopped and"
-                + " replace it by a new member: the other nodes serve without it while a majority of all members is running",
+                + " replace it by a new member: the other nodes serve without it while a majority"
+                + " of all members is running",
             "damaged: 2 places; read and intact: 2 segments, 7 frames, 5 records, slots 1 to 7");
   }
 

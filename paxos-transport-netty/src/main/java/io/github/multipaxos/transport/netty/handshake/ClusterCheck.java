@@ -85,6 +85,7 @@ final class ClusterCheck {
         + hello.from()
         + " belong to different clusters with the same name: they know different data directories of node "
         + voter
-        + "; check the addresses in the member lists. If a joining node has connected to the wrong cluster, remove it, and start a node with a new id and an empty data directory";
+        + "; check the addresses in the member lists. If a joining node has connected to the wrong"
+        + " cluster, remove it, and start a node with a new id and an empty data directory";
   }
 }
