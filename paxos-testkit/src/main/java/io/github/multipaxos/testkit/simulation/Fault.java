@@ -95,5 +95,10 @@ public enum Fault {
   /** Links carry few bytes per second, at least 20 kB. */
   BANDWIDTH,
   /** Commands are larger by up to 64 KiB, and snapshots by up to 1 MiB. */
-  LARGE_DATA
+  LARGE_DATA,
+  /**
+   * A leader is isolated when it proposes a stop sign, and so are up to three of its successors,
+   * before any of them has decided that slot.
+   */
+  INTERRUPTED_CHANGE
 }

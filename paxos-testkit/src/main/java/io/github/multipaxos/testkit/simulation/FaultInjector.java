@@ -52,6 +52,10 @@ final class FaultInjector<C, R> {
     if (!world.config().leaseDuration().isZero()) {
       every(2 * SECONDS, Fault.COMPETING_CANDIDATE, this::startCompetingCandidate);
     }
+    if (world.faults().has(Fault.MEMBERSHIP_CHANGE)
+        && world.faults().has(Fault.INTERRUPTED_CHANGE)) {
+      world.linkFaults().loseIf(new StopSignFaults(world, random.fork(), () -> isOver)::isLost);
+    }
   }
 
   /** Stops injecting faults. The caller ends the faults that are still active. */

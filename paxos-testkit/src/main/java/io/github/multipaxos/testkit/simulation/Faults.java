@@ -46,7 +46,7 @@ public final class Faults {
     if (random.chance(FIXED_MEMBERS)) {
       degrees.remove(Fault.MEMBERSHIP_CHANGE);
     }
-    for (Fault fault : EnumSet.range(Fault.UPGRADE, Fault.LARGE_DATA)) {
+    for (Fault fault : EnumSet.range(Fault.UPGRADE, Fault.INTERRUPTED_CHANGE)) {
       draw(fault, LEFT_OUT, isMild, random, degrees);
     }
     return new Faults(degrees);

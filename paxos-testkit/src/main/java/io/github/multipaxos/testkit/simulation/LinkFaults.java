@@ -1,11 +1,16 @@
 package io.github.multipaxos.testkit.simulation;
 
+import io.github.multipaxos.message.Message;
+import io.github.multipaxos.message.Relayed;
 import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.testkit.network.Link;
 import io.github.multipaxos.testkit.network.MessageNetwork;
 import io.github.multipaxos.testkit.simulation.engine.Links;
 import io.github.multipaxos.testkit.simulation.engine.Timeline;
+import java.util.ArrayList;
 import java.util.Collection;
+import java.util.List;
+import java.util.function.BiPredicate;
 
 /**
  * The faults of all links, as the seed determines them: permanent loss and delay, temporary cuts,
@@ -33,6 +38,7 @@ final class LinkFaults implements Links {
   private final double nanosPerByte;
   private final long leastDelayNanos;
   private final long meanDelayNanos;
+  private BiPredicate<NodeId, Message> selectedLoss = (to, message) -> false;
 
   /** Creates the links between nodes 1 to {@code size}. */
   LinkFaults(Faults faults, RandomSource random, Timeline timeline, int size) {
@@ -122,6 +128,36 @@ final class LinkFaults implements Links {
   /** Removes one cut of a link, if it has any. */
   void heal(NodeId from, NodeId to) {
     network.healOnce(new Link(from, to));
+  }
+
+  /** Cuts all links of a node. Returns a task that heals these cuts when it first runs. */
+  Runnable isolate(NodeId node) {
+    List<Link> links = new ArrayList<>();
+    for (int id = 1; id <= size; id++) {
+      if (id != node.value()) {
+        links.add(new Link(node, NodeId.of(id)));
+        links.add(new Link(NodeId.of(id), node));
+      }
+    }
+    links.forEach(network::cut);
+    return () -> {
+      links.forEach(network::healOnce);
+      links.clear();
+    };
+  }
+
+  /** Loses the messages that this test selects by their receiver and their content. */
+  void loseIf(BiPredicate<NodeId, Message> test) {
+    selectedLoss = test;
+  }
+
+  /**
+   * Returns whether a message is lost because of its content, on a direct link or a relayed one.
+   */
+  boolean isSelectedForLoss(NodeId to, Message message) {
+    return message instanceof Relayed relayed
+        ? selectedLoss.test(relayed.to(), relayed.message())
+        : selectedLoss.test(to, message);
   }
 
   /** Delays everything that is sent on a link until {@code untilNanos}. */

@@ -193,7 +193,9 @@ final class LivenessPhase<C, R> {
     Membership membership = world.epochs().latest().membership();
     for (SimulatedNode<C, R> node : world.nodes()) {
       if (membership.learners().contains(node.id())) {
-        learners.add(node);
+        // A change that was requested earlier may have made a voter a learner after it broke.
+        boolean isBroken = node.isRetired() || world.votingRights().hasForgotten(node.id());
+        (isBroken ? others : learners).add(node);
       } else if (!membership.voters().contains(node.id())) {
         node.startAfter(0); // a former member, or a future one, which must not disturb the others
       } else if (node.isRetired() && world.faults().has(Fault.MEMBERSHIP_CHANGE)) {

@@ -43,7 +43,9 @@ final class WatchedTransport extends ForwardingTransport {
       onSend(relayed.to(), relayed.message());
     }
     world.trace().add(node, to, message);
-    super.send(to, message);
+    if (!world.linkFaults().isSelectedForLoss(to, message)) {
+      super.send(to, message);
+    }
   }
 
   /** Checks invariant I24: the node's release can decode what it receives. */

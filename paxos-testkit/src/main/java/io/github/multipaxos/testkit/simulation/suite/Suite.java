@@ -18,6 +18,7 @@ import java.time.Duration;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Predicate;
 
 /** The simulations with which this library is tested. */
 public final class Suite {
@@ -49,11 +50,40 @@ public final class Suite {
 
   /** Returns a run of the busy profile in which the members change; another one for each number. */
   public static SeedLine members(long number) {
-    long seed = number * 100; // about every second seed draws that fault
-    while (!Faults.swarm(new RandomSource(seed).fork()).has(Fault.MEMBERSHIP_CHANGE)) {
+    // About every second seed draws that fault.
+    return busy(seedFrom(number * 100, faults -> faults.has(Fault.MEMBERSHIP_CHANGE)));
+  }
+
+  /**
+   * Returns a run in which the members change often, and leaders fail around most stop signs;
+   * another one for each number. There are few other faults, so that many changes complete.
+   */
+  public static SeedLine stopSigns(long number) {
+    long seed =
+        seedFrom(
+            number * 1000, // about one seed in 60 draws these degrees
+            faults ->
+                faults.degree(Fault.MEMBERSHIP_CHANGE) > 0.5
+                    && faults.degree(Fault.INTERRUPTED_CHANGE) > 0.5);
+    return SeedLine.of(seed)
+        .withNodes(number % 2 == 0 ? 3 : 5)
+        .withClients(2, Duration.ofMillis(200))
+        .withDuration(Duration.ofSeconds(40))
+        .withWithout(
+            allBut(Fault.MEMBERSHIP_CHANGE, Fault.INTERRUPTED_CHANGE, Fault.DELAY, Fault.UPGRADE));
+  }
+
+  /** Returns the lowest seed, from {@code first} on, that draws suitable faults. */
+  private static long seedFrom(long first, Predicate<Faults> areSuitable) {
+    long seed = first;
+    while (!areSuitable.test(Faults.swarm(new RandomSource(seed).fork()))) {
       seed++;
     }
-    return busy(seed);
+    return seed;
+  }
+
+  private static Set<Fault> allBut(Fault first, Fault... others) {
+    return EnumSet.complementOf(EnumSet.of(first, others));
   }
 
   /** Returns the run of a seed in the mixed profile: the seed determines everything. */
@@ -78,10 +108,8 @@ public final class Suite {
    * clocks.
    */
   public static SeedLine leases(long seed) {
-    Set<Fault> without = EnumSet.allOf(Fault.class);
-    without.removeAll(
-        Set.of(
-            Fault.COMPETING_CANDIDATE, Fault.LEADERSHIP_TRANSFER, Fault.DELAY, Fault.CLOCK_RATE));
+    Set<Fault> without =
+        allBut(Fault.COMPETING_CANDIDATE, Fault.LEADERSHIP_TRANSFER, Fault.DELAY, Fault.CLOCK_RATE);
     return SeedLine.of(seed)
         .withNodes(seed % 2 == 0 ? 3 : 5)
         .withClients(2, Duration.ofMillis(100))

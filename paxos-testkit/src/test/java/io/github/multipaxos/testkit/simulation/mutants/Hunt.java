@@ -16,8 +16,9 @@ final class Hunt {
   private Hunt() {}
 
   /**
-   * Takes the tier, the first seed, the most seeds and seconds to spend, and the invariant that is
-   * expected to notice: some need runs of their own.
+   * Takes the tier, the first seed, the most seeds and seconds to spend, the invariant that is
+   * expected to notice, and the name of the mutant. Some invariants need runs of their own, and so
+   * do the mutants of stop signs, whose names begin with S.
    */
   public static void main(String[] arguments) throws ReflectiveOperationException {
     Tier tier = Tier.valueOf(arguments[0]);
@@ -26,7 +27,7 @@ final class Hunt {
     long limitNanos = Long.parseLong(arguments[3]) * 1_000_000_000L;
     long began = System.nanoTime();
     for (int spent = 1; spent <= seeds; spent++) {
-      Optional<String> failure = run(arguments[4], tier, first + spent);
+      Optional<String> failure = run(arguments[5], arguments[4], tier, first + spent);
       long nanos = System.nanoTime() - began;
       if (failure.isPresent()) {
         print("found", spent, nanos, failure.get());
@@ -40,15 +41,14 @@ final class Hunt {
     print("nothing", seeds, System.nanoTime() - began, "");
   }
 
-  private static Optional<String> run(String expected, Tier tier, long seed)
+  private static Optional<String> run(String name, String expected, Tier tier, long seed)
       throws ReflectiveOperationException {
     if (expected.equals("I25")) {
       return countWork(seed);
     }
-    return simulation(expected, tier, seed)
-        .attempt()
-        .finding()
-        .map(finding -> finding.failure().getMessage());
+    Simulation<?, ?, ?> simulation =
+        name.startsWith("S") ? Suite.of(Suite.stopSigns(seed)) : simulation(expected, tier, seed);
+    return simulation.attempt().finding().map(finding -> finding.failure().getMessage());
   }
 
   private static Simulation<?, ?, ?> simulation(String expected, Tier tier, long seed) {

@@ -142,7 +142,8 @@ final class Mutants {
                 first,
                 seeds,
                 seconds,
-                expected)
+                expected,
+                name)
             .redirectError(ProcessBuilder.Redirect.DISCARD)
             .start();
     try {

@@ -41,6 +41,13 @@ class SampledSeedsTest {
   }
 
   @Test
+  void findNothingWhenLeadersFailAroundStopSigns() {
+    RunTotals totals = run(Suite::stopSigns, Math.max(10, SEEDS / 4));
+
+    assertThat(totals.coverage()).contains("successor isolated", "membership change complete");
+  }
+
+  @Test
   void findNothingOnTheRealLogAndTheRealCodec() {
     run(Suite::full, SEEDS);
   }
@@ -76,7 +83,7 @@ class SampledSeedsTest {
     }
   }
 
-  private static void run(LongFunction<SeedLine> profile, int seeds) {
+  private static RunTotals run(LongFunction<SeedLine> profile, int seeds) {
     System.out.printf("seeds %s to %s%n", FIRST, FIRST + seeds - 1);
     RunTotals totals = new RunTotals();
     for (long seed = FIRST; seed < FIRST + seeds; seed++) {
@@ -89,6 +96,7 @@ class SampledSeedsTest {
     }
     System.out.println(totals.progress());
     System.out.println(totals.coverage());
+    return totals;
   }
 
   private static String shrunk(Simulation<?, ?, ?> simulation, Finding found) {
