@@ -4,7 +4,7 @@ import io.github.multipaxos.model.CommandId;
 
 /**
  * Tells the requester that the leader refuses its {@link MembershipRequest}. The refusing leader
- * has not proposed the change.
+ * has not proposed the change, and will not propose it in its ballot.
  *
  * @param request the id of the request
  * @param reason an explanation for the operator; at most {@value #MAX_REASON} characters

@@ -3,7 +3,6 @@ package io.github.multipaxos.node;
 import io.github.multipaxos.RejectedException;
 import io.github.multipaxos.RejectionReason;
 import io.github.multipaxos.logging.AsyncLogger;
-import io.github.multipaxos.message.MembershipRequest;
 import io.github.multipaxos.model.ClusterConfiguration;
 import io.github.multipaxos.model.CommandId;
 import io.github.multipaxos.model.ConfiguredMember;
@@ -334,8 +333,7 @@ final class EpochTracker {
     requireDistinctAddresses(members);
     ClusterConfiguration next =
         withAddresses(now).towards(new WantedMembers(members, wanted.quorums()), id);
-    return pending.begin(
-        new MembershipRequest(wanted.isUpgrade() ? next.withVersions(supported) : next));
+    return pending.begin(wanted.isUpgrade() ? next.withVersions(supported) : next);
   }
 
   /**

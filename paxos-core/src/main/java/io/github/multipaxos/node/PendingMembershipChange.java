@@ -20,8 +20,8 @@ import org.jspecify.annotations.Nullable;
  * duplicate requests are ignored (rule M8).
  *
  * <p>The change is reported as rejected only if it certainly has not taken effect and never will.
- * If the leader has changed since the request and the new leader refuses it, the outcome is
- * reported as unknown: the old leader may have proposed the change, and a later leader may still
+ * If the request was sent to the leaders of several ballots and one of them refuses it, the outcome
+ * is reported as unknown: another one may have proposed the change, and a later leader may still
  * commit that proposal.
  */
 final class PendingMembershipChange {
@@ -29,14 +29,18 @@ final class PendingMembershipChange {
   private static final long NOT_YET = -1;
   private static final String CONFLICT =
       "another change came first; look at the members and repeat the request";
+  private static final String SUPERSEDED =
+      "another change was requested before this one was complete, and continues or cancels it";
 
   private final int retransmitTicks;
   private final long leaderlessTicks;
   private final Consumer<Event> inbox;
-  private @Nullable MembershipRequest request;
+  private @Nullable ClusterConfiguration request;
   private CompletableFuture<ClusterConfiguration> future = new CompletableFuture<>();
   private Ballot leader = Ballot.NONE;
+  private Ballot addressed = Ballot.NONE;
   private boolean hadOtherLeader;
+  private boolean hasBegun;
   private long requestTick;
   private long progressTick = NOT_YET; // the last tick with progress, or of the first check
 
@@ -59,19 +63,30 @@ final class PendingMembershipChange {
    * configuration. If an earlier change is still waiting for new members to catch up, the new
    * request supersedes it, and the future of the earlier change fails.
    */
-  synchronized CompletableFuture<ClusterConfiguration> begin(MembershipRequest wanted) {
-    if (request != null && request.next().epoch() >= wanted.next().epoch()) {
+  synchronized CompletableFuture<ClusterConfiguration> begin(ClusterConfiguration wanted) {
+    if (request != null && request.epoch() >= wanted.epoch()) {
       return CompletableFuture.failedFuture(
           new RejectedException(RejectionReason.MEMBERS_UNCHANGED, CONFLICT));
     }
-    failAsUnknown("another membership change was requested on this node");
+    failAsUnknown(SUPERSEDED);
     request = wanted;
+    addressed = Ballot.NONE;
     hadOtherLeader = false;
+    hasBegun = false;
     requestTick = Long.MIN_VALUE / 2;
     progressTick = NOT_YET;
     future = new CompletableFuture<>();
-    inbox.accept(new Event.MembershipRequested(wanted));
+    send(wanted);
     return future;
+  }
+
+  /** Sends the request to the leader, if one is known. */
+  private void send(ClusterConfiguration wanted) {
+    if (!leader.equals(Ballot.NONE)) {
+      hadOtherLeader |= !addressed.equals(Ballot.NONE) && !addressed.equals(leader);
+      addressed = leader;
+      inbox.accept(new Event.MembershipRequested(new MembershipRequest(leader, wanted)));
+    }
   }
 
   /**
@@ -86,30 +101,29 @@ final class PendingMembershipChange {
    */
   synchronized void observe(
       ClusterConfiguration members, boolean isServing, Ballot now, long tick) {
-    if (!now.equals(Ballot.NONE) && !now.equals(leader)) {
-      hadOtherLeader |= !leader.equals(Ballot.NONE);
-      leader = now;
-    }
-    MembershipRequest pending = request;
+    leader = now;
+    ClusterConfiguration pending = request;
     if (pending == null) {
       return;
     }
-    boolean isBegun = members.request().equals(pending.next().request());
+    boolean isBegun = members.request().equals(pending.request());
     if (progressTick == NOT_YET || (isBegun && !now.equals(Ballot.NONE))) {
       progressTick = tick;
     }
     if (isBegun) {
+      hasBegun = true;
       if (isServing && !members.isChanging()) {
         request = null;
         future.complete(members);
       }
-    } else if (members.epoch() == pending.next().epoch()) {
+    } else if (members.epoch() == pending.epoch()) {
       reject(CONFLICT);
-    } else if (members.epoch() > pending.next().epoch()) {
-      failAsUnknown("the members have changed several times since the request");
+    } else if (members.epoch() > pending.epoch()) {
+      failAsUnknown(
+          hasBegun ? SUPERSEDED : "the members have changed several times since the request");
     } else if (tick - requestTick >= retransmitTicks) {
       requestTick = tick;
-      inbox.accept(new Event.MembershipRequested(pending));
+      send(pending);
     }
     // A callback of the completed future may have requested the next change.
     if (request == pending && tick - progressTick >= leaderlessTicks) {
@@ -129,7 +143,7 @@ final class PendingMembershipChange {
   synchronized void observe(Notice notice) {
     if (notice instanceof Notice.ChangeRefused refused
         && request != null
-        && refused.request().equals(request.next().request())) {
+        && refused.request().equals(request.request())) {
       if (hadOtherLeader) {
         failAsUnknown(
             "an earlier leader may have proposed it; this one refuses: " + refused.reason());

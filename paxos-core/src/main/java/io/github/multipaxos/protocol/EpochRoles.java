@@ -1,5 +1,6 @@
 package io.github.multipaxos.protocol;
 
+import io.github.multipaxos.message.MembershipRequest;
 import io.github.multipaxos.message.Message;
 import io.github.multipaxos.message.Message.Prepare;
 import io.github.multipaxos.message.SupportedVersions;
@@ -43,8 +44,8 @@ record EpochRoles(
   }
 
   /**
-   * Handles an election message (pre-vote, phase 1, nack or {@code TimeoutNow}), or a member's
-   * version report.
+   * Handles an election message (pre-vote, phase 1, nack or {@code TimeoutNow}), a member's version
+   * report, or a membership request.
    */
   void receive(NodeId from, Message message, Acceptor acceptor, RetainedLog log) {
     if (message instanceof Message.PreVoteRequest request) {
@@ -64,6 +65,8 @@ record EpochRoles(
       elections.onTimeoutNow(timeoutNow, acceptor.promised(), log.chosenThrough());
     } else if (message instanceof SupportedVersions reported) {
       proposer.leadership().ifPresent(it -> it.onSupported(from, reported, clock.tick()));
+    } else if (message instanceof MembershipRequest request) {
+      proposer.leadership().ifPresent(it -> it.onMembershipRequest(from, request, clock.tick()));
     }
   }
 }

@@ -207,9 +207,11 @@ final class Leadership implements ProposerState {
     }
   }
 
-  /** Accepts or refuses a membership change request (rule M8). */
+  /** Accepts or refuses a membership change request that is addressed to this ballot (rule M8). */
   void onMembershipRequest(NodeId from, MembershipRequest request, long tick) {
-    change.onRequest(from, request, tick);
+    if (request.leader().equals(ballot)) {
+      change.onRequest(from, request.next(), tick);
+    }
   }
 
   /**

@@ -1,14 +1,16 @@
 package io.github.multipaxos.protocol;
 
 import io.github.multipaxos.message.MembershipRefused;
-import io.github.multipaxos.message.MembershipRequest;
 import io.github.multipaxos.model.ClusterConfiguration;
+import io.github.multipaxos.model.CommandId;
 import io.github.multipaxos.model.ConfiguredMember.Kind;
 import io.github.multipaxos.model.Decree.StopSign;
 import io.github.multipaxos.model.NodeId;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedMap;
 import java.util.SortedSet;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
@@ -30,6 +32,10 @@ final class MembershipChange {
   private final CurrentEpoch epoch;
   private final PeerProgress peers;
   private final VersionUpgrade upgrade;
+
+  /** The latest refusal for each requester. It is final, also for earlier requests of that node. */
+  private final SortedMap<NodeId, MembershipRefused> refusals = new TreeMap<>();
+
   private @Nullable PendingChange pending;
   private boolean isStopping;
   private boolean isWaitReported;
@@ -78,13 +84,16 @@ final class MembershipChange {
    * <p>A request is ignored if it is based on a configuration that is two or more epochs old: the
    * requesting node lags, and will learn from the log whether its request took effect.
    */
-  void onRequest(NodeId from, MembershipRequest request, long tick) {
-    ClusterConfiguration next = request.next();
+  void onRequest(NodeId from, ClusterConfiguration next, long tick) {
     long now = epoch.configuration().epoch();
     if (next.request().equals(epoch.configuration().request()) || isStopping || pending != null) {
       return; // already done, or the sender retries after the change in progress
     }
-    if (next.epoch() == now + 1) {
+    MembershipRefused refusal = refusals.get(from);
+    if (refusal != null && !isAfter(next.request(), refusal.request())) {
+      // The requester may have told its caller that the change will never take effect.
+      outbox.send(from, new MembershipRefused(next.request(), refusal.reason()));
+    } else if (next.epoch() == now + 1) {
       PendingChange wanted = new PendingChange(from, next, tick);
       next.versions()
           .whyTooOld(from, epoch.configuration().versions()) // rule M11: versions only grow
@@ -99,7 +108,15 @@ final class MembershipChange {
   }
 
   private void refuse(PendingChange refused, String reason) {
-    outbox.send(refused.from, new MembershipRefused(refused.next.request(), reason));
+    MembershipRefused refusal = new MembershipRefused(refused.next.request(), reason);
+    refusals.put(refused.from, refusal);
+    outbox.send(refused.from, refusal);
+  }
+
+  private static boolean isAfter(CommandId one, CommandId other) {
+    return one.boot() == other.boot()
+        ? one.sequence() > other.sequence()
+        : one.boot() > other.boot();
   }
 
   /**

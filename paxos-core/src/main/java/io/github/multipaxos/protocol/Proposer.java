@@ -1,6 +1,5 @@
 package io.github.multipaxos.protocol;
 
-import io.github.multipaxos.message.MembershipRequest;
 import io.github.multipaxos.message.Message.Accepted;
 import io.github.multipaxos.message.Message.HeartbeatAck;
 import io.github.multipaxos.message.Message.Nack;
@@ -221,10 +220,6 @@ final class Proposer {
 
   void onReadIndexRequest(NodeId from, ReadIndexRequest request, long chosenThrough, long tick) {
     leadership().ifPresent(it -> it.onReadIndexRequest(from, request, chosenThrough, tick));
-  }
-
-  void onMembershipRequest(NodeId from, MembershipRequest request, long tick) {
-    leadership().ifPresent(it -> it.onMembershipRequest(from, request, tick));
   }
 
   /** Returns the lease, if this node holds one and may serve reads locally (rule R8). */

@@ -1,7 +1,6 @@
 package io.github.multipaxos.protocol;
 
 import io.github.multipaxos.message.MembershipRefused;
-import io.github.multipaxos.message.MembershipRequest;
 import io.github.multipaxos.message.Message;
 import io.github.multipaxos.message.Message.Accept;
 import io.github.multipaxos.message.Message.Heartbeat;
@@ -108,8 +107,8 @@ public final class ProtocolCore {
       clients.onApplied(applied.sequences());
     } else if (event instanceof Event.PeerIdentified peer) {
       epoch.onIdentified(peer.peer(), peer.incarnation());
-    } else if (event instanceof Event.MembershipRequested it && !leader().equals(Ballot.NONE)) {
-      outbox.send(leader().node(), it.request()); // without a leader, the requester retries
+    } else if (event instanceof Event.MembershipRequested requested) {
+      outbox.send(requested.request().leader().node(), requested.request());
     } else if (event instanceof Event.Closing) {
       clients.close();
     }
@@ -183,8 +182,6 @@ public final class ProtocolCore {
       roles.proposer().onReadIndexRequest(from, request, learner.chosenThrough(), clock.tick());
     } else if (message instanceof Message.Client client) {
       clients.receive(from, client);
-    } else if (message instanceof MembershipRequest request) {
-      roles.proposer().onMembershipRequest(from, request, clock.tick());
     } else if (message instanceof MembershipRefused refused) {
       outbox.notice(new Notice.ChangeRefused(refused.request(), refused.reason()));
     } else if (!retainedLog.receive(from, message)) {

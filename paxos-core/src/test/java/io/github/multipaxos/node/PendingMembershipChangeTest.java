@@ -31,7 +31,7 @@ class PendingMembershipChangeTest {
 
   private CompletableFuture<ClusterConfiguration> begin() {
     pending.observe(FIRST, true, LEADER, 0);
-    return pending.begin(new MembershipRequest(members(1, MINE)));
+    return pending.begin(members(1, MINE));
   }
 
   private static ClusterConfiguration members(long epoch, CommandId request) {
@@ -77,8 +77,7 @@ class PendingMembershipChangeTest {
 
   @Test
   void waitsForTheFirstLeaderFromTheRequestOn() {
-    CompletableFuture<ClusterConfiguration> second =
-        pending.begin(new MembershipRequest(members(2, OTHER)));
+    CompletableFuture<ClusterConfiguration> second = pending.begin(members(2, OTHER));
     pending.observe(FIRST, true, Ballot.NONE, 1000);
     pending.observe(FIRST, true, Ballot.NONE, 1059);
     assertThat(second).isNotDone();
@@ -126,6 +125,28 @@ class PendingMembershipChangeTest {
   }
 
   @Test
+  void addressesEachRequestToTheBallotOfTheLeader() {
+    pending.observe(FIRST, true, Ballot.NONE, 1);
+    pending.observe(FIRST, true, NEXT_LEADER, 6);
+
+    assertThat(asked)
+        .containsExactly(
+            new Event.MembershipRequested(new MembershipRequest(LEADER, members(1, MINE))),
+            new Event.MembershipRequested(new MembershipRequest(NEXT_LEADER, members(1, MINE))));
+  }
+
+  @Test
+  void saysThatALaterChangeHasTakenOver() {
+    pending.observe(members(1, MINE), false, LEADER, 1);
+
+    pending.observe(members(2, OTHER), true, LEADER, 2);
+
+    assertThat(future.handle((members, e) -> e).getNow(null))
+        .isInstanceOf(OutcomeUnknownException.class)
+        .hasMessageContaining("continues or cancels it");
+  }
+
+  @Test
   void isUnknownIfTheNodeCloses() {
     pending.close("closing");
 
@@ -154,7 +175,7 @@ class PendingMembershipChangeTest {
 
   @Test
   void rejectsTheSecondOfTwoChangesAtOnceAndCompletesTheFirst() {
-    assertThat(pending.begin(new MembershipRequest(members(1, OTHER))).handle((members, e) -> e))
+    assertThat(pending.begin(members(1, OTHER)).handle((members, e) -> e))
         .isCompletedWithValueMatching(RejectedException.class::isInstance);
     assertThat(asked).hasSize(1);
 
@@ -166,7 +187,7 @@ class PendingMembershipChangeTest {
   @Test
   void waitsForAChangeThatIsChainedToThePreviousOne() {
     CompletableFuture<ClusterConfiguration> second =
-        future.thenCompose(first -> pending.begin(new MembershipRequest(members(2, OTHER))));
+        future.thenCompose(first -> pending.begin(members(2, OTHER)));
 
     pending.observe(members(1, MINE), true, LEADER, 1000);
     pending.observe(members(2, OTHER), true, LEADER, 1001);

@@ -10,7 +10,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.multipaxos.message.Decrees;
 import io.github.multipaxos.message.Envelope;
-import io.github.multipaxos.message.MembershipRequest;
 import io.github.multipaxos.message.Message;
 import io.github.multipaxos.message.Message.Accept;
 import io.github.multipaxos.message.Message.Accepted;
@@ -65,7 +64,7 @@ class EpochEndTest {
   void theOnlyMemberIgnoresALateAnswerToAFetch() {
     Solo node = new Solo(1, 3);
     Ballot ballot = node.leadThroughBarrier(2);
-    node.step(new Event.MembershipRequested(new MembershipRequest(stopSign(1, 1, 1).next())));
+    node.request(stopSign(1, 1, 1).next());
     node.ticks(1);
     node.receive(2, new Accepted(ballot, 2));
     node.sync();

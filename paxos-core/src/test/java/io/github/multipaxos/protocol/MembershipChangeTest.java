@@ -5,7 +5,6 @@ import static io.github.multipaxos.protocol.Samples.ballot;
 import static io.github.multipaxos.protocol.Samples.command;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.github.multipaxos.message.MembershipRequest;
 import io.github.multipaxos.message.Message.Accept;
 import io.github.multipaxos.message.Message.Accepted;
 import io.github.multipaxos.message.Message.Chosen;
@@ -38,14 +37,14 @@ class MembershipChangeTest {
     return members;
   }
 
-  private MembershipRequest request(int node, Map<Integer, Kind> kinds) {
+  private ClusterConfiguration request(int node, Map<Integer, Kind> kinds) {
     ClusterConfiguration now = cluster.node(node).core.configuration();
     CommandId id = new CommandId(NodeId.of(node), 1, ++requests);
-    return new MembershipRequest(new ClusterConfiguration(now.epoch() + 1, 9, members(kinds), id));
+    return new ClusterConfiguration(now.epoch() + 1, 9, members(kinds), id);
   }
 
   private void change(int node, Map<Integer, Kind> kinds) {
-    cluster.node(node).step(new Event.MembershipRequested(request(node, kinds)));
+    cluster.node(node).request(request(node, kinds));
     cluster.stabilize();
     cluster.ticks(Samples.HEARTBEAT_TICKS + 1);
   }
@@ -169,10 +168,10 @@ class MembershipChangeTest {
   @Test
   void refusesTheSecondOfTwoChanges() {
     cluster.elect(1);
-    MembershipRequest late = request(2, Map.of(1, Kind.VOTER, 3, Kind.VOTER));
+    ClusterConfiguration late = request(2, Map.of(1, Kind.VOTER, 3, Kind.VOTER));
     change(1, Map.of(1, Kind.VOTER, 2, Kind.VOTER));
 
-    cluster.node(2).step(new Event.MembershipRequested(late));
+    cluster.node(2).request(late);
     cluster.stabilize();
 
     assertThat(cluster.node(2).noticed(Notice.ChangeRefused.class))
@@ -216,7 +215,7 @@ class MembershipChangeTest {
   void doesNotCampaignAsSuccessorIfItPromisesAnotherCandidateFirst() {
     Solo successor = new Solo(2, 3);
     Decree sign =
-        new Decree.StopSign(request(1, Map.of(2, Kind.VOTER, 3, Kind.VOTER)).next(), NodeId.of(2));
+        new Decree.StopSign(request(1, Map.of(2, Kind.VOTER, 3, Kind.VOTER)), NodeId.of(2));
     Ballot other = Ballot.lowestOf(1).next(NodeId.of(3));
     successor.receive(1, new Accept(ballot(1, 1), 1, sign, 0));
     successor.receive(3, new Prepare(other, 2));
@@ -233,7 +232,7 @@ class MembershipChangeTest {
   void proposesNothingAfterAStopSign() {
     Solo leader = new Solo(1, 3);
     Ballot ballot = leader.leadThroughBarrier(2);
-    leader.step(new Event.MembershipRequested(request(1, Map.of(1, Kind.VOTER, 2, Kind.VOTER))));
+    leader.request(request(1, Map.of(1, Kind.VOTER, 2, Kind.VOTER)));
     leader.ticks(1);
     leader.receive(2, new HeartbeatAck(ballot, 1, 1));
     leader.ticks(1);
@@ -268,7 +267,7 @@ class MembershipChangeTest {
   @Test
   void doesNotPromoteAMemberWhoseOnlyAnswerPrecedesTheBarrier() {
     var kinds = Map.of(1, Kind.VOTER, 2, Kind.VOTER, 3, Kind.LEAVING, 4, Kind.JOINING);
-    Decree sign = new Decree.StopSign(request(1, kinds).next(), NodeId.of(1));
+    Decree sign = new Decree.StopSign(request(1, kinds), NodeId.of(1));
     Solo leader =
         new Solo(
             Samples.config(1, 3),

@@ -47,8 +47,24 @@ class ReadyVotersTest {
   }
 
   private static void request(QuietCluster cluster, Map<Integer, Kind> kinds) {
-    MembershipRequest request = new MembershipRequest(configuration(1, kinds));
-    cluster.node(1).step(new Event.MembershipRequested(request));
+    cluster.node(1).request(configuration(1, kinds));
+  }
+
+  /** An earlier leadership of the same node may have refused it. */
+  @Test
+  void ignoresARequestForAnotherBallot() {
+    Solo leader = new Solo(1, 3);
+    Ballot ballot = leader.leadThroughBarrier(2);
+    ClusterConfiguration alone = stopSign(1, 1, 1).next();
+
+    leader.receive(
+        2, new MembershipRequest(new Ballot(ballot.counter() - 1, ballot.node()), alone));
+    leader.ticks(1);
+    assertThat(stopSigns(leader)).isEmpty();
+
+    leader.receive(2, new MembershipRequest(ballot, alone));
+    leader.ticks(1);
+    assertThat(stopSigns(leader)).isNotEmpty();
   }
 
   private static List<StopSign> stopSigns(Solo leader) {
@@ -138,7 +154,7 @@ class ReadyVotersTest {
         new ClusterConfiguration(
             1, 4, majority.members(), new Quorums(4, 4, 1), majority.request());
 
-    cluster.node(1).step(new Event.MembershipRequested(new MembershipRequest(next)));
+    cluster.node(1).request(next);
     cluster.ticks(9 * ELECTION_TICKS);
 
     assertThat(cluster.node(1).core.configuration().epoch()).isEqualTo(1);
@@ -173,7 +189,7 @@ class ReadyVotersTest {
     Solo leader = new Solo(1, 3);
     Ballot ballot = leader.leadThroughBarrier(2);
     choose(leader, ballot, 9L * WINDOW_SLOTS);
-    MembershipRequest request = new MembershipRequest(stopSign(1, 3, 3).next());
+    MembershipRequest request = new MembershipRequest(ballot, stopSign(1, 3, 3).next());
 
     leader.receive(2, request);
     for (int round = 1; round <= ELECTION_TICKS + 1; round++) {
@@ -220,7 +236,7 @@ class ReadyVotersTest {
             config(1, 3), List.of(voted(1, ballot(1, 1), end), new LogRecord.ChosenThrough(1)));
     leader.leadThroughBarrier(2);
 
-    leader.receive(2, new MembershipRequest(stopSign(1, 2, 2).next()));
+    leader.receive(2, new MembershipRequest(leader.core.leader(), stopSign(1, 2, 2).next()));
     leader.ticks(ELECTION_TICKS / 2);
 
     assertThat(leader.said(MembershipRefused.class)).isEmpty();

@@ -1,6 +1,7 @@
 package io.github.multipaxos.protocol;
 
 import io.github.multipaxos.message.Envelope;
+import io.github.multipaxos.message.MembershipRequest;
 import io.github.multipaxos.message.Message;
 import io.github.multipaxos.message.Message.PreVoteRequest;
 import io.github.multipaxos.message.Message.PreVoteResponse;
@@ -141,6 +142,11 @@ final class Solo implements EffectHandler {
 
   Effects propose(Command command) {
     return propose(command, Long.MAX_VALUE);
+  }
+
+  /** Asks the leader that this node knows for other members. */
+  Effects request(ClusterConfiguration next) {
+    return step(new Event.MembershipRequested(new MembershipRequest(core.leader(), next)));
   }
 
   Effects read(long read) {

@@ -8,7 +8,6 @@ import static io.github.multipaxos.protocol.Samples.stopSign;
 import static io.github.multipaxos.protocol.Samples.vote;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.github.multipaxos.message.MembershipRequest;
 import io.github.multipaxos.message.Message.Accept;
 import io.github.multipaxos.message.Message.Heartbeat;
 import io.github.multipaxos.message.Message.HeartbeatAck;
@@ -71,7 +70,7 @@ class StopSignRecoveryTest {
   void theLeaseEndsBeforeTheStopSignIsProposed() {
     Solo leader = new Solo(ProtocolLeaseTest.config(1, 3, 1), List.of());
     Ballot ballot = leader.leadThroughBarrier(2);
-    leader.step(new Event.MembershipRequested(new MembershipRequest(SIGN.next())));
+    leader.request(SIGN.next());
     boolean hasHeldLease = false;
     while (leader.said(Accept.class).isEmpty() && leader.tick < 100) {
       hasHeldLease |= leader.core.leaseEndTick() > leader.tick;

@@ -4,7 +4,6 @@ import static io.github.multipaxos.protocol.Samples.ELECTION_TICKS;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.multipaxos.MembershipEdit;
-import io.github.multipaxos.message.MembershipRequest;
 import io.github.multipaxos.message.Message;
 import io.github.multipaxos.message.SupportedVersions;
 import io.github.multipaxos.model.ClusterConfiguration;
@@ -36,6 +35,7 @@ class VersionUpgradeTest {
   private static final UpgradeTerms BY_HAND = new UpgradeTerms(NEW, 0);
 
   private final QuietCluster cluster = new QuietCluster(3);
+  private long requests;
 
   private void start(UpgradeTerms... releases) {
     for (int id = 1; id <= releases.length; id++) {
@@ -56,9 +56,7 @@ class VersionUpgradeTest {
     }
     ClusterConfiguration next =
         now.towards(new WantedMembers(members), new CommandId(NodeId.of(id), 1, 1));
-    cluster
-        .node(id)
-        .step(new Event.MembershipRequested(new MembershipRequest(next.withVersions(NEW))));
+    cluster.node(id).request(next.withVersions(NEW));
   }
 
   @Test
@@ -143,7 +141,7 @@ class VersionUpgradeTest {
     members.put(NodeId.of(4), new ConfiguredMember(Kind.LEARNER, "", 0));
     ClusterConfiguration next =
         now.towards(new WantedMembers(members), new CommandId(NodeId.of(1), 1, 1));
-    cluster.node(1).step(new Event.MembershipRequested(new MembershipRequest(next)));
+    cluster.node(1).request(next);
 
     cluster.ticks(3 * DELAY_TICKS);
 
@@ -163,7 +161,7 @@ class VersionUpgradeTest {
     members.put(NodeId.of(4), new ConfiguredMember(Kind.VOTER, "", 0));
     ClusterConfiguration next =
         now.towards(new WantedMembers(members), new CommandId(NodeId.of(1), 1, 1));
-    cluster.node(1).step(new Event.MembershipRequested(new MembershipRequest(next)));
+    cluster.node(1).request(next);
 
     cluster.ticks(3 * DELAY_TICKS);
     assertThat(cluster.node(1).core.configuration().isChanging()).isTrue();
@@ -335,8 +333,8 @@ class VersionUpgradeTest {
 
   private void request(UnaryOperator<MembershipEdit> edit) {
     ClusterConfiguration now = cluster.node(1).core.configuration();
-    CommandId id = new CommandId(NodeId.of(1), 1, now.epoch() + 1);
+    CommandId id = new CommandId(NodeId.of(1), 1, ++requests);
     ClusterConfiguration next = now.towards(edit.apply(new MembershipEdit(now)).wanted(), id);
-    cluster.node(1).step(new Event.MembershipRequested(new MembershipRequest(next)));
+    cluster.node(1).request(next);
   }
 }

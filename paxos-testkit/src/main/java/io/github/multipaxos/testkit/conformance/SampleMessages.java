@@ -151,7 +151,7 @@ final class SampleMessages {
     for (Refused.Cause reason : Refused.Cause.values()) {
       messages.add(new Refused(HIGH, List.of(smallest, largest), reason));
     }
-    messages.add(new MembershipRequest(SampleRecords.configuration()));
+    messages.add(new MembershipRequest(HIGH, SampleRecords.configuration()));
     messages.add(new MembershipRefused(smallest, ""));
     messages.add(new SupportedVersions(HIGH, HUGE, new Versions(9, Versions.ANY_COMMANDS)));
     messages.add(new MembershipRefused(largest, "größer".repeat(170)));

@@ -4,6 +4,7 @@ import static io.github.multipaxos.testkit.simulation.SimulationFailure.require;
 
 import io.github.multipaxos.model.Ballot;
 import io.github.multipaxos.model.ClusterConfiguration;
+import io.github.multipaxos.model.CommandId;
 import io.github.multipaxos.model.ConfiguredMember;
 import io.github.multipaxos.model.Decree;
 import io.github.multipaxos.model.Membership;
@@ -23,6 +24,7 @@ import java.util.stream.IntStream;
 final class EpochHistory {
 
   private final List<KnownEpoch> epochs = new ArrayList<>();
+  private final List<CommandId> rejected = new ArrayList<>();
 
   /**
    * An epoch that has begun.
@@ -73,7 +75,22 @@ final class EpochHistory {
           sign.next().epoch(),
           epochs.size());
       epochs.add(new KnownEpoch(sign.next(), slot + 1));
+      rejected.forEach(this::requireNoEffect);
     }
+  }
+
+  /** Records that a caller was told that its membership request will never take effect. */
+  void onRejected(CommandId request) {
+    rejected.add(request);
+    requireNoEffect(request);
+  }
+
+  private void requireNoEffect(CommandId request) {
+    require(
+        epochs.stream().noneMatch(it -> it.configuration().request().equals(request)),
+        "I12",
+        "membership request %s is reported as rejected, and its stop sign is chosen",
+        request);
   }
 
   private KnownEpoch latestEpoch() {

@@ -3,6 +3,7 @@ package io.github.multipaxos.testkit.simulation;
 import io.github.multipaxos.OutcomeUnknownException;
 import io.github.multipaxos.RejectedException;
 import io.github.multipaxos.model.ClusterConfiguration;
+import io.github.multipaxos.model.CommandId;
 import io.github.multipaxos.model.ConfiguredMember;
 import io.github.multipaxos.model.ConfiguredMember.Kind;
 import io.github.multipaxos.model.NodeId;
@@ -153,21 +154,26 @@ final class MembershipChanger<C, R> {
 
   private void change(NodeId node, SimulatedProcess<C, R> process) {
     int lastId = process.node().status().members().lastId();
+    long boot = process.node().status().identity().boot();
+    CommandId id = new CommandId(node, boot, process.membershipRequests() + 1);
     try {
       CompletableFuture<ClusterConfiguration> future =
           process.changeMembers(
               current -> withQuorums(requireReplicas(edit(current.members(), lastId))));
       requests.add(new ChangeRequest<>(node, process, future));
-      future.whenComplete((members, error) -> world.guard(() -> onAnswer(node, members, error)));
+      if (process.membershipRequests() == id.sequence()) { // otherwise the node is no member
+        future.whenComplete((members, error) -> world.guard(() -> onAnswer(id, members, error)));
+      }
     } catch (IllegalArgumentException e) {
       world.trace().add(node, "cannot change members: " + e.getMessage());
       world.coverage().mark("membership change impossible");
     }
   }
 
-  /** Checks invariant I8 when a change is reported as complete. */
+  /** Checks invariant I8 when a change is reported as complete, and I12 when it is rejected. */
   private void onAnswer(
-      NodeId node, @Nullable ClusterConfiguration members, @Nullable Throwable error) {
+      CommandId id, @Nullable ClusterConfiguration members, @Nullable Throwable error) {
+    NodeId node = id.origin();
     if (members != null) {
       EpochHistory epochs = world.epochs();
       boolean isHeld =
@@ -175,13 +181,14 @@ final class MembershipChanger<C, R> {
               || (epochs.latest().equals(members)
                   && world.global().chosenThrough() >= epochs.firstSlot());
       SimulationFailure.require(
-          isHeld,
+          isHeld && members.request().equals(id),
           "I8",
           "node %s reports that the members have changed to %s, but these do not hold the log",
           node,
           members);
       world.coverage().mark("membership change complete");
     } else if (error instanceof RejectedException) {
+      world.epochs().onRejected(id);
       world.trace().add(node, "members unchanged: " + error.getMessage());
       world.coverage().mark("membership change rejected");
     } else if (error instanceof OutcomeUnknownException) {

@@ -43,6 +43,7 @@ final class SimulatedProcess<C, R> {
   private final Deque<Runnable> pendingCallbacks = new ArrayDeque<>();
   private boolean isOver;
   private boolean isClosing;
+  private long membershipRequests;
   private boolean isIterating;
   private boolean isIterationPlanned;
   private boolean isApplyPlanned;
@@ -123,9 +124,19 @@ final class SimulatedProcess<C, R> {
   /** Asks the node to change the members, as {@code PaxosNode} does. */
   CompletableFuture<ClusterConfiguration> changeMembers(
       Function<ClusterConfiguration, WantedMembers> change) {
-    CompletableFuture<ClusterConfiguration> changed = node.changeMembers(change);
+    CompletableFuture<ClusterConfiguration> changed =
+        node.changeMembers(
+            current -> {
+              membershipRequests++;
+              return change.apply(current);
+            });
     wake();
     return changed;
+  }
+
+  /** Returns how many membership requests the node has numbered since it was started. */
+  long membershipRequests() {
+    return membershipRequests;
   }
 
   /** Begins to close the node: it accepts no more operations. */

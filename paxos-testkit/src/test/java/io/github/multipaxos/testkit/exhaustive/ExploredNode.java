@@ -277,7 +277,7 @@ final class ExploredNode implements EffectHandler {
     ClusterConfiguration now = core.configuration();
     WantedMembers wanted = new WantedMembers(now.members().headMap(membership.voters().last()));
     ClusterConfiguration next = now.towards(wanted, new CommandId(id, boot, 0));
-    step(new Event.MembershipRequested(new MembershipRequest(next)));
+    step(new Event.MembershipRequested(new MembershipRequest(core.leader(), next)));
     passTick(); // only answers in a later tick than the request count
     Message ready = new Message.HeartbeatAck(core.leader(), 0, core.chosenThrough());
     for (NodeId other : membership.voters()) {

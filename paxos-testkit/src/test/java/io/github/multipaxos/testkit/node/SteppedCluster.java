@@ -8,6 +8,7 @@ import io.github.multipaxos.StateMachine;
 import io.github.multipaxos.model.ClusterId;
 import io.github.multipaxos.model.Members;
 import io.github.multipaxos.model.NodeId;
+import io.github.multipaxos.node.NoStateMachine;
 import io.github.multipaxos.node.NodeSettings;
 import io.github.multipaxos.node.SteppedNode;
 import io.github.multipaxos.node.TimeSource;
@@ -96,6 +97,16 @@ final class SteppedCluster {
 
   /** Starts a node with its own list of members. A new node must have the next id. */
   void start(int id, Members listed, boolean isJoining) throws IOException {
+    start(id, listed, isJoining, machines.get());
+  }
+
+  /** Starts a later member without a state machine. */
+  void startWitness(int id) throws IOException {
+    start(id, members(id), true, new NoStateMachine<>());
+  }
+
+  private void start(int id, Members listed, boolean isJoining, StateMachine<Long, Long> machine)
+      throws IOException {
     MemoryLog log = MemoryLog.stepped(disk(id));
     Transport transport = network.newTransport();
     SteppedNode<Long, Long> node =
@@ -105,7 +116,7 @@ final class SteppedCluster {
                 NodeId.of(id),
                 listed,
                 isJoining,
-                machines.get(),
+                machine,
                 Codec.longs(),
                 log,
                 transport,

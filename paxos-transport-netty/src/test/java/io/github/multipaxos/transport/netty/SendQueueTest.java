@@ -64,7 +64,7 @@ class SendQueueTest {
             new Relayed(
                 NodeId.of(1), 1, NodeId.of(2), 1, new Message.Accept(Ballot.NONE, 7, sign, 6)),
             new Decrees(7, List.of(Decree.Noop.INSTANCE, sign), 8),
-            new MembershipRequest(upgraded.upgraded(versions)));
+            new MembershipRequest(Ballot.NONE, upgraded.upgraded(versions)));
 
     queue.open(1);
     assertThat(later).noneMatch(message -> queue.offer(new SharedFrame(message)));

@@ -244,8 +244,9 @@ final class MessageDecoder {
   }
 
   private static Message membershipRequest(ValueReader in) throws MalformedFrameException {
-    return new MembershipRequest(
-        ClusterConfiguration.of(in.bytes(Wire.MembershipRequest.CONFIGURATION_FIELD_NUMBER)));
+    ClusterConfiguration next =
+        ClusterConfiguration.of(in.bytes(Wire.MembershipRequest.CONFIGURATION_FIELD_NUMBER));
+    return new MembershipRequest(in.ballot(Wire.MembershipRequest.LEADER_FIELD_NUMBER), next);
   }
 
   private static Message membershipRefused(ValueReader in) throws MalformedFrameException {

@@ -100,6 +100,7 @@ final class MessageEncoder {
   private static void membershipRequest(FieldSink out, MembershipRequest m) {
     int part = out.begin(Wire.Frame.MEMBERSHIP_REQUEST_FIELD_NUMBER);
     out.bytes(Wire.MembershipRequest.CONFIGURATION_FIELD_NUMBER, m.next().toBytes());
+    ValueEncoder.ballot(out, Wire.MembershipRequest.LEADER_FIELD_NUMBER, m.leader());
     out.end(part);
   }
 

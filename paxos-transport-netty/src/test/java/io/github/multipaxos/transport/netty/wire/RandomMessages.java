@@ -85,7 +85,7 @@ public final class RandomMessages {
             new SnapshotId(slot(), Long.MAX_VALUE, random.nextInt()),
             random.nextInt(Integer.MAX_VALUE),
             command().payload()),
-        new MembershipRequest(configuration()),
+        new MembershipRequest(ballot(), configuration()),
         new SupportedVersions(ballot(), number(), versions()),
         new MembershipRefused(id(), "node " + node() + " is missing"),
         new Reachability(new TreeSet<>(some(this::node)), hops()),

@@ -1,0 +1,68 @@
+package io.github.multipaxos.testkit.node;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.github.multipaxos.MembershipEdit;
+import io.github.multipaxos.PaxosConfig;
+import io.github.multipaxos.RejectedException;
+import io.github.multipaxos.model.ClusterConfiguration;
+import io.github.multipaxos.model.NodeId;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+import org.junit.jupiter.api.Test;
+
+/** Membership changes during which members fail or return. Node 1 leads. */
+class MembershipFaultsTest {
+
+  private static final PaxosConfig DEFAULTS = PaxosConfig.builder().build();
+
+  private SteppedCluster cluster;
+
+  private void start(int size, PaxosConfig config) throws IOException {
+    cluster = new SteppedCluster(size, config, Sum::new);
+    pass(5000);
+    cluster.node(cluster.leader()).transferLeadership(NodeId.of(1));
+    pass(2000);
+    assertThat(cluster.leader()).isEqualTo(1);
+  }
+
+  private void pass(long millis) {
+    cluster.pass(Duration.ofMillis(millis));
+  }
+
+  private CompletableFuture<ClusterConfiguration> change(int node, Consumer<MembershipEdit> edits) {
+    return cluster
+        .node(node)
+        .changeMembers(
+            now -> {
+              MembershipEdit edit = new MembershipEdit(now);
+              edits.accept(edit);
+              return edit.wanted();
+            });
+  }
+
+  private static Throwable failureOf(CompletableFuture<?> future) {
+    return future.handle((result, failure) -> failure).getNow(null);
+  }
+
+  /** With this interval, a repetition of the request crosses the leader's refusal. */
+  @Test
+  void aRejectedChangeHasNoEffectWhenTheMissingVoterReturns() throws IOException {
+    start(3, PaxosConfig.builder().retransmit(Duration.ofMillis(200)).build());
+    cluster.kill(3);
+    pass(2000);
+    var change = change(2, to -> to.remove(1));
+    pass(1400);
+    assertThat(failureOf(change)).isInstanceOf(RejectedException.class);
+
+    cluster.start(3);
+    pass(5000);
+
+    assertThat(cluster.node(2).status().members().members()).hasSize(3);
+    var repeated = change(2, to -> to.remove(1));
+    pass(5000);
+    assertThat(repeated).isCompleted();
+  }
+}
