@@ -146,7 +146,7 @@ final class Leadership implements ProposerState {
   }
 
   void onHeartbeatAck(NodeId from, Message.HeartbeatAck ack, long chosenThrough, long tick) {
-    peers.onContact(from, tick);
+    peers.onAck(from, tick, config.timing().electionTicks());
     peers.onConfirmed(from, ack.round(), ack.chosenThrough(), chosenThrough);
     states.onReported(from, ack.state());
     if (config.timing().lease().isOn() && ack.guardMillis() >= config.timing().lease().millis()) {

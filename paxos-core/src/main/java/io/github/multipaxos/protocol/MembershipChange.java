@@ -54,7 +54,7 @@ final class MembershipChange {
     this.outbox = outbox;
     this.epoch = epoch;
     this.peers = peers;
-    this.upgrade = new VersionUpgrade(config, outbox, epoch, tick);
+    this.upgrade = new VersionUpgrade(config, outbox, epoch, peers);
     this.behindTick = tick;
   }
 

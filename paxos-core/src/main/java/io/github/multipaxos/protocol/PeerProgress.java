@@ -10,6 +10,9 @@ import java.util.TreeSet;
  * Tracks the leader's view of each member: when it last responded, the latest heartbeat that it
  * acknowledged, and its commit index. Each voter's last response time is initialized to the start
  * of this leadership.
+ *
+ * <p>A vote shows that a quorum is reachable, but says nothing about the voter's lag. A single member
+ * therefore counts as active only if it acknowledges heartbeats.
  */
 final class PeerProgress {
 
@@ -19,6 +22,8 @@ final class PeerProgress {
 
   private static final class MemberProgress {
     private long lastContactTick;
+    private long ackTick;
+    private long returnTick;
     private long round;
     private long guardedRound;
     private long chosenThrough;
@@ -31,16 +36,40 @@ final class PeerProgress {
     for (NodeId member : membership.all()) {
       MemberProgress peer = new MemberProgress();
       peer.lastContactTick = membership.voters().contains(member) ? tick : Long.MIN_VALUE / 2;
+      peer.ackTick = peer.lastContactTick;
+      peer.returnTick = tick;
       peers.put(member, peer);
     }
   }
 
-  /** Records the time of a member's latest response to this leader. */
+  /** Records the time of a member's latest vote for this leader. */
   void onContact(NodeId from, long tick) {
     MemberProgress peer = peers.get(from);
     if (peer != null) {
       peer.lastContactTick = tick;
     }
+  }
+
+  /**
+   * Records the time of a member's latest acknowledgement of a heartbeat.
+   *
+   * @param absentTicks after how long a silence the member counts as having been away
+   */
+  void onAck(NodeId from, long tick, int absentTicks) {
+    MemberProgress peer = peers.get(from);
+    if (peer != null) {
+      if (tick - peer.ackTick >= absentTicks) {
+        peer.returnTick = tick;
+      }
+      peer.ackTick = tick;
+      peer.lastContactTick = tick;
+    }
+  }
+
+  /** Returns when the member last came back after an absence, or else when this leadership began. */
+  long returnTick(NodeId member) {
+    MemberProgress peer = peers.get(member);
+    return peer == null ? 0 : peer.returnTick;
   }
 
   /**
@@ -76,16 +105,16 @@ final class PeerProgress {
     }
   }
 
-  /** Returns whether the member responded within the last {@code withinTicks} ticks. */
+  /** Returns whether the member acknowledged a heartbeat within the last {@code withinTicks} ticks. */
   boolean isActive(NodeId node, long tick, int withinTicks) {
     MemberProgress peer = peers.get(node);
-    return peer != null && tick - peer.lastContactTick < withinTicks;
+    return peer != null && tick - peer.ackTick < withinTicks;
   }
 
-  /** Returns whether the member has responded after {@code tick}. */
+  /** Returns whether the member has acknowledged a heartbeat after {@code tick}. */
   boolean isActiveSince(NodeId node, long tick) {
     MemberProgress peer = peers.get(node);
-    return peer != null && peer.lastContactTick > tick;
+    return peer != null && peer.ackTick > tick;
   }
 
   /**
@@ -162,7 +191,7 @@ final class PeerProgress {
       boolean isEligible =
           !entry.getKey().equals(self)
               && candidates.contains(entry.getKey())
-              && tick - peer.lastContactTick < withinTicks;
+              && tick - peer.ackTick < withinTicks;
       if (isEligible && peer.chosenThrough > through) {
         mostUpToDate = entry.getKey();
         through = peer.chosenThrough;

@@ -27,7 +27,7 @@ final class VersionUpgrade {
   private final CurrentEpoch epoch;
   private final UpgradeDelays delays;
   private final SortedMap<NodeId, VersionReport> reports = new TreeMap<>();
-  private final long electedTick;
+  private final PeerProgress peers;
   private Versions candidate = Versions.FIRST;
   private long sinceTick;
 
@@ -38,8 +38,8 @@ final class VersionUpgrade {
    */
   private record VersionReport(long round, long tick, Versions versions) {}
 
-  VersionUpgrade(ProtocolConfig config, Outbox outbox, CurrentEpoch epoch, long tick) {
-    this.electedTick = tick;
+  VersionUpgrade(ProtocolConfig config, Outbox outbox, CurrentEpoch epoch, PeerProgress peers) {
+    this.peers = peers;
     this.config = config;
     this.epoch = epoch;
     this.delays = new UpgradeDelays(config.upgrades(), outbox);
@@ -116,20 +116,20 @@ final class VersionUpgrade {
 
   /**
    * Returns the witnesses that would need a state machine in {@code next}, but report that they
-   * have none (rule M9). They would stop. A new leader assumes this of every witness until the
-   * reports have had time to arrive.
+   * have none (rule M9). They would stop. The leader also assumes this of a witness whose
+   * report has not had time to arrive, because the leader is new or the witness was away.
    */
   SortedSet<NodeId> withoutStateMachine(ClusterConfiguration next, long tick) {
-    boolean isNewLeader = tick - electedTick < config.timing().electionTicks();
     SortedSet<NodeId> lacking = new TreeSet<>();
     epoch
         .configuration()
         .members()
         .forEach(
             (node, now) -> {
+              boolean isUnknown = tick - peers.returnTick(node) < config.timing().electionTicks();
               if (now.isWitness()
                   && !next.members().getOrDefault(node, now).isWitness()
-                  && (isNewLeader || supportedBy(node, tick).commands() == Versions.ANY_COMMANDS)) {
+                  && (isUnknown || supportedBy(node, tick).commands() == Versions.ANY_COMMANDS)) {
                 lacking.add(node);
               }
             });

@@ -5,6 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.github.multipaxos.MembershipEdit;
 import io.github.multipaxos.PaxosConfig;
 import io.github.multipaxos.RejectedException;
+import io.github.multipaxos.message.Decrees;
+import io.github.multipaxos.message.Message.HeartbeatAck;
+import io.github.multipaxos.message.SupportedVersions;
 import io.github.multipaxos.model.ClusterConfiguration;
 import io.github.multipaxos.model.NodeId;
 import java.io.IOException;
@@ -12,6 +15,8 @@ import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Membership changes during which members fail or return. Node 1 leads. */
 class MembershipFaultsTest {
@@ -43,6 +48,14 @@ class MembershipFaultsTest {
             });
   }
 
+  /** Proposes a command in each of a number of ticks. */
+  private void load(int ticks) {
+    for (int i = 0; i < ticks; i++) {
+      cluster.propose(1, 1, Duration.ofSeconds(5));
+      pass(DEFAULTS.tick().toMillis());
+    }
+  }
+
   private static Throwable failureOf(CompletableFuture<?> future) {
     return future.handle((result, failure) -> failure).getNow(null);
   }
@@ -64,5 +77,45 @@ class MembershipFaultsTest {
     var repeated = change(2, to -> to.remove(1));
     pass(5000);
     assertThat(repeated).isCompleted();
+  }
+
+  /** Under load the voter votes before it answers a heartbeat, which would show its lag. */
+  @ParameterizedTest
+  @ValueSource(ints = {0, 2})
+  void aChangeDoesNotRelyOnAVoterThatReturnsFarBehind(int ticksAfterHeartbeat) throws IOException {
+    start(3, DEFAULTS);
+    cluster.kill(3);
+    load(1500 + ticksAfterHeartbeat);
+    cluster.network().loseIf(it -> it.message() instanceof Decrees); // it takes long to catch up
+    var change = change(1, to -> to.remove(2));
+    load(10);
+
+    cluster.start(3);
+    load(100);
+
+    assertThat(failureOf(change))
+        .isInstanceOf(RejectedException.class)
+        .hasMessageContaining("missing are [3]");
+  }
+
+  @Test
+  void aWitnessThatReturnsIsNotTakenForAReplicaBeforeItsReportArrives() throws IOException {
+    start(2, DEFAULTS);
+    cluster.startWitness(3);
+    change(1, to -> to.addWitness(3, "memory:3"));
+    pass(5000);
+    cluster.network().loseIf(it -> it.from().value() == 3 && (it.message() instanceof HeartbeatAck || it.message() instanceof SupportedVersions));
+    pass(3000);
+    var change = change(1, to -> to.add(3, "memory:3").remove(2));
+
+    cluster.network().loseIf(it -> it.message() instanceof SupportedVersions);
+    pass(300);
+    cluster.network().loseIf(it -> false);
+    pass(5000);
+
+    assertThat(failureOf(change))
+        .isInstanceOf(RejectedException.class)
+        .hasMessageContaining("without a state machine");
+    assertThat(cluster.node(3).failure()).isEmpty();
   }
 }
