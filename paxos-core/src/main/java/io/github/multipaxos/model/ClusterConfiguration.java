@@ -166,8 +166,8 @@ public record ClusterConfiguration(
    * @param wanted the target members and quorum sizes
    * @param by the id of the request
    * @throws IllegalArgumentException if there would be no voter, if only witnesses would vote, if a
-   *     new member's id is not above {@link #lastId}, or if a voter would become a learner while
-   *     others join
+   *     new member's id is not above {@link #lastId}, or if a voter would become a learner or get another
+   *     weight while others join
    */
   public ClusterConfiguration towards(WantedMembers wanted, CommandId by) {
     SortedMap<NodeId, ConfiguredMember> next = new TreeMap<>();
@@ -246,6 +246,13 @@ public record ClusterConfiguration(
               + node
               + " cannot stop voting while other members join; make it a learner in a change of"
               + " its own");
+    }
+    // The new weight is meant for the final voters. Among the present ones it could be a quorum.
+    if (later != null && later.settings().weight() != member.settings().weight()) {
+      throw new IllegalArgumentException(
+          "the votes of node "
+              + node
+              + " cannot change while other members join; change them when the new members vote");
     }
   }
 

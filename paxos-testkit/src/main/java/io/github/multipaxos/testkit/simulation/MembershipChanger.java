@@ -159,7 +159,7 @@ final class MembershipChanger<C, R> {
     try {
       CompletableFuture<ClusterConfiguration> future =
           process.changeMembers(
-              current -> withQuorums(requireReplicas(edit(current.members(), lastId))));
+              current -> withQuorums(requireReplicas(edit(current.members(), lastId)), current));
       requests.add(new ChangeRequest<>(node, process, future));
       if (process.membershipRequests() == id.sequence()) { // otherwise the node is no member
         future.whenComplete((members, error) -> world.guard(() -> onAnswer(id, members, error)));
@@ -252,19 +252,23 @@ final class MembershipChanger<C, R> {
    * Draws the votes of the members, and the quorums. If a machine may break down or lose data, all
    * have one vote and majorities are quorums, so that the others can continue.
    */
-  private WantedMembers withQuorums(SortedMap<NodeId, ConfiguredMember> wanted) {
+  private WantedMembers withQuorums(SortedMap<NodeId, ConfiguredMember> wanted, ClusterConfiguration current) {
     if (random.chance(0.3)) {
       wanted.replaceAll((node, member) -> withPriority(member, random.below(3)));
     }
-    if (leastVoters > 1 || random.chance(0.5)) {
-      wanted.replaceAll((node, member) -> member.with(withVotes(member.settings(), 1)));
+    boolean isPlain = leastVoters > 1 || random.chance(0.5);
+    boolean isAnyJoining =
+        wanted.keySet().stream()
+            .anyMatch(it -> wanted.get(it).kind() == Kind.VOTER && !current.isVoter(it));
+    wanted.replaceAll(
+        (node, member) -> {
+          int weight = isPlain || member.kind() != Kind.VOTER ? 1 : (int) random.between(1, 3);
+          boolean isFixed = isAnyJoining && current.isVoter(node);
+          return isFixed ? member : member.with(withVotes(member.settings(), weight));
+        });
+    if (isPlain) {
       return new WantedMembers(wanted);
     }
-    wanted.replaceAll(
-        (node, member) ->
-            member.kind() == Kind.VOTER
-                ? member.with(withVotes(member.settings(), (int) random.between(1, 3)))
-                : member);
     int votes = ClusterConfiguration.majority(wanted).votes();
     int accept = (int) random.between(1, votes);
     int prepare = (int) random.between(votes - accept + 1, votes);

@@ -1,6 +1,7 @@
 package io.github.multipaxos.testkit.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
 import io.github.multipaxos.MembershipEdit;
 import io.github.multipaxos.PaxosConfig;
@@ -117,5 +118,20 @@ class MembershipFaultsTest {
         .isInstanceOf(RejectedException.class)
         .hasMessageContaining("without a state machine");
     assertThat(cluster.node(3).failure()).isEmpty();
+  }
+
+  /** With three of seven votes in the end, node 1 would have three of five until the others vote. */
+  @Test
+  void theWeightOfAVoterDoesNotChangeWhileMembersJoin() throws IOException {
+    start(3, DEFAULTS);
+
+    assertThatIllegalArgumentException()
+        .isThrownBy(() -> change(1, to -> to.add(4, "memory:4").add(5, "memory:5").votes(1, 3)))
+        .withMessageContaining("the votes of node 1 cannot change while other members join");
+
+    change(1, to -> to.add(4, "memory:4").add(5, "memory:5").votes(4, 3));
+    pass(1000);
+    assertThat(cluster.node(1).status().members().membership().quorums().votes()).isEqualTo(3);
+    assertThatIllegalArgumentException().isThrownBy(() -> change(1, to -> to.votes(1, 3)));
   }
 }
