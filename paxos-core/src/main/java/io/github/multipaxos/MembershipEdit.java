@@ -283,8 +283,8 @@ public final class MembershipEdit {
   /**
    * Sets the weight of a voter, which is the number of votes that it contributes to a quorum; the
    * default is 1. A voter with more than half of all votes is a quorum by itself: commands are then
-   * acknowledged when they are on its disk, and are lost if this disk is lost. The weight of a present voter cannot change while
-   * new voters join.
+   * acknowledged when they are on its disk, and are lost if this disk is lost. The weight of a
+   * present voter cannot change while new voters join.
    *
    * @param id the voter
    * @param votes 1 to {@link VoterSettings#MAX_WEIGHT}

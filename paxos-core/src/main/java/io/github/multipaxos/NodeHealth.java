@@ -15,8 +15,8 @@ import java.util.Locale;
  * not live. A failure of another node never affects this node's liveness, because restarting this
  * node would not fix it.
  *
- * <p><b>Ready</b> means that the node knows a leader, is not far behind and can write to its disk,
- * so it can serve clients.
+ * <p><b>Ready</b> means that the node knows a leader that gets its proposals chosen, is not far
+ * behind and can write to its disk, so it can serve clients.
  *
  * @param isLive whether the node is running and processes events
  * @param isReady whether clients should use this node
@@ -33,6 +33,9 @@ public record NodeHealth(boolean isLive, boolean isReady, List<String> reasons) 
    * cluster commits a few thousand slots per second.
    */
   public static final long MAX_SLOTS_BEHIND = 10_000;
+
+  /** A node is not ready if a slot has lacked a quorum of votes for longer than this. */
+  public static final Duration MAX_STALL = Duration.ofSeconds(10);
 
   /** Takes an unmodifiable copy of the reasons. */
   public NodeHealth {
@@ -59,6 +62,10 @@ public record NodeHealth(boolean isLive, boolean isReady, List<String> reasons) 
     } else if (status.spareVoters() < 1) {
       addUnreachable(status, reasons);
     }
+    boolean isStalled = status.stalled().compareTo(MAX_STALL) > 0;
+    if (isStalled) {
+      reasons.add(stalled(status));
+    }
     addRefusals(status, reasons);
     status.transfer().ifPresent(it -> reasons.add(fetching(it)));
     if (behind > MAX_SLOTS_BEHIND) {
@@ -67,13 +74,20 @@ public record NodeHealth(boolean isLive, boolean isReady, List<String> reasons) 
     boolean isUpToDate = status.transfer().isEmpty() && behind <= MAX_SLOTS_BEHIND;
     boolean isServing =
         status.leader().isPresent() && !lacksQuorum(status) && status.shortage().isEmpty();
-    return new NodeHealth(isLive, isLive && isUpToDate && isServing, reasons);
+    return new NodeHealth(isLive, isLive && isUpToDate && isServing && !isStalled, reasons);
   }
 
   private static String blocked(Duration since) {
     return "no events processed for "
         + since.toSeconds()
         + " s: the disk or a callback blocks the protocol thread; the log has its stack trace";
+  }
+
+  private static String stalled(NodeStatus status) {
+    return "nothing has been chosen for "
+        + status.stalled().toSeconds()
+        + " s: a voter that the leader needs answers, but does not vote. Check the voters for a"
+        + " full or blocked disk, or for an older release";
   }
 
   private static String notConfirmed(NodeStatus status) {

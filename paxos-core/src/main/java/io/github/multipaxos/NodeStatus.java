@@ -46,6 +46,8 @@ import java.util.TreeSet;
  * @param sinceIteration the time since the node last processed events. A healthy node processes
  *     events at least once per tick; a long time means that the disk or a callback is blocking the
  *     protocol thread
+ * @param stalled how long the slot after {@code chosenSlot} has lacked a quorum, although a leader
+ *     has proposed a decree for it and this node has voted; zero in an idle or working cluster
  * @param shortage why the node rejects new commands, for instance because its disk is full; empty
  *     if it does not
  * @param damagedRecords how many damaged or missing records this node has found in its log since it
@@ -71,6 +73,7 @@ public record NodeStatus(
     SortedMap<NodeId, Versions> supported,
     SortedSet<NodeId> awaited,
     Duration sinceIteration,
+    Duration stalled,
     Optional<String> shortage,
     long damagedRecords,
     Optional<Duration> certificateValidity,

@@ -223,6 +223,7 @@ class NodeHealthTest {
           new TreeMap<>(),
           new TreeSet<>(awaited),
           sinceTurn,
+          Duration.ZERO,
           Optional.empty(),
           0,
           Optional.empty(),

@@ -166,8 +166,8 @@ public record ClusterConfiguration(
    * @param wanted the target members and quorum sizes
    * @param by the id of the request
    * @throws IllegalArgumentException if there would be no voter, if only witnesses would vote, if a
-   *     new member's id is not above {@link #lastId}, or if a voter would become a learner or get another
-   *     weight while others join
+   *     new member's id is not above {@link #lastId}, or if a voter would become a learner or get
+   *     another weight while others join
    */
   public ClusterConfiguration towards(WantedMembers wanted, CommandId by) {
     SortedMap<NodeId, ConfiguredMember> next = new TreeMap<>();

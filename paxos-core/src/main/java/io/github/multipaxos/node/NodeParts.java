@@ -386,6 +386,7 @@ final class NodeParts<C, R> {
         statusView.supported(),
         votingAdmission.awaited(),
         settings.config().tick().multipliedBy(protocol.ticksSinceIteration()),
+        settings.config().tick().multipliedBy(statusView.stalledTicks()),
         clientOperations.limiter().shortage(),
         found.damage().found(),
         relays.certificateValidity(),

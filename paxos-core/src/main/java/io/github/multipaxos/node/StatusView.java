@@ -44,8 +44,9 @@ final class StatusView {
   private final Set<NodeId> connected = ConcurrentHashMap.newKeySet();
   private volatile SortedSet<NodeId> others = Collections.emptySortedSet();
   private volatile boolean isMember;
-  private volatile ReplicationProgress progress =
-      new ReplicationProgress(0, new TreeMap<>(), new TreeMap<>());
+  private volatile ReplicationProgress progress = ReplicationProgress.of(0, false);
+  private volatile long stalledTicks;
+  private long progressSlot;
   private long progressTick = Long.MIN_VALUE;
   private volatile boolean isStopped;
   private volatile View view =
@@ -135,6 +136,10 @@ final class StatusView {
     if (tick >= progressTick) {
       progressTick = tick + PROGRESS_TICKS;
       progress = core.progress();
+      // Counts observations instead of time, so that a pause of this process is no stall.
+      boolean isStalled = progress.hasOpenVote() && core.chosenThrough() == progressSlot;
+      stalledTicks = isStalled ? stalledTicks + PROGRESS_TICKS : 0;
+      progressSlot = core.chosenThrough();
     }
   }
 
@@ -169,6 +174,11 @@ final class StatusView {
   /** Returns the replication progress of the members, which is up to a few ticks old. */
   ReplicationProgress progress() {
     return progress;
+  }
+
+  /** Returns for how many ticks the next slot has lacked a quorum although this node has voted. */
+  long stalledTicks() {
+    return stalledTicks;
   }
 
   /**

@@ -301,8 +301,9 @@ final class Leadership implements ProposerState {
   }
 
   /** Returns each peer's lag and each member's supported versions. */
-  ReplicationProgress progress(long knownThrough, long tick) {
-    return new ReplicationProgress(knownThrough, behind(tick), change.upgrade().supported(tick));
+  ReplicationProgress progress(ReplicationProgress own, long tick) {
+    return new ReplicationProgress(
+        own.knownThrough(), own.hasOpenVote(), behind(tick), change.upgrade().supported(tick));
   }
 
   /** Returns whether an accept quorum has responded within the last election timeout (rule E4). */

@@ -11,8 +11,8 @@ import java.util.TreeSet;
  * acknowledged, and its commit index. Each voter's last response time is initialized to the start
  * of this leadership.
  *
- * <p>A vote shows that a quorum is reachable, but says nothing about the voter's lag. A single member
- * therefore counts as active only if it acknowledges heartbeats.
+ * <p>A vote shows that a quorum is reachable, but says nothing about the voter's lag. A single
+ * member therefore counts as active only if it acknowledges heartbeats.
  */
 final class PeerProgress {
 
@@ -66,7 +66,9 @@ final class PeerProgress {
     }
   }
 
-  /** Returns when the member last came back after an absence, or else when this leadership began. */
+  /**
+   * Returns when the member last came back after an absence, or else when this leadership began.
+   */
   long returnTick(NodeId member) {
     MemberProgress peer = peers.get(member);
     return peer == null ? 0 : peer.returnTick;
@@ -105,7 +107,9 @@ final class PeerProgress {
     }
   }
 
-  /** Returns whether the member acknowledged a heartbeat within the last {@code withinTicks} ticks. */
+  /**
+   * Returns whether the member acknowledged a heartbeat within the last {@code withinTicks} ticks.
+   */
   boolean isActive(NodeId node, long tick, int withinTicks) {
     MemberProgress peer = peers.get(node);
     return peer != null && tick - peer.ackTick < withinTicks;

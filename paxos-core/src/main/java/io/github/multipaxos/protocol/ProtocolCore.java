@@ -310,8 +310,9 @@ public final class ProtocolCore {
 
   /** Returns the replication progress of this node and, if it leads, of its peers. */
   public ReplicationProgress progress() {
-    ReplicationProgress own = ReplicationProgress.of(retainedLog.knownThrough());
-    return leadership().map(it -> it.progress(own.knownThrough(), clock.tick())).orElse(own);
+    boolean hasOpenVote = leader().equals(acceptor.votes().ballot(learner.chosenThrough() + 1));
+    ReplicationProgress own = ReplicationProgress.of(retainedLog.knownThrough(), hasOpenVote);
+    return leadership().map(it -> it.progress(own, clock.tick())).orElse(own);
   }
 
   /** Returns the snapshot that is being fetched, or {@link SnapshotId#NONE}. */

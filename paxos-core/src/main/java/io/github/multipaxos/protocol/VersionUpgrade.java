@@ -116,8 +116,8 @@ final class VersionUpgrade {
 
   /**
    * Returns the witnesses that would need a state machine in {@code next}, but report that they
-   * have none (rule M9). They would stop. The leader also assumes this of a witness whose
-   * report has not had time to arrive, because the leader is new or the witness was away.
+   * have none (rule M9). They would stop. The leader also assumes this of a witness whose report
+   * has not had time to arrive, because the leader is new or the witness was away.
    */
   SortedSet<NodeId> withoutStateMachine(ClusterConfiguration next, long tick) {
     SortedSet<NodeId> lacking = new TreeSet<>();

@@ -88,7 +88,8 @@ class PeerProgressTest {
     peers.onConfirmed(NODE_3, 1, 9, 9);
     assertThat(peers.mostUpToDate(NOBODY_ABSENT, 0, ELECTION_TICKS)).isEqualTo(NODE_3);
 
-    peers.onContact(NODE_2, ELECTION_TICKS);
+    peers.onAck(NODE_2, ELECTION_TICKS, ELECTION_TICKS);
+    peers.onContact(NODE_3, ELECTION_TICKS); // a vote says nothing about its lag
 
     assertThat(peers.mostUpToDate(NOBODY_ABSENT, ELECTION_TICKS, ELECTION_TICKS)).isEqualTo(NODE_2);
     assertThat(peers.mostUpToDate(NOBODY_ABSENT, 2 * ELECTION_TICKS, ELECTION_TICKS))

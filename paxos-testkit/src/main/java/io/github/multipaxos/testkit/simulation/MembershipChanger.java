@@ -252,7 +252,8 @@ final class MembershipChanger<C, R> {
    * Draws the votes of the members, and the quorums. If a machine may break down or lose data, all
    * have one vote and majorities are quorums, so that the others can continue.
    */
-  private WantedMembers withQuorums(SortedMap<NodeId, ConfiguredMember> wanted, ClusterConfiguration current) {
+  private WantedMembers withQuorums(
+      SortedMap<NodeId, ConfiguredMember> wanted, ClusterConfiguration current) {
     if (random.chance(0.3)) {
       wanted.replaceAll((node, member) -> withPriority(member, random.below(3)));
     }

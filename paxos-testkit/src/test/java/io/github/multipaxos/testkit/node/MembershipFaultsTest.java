@@ -7,6 +7,7 @@ import io.github.multipaxos.MembershipEdit;
 import io.github.multipaxos.PaxosConfig;
 import io.github.multipaxos.RejectedException;
 import io.github.multipaxos.message.Decrees;
+import io.github.multipaxos.message.Message.Accept;
 import io.github.multipaxos.message.Message.HeartbeatAck;
 import io.github.multipaxos.message.SupportedVersions;
 import io.github.multipaxos.model.ClusterConfiguration;
@@ -105,7 +106,13 @@ class MembershipFaultsTest {
     cluster.startWitness(3);
     change(1, to -> to.addWitness(3, "memory:3"));
     pass(5000);
-    cluster.network().loseIf(it -> it.from().value() == 3 && (it.message() instanceof HeartbeatAck || it.message() instanceof SupportedVersions));
+    cluster
+        .network()
+        .loseIf(
+            it ->
+                it.from().value() == 3
+                    && (it.message() instanceof HeartbeatAck
+                        || it.message() instanceof SupportedVersions));
     pass(3000);
     var change = change(1, to -> to.add(3, "memory:3").remove(2));
 
@@ -120,7 +127,9 @@ class MembershipFaultsTest {
     assertThat(cluster.node(3).failure()).isEmpty();
   }
 
-  /** With three of seven votes in the end, node 1 would have three of five until the others vote. */
+  /**
+   * With three of seven votes in the end, node 1 would have three of five until the others vote.
+   */
   @Test
   void theWeightOfAVoterDoesNotChangeWhileMembersJoin() throws IOException {
     start(3, DEFAULTS);
@@ -133,5 +142,29 @@ class MembershipFaultsTest {
     pass(1000);
     assertThat(cluster.node(1).status().members().membership().quorums().votes()).isEqualTo(3);
     assertThatIllegalArgumentException().isThrownBy(() -> change(1, to -> to.votes(1, 3)));
+  }
+
+  /** As if nodes 3 to 5 ran a release that cannot read the stop sign of the upgrade. */
+  @Test
+  void nodesAreNotReadyWhileAStopSignLacksAQuorum() throws IOException {
+    start(5, DEFAULTS);
+    load(1000);
+    pass(20_000);
+    assertThat(cluster.node(1).status().stalled()).isZero();
+    cluster.network().loseIf(it -> it.to().value() > 2 && it.message() instanceof Accept);
+
+    var change = change(1, MembershipEdit::upgrade);
+    pass(12_000);
+
+    for (int node = 1; node <= 2; node++) {
+      assertThat(cluster.node(node).status().health().isLive()).isTrue();
+      assertThat(cluster.node(node).status().health().isReady()).isFalse();
+      assertThat(cluster.node(node).status().health().reasons())
+          .anyMatch(it -> it.startsWith("nothing has been chosen for 11 s"));
+    }
+    cluster.network().loseIf(it -> false);
+    pass(2000);
+    assertThat(change).isCompleted();
+    assertThat(cluster.node(1).status().health().isReady()).isTrue();
   }
 }

@@ -149,6 +149,7 @@ final class FakeStore implements KvStore {
             new TreeMap<>(),
             new TreeSet<>(List.of(NodeId.of(1))),
             Duration.ZERO,
+            Duration.ZERO,
             Optional.empty(),
             0,
             Optional.of(Duration.ofDays(29)),
