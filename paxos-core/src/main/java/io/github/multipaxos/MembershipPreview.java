@@ -15,10 +15,10 @@ import java.util.function.Consumer;
  *
  * @param members the members when the change is complete
  * @param unreachable the current members that would be voters after the change and that this node
- *     cannot reach
+ *     cannot reach; if the cluster has no quorum now, also the unreachable present voters
  * @param spareFailures how many voter failures the cluster would tolerate in the worst case after
- *     the change; -1 if the reachable voters would not form a quorum, in which case the change
- *     would be refused
+ *     the change; -1 if the reachable voters are no quorum before or after the change, in which
+ *     case the change would be refused
  */
 public record MembershipPreview(
     ClusterConfiguration members, SortedSet<NodeId> unreachable, int spareFailures) {
@@ -40,6 +40,17 @@ public record MembershipPreview(
                 || status.connected().getOrDefault(it, false));
     SortedSet<NodeId> running = new TreeSet<>(last.membership().voters());
     running.removeAll(unreachable);
+    if (status.leader().isEmpty() && status.spareVoters() < 0) { // no change can be chosen
+      status
+          .connected()
+          .forEach(
+              (node, isConnected) -> {
+                if (!isConnected && status.members().isVoter(node)) {
+                  unreachable.add(node);
+                }
+              });
+      return new MembershipPreview(last, unreachable, -1);
+    }
     return new MembershipPreview(last, unreachable, last.membership().spareFailures(running));
   }
 }

@@ -159,10 +159,11 @@ public final class PaxosNode<C, R> implements AutoCloseable {
    * stays available, except for about two round trips when the voters change.
    *
    * <p>The future fails with a {@link RejectedException} if nothing was changed: because too few
-   * voters of the new configuration answer and have caught up, because another change came first,
-   * or because this node is not a member. It fails with an {@link OutcomeUnknownException} if this
-   * node closes, or cannot tell whether the members will change, for instance because it has found
-   * no leader for 60 election timeouts; in this case, check {@link #status} before you repeat the
+   * voters of the new configuration answer and have caught up, because this node has reached no
+   * quorum of the present voters for three election timeouts, because another change came first, or
+   * because this node is not a member. It fails with an {@link OutcomeUnknownException} if this
+   * node closes, or cannot tell whether the members will change, for instance because no leader has
+   * answered for 60 election timeouts; in this case, check {@link #status} before you repeat the
    * request. While a change waits for a new member, a later change can supersede it.
    *
    * @param change edits the current members

@@ -46,12 +46,6 @@ final class EpochTracker {
   private static final Logger LOG = AsyncLogger.of("io.github.multipaxos.node");
 
   /**
-   * How long a membership change may remain pending without a response from a leader, in election
-   * timeouts. With the default configuration, this is a minute.
-   */
-  private static final int LEADERLESS_TIMEOUTS = 60;
-
-  /**
    * The exclusive upper bound on the ids of the peers whose data directories a joining node lists
    * in its handshake. The bound keeps the handshake small.
    */
@@ -95,7 +89,7 @@ final class EpochTracker {
     this.inbox = inbox;
     this.pending =
         new PendingMembershipChange(
-            timing.retransmitTicks(), (long) LEADERLESS_TIMEOUTS * timing.electionTicks(), inbox);
+            timing.retransmitTicks(), timing.electionTicks(), statusView::absent, inbox);
     this.configuration = settings.firstConfiguration();
     operations.accept(configuration);
   }

@@ -8,10 +8,14 @@ import io.github.multipaxos.UnknownOutcomeReason;
 import io.github.multipaxos.message.MembershipRequest;
 import io.github.multipaxos.model.Ballot;
 import io.github.multipaxos.model.ClusterConfiguration;
+import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.protocol.Event;
 import io.github.multipaxos.protocol.Notice;
+import java.util.SortedSet;
+import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,14 +30,29 @@ import org.jspecify.annotations.Nullable;
  */
 final class PendingMembershipChange {
 
+  /**
+   * How long a membership change may remain pending without a response from a leader, in election
+   * timeouts. With the default configuration, this is a minute.
+   */
+  private static final int LEADERLESS_TIMEOUTS = 60;
+
+  /**
+   * How long a request waits for a quorum of the voters to connect, in election timeouts. A longer
+   * wait would carry out a forgotten request when the missing voters return.
+   */
+  private static final int NO_QUORUM_TIMEOUTS = 3;
+
   private static final long NOT_YET = -1;
   private static final String CONFLICT =
       "another change came first; look at the members and repeat the request";
+  private static final String NO_LEADER =
+      "this node has found no leader for a long time; start the missing members";
   private static final String SUPERSEDED =
       "another change was requested before this one was complete, and continues or cancels it";
 
   private final int retransmitTicks;
-  private final long leaderlessTicks;
+  private final long electionTicks;
+  private final Supplier<SortedSet<NodeId>> absent;
   private final Consumer<Event> inbox;
   private @Nullable ClusterConfiguration request;
   private CompletableFuture<ClusterConfiguration> future = new CompletableFuture<>();
@@ -48,12 +67,18 @@ final class PendingMembershipChange {
    * Creates a tracker with no pending change.
    *
    * @param retransmitTicks after how many ticks a request is repeated
-   * @param leaderlessTicks after how many ticks without a responsive leader the future fails
+   * @param electionTicks the election timeout
+   * @param absent returns the members that are not connected
    * @param inbox receives the requests
    */
-  PendingMembershipChange(int retransmitTicks, long leaderlessTicks, Consumer<Event> inbox) {
+  PendingMembershipChange(
+      int retransmitTicks,
+      long electionTicks,
+      Supplier<SortedSet<NodeId>> absent,
+      Consumer<Event> inbox) {
     this.retransmitTicks = retransmitTicks;
-    this.leaderlessTicks = leaderlessTicks;
+    this.electionTicks = electionTicks;
+    this.absent = absent;
     this.inbox = inbox;
   }
 
@@ -66,7 +91,10 @@ final class PendingMembershipChange {
   synchronized CompletableFuture<ClusterConfiguration> begin(ClusterConfiguration wanted) {
     if (request != null && request.epoch() >= wanted.epoch()) {
       return CompletableFuture.failedFuture(
-          new RejectedException(RejectionReason.MEMBERS_UNCHANGED, CONFLICT));
+          new RejectedException(
+              RejectionReason.MEMBERS_UNCHANGED,
+              "an earlier change on this node still waits for the leader's decision; wait for its result, then look at the"
+                  + " members and repeat the request"));
     }
     failAsUnknown(SUPERSEDED);
     request = wanted;
@@ -126,13 +154,41 @@ final class PendingMembershipChange {
       send(pending);
     }
     // A callback of the completed future may have requested the next change.
-    if (request == pending && tick - progressTick >= leaderlessTicks) {
+    if (request == pending) {
+      failIfLeaderless(members, tick - progressTick);
+    }
+  }
+
+  private void failIfLeaderless(ClusterConfiguration members, long waitedTicks) {
+    boolean isUnsent = addressed.equals(Ballot.NONE) && leader.equals(Ballot.NONE);
+    if (isUnsent && waitedTicks >= NO_QUORUM_TIMEOUTS * electionTicks) {
+      rejectIfNoQuorum(members);
+    }
+    if (waitedTicks < LEADERLESS_TIMEOUTS * electionTicks) {
+      return;
+    }
+    if (isUnsent) {
+      reject(NO_LEADER);
+    } else {
       failAsUnknown(
-          now.equals(Ballot.NONE)
-              ? "this node has found no leader for a long time; start the missing members"
+          leader.equals(Ballot.NONE)
+              ? NO_LEADER
               : "no leader has answered for a long time; check whether node "
-                  + now.node()
+                  + leader.node()
                   + " runs an older release");
+    }
+  }
+
+  private void rejectIfNoQuorum(ClusterConfiguration members) {
+    SortedSet<NodeId> reachable = new TreeSet<>(members.membership().voters());
+    SortedSet<NodeId> missing = new TreeSet<>(absent.get());
+    missing.retainAll(reachable);
+    reachable.removeAll(missing);
+    if (!members.membership().canServe(reachable)) {
+      reject(
+          "a change needs a quorum of the present voters, and "
+              + missing
+              + " are unreachable; start them, or see 'paxos recover' if they are permanently lost");
     }
   }
 

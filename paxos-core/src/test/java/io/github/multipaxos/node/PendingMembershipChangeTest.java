@@ -13,6 +13,7 @@ import io.github.multipaxos.protocol.Event;
 import io.github.multipaxos.protocol.Notice;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
@@ -26,7 +27,8 @@ class PendingMembershipChangeTest {
   private static final Ballot NEXT_LEADER = new Ballot(2, NodeId.of(2));
 
   private final List<Event> asked = new ArrayList<>();
-  private final PendingMembershipChange pending = new PendingMembershipChange(5, 60, asked::add);
+  private final PendingMembershipChange pending =
+      new PendingMembershipChange(5, 1, TreeSet::new, asked::add);
   private final CompletableFuture<ClusterConfiguration> future = begin();
 
   private CompletableFuture<ClusterConfiguration> begin() {

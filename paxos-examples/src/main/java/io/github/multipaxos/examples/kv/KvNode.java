@@ -147,6 +147,11 @@ public final class KvNode implements KvStore, AutoCloseable {
 
   /** Names the members for which a change waits. All of them vote at the same time. */
   private static Reply waiting(NodeStatus status) {
+    if (status.leader().isEmpty()) {
+      return new Reply.Status(
+          "WAITING for a leader, which may still carry out the change: "
+              + String.join("; ", status.health().reasons()));
+    }
     SortedSet<NodeId> joining = status.members().all(Kind.JOINING);
     if (joining.isEmpty()) {
       return new Reply.Status(

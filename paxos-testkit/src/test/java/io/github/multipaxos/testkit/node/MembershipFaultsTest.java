@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
 import io.github.multipaxos.MembershipEdit;
+import io.github.multipaxos.MembershipPreview;
 import io.github.multipaxos.PaxosConfig;
 import io.github.multipaxos.RejectedException;
 import io.github.multipaxos.message.Decrees;
@@ -166,5 +167,27 @@ class MembershipFaultsTest {
     pass(2000);
     assertThat(change).isCompleted();
     assertThat(cluster.node(1).status().health().isReady()).isTrue();
+  }
+
+  @Test
+  void aChangeWithoutAQuorumIsRejectedAndDoesNotWaitForTheMissingVoters() throws IOException {
+    start(3, DEFAULTS);
+    cluster.kill(2);
+    cluster.kill(3);
+    pass(3000);
+
+    var preview = MembershipPreview.of(cluster.node(1).status(), to -> to.remove(2).remove(3));
+    var change = change(1, to -> to.remove(2).remove(3));
+    pass(3500);
+    cluster.start(2);
+    cluster.start(3);
+    pass(10_000);
+
+    assertThat(preview.spareFailures()).isEqualTo(-1);
+    assertThat(preview.unreachable()).containsExactly(NodeId.of(2), NodeId.of(3));
+    assertThat(failureOf(change))
+        .isInstanceOf(RejectedException.class)
+        .hasMessageContaining("[2, 3] are unreachable");
+    assertThat(cluster.node(1).status().members().members()).hasSize(3);
   }
 }
