@@ -106,9 +106,16 @@ public record NodeHealth(boolean isLive, boolean isReady, List<String> reasons) 
       return notAMember(status);
     }
     List<NodeId> unreachable = unreachableVoters(status);
-    return status.spareVoters() >= 0 || unreachable.isEmpty()
-        ? "no leader yet: an election is in progress"
-        : noQuorum(unreachable, status);
+    if (status.spareVoters() < 0 && !unreachable.isEmpty()) {
+      return noQuorum(unreachable, status);
+    }
+    List<NodeId> absent = startable(unreachable, status);
+    return "no leader yet: an election is in progress"
+        + (absent.isEmpty()
+            ? ""
+            : ". If this lasts, start "
+                + addresses(absent, status)
+                + ", and check the status of the other voters for a full disk");
   }
 
   private static String notAMember(NodeStatus status) {

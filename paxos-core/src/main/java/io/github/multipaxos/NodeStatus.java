@@ -103,9 +103,9 @@ public record NodeStatus(
   /**
    * Returns how many more voters may fail without the cluster losing its quorum; -1 if the voters
    * that this node can reach do not form a quorum, or if none of them may lead. Counts the voters
-   * with which this node is connected, and this node if it can vote. A connected peer is counted
-   * even if its disk is full, because this node cannot detect that. For monitoring, use the lowest
-   * value that any node reports.
+   * with which this node is connected, and this node if it can vote. Only the leader notices a
+   * connected peer that does not answer, for instance because its disk is full. For monitoring, use
+   * the lowest value that any node reports.
    */
   public int spareVoters() {
     Membership membership = members.membership();

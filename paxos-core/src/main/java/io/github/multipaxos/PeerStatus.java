@@ -10,7 +10,8 @@ import java.util.OptionalLong;
  * What a node knows about another member of its cluster.
  *
  * @param address {@code host:port}; empty if this node does not know it
- * @param isConnected whether this node can exchange messages with the member
+ * @param isConnected whether this node can exchange messages with the member. On the leader, it is
+ *     false for a voter that has not answered for some seconds, even if its connection is open
  * @param problem why the member is not connected; empty if it is, or if the reason is not known
  * @param behind the member's lag in chosen slots, as of its last response. Known only on the
  *     leader, and only for members that have responded within the last election timeout

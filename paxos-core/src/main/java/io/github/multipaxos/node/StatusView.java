@@ -12,9 +12,11 @@ import io.github.multipaxos.model.SnapshotId;
 import io.github.multipaxos.model.Versions;
 import io.github.multipaxos.protocol.ProtocolCore;
 import io.github.multipaxos.protocol.ReplicationProgress;
+import io.github.multipaxos.spi.ConnectionProblem;
 import io.github.multipaxos.spi.Transport;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
@@ -39,9 +41,22 @@ final class StatusView {
    */
   private static final int PROGRESS_TICKS = 5;
 
+  /**
+   * For how many ticks after an election timeout a connected voter may fail to answer the leader
+   * before it is reported as unreachable: two seconds by default.
+   */
+  private static final int SILENT_TICKS = 100;
+
+  private static final ConnectionProblem SILENT =
+      new ConnectionProblem(
+          ConnectionProblem.Kind.UNREACHABLE,
+          "its connection is open, but it does not answer the leader; check its own status for a"
+              + " full or blocked disk, or for a snapshot that it must fetch first");
+
   private final Consumer<NodeEvent> listener;
   private final NodeId self;
   private final Set<NodeId> connected = ConcurrentHashMap.newKeySet();
+  private final Map<NodeId, Integer> silentTicks = new ConcurrentHashMap<>();
   private volatile SortedSet<NodeId> others = Collections.emptySortedSet();
   private volatile boolean isMember;
   private volatile ReplicationProgress progress = ReplicationProgress.of(0, false);
@@ -140,6 +155,19 @@ final class StatusView {
       boolean isStalled = progress.hasOpenVote() && core.chosenThrough() == progressSlot;
       stalledTicks = isStalled ? stalledTicks + PROGRESS_TICKS : 0;
       progressSlot = core.chosenThrough();
+      updateSilentVoters(core);
+    }
+  }
+
+  private void updateSilentVoters(ProtocolCore core) {
+    Set<NodeId> silent = new TreeSet<>();
+    if (core.role() == Role.LEADER) {
+      silent.addAll(connected);
+      silent.removeIf(it -> !core.configuration().isVoter(it) || progress.behind().containsKey(it));
+    }
+    silentTicks.keySet().retainAll(silent);
+    for (NodeId voter : silent) {
+      silentTicks.merge(voter, PROGRESS_TICKS, (sum, more) -> Math.min(SILENT_TICKS, sum + more));
     }
   }
 
@@ -206,14 +234,19 @@ final class StatusView {
     SortedMap<NodeId, PeerStatus> now = new TreeMap<>();
     SortedMap<NodeId, Long> behind = progress.behind();
     for (NodeId member : others) {
-      boolean isConnected = !isStopped && connected.contains(member);
+      boolean isSilent = silentTicks.getOrDefault(member, 0) == SILENT_TICKS;
+      boolean isConnected = !isStopped && !isSilent && connected.contains(member);
+      Optional<ConnectionProblem> problem =
+          isConnected || isStopped
+              ? Optional.empty()
+              : isSilent ? Optional.of(SILENT) : transport.problem(member);
       Long slots = isConnected && view().role() == Role.LEADER ? behind.get(member) : null;
       now.put(
           member,
           new PeerStatus(
               addresses.apply(member),
               isConnected,
-              isConnected || isStopped ? Optional.empty() : transport.problem(member),
+              problem,
               slots == null ? OptionalLong.empty() : OptionalLong.of(slots),
               transport.traffic(member)));
     }

@@ -42,7 +42,7 @@ final class StatusText {
     if (!status.delayingUpgrade().isEmpty()) {
       add(
           text,
-          "\nthe upgrade of the cluster waits for %s; level/commands used: %s, supported: %s\n",
+          "\nthe upgrade of the cluster waits for %s (older release, or no answer); level/commands used: %s, supported: %s\n",
           status.delayingUpgrade(),
           status.members().versions(),
           status.supported());

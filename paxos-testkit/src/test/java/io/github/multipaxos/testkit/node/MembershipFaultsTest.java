@@ -5,11 +5,13 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 
 import io.github.multipaxos.MembershipEdit;
 import io.github.multipaxos.MembershipPreview;
+import io.github.multipaxos.NodeStatus;
 import io.github.multipaxos.PaxosConfig;
 import io.github.multipaxos.RejectedException;
 import io.github.multipaxos.message.Decrees;
 import io.github.multipaxos.message.Message.Accept;
 import io.github.multipaxos.message.Message.HeartbeatAck;
+import io.github.multipaxos.message.Message.Routing;
 import io.github.multipaxos.message.SupportedVersions;
 import io.github.multipaxos.model.ClusterConfiguration;
 import io.github.multipaxos.model.NodeId;
@@ -57,6 +59,11 @@ class MembershipFaultsTest {
       cluster.propose(1, 1, Duration.ofSeconds(5));
       pass(DEFAULTS.tick().toMillis());
     }
+  }
+
+  /** Lets a node stay connected without answering, as if its disk were full. */
+  private void stall(int node) {
+    cluster.network().loseIf(it -> it.from().value() == node && !(it.message() instanceof Routing));
   }
 
   private static Throwable failureOf(CompletableFuture<?> future) {
@@ -189,5 +196,35 @@ class MembershipFaultsTest {
         .isInstanceOf(RejectedException.class)
         .hasMessageContaining("[2, 3] are unreachable");
     assertThat(cluster.node(1).status().members().members()).hasSize(3);
+  }
+
+  @Test
+  void theLeaderDoesNotCountAVoterThatIsConnectedButSilent() throws IOException {
+    start(3, DEFAULTS);
+
+    stall(3);
+    pass(4000);
+
+    NodeStatus status = cluster.node(1).status();
+    assertThat(status.spareVoters()).isZero();
+    assertThat(status.health().reasons()).anyMatch(it -> it.startsWith("node 3 is unreachable"));
+    assertThat(status.peers().get(NodeId.of(3)).describeProblem(NodeId.of(3)).orElseThrow())
+        .contains("full or blocked disk");
+    assertThat(MembershipPreview.of(status, to -> to.remove(2)).spareFailures()).isEqualTo(-1);
+    cluster.network().loseIf(it -> false);
+    pass(3000);
+    assertThat(cluster.node(1).status().spareVoters()).isEqualTo(1);
+  }
+
+  @Test
+  void aNodeThatFindsNoLeaderNamesTheVoterThatIsDown() throws IOException {
+    start(3, DEFAULTS);
+    stall(3);
+
+    cluster.kill(1);
+    pass(10_000);
+
+    assertThat(cluster.node(2).status().health().reasons())
+        .anyMatch(it -> it.startsWith("no leader yet") && it.contains("start node 1"));
   }
 }
