@@ -54,7 +54,7 @@ public record NodeHealth(boolean isLive, boolean isReady, List<String> reasons) 
     if (!isLive) {
       reasons.add(blocked(status.sinceIteration()));
     }
-    status.shortage().ifPresent(it -> reasons.add("new commands are rejected: " + it));
+    status.shortage().ifPresent(it -> reasons.add("this node cannot serve new commands: " + it));
     if (!status.awaited().isEmpty()) {
       reasons.add(notConfirmed(status));
     } else if (status.leader().isEmpty()) {

@@ -48,8 +48,8 @@ import java.util.TreeSet;
  *     protocol thread
  * @param stalled how long the slot after {@code chosenSlot} has lacked a quorum, although a leader
  *     has proposed a decree for it and this node has voted; zero in an idle or working cluster
- * @param shortage why the node rejects new commands, for instance because its disk is full; empty
- *     if it does not
+ * @param shortage why the node rejects new commands or cannot catch up, for instance because its
+ *     disk is full; empty if it does not
  * @param damagedRecords how many damaged or missing records this node has found in its log since it
  *     was started; it fetches them from its peers. More than 0 means that the disk may be failing
  * @param certificateValidity how long the certificate that this node presents to its peers is still

@@ -387,7 +387,10 @@ final class NodeParts<C, R> {
         votingAdmission.awaited(),
         settings.config().tick().multipliedBy(protocol.ticksSinceIteration()),
         settings.config().tick().multipliedBy(statusView.stalledTicks()),
-        clientOperations.limiter().shortage(),
+        clientOperations
+            .limiter()
+            .shortage()
+            .or(() -> snapshots.download().failure(view.chosenThrough())),
         found.damage().found(),
         relays.certificateValidity(),
         failStop.reason());

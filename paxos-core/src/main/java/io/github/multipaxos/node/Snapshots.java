@@ -7,7 +7,6 @@ import io.github.multipaxos.RejectionReason;
 import io.github.multipaxos.logging.AsyncLogger;
 import io.github.multipaxos.message.SnapshotPart;
 import io.github.multipaxos.model.Bytes;
-import io.github.multipaxos.model.ClusterConfiguration;
 import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.model.PartialSnapshot;
 import io.github.multipaxos.model.SnapshotId;
@@ -57,6 +56,7 @@ final class Snapshots {
   private static final long MIN_PIN_NANOS = 10_000_000_000L;
 
   private final SnapshotStore store;
+  private final SnapshotDownload download;
   private final Transport transport;
   private final FlightRecording recording;
   private final int partBytes;
@@ -109,6 +109,7 @@ final class Snapshots {
       Executor writer,
       Consumer<Event> inbox) {
     this.store = store;
+    this.download = new SnapshotDownload(store, inbox);
     this.transport = transport;
     this.recording = recording;
     this.partBytes = partBytes;
@@ -280,7 +281,7 @@ final class Snapshots {
     if (task instanceof StorageTask.SendPart part) {
       run(reader, () -> sendPart(part), "", null);
     } else if (task instanceof StorageTask.StorePart part) {
-      run(reader, () -> storePart(part), "", null);
+      run(reader, () -> download.store(part), "", null);
     }
   }
 
@@ -348,28 +349,8 @@ final class Snapshots {
     return store.incompleteDownload();
   }
 
-  private void storePart(StorageTask.StorePart request) {
-    long bytes = 0;
-    boolean isFailed = true;
-    ClusterConfiguration configuration = ClusterConfiguration.UNKNOWN;
-    try {
-      bytes = store.assemble(request.snapshot(), request.offset(), request.part());
-      if (bytes == request.snapshot().bytes()) {
-        configuration = configurationOf(request.snapshot());
-      }
-      isFailed = bytes == 0 && request.part().size() > 0;
-    } catch (IOException | RuntimeException e) {
-      LOG.warn(
-          "cannot store a part of a snapshot slot={} cause={}", request.snapshot().slot(), e, e);
-    } finally { // even after a failure: the protocol waits for this event to continue
-      inbox.accept(new Event.PartStored(request.snapshot(), bytes, isFailed, configuration));
-    }
-  }
-
-  private ClusterConfiguration configurationOf(SnapshotId snapshot) throws IOException {
-    try (InputStream in = store.open(snapshot).orElseThrow(() -> new IOException("damaged"))) {
-      return SnapshotPreamble.read(new DataInputStream(in));
-    }
+  SnapshotDownload download() {
+    return download;
   }
 
   /**

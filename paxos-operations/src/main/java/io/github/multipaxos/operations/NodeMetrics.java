@@ -89,7 +89,7 @@ public final class NodeMetrics implements AutoCloseable {
     gauge("paxos.leading", "1 if the node leads", it -> oneIf(it.role() == Role.LEADER));
     gauge(
         "paxos.storage.short",
-        "1 if the node rejects commands because it lacks disk space or file descriptors",
+        "1 if the node rejects commands or cannot catch up because it lacks disk space or file descriptors",
         it -> oneIf(it.shortage().isPresent()));
     gauge(
         "paxos.voters.spare",

@@ -125,7 +125,10 @@ class OperationsServerTest {
           .contains("\"versions\":{\"level\":1,\"commands\":1}")
           .contains("\"supports\":{\"level\":2,\"commands\":1}");
       assertThat(get(server, "status.txt").body())
-          .contains("the upgrade of the cluster waits for [" + killed + "] (older release, or no answer); level/commands used:");
+          .contains(
+              "the upgrade of the cluster waits for ["
+                  + killed
+                  + "] (older release, or no answer); level/commands used:");
     }
   }
 

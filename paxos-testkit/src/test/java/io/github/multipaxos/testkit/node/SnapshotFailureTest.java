@@ -111,9 +111,12 @@ class SnapshotFailureTest {
       cluster.network().healAll();
       disk.failures().await("two attempts", all -> all.size() >= 2);
       assertThat(away.node().status().failure()).isEmpty();
+      assertThat(away.node().status().health().isReady()).isFalse();
+      assertThat(away.node().status().shortage().orElseThrow()).contains("no space left");
       disk.fill(false);
 
       Journals.stabilize(cluster);
+      assertThat(away.node().status().shortage()).isEmpty();
       assertThat(away.node().status().snapshotSlot()).isPositive();
     }
   }
