@@ -21,6 +21,9 @@ public sealed interface NodeEvent {
   /**
    * This node became the leader, learnt of a new leader, or no longer knows a leader.
    *
+   * <p>Each step of a membership change begins a new epoch with an election. Listeners then usually
+   * receive an empty leader followed by the elected one, even if the same node continues to lead.
+   *
    * @param leader the leader; empty if none is known
    * @param ballot the leader's ballot, or the highest promised ballot if no leader is known
    */

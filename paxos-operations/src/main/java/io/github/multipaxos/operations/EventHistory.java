@@ -2,6 +2,7 @@ package io.github.multipaxos.operations;
 
 import io.github.multipaxos.NodeEvent;
 import io.github.multipaxos.NodeListener;
+import io.github.multipaxos.model.Ballot;
 import io.github.multipaxos.model.Role;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -21,6 +22,7 @@ final class EventHistory implements NodeListener {
   private final Deque<TimedEvent> entries = new ArrayDeque<>();
   private long elections;
   private long leaderChanges;
+  private Ballot lastLeader = Ballot.NONE;
 
   /**
    * An event, or the same event several times in a row.
@@ -40,9 +42,27 @@ final class EventHistory implements NodeListener {
     if (isCandidate(event)) {
       elections++;
     } else if (event instanceof NodeEvent.LeaderChanged changed && changed.leader().isPresent()) {
-      leaderChanges++;
+      countLeader(changed.ballot());
     }
     textOf(event).ifPresent(this::add);
+  }
+
+  /** Sets the ballot of the leader that the node knew before the first event. */
+  synchronized void startWithLeader(Ballot ballot) {
+    lastLeader = ballot;
+  }
+
+  /**
+   * Counts a leader change, unless the previous leader only continues in a later epoch. Each step
+   * of a membership change begins an epoch with an election, which does not indicate a problem.
+   */
+  private void countLeader(Ballot leader) {
+    if (leader.isAbove(lastLeader)) {
+      boolean continues =
+          leader.node().equals(lastLeader.node()) && leader.epoch() > lastLeader.epoch();
+      leaderChanges += continues ? 0 : 1;
+      lastLeader = leader;
+    }
   }
 
   private void add(String text) {
@@ -91,7 +111,10 @@ final class EventHistory implements NodeListener {
     return elections;
   }
 
-  /** Returns how many times this node has learnt of a new leader. */
+  /**
+   * Returns how many times another node became the leader, or the leader was elected again within
+   * an epoch.
+   */
   synchronized long leaderChanges() {
     return leaderChanges;
   }

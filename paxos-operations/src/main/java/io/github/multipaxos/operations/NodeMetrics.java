@@ -71,6 +71,10 @@ public final class NodeMetrics implements AutoCloseable {
     metrics.addOperations();
     metrics.addPeers();
     node.addTimings(metrics.durations);
+    NodeStatus status = node.status();
+    if (status.leader().isPresent()) {
+      metrics.history.startWithLeader(status.ballot());
+    }
     node.addListener(metrics::onEvent);
     return metrics;
   }
@@ -103,7 +107,7 @@ public final class NodeMetrics implements AutoCloseable {
     count("paxos.elections", "how often the node asked for votes", history::elections);
     count(
         "paxos.leader.changes",
-        "how often the node learnt of a new leader",
+        "how often the leader changed; not counted if it continues after a membership change",
         history::leaderChanges);
   }
 

@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.github.multipaxos.Codec;
 import io.github.multipaxos.Consistency;
+import io.github.multipaxos.NodeEvent;
 import io.github.multipaxos.PaxosConfig;
 import io.github.multipaxos.PaxosNode;
 import io.github.multipaxos.message.Message;
@@ -78,6 +79,29 @@ class NodeMetricsTest {
       assertThat(value("paxos.apply")).isPositive();
       assertThat(value("paxos.apply.wait")).isPositive();
       assertThat(value("paxos.leading")).isEqualTo(1);
+    }
+  }
+
+  @Test
+  void doesNotCountAMembershipChangeAsALeaderChange() {
+    try (MemoryCluster<Total, Long, Long> cluster = Total.cluster(1)) {
+      PaxosNode<Long, Long> node = cluster.node(1);
+      node.propose(1L).join();
+      NodeMetrics.bind(node, registry);
+      CountDownLatch delivered = new CountDownLatch(1);
+      node.addListener(
+          event -> {
+            if (event instanceof NodeEvent.Stopped) {
+              delivered.countDown();
+            }
+          });
+
+      node.changeMembers(to -> to.priority(1, 1)).join();
+      node.changeMembers(to -> to.priority(1, 2)).join();
+      node.close();
+      await().atMost(MAX_WAIT).until(() -> delivered.getCount() == 0);
+
+      assertThat(value("paxos.leader.changes")).isZero();
     }
   }
 
