@@ -31,33 +31,12 @@ import org.slf4j.Logger;
 
 /**
  * A TCP connection that this node opened or accepted. Runs the handshake, decodes frames, and
- * closes the connection when it times out. A {@link Handler} processes the received frames, so this
- * class does not depend on queues or on other connections.
+ * closes the connection when it times out. A {@link ConnectionEvents} processes the received
+ * frames, so this class does not depend on queues or on other connections.
  *
  * <p>All methods are called by the event loop.
  */
 final class Connection extends ChannelInboundHandlerAdapter {
-
-  /**
-   * Handles the events of a connection. {@link Dialler} handles the connections that this node
-   * opened, and {@link Listener} those that it accepted.
-   */
-  interface Handler {
-    /** Called when the handshake has succeeded, before any call of {@link #received}. */
-    void established(Connection connection, Peer peer);
-
-    /** Called for each frame that arrives after the handshake, except keep-alive frames. */
-    void received(Connection connection, Frame frame) throws MalformedFrameException;
-
-    /** Called when the socket becomes writable again. Not called during the handshake. */
-    void writable(Connection connection);
-
-    /** Called once when an established TCP connection closes, even if its handshake failed. */
-    void closed(Connection connection, CloseReason reason);
-
-    /** Called when an {@link Error}, such as an {@link OutOfMemoryError}, is thrown. */
-    default void errorThrown(Throwable error) {}
-  }
 
   private static final Logger LOG = AsyncLogger.of(Connection.class);
 
@@ -68,7 +47,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
   private static final int FRAME_TIMEOUT_FACTOR = 6;
 
   private final Handshake handshake;
-  private final Handler handler;
+  private final ConnectionEvents handler;
   private final NettyOptions options;
   private final LongSupplier nanos;
   private final FrameReader reader = new FrameReader(Handshake.MAX_BODY_BYTES);
@@ -88,7 +67,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
 
   Connection(
       Handshake handshake,
-      Handler handler,
+      ConnectionEvents handler,
       NettyOptions options,
       FrameDecoder decoder,
       LongSupplier nanos) {

@@ -56,11 +56,11 @@ final class Connections {
   }
 
   /** Creates the {@link Connection} for an accepted socket. */
-  Connection inbound(Connection.Handler handler) {
+  Connection inbound(ConnectionEvents handler) {
     return connection(Handshake.inbound(local, known), handler);
   }
 
-  private Connection connection(Handshake handshake, Connection.Handler handler) {
+  private Connection connection(Handshake handshake, ConnectionEvents handler) {
     return new Connection(handshake, handler, options, decoder, System::nanoTime);
   }
 
@@ -73,7 +73,7 @@ final class Connections {
    *     failures are reported to {@code handler}
    */
   void connect(
-      Member member, int attempt, Connection.Handler handler, Consumer<Throwable> whenFailed) {
+      Member member, int attempt, ConnectionEvents handler, Consumer<Throwable> whenFailed) {
     resolver
         .resolve(member.host())
         .whenComplete(
@@ -97,7 +97,7 @@ final class Connections {
   }
 
   private ChannelFuture connect(
-      InetSocketAddress address, NodeId target, Connection.Handler handler) {
+      InetSocketAddress address, NodeId target, ConnectionEvents handler) {
     Connection connection = connection(Handshake.outbound(local, known, target), handler);
     return new Bootstrap()
         .group(loops.loop())

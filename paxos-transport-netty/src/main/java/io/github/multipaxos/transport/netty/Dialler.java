@@ -25,7 +25,7 @@ import org.slf4j.Logger;
  *
  * <p>All methods are called by the event loop.
  */
-final class Dialler implements Connection.Handler {
+final class Dialler implements ConnectionEvents {
 
   private static final Logger LOG = AsyncLogger.of(Dialler.class);
 

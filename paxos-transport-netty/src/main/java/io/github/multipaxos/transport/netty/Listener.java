@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>All methods are called by the event loop.
  */
-final class Listener implements Connection.Handler {
+final class Listener implements ConnectionEvents {
 
   /**
    * The maximum number of connections without a completed handshake. The limit is more than a

@@ -47,7 +47,7 @@ class ConnectionTest {
   private final FrameDecoder decoder = new FrameDecoder(OPTIONS.maxFrameBytes());
 
   /** Remembers what a connection tells. */
-  private static final class Recorder implements Connection.Handler {
+  private static final class Recorder implements ConnectionEvents {
     private final List<Frame> frames = new ArrayList<>();
     private final List<CloseReason> closeReasons = new ArrayList<>();
     private Peer peer;
