@@ -107,6 +107,10 @@ final class Connection extends ChannelInboundHandlerAdapter {
   @Override
   public void channelActive(ChannelHandlerContext context) {
     channel = context.channel();
+    if (closeReason != null) { // closed while the socket was connecting
+      context.close();
+      return;
+    }
     receivedNanos = idleSinceNanos = frameNanos = sentNanos = nanos.getAsLong();
     deadline =
         context

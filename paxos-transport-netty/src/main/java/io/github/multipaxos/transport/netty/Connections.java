@@ -1,7 +1,6 @@
 package io.github.multipaxos.transport.netty;
 
 import io.github.multipaxos.model.Member;
-import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.transport.netty.handshake.Handshake;
 import io.github.multipaxos.transport.netty.handshake.KnownPeers;
 import io.github.multipaxos.transport.netty.handshake.Local;
@@ -71,9 +70,11 @@ final class Connections {
    * @param attempt counts the attempts to connect to this member; selects the address to try
    * @param whenFailed receives the cause, on the event loop, if no connection is established. Later
    *     failures are reported to {@code handler}
+   * @return the connection, which is not open yet; closing it aborts the attempt
    */
-  void connect(
+  Connection connect(
       Member member, int attempt, ConnectionEvents handler, Consumer<Throwable> whenFailed) {
+    Connection connection = connection(Handshake.outbound(local, known, member.id()), handler);
     resolver
         .resolve(member.host())
         .whenComplete(
@@ -84,10 +85,11 @@ final class Connections {
                         whenFailed.accept(failure);
                       } else {
                         InetAddress address = addresses[attempt % addresses.length];
-                        connect(new InetSocketAddress(address, member.port()), member.id(), handler)
+                        connect(new InetSocketAddress(address, member.port()), connection)
                             .addListener(done -> report(done, whenFailed));
                       }
                     }));
+    return connection;
   }
 
   private static void report(Future<?> done, Consumer<Throwable> whenFailed) {
@@ -96,9 +98,7 @@ final class Connections {
     }
   }
 
-  private ChannelFuture connect(
-      InetSocketAddress address, NodeId target, ConnectionEvents handler) {
-    Connection connection = connection(Handshake.outbound(local, known, target), handler);
+  private ChannelFuture connect(InetSocketAddress address, Connection connection) {
     return new Bootstrap()
         .group(loops.loop())
         .channel(loops.client())

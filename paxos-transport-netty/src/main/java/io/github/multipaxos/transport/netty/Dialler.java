@@ -45,6 +45,7 @@ final class Dialler implements ConnectionEvents {
   private @Nullable Member advertised; // the peer's advertised address, if not the configured one
   private @Nullable Connection connection;
   private @Nullable Connection successor; // replaces the current connection once that has closed
+  private @Nullable Connection opening; // the latest attempt, until its handshake succeeds
   private boolean renewing;
   private @Nullable Future<?> retry;
   private @Nullable Future<?> backoffReset;
@@ -108,10 +109,10 @@ final class Dialler implements ConnectionEvents {
     attempts++;
     Member elsewhere = advertised;
     if (elsewhere == null) {
-      connections.connect(member, attempts, this, this::failed);
+      opening = connections.connect(member, attempts, this, this::failed);
     } else {
       Member next = attempts % 2 == 0 ? member : elsewhere;
-      connections.connect(next, attempts / 2, this, this::failed);
+      opening = connections.connect(next, attempts / 2, this, this::failed);
     }
   }
 
@@ -192,6 +193,7 @@ final class Dialler implements ConnectionEvents {
       established.close(CloseReason.Kind.CLOSED, "this node closes");
       return;
     }
+    opening = null;
     Connection first = connection;
     renewal.opened(established.tls(), first != null, Instant.now());
     if (first != null && first.tls() != null) {
@@ -333,9 +335,15 @@ final class Dialler implements ConnectionEvents {
   /**
    * Stops reconnecting, writes the queued messages that fit into the channel's write buffer, and
    * drops the rest. The {@link PeerLink} closes the connection.
+   *
+   * <p>Also aborts an attempt in progress. Otherwise the peer would admit this node as a guest and
+   * connect back, and two nodes that are guests of each other would repeat that forever.
    */
   void close() {
     closed = true;
+    if (opening != null) {
+      opening.close(CloseReason.Kind.CLOSED, "this node closes");
+    }
     drain();
     cancel(retry);
     cancel(backoffReset);

@@ -8,7 +8,10 @@ import io.github.multipaxos.model.Member;
 import io.github.multipaxos.model.Members;
 import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.model.Versions;
+import io.github.multipaxos.transport.netty.wire.Hello;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -79,6 +82,27 @@ class ChangingMembersTest {
     one.sendNow(3, new Fetch(3, 3));
     await().atMost(MAX_WAIT).until(() -> three.receivedFrom(1).size() == 2);
     assertThat(one.isConnected(3)).isTrue();
+  }
+
+  /**
+   * If the attempt continued, the other node would admit this one as a guest and connect back. Two
+   * nodes that are not each other's members would repeat that forever.
+   */
+  @Test
+  void abortsAConnectionAttemptToANodeThatWasRemoved() throws IOException {
+    Members all = Loopback.members(2);
+    NettyOptions noTimeout = NettyOptions.builder().handshakeTimeout(Duration.ofMinutes(5)).build();
+    try (ServerSocket two =
+        new ServerSocket(TestMembers.port(all, 2), 5, InetAddress.getLoopbackAddress())) {
+      TestNode one = keep(TestNode.join(all, noTimeout, 1));
+      try (RawPeer dialled = RawPeer.accept(two)) {
+        assertThat(dialled.hear()).isInstanceOf(Hello.class);
+
+        one.transport().setMembers(without(all, 2));
+
+        assertThat(dialled.isClosedByOther()).isTrue();
+      }
+    }
   }
 
   /** Node 1 has an outdated address of node 3, and learns the right one from node 3. */

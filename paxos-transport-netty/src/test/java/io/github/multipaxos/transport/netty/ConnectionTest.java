@@ -372,4 +372,18 @@ class ConnectionTest {
     assertThat(recorder.closeReasons.get(0).kind()).isEqualTo(CloseReason.Kind.MALFORMED);
     channel.finishAndReleaseAll();
   }
+
+  @Test
+  void closesItsSocketIfItWasClosedBeforeTheSocketOpened() {
+    Recorder recorder = new Recorder();
+    Connection connection = answering(recorder);
+    connection.close(CloseReason.Kind.CLOSED, "this node closes");
+
+    EmbeddedChannel channel = new EmbeddedChannel(connection);
+
+    assertThat(channel.isOpen()).isFalse();
+    assertThat(recorder.closeReasons)
+        .extracting(CloseReason::kind)
+        .containsExactly(CloseReason.Kind.CLOSED);
+  }
 }
