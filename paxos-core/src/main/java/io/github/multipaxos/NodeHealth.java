@@ -148,7 +148,7 @@ public record NodeHealth(boolean isLive, boolean isReady, List<String> reasons) 
 
   /**
    * Filters {@code nodes} to those that the operator may need to start. Omits a node if either side
-   * has refused the connection, because a refusal shows that the node is already running.
+   * has refused the connection, because that node is already running, or would be refused again.
    */
   private static List<NodeId> startable(Collection<NodeId> nodes, NodeStatus status) {
     return nodes.stream()

@@ -26,8 +26,8 @@ public record PeerStatus(
 
   /**
    * Returns whether either this node or the member refuses the connection. A refusal means that the
-   * member is running but the handshake was rejected, so an operator must correct the
-   * configuration.
+   * handshake was rejected, so an operator must correct the configuration or the data directory. A
+   * permanent refusal stops the member, and is reported until the member connects.
    */
   public boolean isRefused() {
     return problem.filter(ConnectionProblem::isRefusal).isPresent();

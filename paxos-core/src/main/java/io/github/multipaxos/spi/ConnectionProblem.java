@@ -16,13 +16,16 @@ public record ConnectionProblem(Kind kind, String reason) {
      * The peer is running, but refuses this node, for instance because their cluster ids differ.
      */
     REFUSED_BY_PEER,
-    /** The peer is running, but this node refuses it. */
+    /**
+     * This node refuses the peer. The peer is running, or has stopped because the refusal is
+     * permanent.
+     */
     REFUSED;
   }
 
   /**
-   * Returns whether either this node or the peer refuses the connection, which implies that the
-   * peer is running.
+   * Returns whether either this node or the peer refuses the connection. Starting the peer does not
+   * help then: an operator must fix the cause.
    */
   public boolean isRefusal() {
     return kind != Kind.UNREACHABLE;

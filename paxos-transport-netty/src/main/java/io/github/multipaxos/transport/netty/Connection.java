@@ -1,6 +1,7 @@
 package io.github.multipaxos.transport.netty;
 
 import io.github.multipaxos.logging.AsyncLogger;
+import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.transport.netty.handshake.Handshake;
 import io.github.multipaxos.transport.netty.handshake.HandshakeResult;
 import io.github.multipaxos.transport.netty.handshake.Peer;
@@ -241,6 +242,9 @@ final class Connection extends ChannelInboundHandlerAdapter {
       isRecording = true;
       handshake.persistIdentity(established.peer(), () -> establish(established));
     } else if (outcome instanceof HandshakeResult.RefusedLocally refused) {
+      if (refused.refusal().reason().isPermanent()) {
+        handler.refusedPermanently(NodeId.of(refused.claimedId()), refused.refusal().detail());
+      }
       refuse(refused.refusal());
     } else if (outcome instanceof HandshakeResult.RefusedByPeer refused) {
       closeRefused(refused.refusal());

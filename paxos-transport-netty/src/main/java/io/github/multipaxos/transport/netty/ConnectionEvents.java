@@ -1,5 +1,6 @@
 package io.github.multipaxos.transport.netty;
 
+import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.transport.netty.handshake.Peer;
 import io.github.multipaxos.transport.netty.wire.Frame;
 import io.github.multipaxos.transport.netty.wire.MalformedFrameException;
@@ -20,6 +21,9 @@ interface ConnectionEvents {
 
   /** Called once when an established TCP connection closes, even if its handshake failed. */
   void closed(Connection connection, CloseReason reason);
+
+  /** Called when this node refuses a peer in the handshake for a reason that stops the peer. */
+  default void refusedPermanently(NodeId peer, String detail) {}
 
   /** Called when an {@link Error}, such as an {@link OutOfMemoryError}, is thrown. */
   default void errorThrown(Throwable error) {}

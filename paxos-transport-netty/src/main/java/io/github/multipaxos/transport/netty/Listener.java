@@ -1,5 +1,6 @@
 package io.github.multipaxos.transport.netty;
 
+import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.spi.Transport;
 import io.github.multipaxos.transport.netty.handshake.Peer;
 import io.github.multipaxos.transport.netty.wire.Frame;
@@ -64,6 +65,14 @@ final class Listener implements ConnectionEvents {
   @Override
   public void errorThrown(Throwable error) {
     receiver.failed(error);
+  }
+
+  @Override
+  public void refusedPermanently(NodeId peer, String detail) {
+    PeerState state = peers.get(peer);
+    if (state != null) {
+      state.link().refusedPermanently(detail);
+    }
   }
 
   @Override

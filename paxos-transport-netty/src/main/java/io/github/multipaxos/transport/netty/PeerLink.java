@@ -40,6 +40,7 @@ final class PeerLink {
   private @Nullable Connection accepted;
   private boolean connected;
   private volatile @Nullable ConnectionProblem problem;
+  private volatile @Nullable ConnectionProblem permanentRefusal;
 
   PeerLink(NodeId node, SendQueue queue, Transport.Receiver receiver) {
     this.node = node;
@@ -54,6 +55,7 @@ final class PeerLink {
    */
   void dialled(Connection connection, Peer peer) {
     receiver.confirmed(node);
+    permanentRefusal = null;
     connection.setTrafficCounter(traffic);
     replace(dialled, "replaced by a newer connection");
     dialled = connection;
@@ -82,6 +84,7 @@ final class PeerLink {
    */
   @Nullable Connection accepted(Connection connection, Peer peer) {
     connection.setTrafficCounter(traffic);
+    permanentRefusal = null;
     Connection earlier = accepted;
     boolean isRenewed = earlier != null && earlier.tls() != null && !isOther(earlier, peer);
     if (!isRenewed) {
@@ -146,11 +149,27 @@ final class PeerLink {
   }
 
   /**
+   * Records that this node has permanently refused the peer. The refused process stops, so later
+   * attempts find the peer unreachable; {@link #problem} reports the refusal instead, until a
+   * handshake succeeds. Ignored while a connection is open, because the refused process is then not
+   * the peer.
+   */
+  void refusedPermanently(String detail) {
+    if (dialled == null && accepted == null) {
+      permanentRefusal = new ConnectionProblem(Kind.REFUSED, detail);
+    }
+  }
+
+  /**
    * Returns why the peer is not connected; empty if it is connected, or if no connection attempt
    * has completed yet. Called by any thread.
    */
   Optional<ConnectionProblem> problem() {
-    return Optional.ofNullable(problem);
+    Optional<ConnectionProblem> latest = Optional.ofNullable(problem);
+    return latest
+        .filter(ConnectionProblem::isRefusal)
+        .or(() -> Optional.ofNullable(permanentRefusal))
+        .or(() -> latest);
   }
 
   /** Returns whether the peer has a connection open to this node. */

@@ -9,6 +9,7 @@ import io.github.multipaxos.spi.ConnectionProblem;
 import io.github.multipaxos.spi.ConnectionProblem.Kind;
 import io.github.multipaxos.transport.netty.tls.TestAuthority;
 import io.github.multipaxos.transport.netty.wire.Hello;
+import io.github.multipaxos.transport.netty.wire.Refusal;
 import io.netty.pkitesting.X509Bundle;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -88,6 +89,35 @@ class ConnectionProblemTest {
         .until(() -> one.transport().problem(TWO).filter(ConnectionProblem::isRefusal).isPresent());
     assertThat(one.transport().problem(TWO).orElseThrow().describe("node 2"))
         .contains("refuses", "members [1, 2, 3]");
+  }
+
+  /** The rejected process exits, and starting it again with that directory cannot help. */
+  @Test
+  void isAPermanentRejectionUntilThePeerConnects() throws Exception {
+    TestNode one = start(members, OPTIONS, 1);
+    TestNode two = start(members, OPTIONS, 2);
+    await().atMost(MAX_WAIT).until(() -> one.isConnected(2));
+    two.close();
+    awaitProblem(one, Kind.UNREACHABLE, "Connection refused");
+
+    try (RawPeer emptied = RawPeer.dial(TestMembers.port(members, 1))) {
+      assertThat(emptied.say(RawPeer.hello(2, 1, 21, 1)).hear()).isInstanceOf(Refusal.class);
+    }
+    try (ServerSocket closing =
+        new ServerSocket(TestMembers.port(members, 2), 5, InetAddress.getLoopbackAddress())) {
+      RawPeer.accept(closing).close();
+      RawPeer.accept(closing).close(); // so the first attempt has failed
+    }
+
+    assertThat(one.transport().problem(TWO).orElseThrow().describe("node 2"))
+        .startsWith("this node refuses node 2: node 2 has a different data directory");
+
+    TestNode restored = TestNode.start(members, OPTIONS, 2, 2);
+    nodes.add(restored);
+    await().atMost(MAX_WAIT).until(() -> one.isConnected(2));
+    assertThat(one.transport().problem(TWO)).isEmpty();
+    restored.close();
+    awaitProblem(one, Kind.UNREACHABLE, "Connection refused");
   }
 
   @Test

@@ -130,8 +130,7 @@ public final class Handshake {
   }
 
   private static HandshakeResult refused(Hello hello, Refusal refusal) {
-    String claimed = "node " + Integer.toUnsignedString(hello.from()) + " of " + hello.cluster();
-    return new HandshakeResult.RefusedLocally(claimed, refusal);
+    return new HandshakeResult.RefusedLocally(hello.from(), refusal);
   }
 
   /**

@@ -19,10 +19,10 @@ public sealed interface HandshakeResult {
   /**
    * This node refuses the peer.
    *
-   * @param peer the node that the peer claims to be, for log lines
+   * @param claimedId the node id in the hello of the peer; a valid id if the refusal is permanent
    * @param refusal the refusal to send before the connection is closed
    */
-  record RefusedLocally(String peer, Refusal refusal) implements HandshakeResult {}
+  record RefusedLocally(int claimedId, Refusal refusal) implements HandshakeResult {}
 
   /**
    * The peer refuses this node.
