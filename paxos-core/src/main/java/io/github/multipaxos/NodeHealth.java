@@ -143,7 +143,8 @@ public record NodeHealth(boolean isLive, boolean isReady, List<String> reasons) 
         + " unreachable"
         + (absent.isEmpty()
             ? ""
-            : ". Start " + addresses(absent, status) + ", or restore the connection");
+            : ". Start " + addresses(absent, status) + ", or restore the connection")
+        + ". If these nodes or their data are permanently lost, see 'paxos recover'";
   }
 
   /**

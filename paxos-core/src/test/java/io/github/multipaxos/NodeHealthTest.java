@@ -27,6 +27,8 @@ import org.junit.jupiter.api.Test;
 class NodeHealthTest {
 
   private static final List<NodeId> MEMBERS = List.of(NodeId.of(1), NodeId.of(2), NodeId.of(3));
+  private static final String RECOVER =
+      ". If these nodes or their data are permanently lost, see 'paxos recover'";
 
   @Test
   void findsNothingWrongWithANodeThatFollowsALeader() {
@@ -49,7 +51,8 @@ class NodeHealthTest {
     assertThat(health.reasons())
         .containsExactly(
             "no quorum: 2 of 3 unreachable. Start node 2 (host-2:7001) and node 3 (host-3:7001), or"
-                + " restore the connection");
+                + " restore the connection"
+                + RECOVER);
     assertThat(sample.status().spareVoters()).isEqualTo(-1);
   }
 
@@ -94,7 +97,8 @@ class NodeHealthTest {
 
     assertThat(sample.status().health().reasons())
         .containsExactly(
-            "no quorum: 2 of 3 unreachable. Start node 3 (host-3:7001), or restore the connection",
+            "no quorum: 2 of 3 unreachable. Start node 3 (host-3:7001), or restore the connection"
+                + RECOVER,
             "node 2 (host-2:7001) runs, but refuses this node: other cluster");
     sample.problems =
         Map.of(
@@ -102,7 +106,7 @@ class NodeHealthTest {
             NodeId.of(3), new ConnectionProblem(Kind.REFUSED_BY_PEER, "other cluster"));
     assertThat(sample.status().health().reasons())
         .containsExactly(
-            "no quorum: 2 of 3 unreachable",
+            "no quorum: 2 of 3 unreachable" + RECOVER,
             "this node refuses node 2 (host-2:7001): its certificate has expired",
             "node 3 (host-3:7001) runs, but refuses this node: other cluster");
   }

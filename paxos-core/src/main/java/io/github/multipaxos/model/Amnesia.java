@@ -34,8 +34,9 @@ public enum Amnesia {
   private static final String REMEDY =
       ". With this directory the node must not vote again. Check which directory the node was"
           + " started with, and start it with"
-          + " its own latest directory, or leave it stopped and replace it by a new member: the"
-          + " cluster works without it while a majority of all members is up";
+          + " its own latest directory, or leave it stopped and replace it by a new member. The"
+          + " replacement needs a quorum of the other members; if that is permanently lost, see"
+          + " 'paxos recover'";
 
   /**
    * Returns a message for the operator that says what happened and what to do.

@@ -65,8 +65,8 @@ final class VotingAdmission {
               + self
               + " was permanently rejected by a peer, because it is a copy or an older version;"
               + " start the node with its own latest directory, or leave it stopped and replace"
-              + " it by a new member: the other nodes serve without it while a majority of all"
-              + " members is running");
+              + " it by a new member. The replacement needs a quorum of the other members; if that"
+              + " is permanently lost, see 'paxos recover'");
     }
   }
 

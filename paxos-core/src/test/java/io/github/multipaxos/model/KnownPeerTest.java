@@ -83,17 +83,17 @@ class KnownPeerTest {
   void explainsTheCauseAndTheNextStep() {
     assertThat(Amnesia.OTHER_DIRECTORY.explain(JUDGE, met, shown(0xdef, opened(1))))
         .contains("node 3", "a different data directory", "def", "node 1", "abc")
-        .endsWith("while a majority of all members is up");
+        .endsWith("if that is permanently lost, see 'paxos recover'");
     assertThat(Amnesia.OLDER_DIRECTORY.explain(JUDGE, met, shown(0xabc, opened(4))))
         .contains("node 3", "older copy", "boot 4", "node 1", "boot 5")
-        .endsWith("while a majority of all members is up");
+        .endsWith("if that is permanently lost, see 'paxos recover'");
     assertThat(Amnesia.COPIED_DIRECTORY.explain(JUDGE, met, shown(0xabc, parted(4, 5))))
         .contains("node 3", "a copy", "another process with boot 5")
-        .endsWith("while a majority of all members is up");
+        .endsWith("if that is permanently lost, see 'paxos recover'");
     assertThat(Amnesia.DIVERGED_DIRECTORY.explain(JUDGE, met, shown(0xabc, parted(2, 7))))
         .contains("node 3", "diverged after boot 4 or earlier")
         .contains("its boot 5 belongs to another process than the one known to node 1")
         .contains("an old backup that was opened again, or a copy")
-        .endsWith("while a majority of all members is up");
+        .endsWith("if that is permanently lost, see 'paxos recover'");
   }
 }
