@@ -121,8 +121,9 @@ public record NodeHealth(boolean isLive, boolean isReady, List<String> reasons) 
   private static String notAMember(NodeStatus status) {
     int lastId = status.members().lastId();
     if (status.identity().node().value() <= lastId) {
-      return "this node is not a member: it was removed, or was started with too low an id. A new"
-          + " member needs an id above "
+      return "this node is not a member: it was removed from the cluster. Stop it when the change"
+          + " is complete. To add it as a new member, give it an empty data directory and an id"
+          + " above "
           + lastId;
     }
     List<NodeId> absent = startable(status.peers().keySet(), status);

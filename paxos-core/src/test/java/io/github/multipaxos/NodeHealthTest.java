@@ -172,7 +172,8 @@ class NodeHealthTest {
     Sample sample = new Sample();
     sample.leader = Optional.empty();
     sample.members = ClusterConfiguration.first(MEMBERS.subList(1, 3));
-    assertThat(sample.status().health().reasons().get(0)).contains("it was removed");
+    assertThat(sample.status().health().reasons().get(0))
+        .startsWith("this node is not a member: it was removed from the cluster. Stop it");
 
     sample.members = ClusterConfiguration.UNKNOWN;
     assertThat(sample.status().health().reasons().get(0)).contains("yet: add it on a member");

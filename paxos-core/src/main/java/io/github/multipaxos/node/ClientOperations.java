@@ -129,7 +129,7 @@ final class ClientOperations<C, R> {
       return rejected(proposalEnds, isWitness ? noStateMachine() : proposedInside());
     }
     if (memberStatus.isRemoved()) {
-      return rejected(proposalEnds, removed());
+      return rejected(proposalEnds, memberStatus.removed());
     }
     Duration timeout = bounded(wanted);
     byte[] payload =
@@ -159,10 +159,6 @@ final class ClientOperations<C, R> {
 
   private static RejectedException proposedInside() {
     return new RejectedException(RejectionReason.INSIDE_STATE_MACHINE, PROPOSED_INSIDE);
-  }
-
-  private RejectedException removed() {
-    return new RejectedException(RejectionReason.REMOVED, memberStatus.problem());
   }
 
   /**
@@ -197,7 +193,7 @@ final class ClientOperations<C, R> {
       return rejected(readEnds, isWitness ? noStateMachine() : proposedInside());
     }
     if (memberStatus.isRemoved() && consistency != Consistency.LOCAL) {
-      return rejected(readEnds, removed());
+      return rejected(readEnds, memberStatus.removed());
     }
     Duration timeout = bounded(wanted);
     RejectedException refusal = limiter.tryAcquire(0);

@@ -1,7 +1,5 @@
 package io.github.multipaxos.node;
 
-import io.github.multipaxos.RejectedException;
-import io.github.multipaxos.RejectionReason;
 import io.github.multipaxos.logging.AsyncLogger;
 import io.github.multipaxos.model.ClusterConfiguration;
 import io.github.multipaxos.model.CommandId;
@@ -307,10 +305,7 @@ final class EpochTracker {
       Function<ClusterConfiguration, WantedMembers> change) {
     ClusterConfiguration now = configuration;
     if (!now.members().containsKey(self.node())) { // its member list may be out of date
-      return CompletableFuture.failedFuture(
-          new RejectedException(
-              RejectionReason.MEMBERS_UNCHANGED,
-              "node " + self.node() + " is not a member; request the change on a member"));
+      return CompletableFuture.failedFuture(MembershipStatus.changeRejected(self.node(), now));
     }
     CommandId id = new CommandId(self.node(), self.boot(), requests.incrementAndGet());
     WantedMembers wanted = change.apply(now);

@@ -1,7 +1,11 @@
 package io.github.multipaxos.node;
 
+import io.github.multipaxos.RejectedException;
+import io.github.multipaxos.RejectionReason;
 import io.github.multipaxos.model.ClusterConfiguration;
 import io.github.multipaxos.model.NodeId;
+import java.util.List;
+import java.util.Map;
 
 /**
  * The membership status of this node. Operations that need a leader fail on a node that is not a
@@ -29,10 +33,33 @@ record MembershipStatus(boolean isRemoved, String problem) {
                 + node
                 + " is not a member of the cluster any more and serves only local reads; use one of"
                 + " the members "
-                + members.members().keySet()
+                + withStateMachine(members)
             : "node "
                 + node
                 + " has not been added to the cluster yet; add it by a membership change on one"
                 + " of them");
+  }
+
+  /** Returns the members that accept commands and reads, which witnesses do not. */
+  private static List<NodeId> withStateMachine(ClusterConfiguration members) {
+    return members.members().entrySet().stream()
+        .filter(member -> !member.getValue().isWitness())
+        .map(Map.Entry::getKey)
+        .toList();
+  }
+
+  /** Returns the exception with which a removed node rejects an operation. */
+  RejectedException removed() {
+    return new RejectedException(RejectionReason.REMOVED, problem);
+  }
+
+  /** Returns the exception with which a node that is not a member rejects a membership change. */
+  static RejectedException changeRejected(NodeId node, ClusterConfiguration members) {
+    MembershipStatus status = of(node, members);
+    return status.isRemoved()
+        ? status.removed()
+        : new RejectedException(
+            RejectionReason.MEMBERS_UNCHANGED,
+            "node " + node + " is not a member; request the change on a member");
   }
 }

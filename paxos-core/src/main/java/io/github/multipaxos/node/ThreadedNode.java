@@ -138,19 +138,15 @@ public final class ThreadedNode<C, R> implements AutoCloseable {
     if (refusal != null) {
       return CompletableFuture.failedFuture(refusal);
     }
+    ClusterConfiguration members = parts.epochs().configuration();
+    MembershipStatus memberStatus = MembershipStatus.of(parts.identity().node(), members);
+    if (memberStatus.isRemoved()) {
+      return CompletableFuture.failedFuture(memberStatus.removed());
+    }
     StatusView.View view = parts.statusView().view();
     if (view.role() != Role.LEADER) {
-      String leader = view.leaderNode().map(it -> "node " + it).orElse("no node");
-      return CompletableFuture.failedFuture(
-          new RejectedException(
-              RejectionReason.NOT_LEADING,
-              "node "
-                  + parts.identity().node()
-                  + " does not lead; "
-                  + leader
-                  + " does. Request the transfer on the leader"));
+      return CompletableFuture.failedFuture(notLeading(view));
     }
-    ClusterConfiguration members = parts.epochs().configuration();
     if (!members.membership().mayLead(target)) {
       return CompletableFuture.failedFuture(
           new IllegalArgumentException(
@@ -167,6 +163,18 @@ public final class ThreadedNode<C, R> implements AutoCloseable {
     return NodeFuture.of(future, parts.clientOperations().userCode())
         .orTimeout(parts.settings().config().operationTimeout().toNanos(), TimeUnit.NANOSECONDS)
         .exceptionallyCompose(e -> CompletableFuture.failedFuture(transferFailure(target, e)));
+  }
+
+  private RejectedException notLeading(StatusView.View view) {
+    String leader =
+        view.leaderNode().map(it -> "; node " + it + " does").orElse(", and knows no leader");
+    return new RejectedException(
+        RejectionReason.NOT_LEADING,
+        "node "
+            + parts.identity().node()
+            + " does not lead"
+            + leader
+            + ". Request the transfer on the leader");
   }
 
   private static Throwable transferFailure(NodeId target, Throwable cause) {

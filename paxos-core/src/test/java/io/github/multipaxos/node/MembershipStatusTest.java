@@ -3,8 +3,12 @@ package io.github.multipaxos.node;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.multipaxos.model.ClusterConfiguration;
+import io.github.multipaxos.model.ConfiguredMember;
 import io.github.multipaxos.model.NodeId;
+import io.github.multipaxos.model.VoterSettings;
 import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
 class MembershipStatusTest {
@@ -22,6 +26,21 @@ class MembershipStatusTest {
     assertThat(MembershipStatus.of(NodeId.of(4), MEMBERS).isRemoved()).isFalse();
     assertThat(MembershipStatus.of(NodeId.of(4), MEMBERS).problem())
         .contains("node 4 has not been added to the cluster yet");
+  }
+
+  @Test
+  void doesNotRecommendAWitness() {
+    SortedMap<NodeId, ConfiguredMember> members = new TreeMap<>(MEMBERS.members());
+    ConfiguredMember voter = members.get(NodeId.of(3));
+    members.put(
+        NodeId.of(3),
+        new ConfiguredMember(voter.kind(), voter.address(), 0, new VoterSettings(true, 1, 0)));
+    ClusterConfiguration withWitness =
+        new ClusterConfiguration(
+            1, 3, members, MEMBERS.quorums(), MEMBERS.request(), MEMBERS.versions());
+
+    assertThat(MembershipStatus.of(NodeId.of(2), withWitness).problem())
+        .endsWith("use one of the members [1]");
   }
 
   /** It does not know the members yet. */

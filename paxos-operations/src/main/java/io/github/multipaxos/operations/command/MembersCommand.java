@@ -75,12 +75,19 @@ final class MembersCommand implements Callable<Integer> {
     String progress =
         ready.statusCode() == 200
             ? node.get("/members").body().lines().findFirst().orElse("")
-            : "waiting for the cluster; the change may be made later, even if you end this command: "
-                + ready.body().lines().skip(1).collect(Collectors.joining("; "));
+            : whileNotReady(ready.body());
     if (progress.startsWith("waiting") && !progress.equals(lastProgress)) {
       spec.commandLine().getErr().println(progress);
       spec.commandLine().getErr().flush();
       lastProgress = progress;
     }
+  }
+
+  /** A node is also not ready when the change has removed it, which is no reason for concern. */
+  private static String whileNotReady(String health) {
+    return health.contains("it was removed from the cluster")
+        ? "waiting for the remaining members to confirm the change; this node has left the cluster"
+        : "waiting for the cluster; the change may be made later, even if you end this command: "
+            + health.lines().skip(1).collect(Collectors.joining("; "));
   }
 }

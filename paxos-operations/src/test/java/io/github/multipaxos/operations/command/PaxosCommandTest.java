@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.github.multipaxos.Backup;
+import io.github.multipaxos.message.Message;
 import io.github.multipaxos.operations.OperationsOptions;
 import io.github.multipaxos.operations.OperationsServer;
 import io.github.multipaxos.operations.Total;
@@ -122,6 +123,23 @@ class PaxosCommandTest {
         .contains("no quorum: 2 of 3 unreachable. Start node 2");
     node.close();
     assertThat(change.join()).isEqualTo(76);
+  }
+
+  @Test
+  void reportsTheRemovalOfTheContactedNodeAsProgress() {
+    cluster
+        .network()
+        .loseIf(sent -> sent.message() instanceof Message.Prepare it && it.ballot().epoch() > 0);
+
+    CompletableFuture<Integer> change =
+        CompletableFuture.supplyAsync(() -> terminal.ask(node, "members", "remove", 1));
+    await().atMost(MAX_WAIT).until(() -> terminal.err().contains("\n"));
+    cluster.network().loseIf(sent -> false);
+
+    assertThat(change.join()).as(terminal.err()).isZero();
+    assertThat(terminal.err())
+        .contains("waiting for the remaining members to confirm the change; this node has left")
+        .doesNotContain("not a member");
   }
 
   @Test

@@ -12,12 +12,14 @@ import io.github.multipaxos.NodeEvent.MembersChanged;
 import io.github.multipaxos.NodeEvent.RoleChanged;
 import io.github.multipaxos.NodeEvent.Stopped;
 import io.github.multipaxos.RejectedException;
+import io.github.multipaxos.RejectionReason;
 import io.github.multipaxos.model.Ballot;
 import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.model.Role;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.Test;
 
@@ -125,6 +127,8 @@ class ListenerTest {
       assertThatThrownBy(() -> removed.node().read(Consistency.LINEARIZABLE, () -> 1).join())
           .hasMessageContaining("serves only local reads");
       assertThat(removed.node().read(Consistency.LOCAL, () -> 1).join()).isEqualTo(1);
+      assertRemoved(removed.node().changeMembers(to -> to.remove(2)));
+      assertRemoved(removed.node().transferLeadership(NodeId.of(2)));
     }
   }
 
@@ -205,5 +209,13 @@ class ListenerTest {
       assertThat(testMember.events().size()).isBetween(1000, 1500);
       assertThat(testMember.events().all()).endsWith(new Stopped(Optional.empty()));
     }
+  }
+
+  private static void assertRemoved(CompletableFuture<?> operation) {
+    assertThatThrownBy(operation::join)
+        .cause()
+        .isInstanceOfSatisfying(
+            RejectedException.class,
+            it -> assertThat(it.reason()).isEqualTo(RejectionReason.REMOVED));
   }
 }

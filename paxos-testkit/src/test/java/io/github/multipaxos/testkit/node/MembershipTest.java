@@ -264,6 +264,8 @@ class MembershipTest {
         .failsWithin(Duration.ofSeconds(20))
         .withThrowableOfType(ExecutionException.class)
         .withMessageContaining("node 4 is not a member; request the change on a member");
+    assertThatThrownBy(() -> cluster.node(4).transferLeadership(NodeId.of(1)).join())
+        .hasMessageContaining("node 4 does not lead, and knows no leader");
   }
 
   /** A snapshot does not say where its epoch began, and no command follows it. */
