@@ -25,9 +25,16 @@ public record MembershipPreview(
 
   /**
    * Predicts the result of a change from the members and connections that {@code status} reports.
+   *
+   * @throws IllegalArgumentException if the target members are invalid, or if the status is that of
+   *     a node that is not a member
    */
   public static MembershipPreview of(NodeStatus status, Consumer<MembershipEdit> change) {
     SortedMap<NodeId, ConfiguredMember> present = status.members().members();
+    if (!present.containsKey(status.identity().node())) { // its member list may be out of date
+      throw new IllegalArgumentException(
+          "node " + status.identity().node() + " is not a member; preview the change on a member");
+    }
     WantedMembers wanted = MembershipEdit.wanted(status.members(), change);
     CommandId noRequest = ClusterConfiguration.NO_REQUEST;
     ClusterConfiguration next = status.members().towards(wanted, noRequest);

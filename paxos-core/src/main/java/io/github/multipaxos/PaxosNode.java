@@ -180,7 +180,8 @@ public final class PaxosNode<C, R> implements AutoCloseable {
    * does not check whether the members support an upgrade. Never blocks.
    *
    * @param change edits the current members
-   * @throws IllegalArgumentException if the target members are invalid
+   * @throws IllegalArgumentException if the target members are invalid, or if this node is not a
+   *     member
    */
   public MembershipPreview previewMembers(Consumer<MembershipEdit> change) {
     return MembershipPreview.of(status(), change);

@@ -36,8 +36,7 @@ record MembershipStatus(boolean isRemoved, String problem) {
                 + withStateMachine(members)
             : "node "
                 + node
-                + " has not been added to the cluster yet; add it by a membership change on one"
-                + " of them");
+                + " has not been added to the cluster yet; request its addition on a member");
   }
 
   /** Returns the members that accept commands and reads, which witnesses do not. */

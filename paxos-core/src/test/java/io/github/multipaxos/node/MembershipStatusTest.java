@@ -25,7 +25,8 @@ class MembershipStatusTest {
             "node 2 is not a member of the cluster any more", "use one of the members [1, 3]");
     assertThat(MembershipStatus.of(NodeId.of(4), MEMBERS).isRemoved()).isFalse();
     assertThat(MembershipStatus.of(NodeId.of(4), MEMBERS).problem())
-        .contains("node 4 has not been added to the cluster yet");
+        .isEqualTo(
+            "node 4 has not been added to the cluster yet; request its addition on a member");
   }
 
   @Test

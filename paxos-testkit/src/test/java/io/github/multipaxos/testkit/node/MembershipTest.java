@@ -266,6 +266,9 @@ class MembershipTest {
         .withMessageContaining("node 4 is not a member; request the change on a member");
     assertThatThrownBy(() -> cluster.node(4).transferLeadership(NodeId.of(1)).join())
         .hasMessageContaining("node 4 does not lead, and knows no leader");
+    assertThatThrownBy(() -> cluster.node(4).previewMembers(to -> to.add(4, cluster.addressOf(4))))
+        .isInstanceOf(IllegalArgumentException.class)
+        .hasMessage("node 4 is not a member; preview the change on a member");
   }
 
   /** A snapshot does not say where its epoch began, and no command follows it. */
