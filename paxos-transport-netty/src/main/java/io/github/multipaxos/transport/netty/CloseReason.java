@@ -1,6 +1,7 @@
 package io.github.multipaxos.transport.netty;
 
 import io.github.multipaxos.transport.netty.wire.Refusal;
+import java.util.regex.Pattern;
 
 /**
  * The reason why a connection was closed.
@@ -9,6 +10,18 @@ import io.github.multipaxos.transport.netty.wire.Refusal;
  * @param detail the reason as text for operators, with details
  */
 record CloseReason(Kind kind, String detail) {
+
+  /** The prefix that Netty adds to operating system error messages. */
+  private static final Pattern NATIVE_PREFIX =
+      Pattern.compile("^\\w+\\(\\.\\.\\) failed with error\\(-?\\d+\\): ");
+
+  /** Returns the text of a socket error for operators; its class only if it has no message. */
+  static String textOf(Throwable error) {
+    String message = error.getMessage();
+    return message == null
+        ? error.getClass().getSimpleName()
+        : NATIVE_PREFIX.matcher(message).replaceFirst("");
+  }
 
   /** The kinds of reasons. */
   enum Kind {

@@ -209,7 +209,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
     if (failure.isPresent()) {
       close(failure.get().kind(), failure.get().detail());
     } else if (cause instanceof IOException) {
-      close(CloseReason.Kind.LOST, "the connection failed: " + cause);
+      close(CloseReason.Kind.LOST, "the connection failed: " + CloseReason.textOf(cause));
     } else {
       LOG.error(
           "closes a connection after an unexpected error peer={} remote={} reason=\"{}\"; report"

@@ -12,7 +12,6 @@ import io.netty.buffer.ByteBufAllocator;
 import io.netty.util.concurrent.Future;
 import java.time.Instant;
 import java.util.SplittableRandom;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 
@@ -28,10 +27,6 @@ import org.slf4j.Logger;
 final class Dialler implements ConnectionEvents {
 
   private static final Logger LOG = AsyncLogger.of(Dialler.class);
-
-  /** The prefix that Netty adds to operating system error messages. */
-  private static final Pattern NATIVE_PREFIX =
-      Pattern.compile("^\\w+\\(\\.\\.\\) failed with error\\(-?\\d+\\): ");
 
   private final SendQueue queue;
   private final PeerLink link;
@@ -117,7 +112,7 @@ final class Dialler implements ConnectionEvents {
   }
 
   private void failed(Throwable cause) {
-    unreachable(NATIVE_PREFIX.matcher(String.valueOf(cause.getMessage())).replaceFirst(""));
+    unreachable(CloseReason.textOf(cause));
     scheduleRetry();
   }
 

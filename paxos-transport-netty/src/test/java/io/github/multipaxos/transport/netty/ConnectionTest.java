@@ -23,6 +23,7 @@ import io.netty.channel.ChannelPromise;
 import io.netty.channel.embedded.EmbeddedChannel;
 import io.netty.util.ReferenceCountUtil;
 import java.io.ByteArrayOutputStream;
+import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -36,6 +37,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.zip.CRC32C;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The real pipeline, without a socket. */
 class ConnectionTest {
@@ -385,5 +388,19 @@ class ConnectionTest {
     assertThat(recorder.closeReasons)
         .extracting(CloseReason::kind)
         .containsExactly(CloseReason.Kind.CLOSED);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"", "recvAddress(..) failed with error(-104): "})
+  void reportsASocketErrorInTheWordsOfTheOperatingSystem(String prefix) {
+    Recorder recorder = new Recorder();
+    EmbeddedChannel channel = new EmbeddedChannel(answering(recorder));
+
+    channel.pipeline().fireExceptionCaught(new IOException(prefix + "Connection reset by peer"));
+    channel.runPendingTasks();
+
+    assertThat(recorder.closeReasons)
+        .extracting(CloseReason::detail)
+        .containsExactly("the connection failed: Connection reset by peer");
   }
 }
