@@ -227,4 +227,19 @@ class MembershipFaultsTest {
     assertThat(cluster.node(2).status().health().reasons())
         .anyMatch(it -> it.startsWith("no leader yet") && it.contains("start node 1"));
   }
+
+  @Test
+  void anInitialMemberThatHasBecomeAWitnessVotesAfterItsRestartAsOne() throws IOException {
+    start(3, DEFAULTS);
+    change(1, to -> to.addWitness(3, "memory:3"));
+    pass(3000);
+
+    cluster.kill(3);
+    cluster.startWitness(3);
+    cluster.kill(2);
+    var command = cluster.propose(1, 7, Duration.ofSeconds(10));
+    pass(10_000);
+
+    assertThat(command).isCompletedWithValue(7L);
+  }
 }
