@@ -10,6 +10,7 @@ import io.github.multipaxos.model.VoterSettings;
 import io.github.multipaxos.model.WantedMembers;
 import java.util.Set;
 import java.util.SortedMap;
+import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
@@ -140,8 +141,10 @@ public final class MembershipEdit {
   private ConfiguredMember member(NodeId node) {
     ConfiguredMember member = members.getOrDefault(node, leaving.get(node));
     if (member == null) {
+      SortedSet<NodeId> all = new TreeSet<>(members.keySet());
+      all.addAll(leaving.keySet());
       throw new IllegalArgumentException(
-          "node " + node + " is not a member; the members are " + members.keySet());
+          "node " + node + " is not a member; the members are " + all);
     }
     return member;
   }

@@ -63,7 +63,7 @@ class JoinMistakesIT {
 
       for (int id = 2; id <= 3; id++) {
         KvProcess node = start(id, ports.get(id), list, directory.resolve("data-" + id));
-        await().atMost(TIMEOUT).until(() -> node.logged("and joins() or --join") > 0);
+        await().atMost(TIMEOUT).until(() -> node.logged("joinsAs() or --join-as") > 0);
       }
 
       awaitValue(first, "first");

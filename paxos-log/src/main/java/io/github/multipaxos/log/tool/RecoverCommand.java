@@ -80,8 +80,8 @@ final class RecoverCommand implements Callable<Integer> {
     if (history.isQuorum()) {
       json.print(out, data);
       throw new IOException(
-          "these nodes are a majority, so nothing is lost: start them, and replace the other"
-              + " members");
+          "these nodes are a majority, so do not recover: start them, which loses nothing, and"
+              + " replace the other members");
     }
     if (target == null || cluster == null) {
       json.printText(

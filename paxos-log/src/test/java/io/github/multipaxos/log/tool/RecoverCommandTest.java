@@ -302,7 +302,7 @@ class RecoverCommandTest {
     Path joining = survivor(6, Set.of());
 
     assertThat(write(directory.resolve("new"), two, three, four)).isNotZero();
-    assertThat(err.toString()).contains("these nodes are a majority, so nothing is lost");
+    assertThat(err.toString()).contains("these nodes are a majority, so do not recover");
     assertThat(run(joining)).isNotZero();
     assertThat(err.toString()).contains("has never been a member");
     assertThat(run(two, "--to", directory.resolve("new"))).isEqualTo(64);

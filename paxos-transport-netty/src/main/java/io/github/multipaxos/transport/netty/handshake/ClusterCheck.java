@@ -19,7 +19,7 @@ final class ClusterCheck {
 
   private static final String REMEDY =
       "; check that all nodes of a new cluster are started with the same member list. A node that is"
-          + " added to an existing cluster needs a new id, an empty data directory, and joins() or --join";
+          + " added to an existing cluster needs a new id, an empty data directory, and joinsAs() or --join-as";
 
   private final Local local;
   private final KnownPeers known;
@@ -57,7 +57,7 @@ final class ClusterCheck {
         + Integer.toUnsignedString(hello.from())
         + " is not in the member list of node "
         + local.node()
-        + ", which has "
+        + ", which was first started with "
         + local.members()
         + (hello.members().isEmpty() ? "" : ", but the other side has " + theirMembers(hello))
         + REMEDY;

@@ -493,7 +493,7 @@ class HandshakeTest {
     refuses(
         new TestHello().nodes(4, 1).members(List.of(1, 2, 4)).build(),
         Reason.UNKNOWN_NODE,
-        "which has [1, 2, 3]",
+        "first started with [1, 2, 3]",
         "the other side has [1, 2, 4]");
     assertThat(answer(new TestHello().members(List.of(3, 2, 1)).build()))
         .isInstanceOf(HandshakeResult.Established.class);
