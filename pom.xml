@@ -764,6 +764,25 @@
     </profile>
 
     <profile>
+      <!-- mvn -Pquick: install the jars in the local repository, and check nothing. -->
+      <id>quick</id>
+      <properties>
+        <playground.phase>none</playground.phase>
+        <maven.test.skip>true</maven.test.skip>
+        <!-- A newer JDK may have new warnings. -->
+        <maven.compiler.failOnWarning>false</maven.compiler.failOnWarning>
+        <enforcer.skip>true</enforcer.skip>
+        <spotless.check.skip>true</spotless.check.skip>
+        <checkstyle.skip>true</checkstyle.skip>
+        <japicmp.skip>true</japicmp.skip>
+        <maven.javadoc.skip>true</maven.javadoc.skip>
+      </properties>
+      <build>
+        <defaultGoal>install</defaultGoal>
+      </build>
+    </profile>
+
+    <profile>
       <!-- mvn -Pdemo: build what the demo needs, check nothing, and run it (see paxos-examples). -->
       <id>demo</id>
       <properties>
