@@ -136,7 +136,12 @@ final class NodeParts<C, R> {
     inbox = new Inbox(settings.config().inboxBytes(), relays::resume);
     clientOperations =
         new ClientOperations<>(settings, identity, ticks, inbox, votingAdmission::awaited);
-    statusView = new StatusView(settings.members(), settings.self(), environment.events());
+    statusView =
+        new StatusView(
+            settings.members(),
+            settings.self(),
+            config.timing().electionTicks(),
+            environment.events());
     epochs =
         new EpochTracker(
             settings,

@@ -41,12 +41,6 @@ final class StatusView {
    */
   private static final int PROGRESS_TICKS = 5;
 
-  /**
-   * For how many ticks after an election timeout a connected voter may fail to answer the leader
-   * before it is reported as unreachable: two seconds by default.
-   */
-  private static final int SILENT_TICKS = 100;
-
   private static final ConnectionProblem SILENT =
       new ConnectionProblem(
           ConnectionProblem.Kind.UNREACHABLE,
@@ -55,6 +49,7 @@ final class StatusView {
 
   private final Consumer<NodeEvent> listener;
   private final NodeId self;
+  private final int maxSilentTicks;
   private final Set<NodeId> connected = ConcurrentHashMap.newKeySet();
   private final Map<NodeId, Integer> silentTicks = new ConcurrentHashMap<>();
   private volatile SortedSet<NodeId> others = Collections.emptySortedSet();
@@ -91,7 +86,14 @@ final class StatusView {
     }
   }
 
-  StatusView(Members members, NodeId self, Consumer<NodeEvent> listener) {
+  /**
+   * Creates the view of a node that has just started.
+   *
+   * @param electionTicks the election timeout. The leader reports a connected voter as unreachable
+   *     if it has been inactive for two of them
+   */
+  StatusView(Members members, NodeId self, int electionTicks, Consumer<NodeEvent> listener) {
+    this.maxSilentTicks = 2 * electionTicks;
     this.listener = listener;
     this.self = self;
     setMembers(members.ids());
@@ -167,7 +169,7 @@ final class StatusView {
     }
     silentTicks.keySet().retainAll(silent);
     for (NodeId voter : silent) {
-      silentTicks.merge(voter, PROGRESS_TICKS, (sum, more) -> Math.min(SILENT_TICKS, sum + more));
+      silentTicks.merge(voter, PROGRESS_TICKS, (sum, more) -> Math.min(maxSilentTicks, sum + more));
     }
   }
 
@@ -234,7 +236,7 @@ final class StatusView {
     SortedMap<NodeId, PeerStatus> now = new TreeMap<>();
     SortedMap<NodeId, Long> behind = progress.behind();
     for (NodeId member : others) {
-      boolean isSilent = silentTicks.getOrDefault(member, 0) == SILENT_TICKS;
+      boolean isSilent = silentTicks.getOrDefault(member, 0) >= maxSilentTicks;
       boolean isConnected = !isStopped && !isSilent && connected.contains(member);
       Optional<ConnectionProblem> problem =
           isConnected || isStopped

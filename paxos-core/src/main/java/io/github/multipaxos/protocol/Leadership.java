@@ -131,7 +131,7 @@ final class Leadership implements ProposerState {
 
   /** Counts a vote. Returns the decree if this vote makes it chosen, otherwise null (rule P7). */
   @Nullable Decree onVote(NodeId from, long slot, long tick) {
-    peers.onContact(from, tick);
+    peers.onVote(from, tick, config.timing().electionTicks());
     transfer.startForSlowDisk(ownDisk.onVote(from, slot, tick), tick);
     return open.onVote(from, slot);
   }

@@ -226,7 +226,7 @@ final class MembershipChange {
 
   /** Returns whether a member has responded since {@code sinceTick}, and has caught up. */
   private boolean isReady(NodeId node, long sinceTick) {
-    return peers.isActiveSince(node, sinceTick)
+    return peers.hasAcknowledgedSince(node, sinceTick)
         && peers.behind(node) <= config.limits().maxSlotsBehind();
   }
 

@@ -11,8 +11,9 @@ import java.util.TreeSet;
  * acknowledged, and its commit index. Each voter's last response time is initialized to the start
  * of this leadership.
  *
- * <p>A vote shows that a quorum is reachable, but says nothing about the voter's lag. A single
- * member therefore counts as active only if it acknowledges heartbeats.
+ * <p>A vote shows that a voter is reachable, but says nothing about its lag. A member that was away
+ * therefore counts as active only when it has acknowledged a heartbeat again. From then on votes
+ * are enough, because on a slow link a heartbeat waits for seconds behind the accepts.
  */
 final class PeerProgress {
 
@@ -24,6 +25,7 @@ final class PeerProgress {
     private long lastContactTick;
     private long ackTick;
     private long returnTick;
+    private boolean isLagOutdated;
     private long round;
     private long guardedRound;
     private long chosenThrough;
@@ -42,10 +44,15 @@ final class PeerProgress {
     }
   }
 
-  /** Records the time of a member's latest vote for this leader. */
-  void onContact(NodeId from, long tick) {
+  /**
+   * Records the time of a member's latest vote for this leader.
+   *
+   * @param absentTicks after how long a silence the member counts as having been away
+   */
+  void onVote(NodeId from, long tick, int absentTicks) {
     MemberProgress peer = peers.get(from);
     if (peer != null) {
+      peer.isLagOutdated |= tick - peer.lastContactTick >= absentTicks;
       peer.lastContactTick = tick;
     }
   }
@@ -61,6 +68,7 @@ final class PeerProgress {
       if (tick - peer.ackTick >= absentTicks) {
         peer.returnTick = tick;
       }
+      peer.isLagOutdated = false;
       peer.ackTick = tick;
       peer.lastContactTick = tick;
     }
@@ -107,16 +115,14 @@ final class PeerProgress {
     }
   }
 
-  /**
-   * Returns whether the member acknowledged a heartbeat within the last {@code withinTicks} ticks.
-   */
+  /** Returns whether the member responded within the last {@code withinTicks} ticks. */
   boolean isActive(NodeId node, long tick, int withinTicks) {
     MemberProgress peer = peers.get(node);
-    return peer != null && tick - peer.ackTick < withinTicks;
+    return peer != null && !peer.isLagOutdated && tick - peer.lastContactTick < withinTicks;
   }
 
   /** Returns whether the member has acknowledged a heartbeat after {@code tick}. */
-  boolean isActiveSince(NodeId node, long tick) {
+  boolean hasAcknowledgedSince(NodeId node, long tick) {
     MemberProgress peer = peers.get(node);
     return peer != null && peer.ackTick > tick;
   }
@@ -195,7 +201,7 @@ final class PeerProgress {
       boolean isEligible =
           !entry.getKey().equals(self)
               && candidates.contains(entry.getKey())
-              && tick - peer.ackTick < withinTicks;
+              && isActive(entry.getKey(), tick, withinTicks);
       if (isEligible && peer.chosenThrough > through) {
         mostUpToDate = entry.getKey();
         through = peer.chosenThrough;

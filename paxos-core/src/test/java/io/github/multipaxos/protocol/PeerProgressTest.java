@@ -66,7 +66,7 @@ class PeerProgressTest {
   /** Rule E4. */
   @Test
   void losesItsQuorumAfterAnElectionTimeoutOfSilence() {
-    peers.onContact(NODE_3, 5);
+    peers.onVote(NODE_3, 5, ELECTION_TICKS);
 
     assertThat(peers.isQuorumActive(4 + ELECTION_TICKS, ELECTION_TICKS)).isTrue();
     assertThat(peers.isQuorumActive(5 + ELECTION_TICKS, ELECTION_TICKS)).isFalse();
@@ -74,7 +74,7 @@ class PeerProgressTest {
 
   @Test
   void countsOnlyVoters() {
-    peers.onContact(NodeId.of(9), 100);
+    peers.onVote(NodeId.of(9), 100, ELECTION_TICKS);
     peers.onConfirmed(NodeId.of(9), 100, 100, 100);
 
     assertThat(peers.isQuorumActive(100, ELECTION_TICKS)).isFalse();
@@ -89,7 +89,7 @@ class PeerProgressTest {
     assertThat(peers.mostUpToDate(NOBODY_ABSENT, 0, ELECTION_TICKS)).isEqualTo(NODE_3);
 
     peers.onAck(NODE_2, ELECTION_TICKS, ELECTION_TICKS);
-    peers.onContact(NODE_3, ELECTION_TICKS); // a vote says nothing about its lag
+    peers.onVote(NODE_3, ELECTION_TICKS, ELECTION_TICKS); // a vote says nothing about its lag
 
     assertThat(peers.mostUpToDate(NOBODY_ABSENT, ELECTION_TICKS, ELECTION_TICKS)).isEqualTo(NODE_2);
     assertThat(peers.mostUpToDate(NOBODY_ABSENT, 2 * ELECTION_TICKS, ELECTION_TICKS))

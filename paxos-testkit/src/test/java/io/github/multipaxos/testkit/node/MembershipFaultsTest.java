@@ -242,4 +242,16 @@ class MembershipFaultsTest {
 
     assertThat(command).isCompletedWithValue(7L);
   }
+
+  /** On a slow link, heartbeats wait for seconds behind the accepts. */
+  @Test
+  void theLeaderCountsAVoterWhoseVotesArriveWithoutAcknowledgements() throws IOException {
+    start(3, DEFAULTS);
+
+    cluster.network().loseIf(it -> it.message() instanceof HeartbeatAck);
+    load(300);
+
+    assertThat(cluster.node(1).status().health().isReady()).isTrue();
+    assertThat(cluster.node(1).status().spareVoters()).isEqualTo(1);
+  }
 }
