@@ -166,8 +166,8 @@ public record ClusterConfiguration(
    * @param wanted the target members and quorum sizes
    * @param by the id of the request
    * @throws IllegalArgumentException if there would be no voter, if only witnesses would vote, if a
-   *     new member's id is not above {@link #lastId}, or if a voter would become a learner or get
-   *     another weight while others join
+   *     new member's id is not above {@link #lastId}, or if a voter would become a learner or a
+   *     witness, or get another weight while others join
    */
   public ClusterConfiguration towards(WantedMembers wanted, CommandId by) {
     SortedMap<NodeId, ConfiguredMember> next = new TreeMap<>();
@@ -197,11 +197,6 @@ public record ClusterConfiguration(
     if (next.values().stream().allMatch(member -> !isFullVoter(member))) {
       throw new IllegalArgumentException(
           "only witnesses would vote, and none of them can lead; keep or add at least one voter");
-    }
-    if (next.values().stream().allMatch(it -> !it.kind().votes() || it.isWitness())) {
-      throw new IllegalArgumentException(
-          "only witnesses would vote until the new members have caught up, and none of them can"
-              + " lead; add the new members first, and make the others witnesses in a later change");
     }
   }
 
@@ -246,6 +241,14 @@ public record ClusterConfiguration(
               + node
               + " cannot stop voting while other members join; make it a learner in a change of"
               + " its own");
+    }
+    if (later != null && later.isWitness() && !member.isWitness()) {
+      throw new IllegalArgumentException(
+          "node "
+              + node
+              + " cannot become a witness while other members join, because too few voters could"
+              + " lead meanwhile; add the new members first, and make the others witnesses in a"
+              + " later change");
     }
     // The new weight is meant for the final voters. Among the present ones it could be a quorum.
     if (later != null && later.settings().weight() != member.settings().weight()) {

@@ -254,4 +254,13 @@ class MembershipFaultsTest {
     assertThat(cluster.node(1).status().health().isReady()).isTrue();
     assertThat(cluster.node(1).status().spareVoters()).isEqualTo(1);
   }
+
+  @Test
+  void aVoterDoesNotBecomeAWitnessWhileMembersJoin() throws IOException {
+    start(3, DEFAULTS);
+
+    assertThatIllegalArgumentException()
+        .isThrownBy(() -> change(1, to -> to.addWitness(2, "memory:2").add(4, "memory:4")))
+        .withMessageContaining("node 2 cannot become a witness while other members join");
+  }
 }
