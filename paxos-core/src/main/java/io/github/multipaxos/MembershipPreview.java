@@ -4,6 +4,7 @@ import io.github.multipaxos.model.ClusterConfiguration;
 import io.github.multipaxos.model.CommandId;
 import io.github.multipaxos.model.ConfiguredMember;
 import io.github.multipaxos.model.NodeId;
+import io.github.multipaxos.model.Role;
 import io.github.multipaxos.model.WantedMembers;
 import java.util.SortedMap;
 import java.util.SortedSet;
@@ -47,7 +48,9 @@ public record MembershipPreview(
                 || status.connected().getOrDefault(it, false));
     SortedSet<NodeId> running = new TreeSet<>(last.membership().voters());
     running.removeAll(unreachable);
-    if (status.leader().isEmpty() && status.spareVoters() < 0) { // no change can be chosen
+    // A follower may reach too few voters itself, and still have a leader that reaches enough.
+    boolean isFollowing = status.leader().isPresent() && status.role() != Role.LEADER;
+    if (!isFollowing && status.spareVoters() < 0) { // no change can be chosen
       status
           .connected()
           .forEach(

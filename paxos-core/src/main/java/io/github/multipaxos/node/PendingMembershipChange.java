@@ -42,11 +42,15 @@ final class PendingMembershipChange {
    */
   private static final int NO_QUORUM_TIMEOUTS = 3;
 
+  /** How long a request waits for its first leader although a quorum is connected. */
+  private static final int UNSENT_TIMEOUTS = 10;
+
   private static final long NOT_YET = -1;
   private static final String CONFLICT =
       "another change came first; look at the members and repeat the request";
   private static final String NO_LEADER =
-      "this node has found no leader for a long time; start the missing members";
+      "this node has found no leader for a long time; start the missing members, and check the"
+          + " status of the others";
   private static final String SUPERSEDED =
       "another change was requested before this one was complete, and continues or cancels it";
 
@@ -164,12 +168,9 @@ final class PendingMembershipChange {
     if (isUnsent && waitedTicks >= NO_QUORUM_TIMEOUTS * electionTicks) {
       rejectIfNoQuorum(members);
     }
-    if (waitedTicks < LEADERLESS_TIMEOUTS * electionTicks) {
-      return;
-    }
-    if (isUnsent) {
+    if (isUnsent && waitedTicks >= UNSENT_TIMEOUTS * electionTicks) {
       reject(NO_LEADER);
-    } else {
+    } else if (waitedTicks >= LEADERLESS_TIMEOUTS * electionTicks) {
       failAsUnknown(
           leader.equals(Ballot.NONE)
               ? NO_LEADER

@@ -263,4 +263,30 @@ class MembershipFaultsTest {
         .isThrownBy(() -> change(1, to -> to.addWitness(2, "memory:2").add(4, "memory:4")))
         .withMessageContaining("node 2 cannot become a witness while other members join");
   }
+
+  @Test
+  void aChangeDoesNotWaitForVotersThatAreConnectedButSilent() throws IOException {
+    start(3, DEFAULTS);
+    cluster.network().loseIf(it -> it.from().value() > 1 && !(it.message() instanceof Routing));
+    pass(3000);
+
+    var change = change(1, to -> to.remove(2).remove(3));
+    pass(11_000);
+
+    assertThat(failureOf(change))
+        .isInstanceOf(RejectedException.class)
+        .hasMessageContaining("found no leader");
+  }
+
+  @Test
+  void theDryRunOfALeaderThatHasJustLostItsQuorumFails() throws IOException {
+    start(3, DEFAULTS);
+    cluster.kill(2);
+    cluster.kill(3);
+    pass(300);
+
+    var preview = MembershipPreview.of(cluster.node(1).status(), to -> to.remove(2).remove(3));
+
+    assertThat(preview.spareFailures()).isEqualTo(-1);
+  }
 }
