@@ -136,12 +136,7 @@ final class NodeParts<C, R> {
     inbox = new Inbox(settings.config().inboxBytes(), relays::resume);
     clientOperations =
         new ClientOperations<>(settings, identity, ticks, inbox, votingAdmission::awaited);
-    statusView =
-        new StatusView(
-            settings.members(),
-            settings.self(),
-            config.timing().electionTicks(),
-            environment.events());
+    statusView = new StatusView(settings.members(), settings.self(), environment.events());
     epochs =
         new EpochTracker(
             settings,
@@ -307,7 +302,7 @@ final class NodeParts<C, R> {
   private void observe(ProtocolCore core, List<Event> events, Effects effects, long tick) {
     environment.observer().onStep(core, events, effects);
     statusView.update(core);
-    statusView.updateProgress(core, tick);
+    statusView.updateProgress(core, tick, ticks.of(settings.config().electionTimeout()));
     epochs.afterStep(core, effects, tick);
     relays.onTick(tick);
     if (!relays.isolated().equals(isolated)) {

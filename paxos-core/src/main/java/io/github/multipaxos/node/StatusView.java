@@ -49,9 +49,9 @@ final class StatusView {
 
   private final Consumer<NodeEvent> listener;
   private final NodeId self;
-  private final int maxSilentTicks;
   private final Set<NodeId> connected = ConcurrentHashMap.newKeySet();
-  private final Map<NodeId, Integer> silentTicks = new ConcurrentHashMap<>();
+  private final Map<NodeId, Long> silentTicks = new TreeMap<>();
+  private volatile Set<NodeId> silentVoters = Set.of();
   private volatile SortedSet<NodeId> others = Collections.emptySortedSet();
   private volatile boolean isMember;
   private volatile ReplicationProgress progress = ReplicationProgress.of(0, false);
@@ -86,14 +86,7 @@ final class StatusView {
     }
   }
 
-  /**
-   * Creates the view of a node that has just started.
-   *
-   * @param electionTicks the election timeout. The leader reports a connected voter as unreachable
-   *     if it has been inactive for two of them
-   */
-  StatusView(Members members, NodeId self, int electionTicks, Consumer<NodeEvent> listener) {
-    this.maxSilentTicks = 2 * electionTicks;
+  StatusView(Members members, NodeId self, Consumer<NodeEvent> listener) {
     this.listener = listener;
     this.self = self;
     setMembers(members.ids());
@@ -149,7 +142,7 @@ final class StatusView {
    * Refreshes the published replication progress every {@link #PROGRESS_TICKS} ticks. Called by the
    * protocol thread.
    */
-  void updateProgress(ProtocolCore core, long tick) {
+  void updateProgress(ProtocolCore core, long tick, int electionTicks) {
     if (tick >= progressTick) {
       progressTick = tick + PROGRESS_TICKS;
       progress = core.progress();
@@ -157,20 +150,21 @@ final class StatusView {
       boolean isStalled = progress.hasOpenVote() && core.chosenThrough() == progressSlot;
       stalledTicks = isStalled ? stalledTicks + PROGRESS_TICKS : 0;
       progressSlot = core.chosenThrough();
-      updateSilentVoters(core);
+      updateSilentVoters(core, electionTicks);
     }
   }
 
-  private void updateSilentVoters(ProtocolCore core) {
+  /** Finds the connected voters that have been inactive for two election timeouts. */
+  private void updateSilentVoters(ProtocolCore core, int electionTicks) {
     Set<NodeId> silent = new TreeSet<>();
     if (core.role() == Role.LEADER) {
       silent.addAll(connected);
       silent.removeIf(it -> !core.configuration().isVoter(it) || progress.behind().containsKey(it));
     }
     silentTicks.keySet().retainAll(silent);
-    for (NodeId voter : silent) {
-      silentTicks.merge(voter, PROGRESS_TICKS, (sum, more) -> Math.min(maxSilentTicks, sum + more));
-    }
+    silent.forEach(voter -> silentTicks.merge(voter, (long) PROGRESS_TICKS, Long::sum));
+    silent.removeIf(voter -> silentTicks.get(voter) < 2L * electionTicks);
+    silentVoters = silent;
   }
 
   private static Optional<SnapshotTransfer> transferOf(ProtocolCore core) {
@@ -236,7 +230,7 @@ final class StatusView {
     SortedMap<NodeId, PeerStatus> now = new TreeMap<>();
     SortedMap<NodeId, Long> behind = progress.behind();
     for (NodeId member : others) {
-      boolean isSilent = silentTicks.getOrDefault(member, 0) >= maxSilentTicks;
+      boolean isSilent = silentVoters.contains(member);
       boolean isConnected = !isStopped && !isSilent && connected.contains(member);
       Optional<ConnectionProblem> problem =
           isConnected || isStopped

@@ -148,6 +148,6 @@ class ClusterConfigurationTest {
 
     assertThatThrownBy(() -> first.towards(new WantedMembers(members), REQUEST))
         .isInstanceOf(IllegalArgumentException.class)
-        .hasMessageContaining("until the new members have caught up");
+        .hasMessageContaining("cannot become a witness while other members join");
   }
 }
