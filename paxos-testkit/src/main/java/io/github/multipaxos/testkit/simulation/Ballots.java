@@ -17,16 +17,16 @@ final class Ballots {
 
   private final long slot;
   private final EpochHistory epochs;
-  private final List<Round> rounds = new ArrayList<>(1);
-  private @Nullable Round chosen;
+  private final List<BallotVotes> ballots = new ArrayList<>(1);
+  private @Nullable BallotVotes chosen;
 
   /** The decree of one ballot, and the nodes with a durable vote for it. */
-  private static final class Round {
+  private static final class BallotVotes {
     private final Ballot ballot;
     private final Decree decree;
     private long voters;
 
-    Round(Ballot ballot, Decree decree) {
+    BallotVotes(Ballot ballot, Decree decree) {
       this.ballot = ballot;
       this.decree = decree;
     }
@@ -44,9 +44,9 @@ final class Ballots {
 
   /** Returns whether the node has a durable vote in that ballot. */
   boolean hasVoted(NodeId node, Ballot ballot) {
-    for (Round round : rounds) {
-      if (round.ballot.equals(ballot)) {
-        return (round.voters & EpochHistory.bit(node)) != 0;
+    for (BallotVotes votes : ballots) {
+      if (votes.ballot.equals(ballot)) {
+        return (votes.voters & EpochHistory.bit(node)) != 0;
       }
     }
     return false;
@@ -54,7 +54,7 @@ final class Ballots {
 
   /** Records a proposal. Checks invariants I2 and I5. */
   void propose(Ballot ballot, Decree decree) {
-    round(ballot, decree);
+    votesIn(ballot, decree);
   }
 
   /**
@@ -62,17 +62,17 @@ final class Ballots {
    * chosen by this vote.
    */
   boolean vote(NodeId node, Ballot ballot, Decree decree) {
-    Round round = round(ballot, decree);
-    round.voters |= EpochHistory.bit(node);
-    if (!epochs.isQuorum(ballot, round.voters) || round == chosen) {
+    BallotVotes votes = votesIn(ballot, decree);
+    votes.voters |= EpochHistory.bit(node);
+    if (!epochs.isQuorum(ballot, votes.voters) || votes == chosen) {
       return false;
     }
     if (chosen != null) {
-      requireSame("I1", chosen, round);
+      requireSame("I1", chosen, votes);
       return false;
     }
-    chosen = round;
-    for (Round other : rounds) {
+    chosen = votes;
+    for (BallotVotes other : ballots) {
       if (other.ballot.isAbove(ballot)) {
         requireSame("I2", chosen, other);
       }
@@ -80,27 +80,27 @@ final class Ballots {
     return true;
   }
 
-  private Round round(Ballot ballot, Decree decree) {
-    for (Round round : rounds) {
-      if (round.ballot.equals(ballot)) {
+  private BallotVotes votesIn(Ballot ballot, Decree decree) {
+    for (BallotVotes votes : ballots) {
+      if (votes.ballot.equals(ballot)) {
         require(
-            round.decree == decree || round.decree.equals(decree),
+            votes.decree == decree || votes.decree.equals(decree),
             "I5",
             "slot %s has two decrees in ballot %s",
             slot,
             ballot);
-        return round;
+        return votes;
       }
     }
-    Round round = new Round(ballot, decree);
-    rounds.add(round);
+    BallotVotes votes = new BallotVotes(ballot, decree);
+    ballots.add(votes);
     if (chosen != null && ballot.isAbove(chosen.ballot)) {
-      requireSame("I2", chosen, round);
+      requireSame("I2", chosen, votes);
     }
-    return round;
+    return votes;
   }
 
-  private void requireSame(String invariant, Round one, Round other) {
+  private void requireSame(String invariant, BallotVotes one, BallotVotes other) {
     require(
         one.decree == other.decree || one.decree.equals(other.decree),
         invariant,
