@@ -145,8 +145,15 @@ class NodeMetricsTest {
       NodeMetrics.bind(leader, registry);
       awaitValue(0, "paxos.peer.behind", "peer", "" + peer);
 
+      CountDownLatch begin = new CountDownLatch(1);
       CountDownLatch end = new CountDownLatch(1);
-      leader.read(Consistency.LOCAL, () -> awaitLatch(end)); // no command is applied meanwhile
+      leader.read( // no command is applied meanwhile
+          Consistency.LOCAL,
+          () -> {
+            begin.countDown();
+            return awaitLatch(end);
+          });
+      begin.await(); // otherwise the protocol thread may run the query when it applies a command
       List<CompletableFuture<Long>> waiting = List.of(leader.propose(1L), leader.propose(2L));
       await().atMost(MAX_WAIT).until(() -> value("paxos.slots.behind") > 0);
       end.countDown();
