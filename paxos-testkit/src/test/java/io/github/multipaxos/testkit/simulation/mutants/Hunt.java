@@ -6,6 +6,7 @@ import io.github.multipaxos.testkit.simulation.Tier;
 import io.github.multipaxos.testkit.simulation.suite.Suite;
 import io.github.multipaxos.testkit.simulation.work.StepCounter;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * Runs seeds until one of them finds something, in a JVM whose class path begins with a mutant's
@@ -13,12 +14,15 @@ import java.util.Optional;
  */
 final class Hunt {
 
+  /** The mutants that do harm only if leaders fail around a stop sign. */
+  private static final Set<String> AT_STOP_SIGNS = Set.of("S2", "S4", "S5", "S8", "S10", "S12");
+
   private Hunt() {}
 
   /**
    * Takes the tier, the first seed, the most seeds and seconds to spend, the invariant that is
    * expected to notice, and the name of the mutant. Some invariants need runs of their own, and so
-   * do the mutants of stop signs, whose names begin with S.
+   * do some mutants.
    */
   public static void main(String[] arguments) throws ReflectiveOperationException {
     Tier tier = Tier.valueOf(arguments[0]);
@@ -47,7 +51,9 @@ final class Hunt {
       return countWork(seed);
     }
     Simulation<?, ?, ?> simulation =
-        name.startsWith("S") ? Suite.of(Suite.stopSigns(seed)) : simulation(expected, tier, seed);
+        AT_STOP_SIGNS.contains(name.split("-")[0])
+            ? Suite.of(Suite.stopSigns(seed))
+            : simulation(expected, tier, seed);
     return simulation.attempt().finding().map(finding -> finding.failure().getMessage());
   }
 
