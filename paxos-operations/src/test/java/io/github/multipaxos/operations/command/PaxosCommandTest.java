@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.github.multipaxos.Backup;
 import io.github.multipaxos.message.Message;
+import io.github.multipaxos.model.Decree.StopSign;
 import io.github.multipaxos.operations.OperationsOptions;
 import io.github.multipaxos.operations.OperationsServer;
 import io.github.multipaxos.operations.Total;
@@ -14,6 +15,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -109,18 +111,37 @@ class PaxosCommandTest {
   }
 
   @Test
-  void saysThatAChangeWaitsForAQuorumAndThatItsOutcomeIsUnknown() {
+  void rejectsAChangeWithoutAQuorum() {
     cluster.kill(2);
     cluster.kill(3);
-    await().atMost(MAX_WAIT).until(() -> terminal.ask(node, "status") == 1);
+    await().atMost(MAX_WAIT).until(() -> cluster.node(1).status().leader().isEmpty());
 
+    assertThat(terminal.ask(node, "members", "remove", 3)).isEqualTo(75);
+
+    assertThat(terminal.err()).contains("[2, 3] are unreachable");
+  }
+
+  @Test
+  void saysThatAChangeWaitsForAQuorumAndThatItsOutcomeIsUnknown() {
+    AtomicBoolean isProposed = new AtomicBoolean();
+    cluster
+        .network()
+        .loseIf(
+            sent -> {
+              if (sent.message() instanceof Message.Accept it && it.decree() instanceof StopSign) {
+                isProposed.set(true);
+              }
+              return isProposed.get();
+            });
     CompletableFuture<Integer> change =
         CompletableFuture.supplyAsync(() -> terminal.ask(node, "members", "remove", 3));
-    await().atMost(MAX_WAIT).until(() -> terminal.err().contains("\n"));
+    await().atMost(MAX_WAIT).untilTrue(isProposed);
 
-    assertThat(terminal.err())
-        .startsWith("waiting for the cluster; the change may be made later")
-        .contains("no quorum: 2 of 3 unreachable. Start node 2");
+    cluster.kill(2);
+    cluster.kill(3);
+
+    await().atMost(MAX_WAIT).until(() -> terminal.err().contains("no quorum: 2 of 3 unreachable"));
+    assertThat(terminal.err()).contains("waiting for the cluster; the change may be made later");
     node.close();
     assertThat(change.join()).isEqualTo(76);
   }
