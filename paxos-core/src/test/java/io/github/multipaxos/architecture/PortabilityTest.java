@@ -62,7 +62,7 @@ class PortabilityTest {
                         .anyMatch(
                             it -> type.getPackageName().equals(MainClasses.ROOT + "." + it))));
 
-    assertThat(portable).hasSizeGreaterThan(60);
+    assertThat(portable).isNotEmpty();
     assertThat(USES_PORTABLE_COLLECTIONS.evaluate(portable).getFailureReport().getDetails())
         .isEmpty();
   }

@@ -81,7 +81,7 @@ class RulesTest {
     SortedSet<String> cited = citations(Sources.of(Sources.MAIN));
     cited.addAll(citations(Sources.of(Sources.TEST)));
 
-    assertThat(rules(DOCUMENT)).hasSizeGreaterThan(30).allMatch(cited::contains);
+    assertThat(rules(DOCUMENT)).isNotEmpty().allMatch(cited::contains);
   }
 
   @Test

@@ -38,18 +38,6 @@ final class Sources {
         .toList();
   }
 
-  /** Returns the source files of all modules, of all their parts, such as benchmarks and tests. */
-  static List<Path> ofAllModules() {
-    return list(Path.of("..")).stream()
-        .map(module -> module.resolve("src"))
-        .filter(Files::isDirectory)
-        .flatMap(folder -> list(folder).stream())
-        .map(part -> part.resolve("java"))
-        .filter(Files::isDirectory)
-        .flatMap(folder -> of(folder).stream())
-        .toList();
-  }
-
   private static List<Path> list(Path folder) {
     try (Stream<Path> files = Files.list(folder)) {
       return files.sorted().toList();

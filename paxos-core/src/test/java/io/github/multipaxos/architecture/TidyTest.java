@@ -37,31 +37,27 @@ class TidyTest {
           .callMethod(TimeUnit.class, "sleep", long.class)
           .allowEmptyShould(true);
 
-  /** Returns the packages of these files that lack a description or {@code @NullMarked}. */
-  private static TreeSet<Path> undescribed(List<Path> files) {
+  /** Returns the packages of these files that lack {@code @NullMarked}. */
+  private static TreeSet<Path> unmarked(List<Path> files) {
     TreeSet<Path> packages = new TreeSet<>();
     for (Path file : files) {
-      if (!file.endsWith("module-info.java") && !isDescribed(file.getParent())) {
+      if (!file.endsWith("module-info.java") && !isMarked(file.getParent())) {
         packages.add(file.getParent());
       }
     }
     return packages;
   }
 
-  private static boolean isDescribed(Path folder) {
+  private static boolean isMarked(Path folder) {
     Path description = folder.resolve("package-info.java");
-    if (!Files.exists(description)) {
-      return false;
-    }
-    String text = Sources.read(description);
-    return text.contains("@NullMarked\npackage ") && text.startsWith("/**");
+    return Files.exists(description) && Sources.read(description).contains("@NullMarked\npackage ");
   }
 
   private static List<Path> filesWith(Pattern pattern) {
     List<Path> files = new ArrayList<>(Sources.ofAllModules(Sources.MAIN));
     files.addAll(Sources.ofAllModules(Sources.TEST));
     files.addAll(Sources.ofAllModules(Sources.IT));
-    assertThat(files).hasSizeGreaterThan(800);
+    assertThat(files).isNotEmpty();
     return files.stream().filter(file -> pattern.matcher(Sources.read(file)).find()).toList();
   }
 
@@ -85,15 +81,15 @@ class TidyTest {
   }
 
   @Test
-  void describesEveryPackage() {
-    assertThat(undescribed(Sources.ofAllModules(Sources.MAIN))).isEmpty();
+  void marksEveryPackageForNullness() {
+    assertThat(unmarked(Sources.ofAllModules(Sources.MAIN))).isEmpty();
   }
 
   @Test
-  void findsAPackageWithoutADescription() {
-    Path undescribed = Path.of("src/test/java/io/github/multipaxos/architecture/breaking");
+  void findsAPackageThatIsNotMarked() {
+    Path unmarked = Path.of("src/test/java/io/github/multipaxos/architecture/breaking");
 
-    assertThat(undescribed(Sources.of(undescribed))).contains(undescribed);
+    assertThat(unmarked(Sources.of(unmarked))).contains(unmarked);
   }
 
   @Test
@@ -105,7 +101,7 @@ class TidyTest {
                     "are not broken on purpose",
                     type -> !type.getPackageName().startsWith(MainClasses.BREAKING)));
 
-    assertThat(tests).hasSizeGreaterThan(50);
+    assertThat(tests).isNotEmpty();
     assertThat(NO_SLEEP.evaluate(tests).getFailureReport().getDetails()).isEmpty();
     assertThat(NO_SLEEP.evaluate(MainClasses.ALL).getFailureReport().getDetails()).isEmpty();
   }

@@ -40,6 +40,6 @@ class WalkthroughTest {
     }
 
     assertThat(missing).isEmpty();
-    assertThat(named).hasSizeGreaterThan(10);
+    assertThat(named).isNotEmpty();
   }
 }

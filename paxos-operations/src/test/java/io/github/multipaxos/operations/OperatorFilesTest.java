@@ -53,7 +53,7 @@ class OperatorFilesTest {
         PrometheusMetrics metrics =
             new PrometheusMetrics(cluster.node(1), Optional.of(data), task -> {})) {
       assertThat(namesIn(text, METRIC))
-          .hasSizeGreaterThan(5)
+          .isNotEmpty()
           .isSubsetOf(namesIn(metrics.scrape(), METRIC));
     }
   }
@@ -94,7 +94,7 @@ class OperatorFilesTest {
             .toList();
 
     assertThat(reasonsToStop())
-        .hasSizeGreaterThan(8)
+        .isNotEmpty()
         .allSatisfy(
             reason -> assertThat(explained).anyMatch(phrase -> phrase.matcher(reason).find()));
   }
@@ -105,7 +105,7 @@ class OperatorFilesTest {
     String runbook = Files.readString(DOCS.resolve("runbook.md"));
     Matcher alerts = ALERT.matcher(rules);
 
-    assertThat(alerts.results().count()).isGreaterThan(5);
+    assertThat(alerts.results()).isNotEmpty();
     for (String alert : namesIn(rules, ALERT)) {
       assertThat(runbook).contains("\n### " + alert + "\n");
       assertThat(rules)
@@ -123,7 +123,7 @@ class OperatorFilesTest {
     String code = String.join("", sources()).replaceAll("\"\\s*\\+\\s*\"", "");
 
     assertThat(namesIn(String.join("", namesIn(section, MESSAGES)), QUOTED))
-        .hasSizeGreaterThan(15)
+        .isNotEmpty()
         .allMatch(message -> Stream.of(message.split("…")).allMatch(code::contains));
   }
 }

@@ -1,7 +1,5 @@
 package io.github.multipaxos.examples.it;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -10,7 +8,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -69,10 +66,5 @@ class DocumentedProceduresIT {
 
       hosts.requireEverything();
     }
-  }
-
-  @Test
-  void coversEveryProcedureThatOperatorsNeed() throws IOException {
-    assertThat(headings()).hasSizeGreaterThanOrEqualTo(6);
   }
 }

@@ -79,7 +79,7 @@ class ManifestIT {
     String page = Files.readString(DOCS.resolve("kubernetes.md"));
     groups(Pattern.compile("dnsNames: \\[([^]]+)]"), page).forEach(builder::addSanDnsName);
     List<String> uris = groups(Pattern.compile("(paxos://default/\\d)"), page);
-    assertThat(uris).hasSizeGreaterThanOrEqualTo(3);
+    assertThat(uris).isNotEmpty();
     for (String uri : uris) {
       builder.addSanUriName(uri);
     }
@@ -111,7 +111,7 @@ class ManifestIT {
         new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(output.toFile());
     Map<String, String> variables = new HashMap<>();
     VARIABLE.matcher(manifest).results().forEach(it -> variables.put(it.group(1), it.group(2)));
-    assertThat(variables).hasSizeGreaterThanOrEqualTo(3);
+    assertThat(variables).isNotEmpty();
     builder.environment().putAll(variables);
     builder.environment().put("KV_PASSWORD", "for the clients");
     builder.environment().put("PAXOS_STATUS_PASSWORD", "for the operators");

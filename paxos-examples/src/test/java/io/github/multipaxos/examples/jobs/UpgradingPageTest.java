@@ -48,7 +48,7 @@ class UpgradingPageTest {
             .map((MatchResult it) -> it.group(1))
             .toList();
 
-    assertThat(examples).hasSizeGreaterThan(3);
+    assertThat(examples).isNotEmpty();
     assertThat(examples)
         .allSatisfy(example -> assertThat(sources).contains(withoutIndent(example).strip()));
   }

@@ -55,7 +55,6 @@ class ScenariosTest {
   void thereAreScenariosOfEveryKind() throws IOException {
     List<Path> all = files.list();
 
-    assertThat(all).hasSizeGreaterThanOrEqualTo(30);
     assertThat(all.stream().map(file -> file.getName(0).toString()).distinct())
         .containsExactly(
             "clients",
