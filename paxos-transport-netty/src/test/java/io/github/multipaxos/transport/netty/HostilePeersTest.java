@@ -12,8 +12,10 @@ import io.github.multipaxos.model.CommandId;
 import io.github.multipaxos.model.Decree;
 import io.github.multipaxos.model.Members;
 import io.github.multipaxos.model.NodeId;
+import io.github.multipaxos.transport.netty.handshake.Handshake;
 import io.github.multipaxos.transport.netty.wire.EncodedFrame;
 import io.github.multipaxos.transport.netty.wire.Frame;
+import io.github.multipaxos.transport.netty.wire.FrameReader;
 import io.github.multipaxos.transport.netty.wire.Hello;
 import io.github.multipaxos.transport.netty.wire.Refusal;
 import io.github.multipaxos.transport.netty.wire.Refusal.Reason;
@@ -28,6 +30,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
+import java.util.zip.CRC32C;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -68,6 +71,20 @@ class HostilePeersTest {
     one = closed(TestNode.start(members, options, 1, 1));
     two = closed(TestNode.start(members, options, 2, 2));
     await().until(() -> one.isConnected(2) && two.isConnected(1));
+  }
+
+  /** Starts nodes that close a connection only for what they read from it. */
+  private void beginWithoutTimeouts() throws Exception {
+    Duration never = Duration.ofMinutes(5);
+    begin(options().handshakeTimeout(never).silenceTimeout(never).build());
+  }
+
+  /** Returns a valid header of a frame, with a checksum for the body that no test's body has. */
+  private static byte[] header(int length) {
+    ByteBuffer header = ByteBuffer.allocate(FrameReader.HEADER_BYTES).putInt(length);
+    CRC32C checksum = new CRC32C();
+    checksum.update(header.array(), 0, Integer.BYTES);
+    return header.putInt((int) checksum.getValue()).putInt(12345).array();
   }
 
   @AfterEach
@@ -177,9 +194,9 @@ class HostilePeersTest {
 
   @Test
   void takesNoLargeFrameFromAStranger() throws Exception {
-    byte[] header = ByteBuffer.allocate(8).putInt(5000).putInt(0).array();
+    beginWithoutTimeouts();
 
-    assertThat(dial().write(header).isClosedByOther()).isTrue();
+    assertThat(dial().write(header(Handshake.MAX_BODY_BYTES + 1)).isClosedByOther()).isTrue();
   }
 
   @Test
@@ -381,9 +398,10 @@ class HostilePeersTest {
 
   @Test
   void closesOnGarbageFromAnAdmittedPeerAndTakesItBack() throws Exception {
+    beginWithoutTimeouts();
     RawPeer three = established();
 
-    three.write(ByteBuffer.allocate(9).putInt(1).putInt(12345).put((byte) 0).array());
+    three.write(header(1)).write(new byte[] {0});
 
     assertThat(three.isClosedByOther()).isTrue();
     established().say(new Frame.MessageFrame(new ReadIndexRequest(1, 1)));
@@ -393,9 +411,10 @@ class HostilePeersTest {
 
   @Test
   void closesOnAFrameThatIsTooLarge() throws Exception {
+    beginWithoutTimeouts();
     RawPeer three = established();
 
-    three.write(ByteBuffer.allocate(8).putInt((16 << 20) + 1).putInt(0).array());
+    three.write(header((16 << 20) + 1));
 
     assertThat(three.isClosedByOther()).isTrue();
     othersAreServed();

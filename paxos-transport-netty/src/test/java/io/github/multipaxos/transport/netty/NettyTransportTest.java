@@ -315,6 +315,7 @@ class NettyTransportTest {
     return Thread.getAllStackTraces().keySet().stream()
         .map(Thread::getName)
         .filter(name -> name.startsWith("paxos-") || name.contains("globalEventExecutor"))
+        .filter(name -> !name.equals("paxos-logging")) // belongs to the process, not to a node
         .collect(Collectors.toCollection(TreeSet::new));
   }
 
