@@ -3,15 +3,18 @@ package io.github.multipaxos.protocol;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Tests that all nodes end with the same log, whatever the network, the disks and the clocks do.
  */
+@Tag("search")
 class LossyClusterTest {
 
-  private static final int SEEDS = Integer.getInteger("lossy.seeds", 60);
+  private static final int SEEDS =
+      Integer.getInteger("lossy.seeds", Boolean.getBoolean("tests.full") ? 60 : 15);
   private static final List<Long> VOTE_BYTES = List.of(0L, 1_000L, Long.MAX_VALUE);
   private static final long FIRST_SEED = Long.getLong("lossy.first", 1L);
 

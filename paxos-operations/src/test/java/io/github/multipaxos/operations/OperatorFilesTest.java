@@ -52,9 +52,7 @@ class OperatorFilesTest {
     try (MemoryCluster<Total, Long, Long> cluster = Total.cluster(2);
         PrometheusMetrics metrics =
             new PrometheusMetrics(cluster.node(1), Optional.of(data), task -> {})) {
-      assertThat(namesIn(text, METRIC))
-          .isNotEmpty()
-          .isSubsetOf(namesIn(metrics.scrape(), METRIC));
+      assertThat(namesIn(text, METRIC)).isNotEmpty().isSubsetOf(namesIn(metrics.scrape(), METRIC));
     }
   }
 

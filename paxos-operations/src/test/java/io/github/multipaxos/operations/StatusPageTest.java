@@ -8,10 +8,12 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import org.junit.jupiter.api.Assumptions;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The status page in a real browser. Skipped on a machine without Chromium. */
+@Tag("full")
 class StatusPageTest {
 
   private static final Duration MAX_WAIT = Duration.ofSeconds(60);

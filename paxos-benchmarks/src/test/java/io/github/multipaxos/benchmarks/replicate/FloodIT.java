@@ -14,6 +14,7 @@ import java.util.concurrent.CompletableFuture;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -22,6 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
  * continuously without waiting for results. Checks that excess commands are rejected, that the
  * processes survive, and that the cluster works afterwards.
  */
+@Tag("full")
 class FloodIT {
 
   private static final int REPLICAS = 3;

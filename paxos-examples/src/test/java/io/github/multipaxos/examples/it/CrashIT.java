@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
 import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -20,10 +21,12 @@ import org.junit.jupiter.api.io.TempDir;
 class CrashIT {
 
   private static final int CLIENTS = 6;
+  private static final int CRASHES_OF_ALL = Boolean.getBoolean("tests.full") ? 10 : 2;
 
   @TempDir private Path directory;
 
   @Test
+  @Tag("full")
   void survivesLeaderCrashesEveryFewSecondsForAMinute() {
     try (KvCluster cluster = KvCluster.start(3, directory, "--status-port", "0");
         LivenessProbe probe = LivenessProbe.start(cluster);
@@ -49,11 +52,12 @@ class CrashIT {
   }
 
   @Test
-  void survivesTenCrashesOfAllNodesAtOnce() {
+  @Tag("search")
+  void survivesCrashesOfAllNodesAtOnce() {
     try (KvCluster cluster = KvCluster.start(3, directory, "--status-port", "0");
         LivenessProbe probe = LivenessProbe.start(cluster);
         KvWorkload workload = KvWorkload.start(cluster, CLIENTS)) {
-      for (int round = 0; round < 10; round++) {
+      for (int round = 0; round < CRASHES_OF_ALL; round++) {
         awaitProgress(workload, 300);
         cluster.nodes().forEach(KvProcess::kill);
         cluster.startAll();
@@ -62,11 +66,12 @@ class CrashIT {
 
       verify(cluster, workload);
       probe.verify();
-      System.out.println("killed all nodes 10 times: " + workload);
+      System.out.println("killed all nodes " + CRASHES_OF_ALL + " times: " + workload);
     }
   }
 
   @Test
+  @Tag("full")
   void survivesALeaderThatIsPausedForTenSeconds() {
     try (KvCluster cluster = KvCluster.start(3, directory, "--status-port", "0");
         LivenessProbe probe = LivenessProbe.start(cluster);
@@ -92,6 +97,7 @@ class CrashIT {
   }
 
   @Test
+  @Tag("full")
   void acknowledgesNothingWithoutAMajorityAndLosesNothing() {
     try (KvCluster cluster = KvCluster.start(3, directory, "--status-port", "0");
         LivenessProbe probe = LivenessProbe.start(cluster);

@@ -6,10 +6,12 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Continues a cluster of real processes after two of its three members are lost permanently. */
+@Tag("full")
 class LostQuorumIT {
 
   @TempDir private Path directory;

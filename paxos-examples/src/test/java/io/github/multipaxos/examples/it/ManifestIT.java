@@ -27,6 +27,7 @@ import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManager;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -35,6 +36,7 @@ import org.junit.jupiter.api.io.TempDir;
  * arguments and variables, the certificate that the page about Kubernetes asks for, and their
  * probes. Only names, ports and paths differ.
  */
+@Tag("full")
 class ManifestIT {
 
   private static final Duration MAX_WAIT = Duration.ofSeconds(90);

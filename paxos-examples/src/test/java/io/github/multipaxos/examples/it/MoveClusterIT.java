@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -13,6 +14,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Replaces all members of a cluster while clients write: one after the other while leaders crash,
  * and all at once. Then the cluster grows to five members and shrinks to one.
  */
+@Tag("full")
 class MoveClusterIT {
 
   @TempDir private Path directory;

@@ -6,10 +6,12 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.regex.Pattern;
 import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Checks that a clean restart logs no warnings. */
+@Tag("full")
 class RestartLogIT {
 
   /** Warnings that a healthy node logs only on an overloaded machine. */

@@ -10,11 +10,13 @@ import java.time.Duration;
 import java.util.Random;
 import java.util.stream.Stream;
 import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import redis.clients.jedis.Jedis;
 
 /** Kills the processes of a cluster while they take, fetch and install snapshots. */
+@Tag("full")
 class SnapshotIT {
 
   /** The number of rounds in a build. Use -Dkill.rounds=30 for a longer run. */

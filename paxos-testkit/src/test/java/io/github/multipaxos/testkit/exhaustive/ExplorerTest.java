@@ -8,14 +8,20 @@ import io.github.multipaxos.message.Message.Promise;
 import io.github.multipaxos.model.Decree.Noop;
 import io.github.multipaxos.record.LogRecord;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** {@code -Dexplore.states} sets how many states the large scopes are followed for. */
 @Timeout(900)
+@Tag("search")
 class ExplorerTest {
 
-  private static final int STATES = Integer.getInteger("explore.states", 1_600_000);
+  private static final int STATES =
+      Integer.getInteger("explore.states", Boolean.getBoolean("tests.full") ? 1_600_000 : 100_000);
+
+  /** More than a small scope has. */
+  private static final int ALL = 1_600_000;
 
   private static Exploration explore(Scope scope) {
     Exploration explored = Explorer.explore(scope);
@@ -32,7 +38,7 @@ class ExplorerTest {
 
   @Test
   void findsNothingInAllThereIsToOneElection() {
-    Exploration explored = explore(new Scope(3, 1, 0, 0, false, STATES));
+    Exploration explored = explore(new Scope(3, 1, 0, 0, false, ALL));
 
     assertThat(explored.violation()).isEmpty();
     assertThat(explored.isExhausted()).isTrue();
@@ -41,7 +47,7 @@ class ExplorerTest {
 
   @Test
   void findsNothingInAllThereIsToTwoCampaignsOfTwoNodes() {
-    Exploration explored = explore(new Scope(2, 2, 0, 0, false, STATES));
+    Exploration explored = explore(new Scope(2, 2, 0, 0, false, ALL));
 
     assertThat(explored.violation()).isEmpty();
     assertThat(explored.isExhausted()).isTrue();
@@ -59,7 +65,7 @@ class ExplorerTest {
 
   @Test
   void findsNothingInAnyStateOfTwoNodesWithAStopSign() {
-    Exploration explored = explore(new Scope(2, 1, 1, 0, false, STATES).withStopSign());
+    Exploration explored = explore(new Scope(2, 1, 1, 0, false, ALL).withStopSign());
 
     assertThat(explored.violation()).isEmpty();
     assertThat(explored.isExhausted()).isTrue();
@@ -67,8 +73,9 @@ class ExplorerTest {
   }
 
   @Test
+  @Tag("full")
   void findsNothingWhereThreeNodesChooseAStopSign() {
-    Exploration explored = explore(new Scope(3, 1, 0, 0, false, STATES / 8).withStopSign());
+    Exploration explored = explore(new Scope(3, 1, 0, 0, false, ALL / 8).withStopSign());
 
     assertThat(explored.violation()).isEmpty();
     assertThat(explored.nextEpochStates()).isPositive();

@@ -11,6 +11,7 @@ import java.net.ServerSocket;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Finds free ports on 127.0.0.1, for tests and examples that run a cluster on one machine.
@@ -23,13 +24,20 @@ import java.util.stream.IntStream;
  * returns a port for a second time only after it has tried all others. The ports are not reserved:
  * another process can still bind one explicitly.
  *
+ * <p>Test JVMs that run side by side could be given the same port. To prevent that, give each its
+ * number in the system property {@code multipaxos.loopback.fork}; with Maven, that is {@code
+ * ${surefire.forkNumber}}. Any eight consecutive numbers have separate ports.
+ *
  * @since 0.1.0
  */
 public final class Loopback {
 
   private static final String HOST = "127.0.0.1";
-  private static final int FIRST_PORT = 10_000;
-  private static final int PORTS = 32_768 - FIRST_PORT;
+  private static final @Nullable Integer FORK = Integer.getInteger("multipaxos.loopback.fork");
+  private static final int RANGES = FORK == null ? 1 : 8;
+  private static final int PORTS = (32_768 - 10_000) / RANGES;
+  private static final int FIRST_PORT =
+      10_000 + (FORK == null ? 0 : Math.floorMod(FORK, RANGES) * PORTS);
 
   /** Starts at random, so that concurrent builds are unlikely to try the same ports. */
   private static final AtomicLong NEXT = new AtomicLong(ThreadLocalRandom.current().nextInt(PORTS));

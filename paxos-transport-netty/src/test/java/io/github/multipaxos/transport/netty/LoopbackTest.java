@@ -9,6 +9,7 @@ import java.net.ServerSocket;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 class LoopbackTest {
 
@@ -24,6 +25,15 @@ class LoopbackTest {
   @Test
   void staysBelowTheEphemeralRange() {
     assertThat(ports(10)).allMatch(port -> port >= 10_000 && port <= 32_767);
+  }
+
+  @Test
+  @EnabledIfSystemProperty(named = "multipaxos.loopback.fork", matches = ".+")
+  void staysInTheRangeOfItsFork() {
+    int size = (32_768 - 10_000) / 8;
+    int first = 10_000 + Integer.getInteger("multipaxos.loopback.fork") % 8 * size;
+
+    assertThat(ports(size + 1)).allMatch(port -> port >= first && port < first + size);
   }
 
   @Test

@@ -7,8 +7,10 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.LocalDate;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("search")
 class DeterminismTest {
 
   @Test
@@ -18,6 +20,7 @@ class DeterminismTest {
         new ProcessBuilder(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "-XX:+UseSerialGC",
+                "-Dtests.full=" + Boolean.getBoolean("tests.full"),
                 "-classpath",
                 System.getProperty("java.class.path"),
                 TraceHashes.class.getName(),

@@ -11,6 +11,7 @@ import io.github.multipaxos.testkit.simulation.Simulation;
 import java.time.Duration;
 import java.util.Map;
 import java.util.function.LongFunction;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -20,10 +21,12 @@ import org.junit.jupiter.api.Timeout;
  * {@link Simulate}, which the nightly build runs for hours.
  */
 @Timeout(600)
+@Tag("search")
 class SampledSeedsTest {
 
   private static final long FIRST = Long.getLong("sim.first", 20_805_000_000L);
-  private static final int SEEDS = Integer.getInteger("sim.seeds", 200);
+  private static final int SEEDS =
+      Integer.getInteger("sim.seeds", Boolean.getBoolean("tests.full") ? 200 : 12);
 
   @Test
   void findNothingInTheMixedProfile() {

@@ -7,16 +7,19 @@ import io.github.multipaxos.session.SessionReply;
 import io.github.multipaxos.testkit.simulation.SeedLine;
 import io.github.multipaxos.testkit.simulation.Simulation;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Whole clusters under every fault, whose clients ask again, of other nodes, what they may have
  * been answered before. {@code -Dsessions.first} and {@code -Dsessions.seeds} look at more.
  */
+@Tag("search")
 class SessionTrialTest {
 
   private static final long FIRST = Long.getLong("sessions.first", 1);
-  private static final long SEEDS = Long.getLong("sessions.seeds", 30);
+  private static final long SEEDS =
+      Long.getLong("sessions.seeds", Boolean.getBoolean("tests.full") ? 30 : 6);
 
   @Test
   void haveEachEffectOnceAndGiveEachRetryTheOriginalAnswer() {
