@@ -84,20 +84,31 @@
     <rhino.version>1.9.1</rhino.version>
 
     <google-java-format.version>1.28.0</google-java-format.version>
+    <errorprone.version>2.42.0</errorprone.version>
+    <nullaway.version>0.14.4</nullaway.version>
     <checkstyle.version>12.3.1</checkstyle.version>
     <surefire.version>3.6.1</surefire.version>
 
     <maven.compiler.failOnWarning>true</maven.compiler.failOnWarning>
 
-    <!-- The release that the API is compared with. There is none yet: see docs/releasing.md. -->
-    <api.baseline>none</api.baseline>
-    <japicmp.skip>true</japicmp.skip>
+    <!-- The commit that the API is compared with: see docs/compatibility.md. -->
+    <api.baseline>3bd5dd14</api.baseline>
+
+    <!-- NullAway checks main code only. The profiles that check nothing replace both by -g, which
+         changes nothing: the compiler does not accept an empty option. -->
+    <lint.tests>-Xplugin:ErrorProne -XepExcludedPaths:${unchecked.sources} -Xep:NullAway:OFF</lint.tests>
+    <lint.main>${lint.tests} -Xep:NullAway:ERROR -XepOpt:NullAway:AnnotatedPackages=io.github.multipaxos</lint.main>
 
     <!-- Another name, such as target/jdk25, keeps the output of a second JDK apart. -->
     <build.directory.name>target</build.directory.name>
 
     <!-- Small heap and one collector thread: several JVMs share two cores in the process tests. -->
     <argLine>-Xmx768m -XX:+UseSerialGC -Djava.io.tmpdir=${java.io.tmpdir}</argLine>
+    <!-- Test classes run in two JVMs side by side, each with ports of its own. -->
+    <forkCount>2</forkCount>
+    <!-- Tags of tests that only the profile of the same name runs. -->
+    <excludedGroups>full,spec</excludedGroups>
+    <tests.full>false</tests.full>
     <!-- skipTests skips all; Failsafe by itself would heed skipITs only. -->
     <skipTests>false</skipTests>
     <skipUnitTests>${skipTests}</skipUnitTests>
@@ -318,8 +329,41 @@
               <!-- Javadoc must be well formed. That it exists is Checkstyle's part: doclint's own
                    group "missing" also asks for a tag per parameter, which says nothing new. -->
               <arg>-Xdoclint:all/protected,-missing</arg>
+              <!-- Error Prone needs these two, and the exports in .mvn/jvm.config. -->
+              <arg>-XDcompilePolicy=simple</arg>
+              <arg>--should-stop=ifError=FLOW</arg>
             </compilerArgs>
+            <annotationProcessorPaths>
+              <path>
+                <groupId>com.google.errorprone</groupId>
+                <artifactId>error_prone_core</artifactId>
+                <version>${errorprone.version}</version>
+              </path>
+              <path>
+                <groupId>com.uber.nullaway</groupId>
+                <artifactId>nullaway</artifactId>
+                <version>${nullaway.version}</version>
+              </path>
+            </annotationProcessorPaths>
           </configuration>
+          <executions>
+            <execution>
+              <id>default-compile</id>
+              <configuration>
+                <compilerArgs combine.children="append">
+                  <arg>${lint.main}</arg>
+                </compilerArgs>
+              </configuration>
+            </execution>
+            <execution>
+              <id>default-testCompile</id>
+              <configuration>
+                <compilerArgs combine.children="append">
+                  <arg>${lint.tests}</arg>
+                </compilerArgs>
+              </configuration>
+            </execution>
+          </executions>
         </plugin>
         <plugin>
           <groupId>io.github.ascopes</groupId>
@@ -338,6 +382,10 @@
             <runOrder>alphabetical</runOrder>
             <!-- The console keeps one line per class; what tests print is in *-output.txt. -->
             <redirectTestOutputToFile>true</redirectTestOutputToFile>
+            <systemPropertyVariables>
+              <multipaxos.loopback.fork>${surefire.forkNumber}</multipaxos.loopback.fork>
+              <tests.full>${tests.full}</tests.full>
+            </systemPropertyVariables>
             <forkedProcessTimeoutInSeconds>1800</forkedProcessTimeoutInSeconds>
             <forkedProcessExitTimeoutInSeconds>60</forkedProcessExitTimeoutInSeconds>
             <statelessTestsetReporter
@@ -360,6 +408,10 @@
             <trimStackTrace>false</trimStackTrace>
             <runOrder>alphabetical</runOrder>
             <redirectTestOutputToFile>true</redirectTestOutputToFile>
+            <systemPropertyVariables>
+              <multipaxos.loopback.fork>${surefire.forkNumber}</multipaxos.loopback.fork>
+              <tests.full>${tests.full}</tests.full>
+            </systemPropertyVariables>
             <forkedProcessTimeoutInSeconds>3600</forkedProcessTimeoutInSeconds>
             <forkedProcessExitTimeoutInSeconds>60</forkedProcessExitTimeoutInSeconds>
             <statelessTestsetReporter
@@ -418,9 +470,9 @@
           </dependencies>
           <configuration>
             <consoleOutput>true</consoleOutput>
+            <propertyExpansion>exported=${exported.sources}</propertyExpansion>
             <violationSeverity>warning</violationSeverity>
-            <!-- Layout belongs to the formatter and shape to the project's own tests. This asks that
-                 everything public says what it is for, and that no thread of the library waits for
+            <!-- Asks that the API says what it is for, and that no thread of the library waits for
                  an appender: loggers come from AsyncLogger. Applications may do as they like. -->
             <checkstyleRules>
               <module name="Checker">
@@ -442,7 +494,10 @@
                         value="{0} makes loggers that block; use AsyncLogger.of" />
                   </module>
                 </module>
-                <module name="JavadocPackage" />
+                <module name="SuppressionSingleFilter">
+                  <property name="checks" value="MissingJavadoc" />
+                  <property name="files" value="^(?!${exported})" />
+                </module>
                 <module name="SuppressionSingleFilter">
                   <property name="checks" value="IllegalImport" />
                   <property
@@ -515,12 +570,9 @@
           <version>0.27.0</version>
           <configuration>
             <oldVersion>
-              <dependency>
-                <groupId>${project.groupId}</groupId>
-                <artifactId>${project.artifactId}</artifactId>
-                <version>${api.baseline}</version>
-                <type>jar</type>
-              </dependency>
+              <file>
+                <path>${project.basedir}/src/test/api/${api.baseline}.jar</path>
+              </file>
             </oldVersion>
             <newVersion>
               <file>
@@ -551,13 +603,10 @@
                 <include>io.github.multipaxos.transport.netty.tls</include>
               </includes>
               <includeExclusively>true</includeExclusively>
-              <!-- Changes that break users on purpose, each with a line in docs/changelog.md. Emptied
-                   when api.baseline changes. -->
-              <excludes />
               <breakBuildOnBinaryIncompatibleModifications>true</breakBuildOnBinaryIncompatibleModifications>
               <breakBuildOnSourceIncompatibleModifications>true</breakBuildOnSourceIncompatibleModifications>
-              <!-- A module may be newer than the baseline, and optional dependencies may be absent. -->
-              <ignoreMissingOldVersion>true</ignoreMissingOldVersion>
+              <ignoreMissingOldVersion>false</ignoreMissingOldVersion>
+              <!-- Optional dependencies may be absent. -->
               <ignoreMissingClasses>true</ignoreMissingClasses>
               <onlyModified>true</onlyModified>
               <skipHtmlReport>true</skipHtmlReport>
@@ -621,6 +670,55 @@
                   <maxJdkVersion>${maven.compiler.release}</maxJdkVersion>
                 </enforceBytecodeVersion>
               </rules>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
+        <groupId>org.codehaus.mojo</groupId>
+        <artifactId>build-helper-maven-plugin</artifactId>
+        <executions>
+          <execution>
+            <!-- Sets two regular expressions for paths: unchecked.sources and exported.sources. -->
+            <id>scope-of-checks</id>
+            <phase>initialize</phase>
+            <goals>
+              <goal>bsh-property</goal>
+            </goals>
+            <configuration>
+              <source><![CDATA[
+                import java.util.regex.*;
+
+                String read(File file) {
+                  return file.exists() ? org.codehaus.plexus.util.FileUtils.fileRead(file, "UTF-8") : "";
+                }
+
+                File module = project.getBasedir();
+                File root = module.getParentFile();
+                List unchecked = new ArrayList();
+                unchecked.add("generated-sources/.*");
+                for (String line : read(new File(root, ".mvn/unchecked-sources.txt")).split("\\R")) {
+                  if (!line.endsWith(".java") || line.startsWith("#")) {
+                    continue;
+                  }
+                  File file = new File(root, line);
+                  if (!file.exists()) {
+                    unchecked.add(file.getName()); // it has moved
+                  } else if (line.startsWith(module.getName() + "/")) {
+                    unchecked.add(line);
+                  }
+                }
+                project.getProperties().setProperty("unchecked.sources",
+                    ".*/(" + String.join("|", unchecked) + ")");
+
+                List exported = new ArrayList();
+                String descriptor = read(new File(module, "src/main/java/module-info.java"));
+                for (Matcher it = Pattern.compile("exports ([\\w.]+);").matcher(descriptor); it.find(); ) {
+                  exported.add(it.group(1)); // as a regular expression, it matches the folder too
+                }
+                project.getProperties().setProperty("exported.sources",
+                    ".*java.(" + String.join("|", exported) + ").[A-Za-z0-9]+[.]java$");
+              ]]></source>
             </configuration>
           </execution>
         </executions>
@@ -754,6 +852,27 @@
     </profile>
 
     <profile>
+      <!-- Error Prone uses the compiler's internals, and its last line for Java 17 ends at JDK 25. -->
+      <id>no-linter</id>
+      <activation>
+        <jdk>[26,)</jdk>
+      </activation>
+      <properties>
+        <lint.main>-g</lint.main>
+        <lint.tests>-g</lint.tests>
+      </properties>
+    </profile>
+
+    <profile>
+      <!-- mvn verify -Pfull: also the tests with the tag "full", and the searches at their full size. -->
+      <id>full</id>
+      <properties>
+        <excludedGroups>spec</excludedGroups>
+        <tests.full>true</tests.full>
+      </properties>
+    </profile>
+
+    <profile>
       <!-- mvn -Pspec verify: no other tests than those of the specification (see paxos-testkit). -->
       <id>spec</id>
       <properties>
@@ -771,6 +890,8 @@
         <maven.test.skip>true</maven.test.skip>
         <!-- A newer JDK may have new warnings. -->
         <maven.compiler.failOnWarning>false</maven.compiler.failOnWarning>
+        <lint.main>-g</lint.main>
+        <lint.tests>-g</lint.tests>
         <enforcer.skip>true</enforcer.skip>
         <spotless.check.skip>true</spotless.check.skip>
         <checkstyle.skip>true</checkstyle.skip>
@@ -790,6 +911,8 @@
         <maven.test.skip>true</maven.test.skip>
         <!-- A newer JDK may have new warnings. -->
         <maven.compiler.failOnWarning>false</maven.compiler.failOnWarning>
+        <lint.main>-g</lint.main>
+        <lint.tests>-g</lint.tests>
         <enforcer.skip>true</enforcer.skip>
         <spotless.check.skip>true</spotless.check.skip>
         <checkstyle.skip>true</checkstyle.skip>
@@ -809,6 +932,8 @@
         <maven.test.skip>true</maven.test.skip>
         <!-- A newer JDK may have new warnings. -->
         <maven.compiler.failOnWarning>false</maven.compiler.failOnWarning>
+        <lint.main>-g</lint.main>
+        <lint.tests>-g</lint.tests>
         <enforcer.skip>true</enforcer.skip>
         <spotless.check.skip>true</spotless.check.skip>
         <checkstyle.skip>true</checkstyle.skip>
@@ -829,6 +954,8 @@
         <maven.test.skip>true</maven.test.skip>
         <!-- A newer JDK may have new warnings. -->
         <maven.compiler.failOnWarning>false</maven.compiler.failOnWarning>
+        <lint.main>-g</lint.main>
+        <lint.tests>-g</lint.tests>
         <enforcer.skip>true</enforcer.skip>
         <spotless.check.skip>true</spotless.check.skip>
         <checkstyle.skip>true</checkstyle.skip>
@@ -849,6 +976,8 @@
         <skipTests>true</skipTests>
         <!-- A newer JDK may have new warnings. -->
         <maven.compiler.failOnWarning>false</maven.compiler.failOnWarning>
+        <lint.main>-g</lint.main>
+        <lint.tests>-g</lint.tests>
         <enforcer.skip>true</enforcer.skip>
         <spotless.check.skip>true</spotless.check.skip>
         <checkstyle.skip>true</checkstyle.skip>

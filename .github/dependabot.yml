@@ -24,6 +24,8 @@ updates:
         versions: ['>=1.29']
       - dependency-name: com.puppycrawl.tools:checkstyle
         versions: ['>=13']
+      - dependency-name: com.google.errorprone:error_prone_core
+        versions: ['>=2.43']
       - dependency-name: io.github.ascopes:protobuf-maven-plugin
         versions: ['>=4']
       - dependency-name: org.codehaus.mojo:flatten-maven-plugin

@@ -14,11 +14,6 @@
   <name>Multi-Paxos test kit</name>
   <description>Scenarios, conformance suites, checkers and in-memory parts.</description>
 
-  <properties>
-    <!-- Tests that run TLC, which takes minutes: see the profile spec. -->
-    <excludedGroups>spec</excludedGroups>
-  </properties>
-
   <dependencies>
     <dependency>
       <groupId>io.github.multipaxos</groupId>

@@ -24,6 +24,8 @@ jobs:
         java: ['17', '25']
     steps:
       - uses: actions/checkout@v7
+        with:
+          fetch-depth: 0 # .ci/run builds an earlier commit, and upgrades a cluster from it
       - uses: actions/setup-java@v5
         with:
           distribution: temurin
