@@ -132,6 +132,55 @@ public record PaxosConfig(
     require(!upgradeDelay.isNegative(), "upgradeDelay must not be negative, was " + upgradeDelay);
   }
 
+  /**
+   * Creates a configuration with the default {@link #upgradeDelay}.
+   *
+   * @deprecated Use {@link #builder}.
+   */
+  @Deprecated
+  public PaxosConfig(
+      Duration tick,
+      Duration heartbeat,
+      Duration electionTimeout,
+      Duration retransmit,
+      Duration operationTimeout,
+      Duration closeTimeout,
+      int windowSlots,
+      long windowBytes,
+      int batchBytes,
+      int maxCommandBytes,
+      int maxPendingOperations,
+      long maxPendingBytes,
+      long inboxBytes,
+      long applyQueueBytes,
+      boolean applyApart,
+      long snapshotBytes,
+      long transferBytesPerSecond,
+      Duration leaseDuration,
+      double clockDrift) {
+    this(
+        tick,
+        heartbeat,
+        electionTimeout,
+        retransmit,
+        operationTimeout,
+        closeTimeout,
+        windowSlots,
+        windowBytes,
+        batchBytes,
+        maxCommandBytes,
+        maxPendingOperations,
+        maxPendingBytes,
+        inboxBytes,
+        applyQueueBytes,
+        applyApart,
+        snapshotBytes,
+        transferBytesPerSecond,
+        leaseDuration,
+        clockDrift,
+        defaults().upgradeDelay());
+  }
+
   private static void require(boolean holds, String message) {
     if (!holds) {
       throw new IllegalArgumentException(message);

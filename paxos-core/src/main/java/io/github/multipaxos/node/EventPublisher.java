@@ -3,6 +3,7 @@ package io.github.multipaxos.node;
 import io.github.multipaxos.NodeEvent;
 import io.github.multipaxos.NodeListener;
 import io.github.multipaxos.logging.AsyncLogger;
+import java.lang.reflect.Modifier;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
@@ -26,13 +27,29 @@ final class EventPublisher implements Runnable {
   private boolean isClosed;
 
   EventPublisher(NodeListener listener, FailStop failStop) {
-    listeners.add(listener);
+    listeners.add(withOnEvent(listener));
     this.failStop = failStop;
   }
 
   /** Adds a listener, which receives the events that are published from now on. */
   void add(NodeListener listener) {
-    listeners.add(listener);
+    listeners.add(withOnEvent(listener));
+  }
+
+  /**
+   * Adapts a class or lambda that was compiled when {@code happened} was the abstract method.
+   * Calling {@code happened} on every listener would bypass {@code onEvent} in proxies, mocks and
+   * classes that have both.
+   */
+  @SuppressWarnings("deprecation")
+  private static NodeListener withOnEvent(NodeListener listener) {
+    try {
+      int modifiers = listener.getClass().getMethod("onEvent", NodeEvent.class).getModifiers();
+      return Modifier.isAbstract(modifiers) ? listener::happened : listener;
+    } catch (NoSuchMethodException | NoClassDefFoundError e) {
+      // Reflection fails in a native image, or if another method names an absent optional class.
+      return listener;
+    }
   }
 
   /** Queues an event. Never waits for the listener. */

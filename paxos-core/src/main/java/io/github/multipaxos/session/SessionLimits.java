@@ -103,4 +103,54 @@ public record SessionLimits(
   public long maxCachedBytes() {
     return maxBytes / 2;
   }
+
+  /**
+   * Returns {@link #maxResultBytes}.
+   *
+   * @deprecated Use {@link #maxResultBytes}.
+   */
+  @Deprecated
+  public int maxAnswerBytes() {
+    return maxResultBytes();
+  }
+
+  /**
+   * Returns {@link #maxInFlightCommands}.
+   *
+   * @deprecated Use {@link #maxInFlightCommands}.
+   */
+  @Deprecated
+  public int windowSequences() {
+    return maxInFlightCommands();
+  }
+
+  /**
+   * Returns {@link #maxCachedBytes}.
+   *
+   * @deprecated Use {@link #maxCachedBytes}.
+   */
+  @Deprecated
+  public long maxAnswersBytes() {
+    return maxCachedBytes();
+  }
+
+  /**
+   * Calls {@link #withMaxResultBytes}.
+   *
+   * @deprecated Use {@link #withMaxResultBytes}.
+   */
+  @Deprecated
+  public SessionLimits withMaxAnswerBytes(int bytes) {
+    return withMaxResultBytes(bytes);
+  }
+
+  /**
+   * Calls {@link #withMaxInFlightCommands}.
+   *
+   * @deprecated Use {@link #withMaxInFlightCommands}.
+   */
+  @Deprecated
+  public SessionLimits withWindowSequences(int sequences) {
+    return withMaxInFlightCommands(sequences);
+  }
 }

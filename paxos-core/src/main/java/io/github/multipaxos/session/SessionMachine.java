@@ -162,6 +162,16 @@ public final class SessionMachine<C, R>
     return table.cachedResultBytes();
   }
 
+  /**
+   * Returns {@link #cachedResultBytes}.
+   *
+   * @deprecated Use {@link #cachedResultBytes}.
+   */
+  @Deprecated
+  public long answerBytes() {
+    return cachedResultBytes();
+  }
+
   @Override
   public StateMachine<?, ?> innermost() {
     return machine.innermost();

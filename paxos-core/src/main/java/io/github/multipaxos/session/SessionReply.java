@@ -31,7 +31,17 @@ public sealed interface SessionReply<R> {
    *     acknowledged one by at most this much
    */
   record Opened<R>(SessionId session, long ttlMillis, int maxInFlightCommands)
-      implements SessionReply<R> {}
+      implements SessionReply<R> {
+    /**
+     * Returns {@link #maxInFlightCommands}.
+     *
+     * @deprecated Use {@link #maxInFlightCommands}.
+     */
+    @Deprecated
+    public int windowSequences() {
+      return maxInFlightCommands();
+    }
+  }
 
   /** The time to live of the session was renewed. */
   record KeptAlive<R>() implements SessionReply<R> {}

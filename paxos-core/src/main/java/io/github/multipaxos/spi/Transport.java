@@ -218,5 +218,25 @@ public interface Transport extends AutoCloseable {
      * @param detail a sentence from the peer that says what happened and what to do
      */
     void rejected(NodeId peer, String detail);
+
+    /**
+     * Calls {@link #confirmed}.
+     *
+     * @deprecated Use {@link #confirmed}.
+     */
+    @Deprecated
+    default void vouched(NodeId peer) {
+      confirmed(peer);
+    }
+
+    /**
+     * Calls {@link #rejected}.
+     *
+     * @deprecated Use {@link #rejected}.
+     */
+    @Deprecated
+    default void disowned(NodeId peer, String detail) {
+      rejected(peer, detail);
+    }
   }
 }

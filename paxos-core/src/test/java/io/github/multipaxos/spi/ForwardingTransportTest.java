@@ -52,6 +52,7 @@ class ForwardingTransportTest {
   static Stream<Method> methods() {
     return Stream.of(Transport.class, Receiver.class)
         .flatMap(type -> Arrays.stream(type.getMethods()))
+        .filter(method -> !method.isAnnotationPresent(Deprecated.class)) // they call the others
         .filter(method -> !method.getName().equals("start"));
   }
 

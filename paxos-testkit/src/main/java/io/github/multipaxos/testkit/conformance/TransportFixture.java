@@ -21,6 +21,16 @@ public interface TransportFixture {
 
   /** Returns how long a check waits for an expected event before it fails. */
   default Duration timeout() {
+    return patience();
+  }
+
+  /**
+   * Returns the default of {@link #timeout}: 20 seconds.
+   *
+   * @deprecated Override and call {@link #timeout}.
+   */
+  @Deprecated
+  default Duration patience() {
     return Duration.ofSeconds(20);
   }
 

@@ -32,4 +32,14 @@ public record Report(
     long rejected,
     long unknown,
     long traceHash,
-    Coverage coverage) {}
+    Coverage coverage) {
+  /**
+   * Returns {@link #requested}.
+   *
+   * @deprecated Use {@link #requested}.
+   */
+  @Deprecated
+  public long asked() {
+    return requested();
+  }
+}
