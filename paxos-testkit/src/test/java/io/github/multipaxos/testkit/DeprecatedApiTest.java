@@ -78,6 +78,7 @@ class DeprecatedApiTest {
       strings = {
         "settings",
         "values",
+        "status",
         "listenerCall",
         "sessions",
         "doorToOneNode",
