@@ -1,0 +1,55 @@
+package io.github.multipaxos.examples.compatibility;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Collection;
+import java.util.Set;
+import java.util.TreeSet;
+
+/**
+ * Compares what the product offers with the record of what it has offered, one fact per line.
+ *
+ * <p>A record has two files of the same name. The one in {@code 3bd5dd14} describes that commit and
+ * never changes. The one in {@code added} is optional and only grows.
+ */
+final class RecordedLines {
+
+  static final Path BASELINE = Path.of("src/test/resources/compatibility/3bd5dd14");
+  private static final Path ADDED = BASELINE.resolveSibling("added");
+
+  private RecordedLines() {}
+
+  /** Fails if a line of the record is not among the observed ones, or the other way round. */
+  static void check(String file, Collection<String> observed) throws IOException {
+    Set<String> gone = new TreeSet<>(Files.readAllLines(BASELINE.resolve(file)));
+    if (Files.exists(ADDED.resolve(file))) {
+      gone.addAll(Files.readAllLines(ADDED.resolve(file)));
+    }
+    gone.remove("");
+    Set<String> unrecorded = new TreeSet<>(observed);
+    unrecorded.removeAll(gone);
+    gone.removeAll(Set.copyOf(observed));
+    if (!gone.isEmpty()) {
+      throw new AssertionError(
+          "Users rely on these lines of "
+              + file
+              + ", which are gone or have changed:"
+              + block(gone)
+              + (unrecorded.isEmpty() ? "" : "These lines are new:" + block(unrecorded))
+              + "Restore the old form in the product and add the new one beside it; for a record,"
+              + " a sealed type or an enum, add a new type. Do not edit the recorded lines.");
+    }
+    if (!unrecorded.isEmpty()) {
+      throw new AssertionError(
+          "These lines are new:"
+              + block(unrecorded)
+              + "If every later release can keep them, add them to paxos-examples/"
+              + ADDED.resolve(file));
+    }
+  }
+
+  private static String block(Set<String> lines) {
+    return "\n\n" + String.join("\n", lines) + "\n\n";
+  }
+}
