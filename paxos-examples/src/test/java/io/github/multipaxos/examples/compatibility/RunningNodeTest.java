@@ -16,6 +16,7 @@ import io.github.multipaxos.spi.ForwardingTransport;
 import io.github.multipaxos.transport.netty.Loopback;
 import io.github.multipaxos.transport.netty.NettyTransport;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.net.http.HttpClient;
@@ -52,6 +53,8 @@ class RunningNodeTest {
   private static final String REQUEST = "application/x-paxos";
   private static final String JSON = "application/json";
   private static final Pattern LABEL = Pattern.compile("(\\w+)=\"");
+  private static final InetSocketAddress ANY_PORT =
+      new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
 
   @TempDir private Path directory;
   private final HttpClient client = HttpClient.newHttpClient();
@@ -179,7 +182,7 @@ class RunningNodeTest {
     paxos("saved", "backup", page, directory.resolve("backup"));
     paxos("the file exists", "backup", page, directory.resolve("backup"));
     try (Socket deaf = new Socket()) { // holds a port without listening on it
-      deaf.bind(new InetSocketAddress("127.0.0.1", 0));
+      deaf.bind(ANY_PORT);
       paxos.addAll(
           Commands.paxos("unreachable", "status", "--endpoint=127.0.0.1:" + deaf.getLocalPort()));
     }
@@ -193,10 +196,7 @@ class RunningNodeTest {
 
   private void askWithoutPermission(PaxosNode<Long, Long> node) throws Exception {
     String password = "a long password";
-    OperationsServer page =
-        serve(
-            node,
-            new OperationsOptions(new InetSocketAddress("127.0.0.1", 0), Optional.of(password)));
+    OperationsServer page = serve(node, new OperationsOptions(ANY_PORT, Optional.of(password)));
     note("GET /ready, without the password", request(page, "/ready"));
     note("GET /live, without the password", request(page, "/live"));
     note("GET /status, without the password", request(page, "/status"));
