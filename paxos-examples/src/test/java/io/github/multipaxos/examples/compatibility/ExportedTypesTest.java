@@ -3,6 +3,8 @@ package io.github.multipaxos.examples.compatibility;
 import static java.util.stream.Collectors.joining;
 
 import java.lang.module.ModuleReference;
+import java.lang.reflect.Field;
+import java.lang.reflect.Modifier;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
@@ -46,6 +48,22 @@ class ExportedTypesTest {
     }
 
     RecordedLines.check("closed-types.txt", lines);
+  }
+
+  /** japicmp 0.27 does not report a field that stays but is no longer accessible. */
+  @Test
+  void fieldsStayAccessible() throws Exception {
+    List<String> lines = new ArrayList<>();
+    for (Class<?> type : ExportedApi.types()) {
+      for (Field field : type.getDeclaredFields()) {
+        int access = field.getModifiers() & (Modifier.PUBLIC | Modifier.PROTECTED);
+        if (access != 0 && !field.isEnumConstant()) {
+          lines.add(Modifier.toString(access) + " " + type.getName() + "." + field.getName());
+        }
+      }
+    }
+
+    RecordedLines.check("fields.txt", lines);
   }
 
   private static String line(String kind, Class<?> type, Stream<String> parts) {
