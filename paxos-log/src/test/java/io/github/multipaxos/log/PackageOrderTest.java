@@ -38,6 +38,7 @@ class PackageOrderTest {
           ".recovery",
           ".engine",
           ".inspect",
+          ".legacy",
           ".tool",
           ".memory");
 

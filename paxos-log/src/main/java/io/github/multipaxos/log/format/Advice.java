@@ -17,5 +17,10 @@ public final class Advice {
       "check the disk and restore the file exactly as it was; do not truncate or delete it. "
           + IF_NOT_RESTORABLE;
 
+  /** Tells the operator what to do with a data directory that commit 21edcbc wrote. */
+  public static final String MIGRATE =
+      "stop all members, and convert their data directories with 'paxos migrate DIR... --to NEW"
+          + " --cluster NAME' (docs/migrating.md)";
+
   private Advice() {}
 }

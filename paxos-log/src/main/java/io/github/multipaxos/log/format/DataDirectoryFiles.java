@@ -48,7 +48,8 @@ public final class DataDirectoryFiles {
     return segments;
   }
 
-  private static boolean isOwn(String name) {
+  /** Returns whether a log creates files with this name. */
+  public static boolean isOwn(String name) {
     return FIXED.contains(name)
         || LogFormat.segmentOf(name).isPresent()
         || LogFormat.snapshotOf(name).isPresent()
@@ -60,7 +61,7 @@ public final class DataDirectoryFiles {
    * Returns whether the file is ignored when checking that the directory for a new log is empty.
    * Hidden files are ignored, because volume mounts and file managers create them.
    */
-  private static boolean isIgnored(String name) {
+  public static boolean isIgnored(String name) {
     return name.startsWith(".") || SYSTEM_FILES.contains(name);
   }
 

@@ -10,13 +10,19 @@ public final class UnsupportedFormatException extends IOException {
   private final String problem;
 
   UnsupportedFormatException(String path, int found, int supported) {
+    this(path, found, supported, "use the release that wrote it, or a later one");
+  }
+
+  /** Creates the exception for a format for which there is more specific advice. */
+  public UnsupportedFormatException(String path, int found, int supported, String advice) {
     super(
         path
             + " has format "
             + found
             + ", but this release supports format "
             + supported
-            + "; use the release that wrote it, or a later one");
+            + "; "
+            + advice);
     this.problem = "it has format " + found + ", but this release supports format " + supported;
   }
 

@@ -76,10 +76,15 @@ public record FrameHeader(
 
   /** Returns why this release cannot read the frame; null if it can. */
   public @Nullable String unsupportedReason() {
+    return unsupportedReason(RecordCodec.VERSION);
+  }
+
+  /** Returns why a reader of the given record format cannot read the frame; null if it can. */
+  public @Nullable String unsupportedReason(short knownRecords) {
     if (version != VERSION) {
       return unsupported("is", version, VERSION);
-    } else if (recordVersion != RecordCodec.VERSION) {
-      return unsupported("has records", recordVersion, RecordCodec.VERSION);
+    } else if (recordVersion != knownRecords) {
+      return unsupported("has records", recordVersion, knownRecords);
     } else if (group != 0) {
       return "frame "
           + sequence

@@ -1,8 +1,10 @@
 package io.github.multipaxos.log.identity;
 
 import io.github.multipaxos.log.file.StorageFile;
+import io.github.multipaxos.log.format.Advice;
 import io.github.multipaxos.log.format.LogFormat;
 import io.github.multipaxos.log.format.LogOwner;
+import io.github.multipaxos.log.format.UnsupportedFormatException;
 import io.github.multipaxos.model.Boots;
 import io.github.multipaxos.model.Epoch;
 import io.github.multipaxos.model.NodeId;
@@ -52,6 +54,7 @@ public record IdentityCopy(
 
   private static final int MAGIC = 0x4D505849; // "MPXI"
   private static final short VERSION = 3;
+  private static final short MIGRATED_VERSION = 2; // read by paxos migrate
   private static final int VOTERS_AT = 118;
   private static final int WORDS_AT = 120;
   private static final int CHECKSUM_AT = 124;
@@ -99,6 +102,9 @@ public record IdentityCopy(
     }
     if (from.getInt(CHECKSUM_AT) != checksum(from, words)) {
       return null;
+    }
+    if (from.getShort(4) == MIGRATED_VERSION) {
+      throw new UnsupportedFormatException(path, MIGRATED_VERSION, VERSION, Advice.MIGRATE);
     }
     LogFormat.checkVersion(path, from.getShort(4), VERSION);
     from.position(8);

@@ -63,6 +63,11 @@ final class DeletedSegmentFilter implements LogVisitor {
   }
 
   @Override
+  public void maxima(LogRecord.Reached before) {
+    visitor.maxima(before);
+  }
+
+  @Override
   public void record(LogFrame frame, long offset, LogRecord record) {
     visitor.record(frame, offset, record);
   }

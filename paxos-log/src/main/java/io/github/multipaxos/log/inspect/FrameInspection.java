@@ -2,7 +2,6 @@ package io.github.multipaxos.log.inspect;
 
 import io.github.multipaxos.log.frame.FrameHeader;
 import io.github.multipaxos.log.record.MalformedRecordException;
-import io.github.multipaxos.log.record.RecordCodec;
 import io.github.multipaxos.log.record.RecordMaxima;
 import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
@@ -14,9 +13,11 @@ import org.jspecify.annotations.Nullable;
 final class FrameInspection {
 
   private final String path;
+  private final LogFormats.RecordReader records;
   private final LogVisitor visitor;
 
-  FrameInspection(String path, LogVisitor visitor) {
+  FrameInspection(String path, LogFormats.RecordReader records, LogVisitor visitor) {
+    this.records = records;
     this.path = path;
     this.visitor = visitor;
   }
@@ -24,12 +25,17 @@ final class FrameInspection {
   /** Passes the frame and its records to the visitor. */
   void visit(LogFrame frame, ByteBuffer payload) {
     visitor.frame(frame);
-    payload.position(RecordMaxima.BYTES);
+    try {
+      visitor.maxima(RecordMaxima.read(payload));
+    } catch (MalformedRecordException e) {
+      report(frame, frame.offset() + FrameHeader.BYTES, RecordMaxima.BYTES, e.getMessage());
+      return;
+    }
     for (int i = 0; i < frame.recordCount() && visitor.wantsMore(); i++) {
       int start = payload.position();
       long offset = frame.offset() + FrameHeader.BYTES + start;
       try {
-        visitor.record(frame, offset, RecordCodec.read(payload));
+        visitor.record(frame, offset, records.read(payload));
       } catch (MalformedRecordException e) {
         int bytes = payload.position() - start;
         report(frame, offset, bytes, e.getMessage());

@@ -7,9 +7,7 @@ import io.github.multipaxos.log.format.DataDirectoryFiles;
 import io.github.multipaxos.log.format.LogFormat;
 import io.github.multipaxos.log.format.LogOwner;
 import io.github.multipaxos.log.identity.IdentityCopy;
-import io.github.multipaxos.log.identity.IdentityFile;
 import io.github.multipaxos.log.identity.PeersCopy;
-import io.github.multipaxos.log.identity.PeersFile;
 import io.github.multipaxos.log.inspect.SegmentHeaderInspection.UsableHeader;
 import io.github.multipaxos.log.inspect.SegmentInspection.Context;
 import io.github.multipaxos.log.segment.Segment;
@@ -31,8 +29,10 @@ public final class LogInspection {
 
   private final StorageDirectory directory;
   private final boolean inUse;
+  private final LogFormats formats;
 
-  private LogInspection(StorageDirectory directory, boolean inUse) {
+  private LogInspection(StorageDirectory directory, boolean inUse, LogFormats formats) {
+    this.formats = formats;
     this.directory = directory;
     this.inUse = inUse;
   }
@@ -44,7 +44,12 @@ public final class LogInspection {
    *     that appears damaged is read again before it is reported
    */
   public static LogInspection of(StorageDirectory directory, boolean inUse) {
-    return new LogInspection(directory, inUse);
+    return of(directory, inUse, LogFormats.CURRENT);
+  }
+
+  /** Returns an inspection of a log that has the given formats. */
+  public static LogInspection of(StorageDirectory directory, boolean inUse, LogFormats formats) {
+    return new LogInspection(directory, inUse, formats);
   }
 
   /**
@@ -56,7 +61,7 @@ public final class LogInspection {
     checkIsLog();
     IdentityCopy identity = inspectIdentity(visitor);
     if (directory.list().contains(LogFormat.PEERS)) {
-      PeersCopy peers = new DualCopyInspection<>(directory, PeersFile.LAYOUT, visitor).inspect();
+      PeersCopy peers = new DualCopyInspection<>(directory, formats.peers(), visitor).inspect();
       if (peers != null) {
         visitor.peers(peers);
       }
@@ -68,7 +73,7 @@ public final class LogInspection {
       Boots boots = identity == null ? Boots.NONE : identity.boots();
       visitor.identity(new Identity(owner.cluster(), owner.node(), owner.incarnation(), boots));
     }
-    if (identity != null) {
+    if (identity != null && formats.hasVoters()) {
       visitor.epoch(identity.epoch());
     }
     long first =
@@ -79,7 +84,7 @@ public final class LogInspection {
 
   private @Nullable IdentityCopy inspectIdentity(LogVisitor visitor) throws IOException {
     if (directory.list().contains(LogFormat.IDENTITY)) {
-      return new DualCopyInspection<>(directory, IdentityFile.LAYOUT, visitor).inspect();
+      return new DualCopyInspection<>(directory, formats.identity(), visitor).inspect();
     }
     String path = directory.pathOf(LogFormat.IDENTITY);
     visitor.finding(
@@ -90,7 +95,12 @@ public final class LogInspection {
     return null;
   }
 
-  private void checkIsLog() throws IOException {
+  /**
+   * Checks that the directory contains a log.
+   *
+   * @throws IOException if it does not
+   */
+  public void checkIsLog() throws IOException {
     List<String> names = directory.list();
     if (!names.contains(LogFormat.IDENTITY) && DataDirectoryFiles.segmentsIn(names).isEmpty()) {
       throw new IOException(
@@ -166,7 +176,7 @@ public final class LogInspection {
       if (usable == null) {
         return SegmentInspection.UNKNOWN;
       }
-      Context context = new Context(headerOf(number + 1, owner), usable.isOwn(), inUse);
+      Context context = new Context(headerOf(number + 1, owner), usable.isOwn(), inUse, formats);
       SegmentInspection segment =
           new SegmentInspection(new Segment(usable.header(), file, path), context, visitor);
       segment.walk();

@@ -44,6 +44,12 @@ public interface LogVisitor {
   default void frame(LogFrame frame) {}
 
   /**
+   * Called before the records of each intact frame, with the highest ballot and slots of all
+   * earlier records, including lost ones.
+   */
+  default void maxima(LogRecord.Reached before) {}
+
+  /**
    * Called for each record.
    *
    * @param frame the frame that contains the record

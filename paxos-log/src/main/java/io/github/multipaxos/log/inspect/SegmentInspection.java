@@ -50,7 +50,7 @@ final class SegmentInspection {
     this.reader = new FaultTolerantReader(segment);
     this.detector = new TornTailDetector(segment, reader, context.next());
     this.visitor = visitor;
-    this.frames = new FrameInspection(segment.path(), visitor);
+    this.frames = new FrameInspection(segment.path(), context.formats().records(), visitor);
     this.limit = detector.limit();
     this.at = header.firstFrame().offset();
     this.nextSequence = header.firstSequence();
@@ -65,8 +65,10 @@ final class SegmentInspection {
    *     block size is unknown, so the inspection looks for a frame in every sector that has been
    *     written
    * @param inUse whether a node may be writing to the log
+   * @param formats the formats of the log
    */
-  record Context(@Nullable SegmentHeader next, boolean hasOwnHeader, boolean inUse) {}
+  record Context(
+      @Nullable SegmentHeader next, boolean hasOwnHeader, boolean inUse, LogFormats formats) {}
 
   /** Inspects all frames. */
   void walk() throws IOException {
@@ -85,7 +87,8 @@ final class SegmentInspection {
   private boolean step() throws IOException {
     ScannedFrame frame = reader.frame(at);
     FrameHeader found = frame.header();
-    String unsupported = found == null ? null : found.unsupportedReason();
+    String unsupported =
+        found == null ? null : found.unsupportedReason(context.formats().recordVersion());
     if (found != null && unsupported != null) {
       skipUnsupported(found, unsupported);
     } else if (found != null && frame.condition() == Integrity.INTACT) {

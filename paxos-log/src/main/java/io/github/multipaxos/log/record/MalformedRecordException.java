@@ -10,7 +10,8 @@ public final class MalformedRecordException extends IOException {
 
   private static final long serialVersionUID = 1L;
 
-  MalformedRecordException(String what) {
+  /** Creates the exception with a description of what is wrong. */
+  public MalformedRecordException(String what) {
     super(what);
   }
 }

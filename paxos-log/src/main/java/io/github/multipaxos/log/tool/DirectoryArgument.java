@@ -1,9 +1,11 @@
 package io.github.multipaxos.log.tool;
 
 import io.github.multipaxos.log.file.ReadOnlyDirectory;
+import io.github.multipaxos.log.inspect.LogFormats;
 import io.github.multipaxos.log.inspect.LogInspection;
 import io.github.multipaxos.log.inspect.LogVisitor;
 import io.github.multipaxos.log.inspect.SnapshotFileInfo;
+import io.github.multipaxos.log.legacy.LegacyFormats;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
@@ -11,6 +13,7 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.Map;
 import java.util.function.Consumer;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Parameters;
@@ -26,9 +29,26 @@ final class DirectoryArgument {
   @Parameters(paramLabel = "DIR", description = "The data directory of a node.")
   private Path directory = Path.of("");
 
+  private boolean isLegacy;
+
+  /** Returns the exit code after an inspection. */
+  int exitCode(LogStatistics found) {
+    return isLegacy && found.exitCode() == 0 ? LogStatistics.UNREADABLE : found.exitCode();
+  }
+
+  /** Returns the result of an inspection for JSON output. */
+  Map<String, Object> data(LogStatistics found) {
+    Map<String, Object> data = found.data();
+    if (isLegacy) {
+      data.put("needsMigration", true);
+    }
+    return data;
+  }
+
   /** Passes the content of the log and its snapshots to the visitor. */
   void walk(CommandSpec spec, LogVisitor visitor) throws IOException {
-    LogVisitor both = new TeeVisitor(progress(spec.commandLine().getErr()::println), visitor);
+    LogVisitor both =
+        new TeeVisitor(progress(directory, "read", spec.commandLine().getErr()::println), visitor);
     inspect(
         spec,
         log -> {
@@ -38,10 +58,10 @@ final class DirectoryArgument {
   }
 
   /** Returns a visitor that reports how much of the directory has been read, file by file. */
-  private LogVisitor progress(Consumer<String> out) {
+  static LogVisitor progress(Path directory, String done, Consumer<String> out) {
     File[] files = directory.toFile().listFiles();
     long total = files == null ? 0 : Arrays.stream(files).mapToLong(File::length).sum();
-    Progress read = new Progress("read", total, out);
+    Progress read = new Progress(done, total, out);
     return new LogVisitor() {
       private long current; // the size of the segment that is being read
 
@@ -82,7 +102,13 @@ final class DirectoryArgument {
                   + "; the output may be slightly out of date");
     }
     try {
-      inspect.run(LogInspection.of(new ReadOnlyDirectory(directory), lockHolder.mayBeInUse()));
+      ReadOnlyDirectory files = new ReadOnlyDirectory(directory);
+      isLegacy = LegacyFormats.isIn(files);
+      LogFormats formats = isLegacy ? LegacyFormats.FORMATS : LogFormats.CURRENT;
+      inspect.run(LogInspection.of(files, lockHolder.mayBeInUse(), formats));
+      if (isLegacy) {
+        spec.commandLine().getErr().println(TextFormat.needsMigration(directory));
+      }
     } catch (AccessDeniedException e) {
       throw new IOException(e.getFile() + " cannot be read: permission denied", e);
     } catch (NoSuchFileException e) {

@@ -33,7 +33,7 @@ import picocli.CommandLine.Spec;
       "0:intact, as far as it was read; a torn write at the end counts as intact",
       "1:damaged; each damaged place is reported",
       "64:wrong arguments",
-      "65:not damaged, but written by another release in a format that this one cannot read",
+      "65:not damaged, but written by another release in a format that a node of this one cannot open",
       "66:the directory does not exist, contains no log, or cannot be read",
       "70:internal error of this command"
     })
@@ -88,11 +88,11 @@ final class LogCommand implements Callable<Integer> {
       directory.walk(spec, new TeeVisitor(statistics, findings));
       statistics.missingSnapshot().ifPresent(new TeeVisitor(statistics, findings)::finding);
       findings.finish();
-      Map<String, Object> data = statistics.data();
+      Map<String, Object> data = directory.data(statistics);
       data.put("findings", found);
       json.print(out, data);
       json.printText(out, String.format("%s%n", statistics.summary()));
-      return statistics.exitCode();
+      return directory.exitCode(statistics);
     }
   }
 
@@ -164,7 +164,7 @@ final class LogCommand implements Callable<Integer> {
         list.print(out);
         findings.forEach(it -> it.print(out));
       }
-      return statistics.exitCode();
+      return directory.exitCode(statistics);
     }
 
     private int dumpRecords() throws IOException {
@@ -176,7 +176,7 @@ final class LogCommand implements Callable<Integer> {
             .getErr()
             .println("stopped after " + TextFormat.count(limit, "record") + " (--limit)");
       }
-      return statistics.exitCode();
+      return directory.exitCode(statistics);
     }
 
     private RecordPrinter.RecordFilter selection() {
@@ -225,9 +225,9 @@ final class LogCommand implements Callable<Integer> {
       directory.walk(spec, statistics);
       statistics.missingSnapshot().ifPresent(statistics::finding);
       PrintWriter out = spec.commandLine().getOut();
-      json.print(out, statistics.data());
+      json.print(out, directory.data(statistics));
       json.printText(out, statistics.table());
-      return statistics.exitCode();
+      return directory.exitCode(statistics);
     }
   }
 }

@@ -48,6 +48,12 @@ record TeeVisitor(LogVisitor first, LogVisitor second) implements LogVisitor {
   }
 
   @Override
+  public void maxima(LogRecord.Reached before) {
+    first.maxima(before);
+    second.maxima(before);
+  }
+
+  @Override
   public void record(LogFrame frame, long offset, LogRecord record) {
     first.record(frame, offset, record);
     second.record(frame, offset, record);

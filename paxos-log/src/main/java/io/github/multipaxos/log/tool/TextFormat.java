@@ -1,6 +1,8 @@
 package io.github.multipaxos.log.tool;
 
+import io.github.multipaxos.log.format.Advice;
 import io.github.multipaxos.log.inspect.LogFinding;
+import java.nio.file.Path;
 
 /** Formats counts and {@linkplain LogFinding findings} in the same way for all subcommands. */
 final class TextFormat {
@@ -38,5 +40,12 @@ final class TextFormat {
                 + finding.offset()
                 + (finding.bytes() == 0 ? "" : ", " + count(finding.bytes(), "byte"));
     return kind + ": " + place + ": " + finding.problem();
+  }
+
+  /** Returns the message for a data directory that commit 21edcbc wrote. */
+  static String needsMigration(Path directory) {
+    return directory
+        + " has the format of commit 21edcbc, which a node of this release does not open; "
+        + Advice.MIGRATE;
   }
 }

@@ -24,6 +24,12 @@ final class KeySpace {
   /** The version of the snapshot format that {@link #capture} writes. */
   private static final int FORMAT = 2;
 
+  /**
+   * The format of commit 21edcbc, which has no versions. {@code paxos migrate} copies the
+   * application's part of a snapshot as it is, so the migrated node reads this format.
+   */
+  private static final int UNVERSIONED_FORMAT = 1;
+
   /** The iteration order differs between runs and must not affect results. */
   private final Map<Blob, Entry> entries = new HashMap<>();
 
@@ -143,16 +149,21 @@ final class KeySpace {
   void restore(InputStream in) throws IOException {
     DataInputStream data = new DataInputStream(in);
     int format = data.readInt();
-    if (format != FORMAT) {
+    boolean hasVersions = format == FORMAT;
+    if (!hasVersions && format != UNVERSIONED_FORMAT) {
       throw new IOException(
           "cannot read the snapshot: it has format " + format + ", this release reads " + FORMAT);
     }
     clear();
-    versions.read(data);
+    if (hasVersions) {
+      versions.read(data);
+    } else {
+      versions.reset();
+    }
     for (int left = data.readInt(); left > 0; left--) {
       Blob key = read(data);
       Blob value = read(data);
-      put(key, value, data.readLong(), data.readLong());
+      put(key, value, data.readLong(), hasVersions ? data.readLong() : 0);
     }
   }
 

@@ -3,6 +3,7 @@ package io.github.multipaxos.examples.kv.store;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
+import java.util.Arrays;
 
 /**
  * Assigns a version to every change of a key space and records the versions at which keys were
@@ -62,5 +63,11 @@ final class KeyVersions {
     for (int i = 0; i < BUCKETS; i++) {
       removals[i] = data.readLong();
     }
+  }
+
+  /** Returns to the state before the first change. */
+  void reset() {
+    latest = 0;
+    Arrays.fill(removals, 0);
   }
 }

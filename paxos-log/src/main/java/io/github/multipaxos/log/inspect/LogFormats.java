@@ -1,0 +1,41 @@
+package io.github.multipaxos.log.inspect;
+
+import io.github.multipaxos.log.identity.DualCopyFile;
+import io.github.multipaxos.log.identity.IdentityCopy;
+import io.github.multipaxos.log.identity.IdentityFile;
+import io.github.multipaxos.log.identity.PeersCopy;
+import io.github.multipaxos.log.identity.PeersFile;
+import io.github.multipaxos.log.record.MalformedRecordException;
+import io.github.multipaxos.log.record.RecordCodec;
+import io.github.multipaxos.record.LogRecord;
+import java.nio.ByteBuffer;
+
+/**
+ * The decoders with which an inspection reads the parts of a data directory whose formats differ
+ * between releases.
+ *
+ * @param identity the layout of the identity file
+ * @param hasVoters whether the identity file lists the initial voters
+ * @param peers the layout of the peers file
+ * @param recordVersion the format version that frames state for their records
+ * @param records decodes records of that version
+ */
+public record LogFormats(
+    DualCopyFile.Layout<IdentityCopy> identity,
+    boolean hasVoters,
+    DualCopyFile.Layout<PeersCopy> peers,
+    short recordVersion,
+    RecordReader records) {
+
+  /** The formats that this release writes. */
+  public static final LogFormats CURRENT =
+      new LogFormats(
+          IdentityFile.LAYOUT, true, PeersFile.LAYOUT, RecordCodec.VERSION, RecordCodec::read);
+
+  /** Decodes the records of a frame. */
+  @FunctionalInterface
+  public interface RecordReader {
+    /** Reads one record and leaves {@code from} positioned after it. */
+    LogRecord read(ByteBuffer from) throws MalformedRecordException;
+  }
+}
