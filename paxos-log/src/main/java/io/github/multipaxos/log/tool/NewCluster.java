@@ -2,7 +2,6 @@ package io.github.multipaxos.log.tool;
 
 import io.github.multipaxos.log.FileLogOptions;
 import io.github.multipaxos.log.engine.OpenLog;
-import io.github.multipaxos.log.file.DiskDirectory;
 import io.github.multipaxos.model.Ballot;
 import io.github.multipaxos.model.ClusterConfiguration;
 import io.github.multipaxos.model.ClusterId;
@@ -14,7 +13,6 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -25,16 +23,13 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
 
 /**
  * Creates the data directory of the first member of a new cluster. The new cluster starts with the
  * data of an old cluster. The new cluster has a different name, so no member of the old cluster can
  * connect to it. Its first member has a node id that has never been used.
  *
- * <p>Everything is written to a temporary directory next to the target. The last step renames the
- * temporary directory to the target. If the process dies before the rename, the command can be
- * repeated.
+ * <p>Everything is written to a {@link StagedDirectory}, so an interrupted command can be repeated.
  *
  * @param cluster the name of the new cluster
  * @param node the id of its first member
@@ -44,8 +39,6 @@ record NewCluster(ClusterId cluster, NodeId node, Path target) {
 
   /** The name of the file that records where the new cluster's data was copied from. */
   static final String ORIGIN = "origin.txt";
-
-  private static final String UNFINISHED = ".unfinished";
 
   /** Makes {@code target} absolute. */
   NewCluster {
@@ -76,27 +69,22 @@ record NewCluster(ClusterId cluster, NodeId node, Path target) {
   record HistoryEnd(long slot, ClusterConfiguration members, long nextEpoch) {}
 
   /**
-   * Checks that the target directory does not exist yet.
-   *
-   * @throws IOException if it exists already
-   */
-  void requireNew() throws IOException {
-    if (Files.exists(target)) {
-      throw new IOException(target + " exists already; name a directory that does not exist yet");
-    }
-  }
-
-  /**
    * Creates the data directory, and copies the old cluster's data into it.
    *
    * @param origin the text that follows the date and the user in the file {@link #ORIGIN}
    * @param warnings receives periodic warnings while the disk is full
-   * @throws IOException if the directory exists already, or cannot be written
+   * @throws IOException if the directory is not empty, or cannot be written
    */
   void write(HistorySource history, String origin, Consumer<String> warnings) throws IOException {
-    requireNew();
-    Path unfinished = target.resolveSibling(target.getFileName() + UNFINISHED);
-    deleteLeftovers(unfinished);
+    try (StagedDirectory staged = StagedDirectory.begin(target, warnings)) {
+      writeFiles(staged.path(), history, origin, warnings);
+      staged.publish();
+    }
+  }
+
+  private void writeFiles(
+      Path unfinished, HistorySource history, String origin, Consumer<String> warnings)
+      throws IOException {
     CompletableFuture<Void> durable = new CompletableFuture<>();
     try (OpenLog log =
         OpenLog.Setup.onDisk(unfinished, FileLogOptions.DEFAULT)
@@ -110,9 +98,6 @@ record NewCluster(ClusterId cluster, NodeId node, Path target) {
         author() + origin,
         StandardOpenOption.CREATE_NEW,
         StandardOpenOption.SYNC);
-    new DiskDirectory(unfinished).force();
-    Files.move(unfinished, target, StandardCopyOption.ATOMIC_MOVE);
-    new DiskDirectory(target.getParent()).force();
   }
 
   /**
@@ -131,18 +116,6 @@ record NewCluster(ClusterId cluster, NodeId node, Path target) {
     public void shortage(String reason) {
       warnings.accept(
           "waiting: " + reason + "; free disk space, or stop this command and name another place");
-    }
-  }
-
-  private static void deleteLeftovers(Path unfinished) throws IOException {
-    if (Files.exists(unfinished)) {
-      Survivor.requireUnused(unfinished); // another command may still be writing to it
-      try (Stream<Path> files = Files.list(unfinished)) {
-        for (Path file : files.toList()) {
-          Files.delete(file);
-        }
-      }
-      Files.delete(unfinished);
     }
   }
 

@@ -5,15 +5,17 @@ import io.github.multipaxos.log.inspect.LogFrame;
 import io.github.multipaxos.log.inspect.LogVisitor;
 import io.github.multipaxos.record.LogRecord;
 import io.github.multipaxos.spi.SnapshotStore;
+import java.io.BufferedOutputStream;
 import java.io.IOException;
-import java.io.InputStream;
+import java.io.OutputStream;
+import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.function.LongPredicate;
 
 /**
- * Writes the history of a cluster that has lost its quorum to the log of a new cluster. The
+ * Writes the history of a cluster that is recovered or migrated to the log of a new cluster. The
  * directories of the old cluster are only read.
  *
  * @param history the history merged from the surviving members
@@ -29,52 +31,74 @@ record RecoveredCluster(SurvivingHistory history, Consumer<String> progress)
    */
   void requireOutside(Path target) throws IOException {
     for (Survivor survivor : history.survivors()) {
-      if (target.startsWith(survivor.directory().toAbsolutePath().normalize())) {
-        throw new IOException(
-            target
-                + " is inside "
-                + survivor.directory()
-                + ", which must stay as it is; name a directory beside it");
+      Path source = survivor.directory().toRealPath();
+      for (Path written : List.of(target, StagedDirectory.pathFor(target))) {
+        if (withoutLinks(written).startsWith(source)) {
+          throw new IOException(
+              written
+                  + " is inside "
+                  + survivor.directory()
+                  + ", which must stay as it is; name a directory beside it");
+        }
       }
     }
   }
 
+  /** Resolves the symbolic links in the part of an absolute path that exists. */
+  private static Path withoutLinks(Path path) throws IOException {
+    Path parent = path.getParent();
+    return parent == null || Files.exists(path)
+        ? path.toRealPath()
+        : withoutLinks(parent).resolve(path.getFileName());
+  }
+
   @Override
   public NewCluster.HistoryEnd writeTo(OpenLog log) throws IOException {
-    copySnapshot(log.snapshots());
+    copySnapshot(log);
     copyRecords(log);
-    List<LogRecord> records = new ArrayList<>();
-    if (history.base().state().isSnapshotAhead()) {
-      records.add(new LogRecord.Installed(history.base().snapshotSlot()));
-    }
-    history.adopted().forEach((slot, decree) -> records.add(new LogRecord.Learnt(slot, decree)));
-    log.append(records, () -> {});
+    history.adopted().forEach((slot, decree) -> append(log, new LogRecord.Learnt(slot, decree)));
     return new NewCluster.HistoryEnd(history.throughSlot(), history.members(), history.nextEpoch());
   }
 
-  private void copySnapshot(SnapshotStore store) throws IOException {
+  private static void append(OpenLog log, LogRecord record) {
+    log.append(List.of(record), () -> {});
+  }
+
+  private void copySnapshot(OpenLog log) throws IOException {
     long slot = history.base().snapshotSlot();
     if (slot == 0) {
       return;
     }
-    try (InputStream from = history.base().openSnapshot();
-        SnapshotStore.Draft to = store.begin(slot)) {
+    try (SnapshotStore.Draft to = log.snapshots().begin(slot)) {
       Progress copied = new Progress("copied", history.base().snapshotBytes(), progress);
-      from.transferTo(copied.count(to.stream()));
+      OutputStream out = new BufferedOutputStream(copied.count(to.stream()));
+      history.base().copySnapshot(out);
+      out.flush();
       to.finish();
     }
+    append(log, new LogRecord.Installed(slot));
   }
 
+  /**
+   * Copies the records of the slots between the snapshot and the end of the gapless chosen prefix.
+   * Records of later slots stay behind: the new cluster may use those slots for other decrees.
+   */
   private void copyRecords(OpenLog log) throws IOException {
-    history
-        .base()
-        .inspect()
-        .walk(
-            new LogVisitor() {
-              @Override
-              public void record(LogFrame frame, long offset, LogRecord record) {
-                log.append(List.of(record), () -> {});
-              }
-            });
+    Survivor base = history.base();
+    long chosen = base.state().chosenThrough();
+    LongPredicate isKept = slot -> slot > base.snapshotSlot() && slot <= chosen;
+    LogVisitor copy =
+        new LogVisitor() {
+          @Override
+          public void record(LogFrame frame, long offset, LogRecord record) {
+            if (record instanceof LogRecord.Voted voted && isKept.test(voted.slot())
+                || record instanceof LogRecord.Learnt learnt && isKept.test(learnt.slot())
+                || record instanceof LogRecord.ChosenThrough mark && isKept.test(mark.slot())) {
+              append(log, record);
+            }
+          }
+        };
+    base.readAgain(
+        new TeeVisitor(copy, DirectoryArgument.progress(base.directory(), "copied", progress)));
   }
 }

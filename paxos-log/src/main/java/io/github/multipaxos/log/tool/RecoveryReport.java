@@ -1,5 +1,6 @@
 package io.github.multipaxos.log.tool;
 
+import io.github.multipaxos.log.inspect.LogFinding;
 import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.protocol.RecoveredState;
 import java.util.Collection;
@@ -8,8 +9,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Describes the surviving members of a cluster that has lost its quorum, and the data that may be
- * lost.
+ * Describes the surviving members of a cluster that is recovered or migrated, and the data that may
+ * be lost.
  *
  * @param history the history merged from the surviving members
  */
@@ -21,7 +22,7 @@ record RecoveryReport(SurvivingHistory history) {
     for (Survivor survivor : history.survivors()) {
       describe(survivor, text);
     }
-    long chosen = history.base().state().chosenThrough();
+    long chosen = history.chosenThrough();
     long through = history.throughSlot();
     line(text, "missing voters", history.missing().toString());
     line(text, "kept", "everything through slot " + chosen + ", which was chosen");
@@ -34,11 +35,27 @@ record RecoveryReport(SurvivingHistory history) {
                 + " in "
                 + TextFormat.slots(chosen + 1, through)
                 + "; clients may have been told that they failed");
+    if (history.leftOutThrough() > 0) {
+      line(text, "left out", leftOut(through + 1));
+    }
     line(
         text,
         "may be lost",
-        "acknowledged commands that only the missing voters hold, after slot " + chosen);
+        history.isComplete()
+            ? "nothing: every acknowledged command is kept"
+            : "acknowledged commands after slot "
+                + chosen
+                + " that are left out, or that only missing voters or damaged places hold");
     return text.toString();
+  }
+
+  private String leftOut(long first) {
+    return TextFormat.slots(first, history.leftOutThrough())
+        + ", of which these directories have "
+        + TextFormat.count(history.leftOutCommands(), "command")
+        + "; they do not tell what was chosen in slot "
+        + first
+        + ", and the history must have no gap";
   }
 
   private static void describe(Survivor survivor, StringBuilder text) {
@@ -65,6 +82,14 @@ record RecoveryReport(SurvivingHistory history) {
             : state.votes().size()
                 + ", in "
                 + TextFormat.slots(state.votes().firstKey(), state.votes().lastKey()));
+    List<LogFinding> damage = survivor.damage();
+    if (!damage.isEmpty()) {
+      line(
+          text,
+          "  " + TextFormat.count(damage.size(), "finding"),
+          TextFormat.finding(damage.get(0))
+              + (damage.size() > 1 ? "; 'paxos log verify' lists all" : ""));
+    }
   }
 
   private static void line(StringBuilder text, String what, String value) {
@@ -77,9 +102,12 @@ record RecoveryReport(SurvivingHistory history) {
     data.put("directories", history.survivors().stream().map(RecoveryReport::dataOf).toList());
     data.put("majority", history.isQuorum());
     data.put("missingVoters", ids(history.missing()));
-    data.put("chosenSlot", history.base().state().chosenThrough());
+    data.put("chosenSlot", history.chosenThrough());
     data.put("lastSlot", history.throughSlot());
     data.put("uncertainCommands", history.uncertainCommands());
+    data.put("complete", history.isComplete());
+    data.put("leftOutThroughSlot", history.leftOutThrough());
+    data.put("leftOutCommands", history.leftOutCommands());
     return data;
   }
 
@@ -95,6 +123,7 @@ record RecoveryReport(SurvivingHistory history) {
     data.put("chosenSlot", state.chosenThrough());
     data.put("snapshotSlot", state.snapshotSlot());
     data.put("votes", state.votes().size());
+    data.put("damagedPlaces", survivor.damage().size());
     return data;
   }
 

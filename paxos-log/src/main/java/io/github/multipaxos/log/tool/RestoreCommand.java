@@ -43,7 +43,7 @@ final class RestoreCommand implements Callable<Integer> {
   @Option(
       names = "--to",
       paramLabel = "NEW",
-      description = "The data directory to write. It does not exist yet.")
+      description = "The data directory to write. It is empty, or does not exist yet.")
   private @Nullable Path target;
 
   @Option(

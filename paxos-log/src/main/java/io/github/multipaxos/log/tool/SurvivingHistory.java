@@ -2,6 +2,7 @@ package io.github.multipaxos.log.tool;
 
 import io.github.multipaxos.model.Ballot;
 import io.github.multipaxos.model.ClusterConfiguration;
+import io.github.multipaxos.model.ConfiguredMember;
 import io.github.multipaxos.model.Decree;
 import io.github.multipaxos.model.Decree.CommandBatch;
 import io.github.multipaxos.model.Decree.Noop;
@@ -19,11 +20,20 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
- * The sequence of decrees that disaster recovery merges from the surviving members of a cluster
- * that has permanently lost its quorum. It starts with the longest chosen prefix of any surviving
- * member. The slots above that prefix hold the decrees that a new leader would propose again if the
- * survivors were a quorum (rules P3 and M4). The decrees above the prefix may or may not have been
- * chosen.
+ * The sequence of decrees that recovery and migration merge from the surviving members of a
+ * cluster. It starts with the longest chosen prefix of any surviving member, and continues slot by
+ * slot:
+ *
+ * <ul>
+ *   <li>with a decree that a survivor knows to be chosen;
+ *   <li>if the survivors have a member of every accept quorum, with what a new leader would propose
+ *       (rules P3 and M4): the vote of the highest ballot, or a no-op. This loses nothing;
+ *   <li>otherwise with a vote in the highest ballot that any survivor has promised. The commit
+ *       index is recorded late, so the last acknowledged commands are usually among these votes.
+ * </ul>
+ *
+ * <p>It ends before the first slot to which none of these applies. The missing members may have
+ * chosen any decree there, and later decrees may depend on it.
  */
 final class SurvivingHistory {
 
@@ -33,23 +43,44 @@ final class SurvivingHistory {
   private final List<Survivor> survivors;
   private final Survivor base;
   private final SortedMap<Long, Decree> adopted = new TreeMap<>();
+  private final SortedMap<Long, Vote> leftOut;
+  private final Ballot lastBallot;
+  private final ClusterConfiguration baseMembers;
   private ClusterConfiguration members;
+  private long uncertainCommands;
+  private long firstUncertain;
 
   /**
    * Merges the logs of the surviving members.
    *
+   * @param isChosenOnly whether to leave out all votes that too few survivors confirm
    * @throws IOException if they belong to different clusters, or if two directories belong to the
    *     same node
    */
-  SurvivingHistory(List<Survivor> survivors) throws IOException {
+  SurvivingHistory(List<Survivor> survivors, boolean isChosenOnly) throws IOException {
     this.survivors = List.copyOf(survivors);
     this.base =
         survivors.stream()
             .max(Comparator.comparingLong(it -> it.state().chosenThrough()))
             .orElseThrow();
-    this.members = base.members();
     checkSameCluster();
-    adopt(votes());
+    this.baseMembers = base.members().epoch() == 0 ? firstMembers(survivors) : base.members();
+    this.members = baseMembers;
+    this.lastBallot =
+        survivors.stream().map(it -> it.state().promised()).max(Ballot::compareTo).orElseThrow();
+    SortedMap<Long, Vote> votes = votes();
+    adopt(votes, isChosenOnly);
+    this.leftOut = votes.tailMap(throughSlot() + 1);
+  }
+
+  /** Returns the initial voters that any survivor knows; some may know only a part of them. */
+  private static ClusterConfiguration firstMembers(List<Survivor> survivors) {
+    return ClusterConfiguration.first(
+        survivors.stream()
+            .map(Survivor::members)
+            .filter(it -> it.epoch() == 0)
+            .flatMap(it -> it.members().keySet().stream())
+            .toList());
   }
 
   private void checkDirectories(Survivor survivor) throws IOException {
@@ -83,7 +114,7 @@ final class SurvivingHistory {
         throw new IOException(
             "two of the directories belong to node "
                 + survivor.identity().node()
-                + "; name only the latest one");
+                + "; name only the latest one, and only once");
       }
       checkDirectories(survivor);
     }
@@ -94,19 +125,15 @@ final class SurvivingHistory {
    * survivor knows to be chosen outranks every vote. Votes with a ballot of an earlier epoch
    * (configuration) are ignored, because they can no longer be chosen.
    */
-  private SortedMap<Long, Vote> votes() {
+  private SortedMap<Long, Vote> votes() throws IOException {
     SortedMap<Long, Vote> votes = new TreeMap<>();
-    long first = base.state().chosenThrough() + 1;
+    long chosen = base.state().chosenThrough();
     for (Survivor survivor : survivors) {
       survivor
-          .state()
-          .votes()
-          .tailMap(first)
+          .votesAfter(chosen)
           .forEach((slot, vote) -> votes.merge(slot, vote, SurvivingHistory::higher));
       survivor
-          .state()
-          .learnt()
-          .tailMap(first)
+          .chosenAfter(chosen)
           .forEach((slot, decree) -> votes.put(slot, new Vote(CHOSEN, decree)));
     }
     removeVoid(votes);
@@ -121,24 +148,63 @@ final class SurvivingHistory {
     return one.ballot().isBelow(other.ballot()) ? other : one;
   }
 
-  private void adopt(SortedMap<Long, Vote> votes) {
-    if (votes.isEmpty()) {
-      return;
-    }
-    for (long slot = base.state().chosenThrough() + 1; slot <= votes.lastKey(); slot++) {
+  private void adopt(SortedMap<Long, Vote> votes, boolean isChosenOnly) {
+    for (long slot = throughSlot() + 1; !votes.tailMap(slot).isEmpty(); slot++) {
       Vote vote = votes.get(slot);
-      if (vote == null) {
-        adopted.put(slot, Noop.INSTANCE);
-      } else if (!(vote.decree() instanceof StopSign sign)) {
-        adopted.put(slot, vote.decree());
-      } else if (isVoid(vote, votes.tailMap(slot + 1))) {
-        adopted.put(slot, Noop.INSTANCE);
-      } else {
-        adopted.put(slot, sign);
-        members = sign.next();
-        removeVoid(votes.tailMap(slot + 1)); // keeps decrees known to be chosen in later epochs
+      boolean isChosen = vote != null && vote.ballot().equals(CHOSEN);
+      boolean isLatest = vote != null && vote.ballot().equals(lastBallot) && !isChosenOnly;
+      if (!isChosen && !isLatest && !seesEveryChoiceFrom(slot)) {
+        return;
+      }
+      Decree decree = vote == null ? Noop.INSTANCE : vote.decree();
+      if (vote != null && decree instanceof StopSign sign) {
+        if (!isVoid(vote, votes.tailMap(slot + 1))) {
+          members = sign.next();
+          removeVoid(votes.tailMap(slot + 1)); // keeps decrees known to be chosen in later epochs
+        } else if (seesEveryChoiceFrom(slot)) {
+          decree = Noop.INSTANCE;
+        } else {
+          return;
+        }
+      }
+      adopted.put(slot, decree);
+      if (!isChosen) {
+        firstUncertain = firstUncertain == 0 ? slot : firstUncertain;
+        uncertainCommands += commandsIn(decree);
       }
     }
+  }
+
+  /**
+   * Returns whether no decree can have been chosen in this or a later slot of the current epoch
+   * without a vote that a survivor still has.
+   */
+  private boolean seesEveryChoiceFrom(long slot) {
+    SortedSet<NodeId> unseen = new TreeSet<>(members.membership().voters());
+    for (Survivor survivor : survivors) {
+      if (survivor.knowsVotesFrom(slot) && isTheVotingDirectory(survivor)) {
+        unseen.remove(survivor.identity().node());
+      }
+    }
+    return survivors.stream().anyMatch(Survivor::knowsVoters)
+        && !members.membership().isAcceptQuorum(unseen);
+  }
+
+  /** Returns whether the node cannot have voted with another directory, or a later copy of it. */
+  private boolean isTheVotingDirectory(Survivor survivor) {
+    if (survivors.stream().anyMatch(survivor::isRefusedBy)) {
+      return false;
+    }
+    ConfiguredMember member = members.members().get(survivor.identity().node());
+    if (member != null && member.incarnation() != 0) {
+      return member.incarnation() == survivor.identity().incarnation();
+    }
+    return survivor.isAdmitted()
+        || survivors.stream().anyMatch(it -> it.isAdmitted() && it.hasMet(survivor));
+  }
+
+  private static long commandsIn(Decree decree) {
+    return decree instanceof CommandBatch batch ? batch.commands().size() : 0;
   }
 
   /**
@@ -163,9 +229,7 @@ final class SurvivingHistory {
     return base;
   }
 
-  /**
-   * Returns the decrees above the surviving members' highest commit index, with no-ops in the gaps.
-   */
+  /** Returns the decrees of the slots after the gapless chosen prefix of {@link #base}. */
   SortedMap<Long, Decree> adopted() {
     return adopted;
   }
@@ -180,29 +244,64 @@ final class SurvivingHistory {
     return members;
   }
 
-  /**
-   * Returns the number of commands above the surviving members' highest commit index. The recovery
-   * keeps them, although they may never have been chosen.
-   */
+  /** Returns the slot through which all decrees of the history are known to be chosen. */
+  long chosenThrough() {
+    return firstUncertain == 0 ? throughSlot() : firstUncertain - 1;
+  }
+
+  /** Returns the number of commands that are kept, although they may never have been chosen. */
   long uncertainCommands() {
-    return adopted.values().stream()
-        .mapToLong(it -> it instanceof CommandBatch batch ? batch.commands().size() : 0)
-        .sum();
+    return uncertainCommands;
+  }
+
+  /** Returns the number of commands that the survivors have in slots after the history. */
+  long leftOutCommands() {
+    return leftOut.values().stream().mapToLong(it -> commandsIn(it.decree())).sum();
+  }
+
+  /** Returns the last slot after the history that the survivors know to be used; 0 for none. */
+  long leftOutThrough() {
+    long last = leftOut.isEmpty() ? 0 : leftOut.lastKey();
+    for (Survivor survivor : survivors) {
+      last = Math.max(last, survivor.state().settledThrough());
+    }
+    return last > throughSlot() ? last : 0;
+  }
+
+  /** Returns whether the history has every command that the cluster can have acknowledged. */
+  boolean isComplete() {
+    return leftOutThrough() == 0 && seesEveryChoiceFrom(throughSlot() + 1);
+  }
+
+  /**
+   * Checks that the new cluster would not be empty because of damage.
+   *
+   * @throws IOException if the history is lost from its first slot on
+   */
+  void requireAnythingKept() throws IOException {
+    if (throughSlot() == 0 && survivors.stream().anyMatch(Survivor::lacksRecords)) {
+      throw new IOException(
+          "nothing can be kept, because no intact snapshot or log has the first slot; name the"
+              + " directories of more members, restore the damaged files, or use 'paxos restore'");
+    }
   }
 
   /**
    * Returns whether the survivors still form a quorum, in which case no recovery is needed. A
-   * survivor whose data directory is rejected by a peer does not count.
+   * survivor does not count if it cannot start or a peer rejects its data directory, and together
+   * they must be able to replace the records that any of them has lost.
    */
   boolean isQuorum() {
     SortedSet<NodeId> nodes = new TreeSet<>();
     for (Survivor survivor : survivors) {
-      if (survivors.stream().noneMatch(survivor::isRefusedBy)) {
+      if (!survivor.isEndLost() && survivors.stream().noneMatch(survivor::isRefusedBy)) {
         nodes.add(survivor.identity().node());
       }
     }
-    return Stream.of(base.members().membership(), members.membership())
-        .allMatch(it -> it.canServe(nodes));
+    return survivors.stream().anyMatch(Survivor::knowsVoters)
+        && (survivors.stream().noneMatch(Survivor::lacksRecords) || isComplete())
+        && Stream.of(baseMembers.membership(), members.membership())
+            .allMatch(it -> it.canServe(nodes));
   }
 
   /** Returns the voters that are not among the survivors. */
@@ -226,8 +325,6 @@ final class SurvivingHistory {
    * of the last configuration and of every survivor's promise.
    */
   long nextEpoch() {
-    long promised =
-        survivors.stream().mapToLong(it -> it.state().promised().epoch()).max().orElseThrow();
-    return Math.max(promised, members.epoch()) + 1;
+    return Math.max(lastBallot.epoch(), members.epoch()) + 1;
   }
 }

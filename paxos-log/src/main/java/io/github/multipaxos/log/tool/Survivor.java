@@ -3,16 +3,21 @@ package io.github.multipaxos.log.tool;
 import io.github.multipaxos.log.file.ReadOnlyDirectory;
 import io.github.multipaxos.log.identity.PeersCopy;
 import io.github.multipaxos.log.inspect.LogFinding;
+import io.github.multipaxos.log.inspect.LogFormats;
 import io.github.multipaxos.log.inspect.LogFrame;
 import io.github.multipaxos.log.inspect.LogInspection;
 import io.github.multipaxos.log.inspect.LogVisitor;
 import io.github.multipaxos.log.inspect.SnapshotFileInfo;
+import io.github.multipaxos.log.legacy.LegacyCheckpoint;
+import io.github.multipaxos.log.legacy.LegacyFormats;
 import io.github.multipaxos.log.snapshot.SnapshotInputStream;
 import io.github.multipaxos.model.ClusterConfiguration;
+import io.github.multipaxos.model.Decree;
 import io.github.multipaxos.model.Epoch;
 import io.github.multipaxos.model.Identity;
 import io.github.multipaxos.model.KnownPeer;
 import io.github.multipaxos.model.NodeId;
+import io.github.multipaxos.model.Vote;
 import io.github.multipaxos.model.VoterDirectories;
 import io.github.multipaxos.node.SnapshotPreamble;
 import io.github.multipaxos.protocol.RecoveredState;
@@ -20,50 +25,76 @@ import io.github.multipaxos.record.LogRecord;
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.zip.CRC32C;
+import java.util.zip.CheckedInputStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The data directory of a surviving member of a cluster that has lost its quorum. The directory is
- * replayed as at node startup, but never modified.
+ * The data directory of a surviving member of a cluster that is recovered or migrated. The
+ * directory is replayed as at node startup, but never modified. It may be damaged: whatever is
+ * intact is used.
  */
 final class Survivor implements LogVisitor {
 
   private static final Path LOCKS = Path.of("/proc/locks");
 
   private final Path directory;
-  private final RecoveredState state = new RecoveredState();
+  private final boolean isLegacy;
+  private final SurvivingLog log = new SurvivingLog();
+  private final RecoveredState state = log.state();
   private final SortedMap<NodeId, KnownPeer> peers = new TreeMap<>();
-  private boolean isRejected;
+  private final List<SnapshotFileInfo> snapshots = new ArrayList<>();
+  private final List<LogFinding> damage = new ArrayList<>();
+  private @Nullable PeersCopy peersFile;
   private @Nullable Identity identity;
   private @Nullable Epoch first;
   private @Nullable SnapshotFileInfo snapshot;
-  private @Nullable LogFinding damage;
+  private @Nullable LogFinding unreadable;
 
-  private Survivor(Path directory) {
+  private Survivor(Path directory, boolean isLegacy) {
     this.directory = directory;
+    this.isLegacy = isLegacy;
+  }
+
+  /**
+   * Returns whether commit 21edcbc wrote a data directory.
+   *
+   * @throws IOException if it is not a data directory
+   */
+  static boolean isLegacy(Path directory) throws IOException {
+    if (!Files.isDirectory(directory)) {
+      throw new IOException(directory + " is not a directory");
+    }
+    ReadOnlyDirectory files = new ReadOnlyDirectory(directory);
+    LogInspection.of(files, false).checkIsLog();
+    return LegacyFormats.isIn(files);
   }
 
   /**
    * Reads a data directory.
    *
-   * @throws IOException if it is in use, or if it is so damaged or incomplete that the node's
-   *     promises, votes and decrees cannot be reconstructed
+   * @param progress receives periodic progress lines
+   * @throws IOException if it is in use, has an unknown format, or does not tell to which node and
+   *     cluster it belongs
    */
-  static Survivor in(Path directory) throws IOException {
-    if (!Files.isDirectory(directory)) {
-      throw new IOException(directory + " is not a directory");
-    }
+  static Survivor in(Path directory, Consumer<String> progress) throws IOException {
+    Survivor survivor = new Survivor(directory, isLegacy(directory));
     requireUnused(directory);
-    Survivor survivor = new Survivor(directory);
-    LogInspection log = survivor.inspect();
-    log.walk(survivor);
-    log.walkSnapshots(survivor);
+    LogVisitor read = DirectoryArgument.progress(directory, "read in " + directory, progress);
+    LogVisitor both = new TeeVisitor(read, survivor);
+    survivor.inspect().walk(new TeeVisitor(both, survivor.log));
+    survivor.inspect().walkSnapshots(both);
     survivor.restore();
     return survivor;
   }
@@ -84,7 +115,10 @@ final class Survivor implements LogVisitor {
 
   /** Returns a read-only {@link LogInspection} for scanning the directory's log and snapshots. */
   LogInspection inspect() {
-    return LogInspection.of(new ReadOnlyDirectory(directory), false);
+    return LogInspection.of(
+        new ReadOnlyDirectory(directory),
+        false,
+        isLegacy ? LegacyFormats.FORMATS : LogFormats.CURRENT);
   }
 
   @Override
@@ -100,68 +134,190 @@ final class Survivor implements LogVisitor {
   @Override
   public void peers(PeersCopy recorded) {
     peers.putAll(recorded.knownPeers());
-    isRejected = recorded.isRejected();
-  }
-
-  @Override
-  public void record(LogFrame frame, long offset, LogRecord record) {
-    state.add(record);
+    peersFile = recorded;
   }
 
   @Override
   public void snapshot(SnapshotFileInfo found) {
-    boolean isUsable = found.isIntact() && !found.isFetched();
-    SnapshotFileInfo newest = snapshot;
-    if (isUsable && (newest == null || found.snapshot().slot() > newest.snapshot().slot())) {
-      snapshot = found;
+    if (found.isIntact() && !found.isFetched()) {
+      snapshots.add(found);
     }
   }
 
   @Override
   public void finding(LogFinding finding) {
-    boolean isHarmless =
-        finding.kind() == LogFinding.Kind.DAMAGED && !finding.mayLoseRecords()
-            || finding.kind() == LogFinding.Kind.TORN_TAIL;
-    if (!isHarmless && damage == null) {
-      damage = finding;
+    snapshots.removeIf(it -> it.file().equals(finding.file())); // a snapshot of another cluster
+    if (finding.kind() == LogFinding.Kind.DAMAGED) {
+      damage.add(finding);
+    } else if (finding.kind() == LogFinding.Kind.UNREADABLE && unreadable == null) {
+      unreadable = finding;
     }
   }
 
   private void restore() throws IOException {
-    LogFinding lost = damage;
-    if (lost != null || identity == null || first == null) {
+    if (unreadable != null) {
+      throw new IOException(TextFormat.finding(unreadable) + "; " + unreadable.advice());
+    }
+    if (identity == null) {
       throw new IOException(
           directory
-              + " is damaged, so it is unknown what its node had promised and learnt"
-              + (lost == null ? "" : ": " + TextFormat.finding(lost))
-              + "; recover from another directory, or restore the file");
+              + " is damaged, and no intact file says to which node it belongs; name another"
+              + " directory, or restore its identity file");
     }
+    snapshot =
+        snapshots.stream().max(Comparator.comparingLong(it -> it.snapshot().slot())).orElse(null);
     if (snapshot != null) {
       try (InputStream content = openSnapshot()) {
-        ClusterConfiguration members = SnapshotPreamble.read(new DataInputStream(content));
+        ClusterConfiguration members =
+            isLegacy
+                ? LegacyCheckpoint.read(content).members()
+                : SnapshotPreamble.read(new DataInputStream(content));
         state.restored(snapshot.snapshot().slot(), members);
+        if (first == null && members.epoch() == 0) {
+          first = Epoch.first(members.members().keySet());
+        }
+      } catch (IOException e) {
+        throw new IOException(snapshot.file() + ": " + e.getMessage(), e);
       }
     }
-    if (state.configuration().isEmpty() && first.voters().isEmpty()) {
-      throw new IOException(
-          directory + " belongs to a node that has never been a member; name another directory");
-    }
-    if (state.chosenThrough() < state.settledThrough()) {
+    if (state.configuration().isEmpty() && first != null && first.voters().isEmpty()) {
       throw new IOException(
           directory
-              + " lacks decrees after slot "
-              + state.chosenThrough()
-              + ", because its node was still catching up or has lost a snapshot; recover from"
-              + " another directory");
+              + " belongs to a node that has never been a member, or has lost the snapshot with"
+              + " which it joined; name another directory");
     }
   }
 
-  /** Opens the content of the newest intact snapshot. Call only if there is one. */
-  InputStream openSnapshot() throws IOException {
+  private InputStream openSnapshot() throws IOException {
     SnapshotFileInfo newest = Objects.requireNonNull(snapshot);
     String name = String.valueOf(Path.of(newest.file()).getFileName());
     return new SnapshotInputStream(
         new ReadOnlyDirectory(directory).openFile(name), newest.snapshot().bytes());
+  }
+
+  /**
+   * Writes the content of the newest intact snapshot in the current format. Call only if there is
+   * one. Verifies the checksum again, because a faulty disk may return other data on a second read.
+   */
+  void copySnapshot(OutputStream to) throws IOException {
+    SnapshotFileInfo newest = Objects.requireNonNull(snapshot);
+    try (CheckedInputStream content = new CheckedInputStream(openSnapshot(), new CRC32C())) {
+      if (isLegacy) {
+        LegacyCheckpoint.convert(content, to);
+      } else {
+        content.transferTo(to);
+      }
+      if ((int) content.getChecksum().getValue() != newest.snapshot().checksum()) {
+        throw changed();
+      }
+    }
+  }
+
+  /**
+   * Reads the log once more, and passes it to a visitor.
+   *
+   * @return the replayed state, which belongs to the caller
+   * @throws IOException if the result differs from that of the first reading
+   */
+  RecoveredState readAgain(LogVisitor visitor) throws IOException {
+    SurvivingLog again = new SurvivingLog();
+    inspect().walk(new TeeVisitor(again, visitor));
+    again.state().restored(snapshotSlot());
+    if (again.state().chosenThrough() != state.chosenThrough()
+        || again.state().settledThrough() != state.settledThrough()) {
+      throw changed();
+    }
+    return again.state();
+  }
+
+  private IOException changed() {
+    return new IOException(
+        directory
+            + " changed while it was read; make sure that its node is stopped, check the disk, and"
+            + " repeat the command");
+  }
+
+  /**
+   * Returns the decrees above {@code slot} that the node knew to be chosen, and that its log still
+   * has. The slot is at least the end of the node's own gapless prefix.
+   */
+  SortedMap<Long, Decree> chosenAfter(long slot) throws IOException {
+    SortedMap<Long, Decree> chosen = new TreeMap<>();
+    if (state.settledThrough() > slot) { // committed decrees after a gap, which replay has dropped
+      RecoveredState again =
+          readAgain(
+              new LogVisitor() {
+                @Override
+                public void record(LogFrame frame, long offset, LogRecord record) {
+                  if (record instanceof LogRecord.Voted voted && voted.slot() > slot) {
+                    chosen.put(voted.slot(), voted.vote().decree());
+                  } else if (record instanceof LogRecord.Learnt learnt && learnt.slot() > slot) {
+                    chosen.put(learnt.slot(), learnt.decree());
+                  }
+                }
+              });
+      chosen.tailMap(state.settledThrough() + 1).clear();
+      chosen.keySet().removeIf(it -> !hasChosen(again, it));
+    }
+    chosen.putAll(state.learnt().tailMap(slot + 1));
+    return chosen;
+  }
+
+  /** Returns whether a node with a snapshot of the slot before could apply this committed slot. */
+  private static boolean hasChosen(RecoveredState replayed, long slot) {
+    replayed.restored(slot - 1);
+    return replayed.chosenThrough() >= slot;
+  }
+
+  /** Returns the node's intact votes in the slots above {@code slot}. */
+  SortedMap<Long, Vote> votesAfter(long slot) {
+    return log.intactVotes().tailMap(slot + 1);
+  }
+
+  /** Returns the damaged places, in the order in which they were found. */
+  List<LogFinding> damage() {
+    return damage;
+  }
+
+  /** Returns whether the end of the log is lost, so that the node does not start. */
+  boolean isEndLost() {
+    return log.isEndLost();
+  }
+
+  /** Returns whether the log lacks committed decrees, or may lack votes. */
+  boolean lacksRecords() {
+    return state.chosenThrough() < state.settledThrough() || state.faultyThrough() > 0;
+  }
+
+  /** Returns whether the log has the node's latest vote, if any, in this and every later slot. */
+  boolean knowsVotesFrom(long slot) {
+    return !isEndLost() && slot > Math.max(state.settledThrough(), state.faultyThrough());
+  }
+
+  /**
+   * Returns whether all other members have confirmed that this is the node's only directory (rule
+   * N4). The only member of a cluster needs no confirmation; it is recognized by its own ballot.
+   */
+  boolean isAdmitted() {
+    return peersFile != null
+        && (peersFile.isAdmitted()
+            || peers.isEmpty()
+                && members().members().size() == 1
+                && state.promised().node().equals(identity().node()));
+  }
+
+  /** Returns whether this node has met the directory of {@code other}. */
+  boolean hasMet(Survivor other) {
+    KnownPeer recorded = peers.get(other.identity().node());
+    return recorded != null && recorded.incarnation() == other.identity().incarnation();
+  }
+
+  /**
+   * Returns whether {@link #members} has all voters. If no file lists them, they are the node and
+   * the peers that it has met, and an admitted node has met them all.
+   */
+  boolean knowsVoters() {
+    return first != null || state.configuration().isPresent() || isLegacy && isAdmitted();
   }
 
   /** Returns the slot of the newest intact snapshot; 0 if there is none. */
@@ -194,7 +350,10 @@ final class Survivor implements LogVisitor {
   ClusterConfiguration members() {
     return state
         .configuration()
-        .orElseGet(() -> ClusterConfiguration.first(Objects.requireNonNull(first).voters()));
+        .orElseGet(
+            () ->
+                ClusterConfiguration.first(
+                    first == null ? incarnations().keySet() : first.voters()));
   }
 
   /**
@@ -223,7 +382,7 @@ final class Survivor implements LogVisitor {
    */
   boolean isRefusedBy(Survivor other) {
     KnownPeer recorded = other.peers.get(identity().node());
-    return isRejected
+    return peersFile != null && peersFile.isRejected()
         || recorded != null
             && recorded.amnesiaOf(identity().openedAt(recorded.reached())).isPresent();
   }

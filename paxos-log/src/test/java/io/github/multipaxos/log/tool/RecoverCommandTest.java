@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assumptions.assumeThat;
 
 import io.github.multipaxos.log.FileLog;
 import io.github.multipaxos.log.fixture.CheckedLog;
+import io.github.multipaxos.log.format.LogFormat;
 import io.github.multipaxos.model.Ballot;
 import io.github.multipaxos.model.ClusterConfiguration;
 import io.github.multipaxos.model.ClusterId;
@@ -32,6 +33,7 @@ import java.io.DataOutputStream;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -47,11 +49,14 @@ import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
 
-/** Each cluster has five members, of which one or two are left. */
+/** Each cluster has four or five members, of which one or two are left. */
 class RecoverCommandTest {
 
   private static final Set<NodeId> VOTERS =
       Set.of(NodeId.of(1), NodeId.of(2), NodeId.of(3), NodeId.of(4), NodeId.of(5));
+
+  private static final Set<NodeId> FOUR =
+      Set.of(NodeId.of(1), NodeId.of(2), NodeId.of(4), NodeId.of(5));
 
   @TempDir private Path directory;
   private final StringWriter out = new StringWriter();
@@ -66,6 +71,18 @@ class RecoverCommandTest {
     try (FileLog log = FileLog.in(data, CheckedLog.SMALL)) {
       log.open(new ClusterId("shop"), NodeId.of(node), voters, record -> {}, (reason, cause) -> {});
       log.append(List.of(records), () -> {});
+    }
+    return data;
+  }
+
+  /**
+   * One of two survivors of four voters: they cannot serve, but have a member of every majority.
+   */
+  private Path half(int node, LogRecord... records) throws IOException {
+    Path data = survivor(node, FOUR, records);
+    try (FileLog log = FileLog.in(data, CheckedLog.SMALL)) {
+      log.open(new ClusterId("shop"), NodeId.of(node), FOUR, record -> {}, (reason, cause) -> {});
+      log.peers().admit(() -> {});
     }
     return data;
   }
@@ -134,7 +151,7 @@ class RecoverCommandTest {
         .containsSubsequence("chosen through", "slot 1")
         .containsSubsequence("votes after that", "1, in slot 2")
         .containsSubsequence("missing voters", "[1, 3, 4, 5]")
-        .containsSubsequence("perhaps never chosen", "1 command in slot 2")
+        .containsSubsequence("left out", "slot 2, of which these directories have 1 command")
         .contains("nothing was written");
     assertThat(Files.list(directory)).containsExactly(left);
   }
@@ -142,14 +159,14 @@ class RecoverCommandTest {
   @Test
   void continuesWithTheHighestVotesOfAllSurvivors() throws IOException {
     Path left =
-        survivor(
+        half(
             2,
             voted(1, 1, "one"),
             voted(2, 1, "two"),
             voted(3, 1, "old"),
             voted(5, 1, "five"),
             new LogRecord.ChosenThrough(2));
-    Path other = survivor(4, voted(1, 1, "one"), voted(3, 2, "three"));
+    Path other = half(4, voted(1, 1, "one"), voted(3, 2, "three"));
     Path target = directory.resolve("new");
     List<Decree> decrees = new ArrayList<>();
 
@@ -169,10 +186,10 @@ class RecoverCommandTest {
   void ignoresAStopSignThatWasNotChosen() throws IOException {
     ClusterConfiguration others = ClusterConfiguration.first(VOTERS).recovered(1, NodeId.of(9), 1);
     Vote sign = new Vote(new Ballot(1, NodeId.of(1)), new StopSign(others, NodeId.of(9)));
-    Path left = survivor(2, voted(1, 1, "one"), new LogRecord.Voted(2, sign), voted(3, 2, "three"));
+    Path left = half(2, voted(1, 1, "one"), new LogRecord.Voted(2, sign), voted(3, 2, "three"));
     List<Decree> decrees = new ArrayList<>();
 
-    assertThat(write(directory.resolve("new"), left)).as(err.toString()).isZero();
+    assertThat(write(directory.resolve("new"), left, half(4))).as(err.toString()).isZero();
 
     open(directory.resolve("new"), decrees);
     assertThat(decrees).containsExactly(decree("one"), Noop.INSTANCE, decree("three"));
@@ -366,18 +383,159 @@ class RecoverCommandTest {
   @Test
   void keepsAStopSignThatAVoteOfTheNextEpochFollows() throws IOException {
     NodeId leader = NodeId.of(1);
-    StopSign sign = new StopSign(ClusterConfiguration.first(VOTERS).completed(node -> 1), leader);
+    StopSign sign = new StopSign(ClusterConfiguration.first(FOUR).completed(node -> 1), leader);
     Path left =
-        survivor(
+        half(
             2,
             voted(3, 1, "void"),
             new LogRecord.Voted(1, new Vote(new Ballot(2, leader), sign)),
             new LogRecord.Voted(2, new Vote(Ballot.lowestOf(1).next(leader), decree("two"))));
     List<Decree> decrees = new ArrayList<>();
 
-    assertThat(write(directory.resolve("new"), left)).as(err.toString()).isZero();
+    assertThat(write(directory.resolve("new"), left, half(4))).as(err.toString()).isZero();
 
     open(directory.resolve("new"), decrees);
     assertThat(decrees).containsExactly(sign, decree("two"));
+  }
+
+  @Test
+  void endsBeforeAGapAndSaysWhatIsLeftOut() throws IOException {
+    Path left =
+        survivor(
+            2,
+            voted(1, 1, "one"),
+            new LogRecord.ChosenThrough(1),
+            voted(2, 1, "two"),
+            learnt(4, "four"),
+            voted(5, 1, "five"));
+    List<Decree> decrees = new ArrayList<>();
+
+    assertThat(write(directory.resolve("new"), left)).as(err.toString()).isZero();
+
+    RecoveredState state = open(directory.resolve("new"), decrees);
+    assertThat(decrees).containsExactly(decree("one"), decree("two"));
+    assertThat(state.learnt()).isEmpty();
+    assertThat(state.votes()).isEmpty();
+    assertThat(out.toString())
+        .containsSubsequence("perhaps never chosen", "1 command in slot 2")
+        .containsSubsequence(
+            "left out", "slots 3 to 5, of which these directories have 2 commands");
+    assertThat(run(left, "--chosen-only", "--json")).isZero();
+    assertThat(out.toString()).contains("lastSlot=1, uncertainCommands=0", "leftOutCommands=3");
+  }
+
+  @Test
+  void acceptsAnEmptyMountPoint() throws IOException {
+    Path volume = Files.createDirectories(directory.resolve("volume/lost+found")).getParent();
+    List<Decree> decrees = new ArrayList<>();
+
+    assertThat(write(volume, survivor(2, voted(1, 1, "one")))).as(err.toString()).isZero();
+
+    open(volume, decrees);
+    assertThat(decrees).containsExactly(decree("one"));
+    assertThat(volume.resolve("lost+found")).isDirectory();
+  }
+
+  /** Returns a survivor that has chosen slots 1 to 4, each in a frame of its own. */
+  private Path withFourFrames(Set<NodeId> voters, long snapshotSlot) throws IOException {
+    Path data = directory.resolve("data-5");
+    try (FileLog log = FileLog.in(data, CheckedLog.SMALL.withSegmentBytes(1 << 15))) {
+      log.open(new ClusterId("shop"), NodeId.of(5), voters, record -> {}, (reason, cause) -> {});
+      for (int slot = 1; slot <= 4; slot++) {
+        CompletableFuture<Void> durable = new CompletableFuture<>();
+        log.append(
+            List.of(voted(slot, 1, "value " + slot), new LogRecord.ChosenThrough(slot)),
+            () -> durable.complete(null));
+        durable.join();
+      }
+      if (snapshotSlot > 0) {
+        try (SnapshotStore.Draft draft = log.snapshots().begin(snapshotSlot)) {
+          DataOutputStream content = new DataOutputStream(draft.stream());
+          SnapshotPreamble.write(ClusterConfiguration.first(voters), content);
+          draft.finish();
+        }
+      }
+    }
+    return data;
+  }
+
+  /** Changes the bytes from {@code text} on; one byte, or all that follow. */
+  private static void damage(Path data, String text, boolean throughEnd) throws IOException {
+    Path segment = data.resolve("segment-000000000001.log");
+    byte[] bytes = Files.readAllBytes(segment);
+    int at = new String(bytes, StandardCharsets.ISO_8859_1).indexOf(text);
+    Arrays.fill(bytes, at, throughEnd ? bytes.length : at + 1, (byte) '?');
+    Files.write(segment, bytes);
+  }
+
+  private List<Decree> recovered(Path left) throws IOException {
+    assertThat(write(directory.resolve("new"), left)).as(err.toString()).isZero();
+    List<Decree> decrees = new ArrayList<>();
+    open(directory.resolve("new"), decrees);
+    return decrees;
+  }
+
+  @Test
+  void acceptsDamageThatTheSnapshotCovers() throws IOException {
+    Path left = withFourFrames(VOTERS, 2);
+    damage(left, "value 1", false);
+
+    assertThat(recovered(left)).containsExactly(decree("value 3"), decree("value 4"));
+    assertThat(out.toString()).contains("damaged: " + left).doesNotContain("left out  ");
+  }
+
+  /** The only member of a cluster is a majority, but has no peer to repair its log from. */
+  @Test
+  void offersThePrefixBeforeOtherDamage() throws IOException {
+    Path left = withFourFrames(Set.of(NodeId.of(5)), 0);
+    damage(left, "value 3", false);
+
+    assertThat(recovered(left)).containsExactly(decree("value 1"), decree("value 2"));
+    assertThat(out.toString()).containsSubsequence("left out", "slots 3 to 4");
+  }
+
+  @Test
+  void offersThePrefixOfALogWhoseEndIsLost() throws IOException {
+    Path left = withFourFrames(Set.of(NodeId.of(5)), 0);
+    damage(left, "value 3", true);
+
+    assertThat(recovered(left)).containsExactly(decree("value 1"), decree("value 2"));
+    assertThat(out.toString()).containsSubsequence("may be lost", "after slot 2");
+  }
+
+  @Test
+  void acceptsADirectoryThatHasLostItsIdentity() throws IOException {
+    Path left = withFourFrames(VOTERS, 0);
+    Files.delete(left.resolve("identity"));
+
+    assertThat(recovered(left)).hasSize(4);
+  }
+
+  @Test
+  void doesNotMakeAnEmptyClusterOfADamagedOne() throws IOException {
+    Path left = withFourFrames(VOTERS, 0);
+    damage(left, "value 1", false);
+
+    assertThat(write(directory.resolve("new"), left)).isEqualTo(66);
+
+    assertThat(err.toString()).contains("nothing can be kept");
+    assertThat(directory.resolve("new")).doesNotExist();
+  }
+
+  @Test
+  void ignoresASnapshotOfAnotherCluster() throws IOException {
+    Path left = withFourFrames(VOTERS, 0);
+    Path other = directory.resolve("other");
+    try (FileLog log = FileLog.in(other, CheckedLog.SMALL)) {
+      log.open(new ClusterId("other"), NodeId.of(5), VOTERS, record -> {}, (reason, cause) -> {});
+      try (SnapshotStore.Draft draft = log.snapshots().begin(9)) {
+        SnapshotPreamble.write(
+            ClusterConfiguration.first(VOTERS), new DataOutputStream(draft.stream()));
+        draft.finish();
+      }
+    }
+    Files.copy(other.resolve(LogFormat.snapshotName(9)), left.resolve(LogFormat.snapshotName(9)));
+
+    assertThat(recovered(left)).hasSize(4);
   }
 }

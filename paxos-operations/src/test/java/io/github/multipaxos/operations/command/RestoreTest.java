@@ -119,6 +119,19 @@ class RestoreTest {
   }
 
   @Test
+  void writesToAnEmptyMountPoint() throws IOException {
+    Adder old = start(MemoryNetwork.threaded(), "shop", 1, "1=a:1", false);
+    old.apply(new SessionCommand.Plain<>(7L));
+    Path volume = Files.createDirectories(directory.resolve("shop-2-2/lost+found")).getParent();
+
+    assertThat(terminal.run("restore", backup(old), "--to", volume, "--cluster", "shop-2"))
+        .as(terminal.err())
+        .isZero();
+
+    assertThat(start(MemoryNetwork.threaded(), "shop-2", 2, "2=a:2", false).sum()).isEqualTo(7);
+  }
+
+  @Test
   void showsWhatABackupContainsAndWritesNothing() throws IOException {
     Path file = backup(start(MemoryNetwork.threaded(), "shop", 1, "1=a:1", false));
 
