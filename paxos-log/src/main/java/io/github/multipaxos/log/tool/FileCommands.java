@@ -2,6 +2,7 @@ package io.github.multipaxos.log.tool;
 
 import java.io.IOException;
 import java.io.PrintWriter;
+import java.nio.file.AccessDeniedException;
 import java.util.function.Function;
 import picocli.CommandLine;
 
@@ -47,14 +48,16 @@ public final class FileCommands {
   }
 
   /**
-   * Adds {@code recover}, {@code restore} and {@code log}, and installs the error handlers. Add all
-   * other subcommands first, because the handlers apply only to those already added.
+   * Adds {@code recover}, {@code migrate}, {@code restore} and {@code log}, and installs the error
+   * handlers. Add all other subcommands first, because the handlers apply only to those already
+   * added.
    *
    * @param json writes maps, lists, strings, numbers and booleans as JSON
    */
   public static CommandLine addTo(CommandLine paxos, Function<Object, String> json) {
     return paxos
         .addSubcommand(new RecoverCommand(new JsonOption(json)))
+        .addSubcommand(new MigrateCommand(new JsonOption(json)))
         .addSubcommand(new RestoreCommand(new JsonOption(json)))
         .addSubcommand(LogCommand.commandLine(json))
         .setExecutionExceptionHandler((error, command, result) -> report(command, error))
@@ -70,6 +73,10 @@ public final class FileCommands {
     if (error instanceof Failure failure) {
       command.getErr().println(failure.getMessage());
       return failure.exitCode();
+    }
+    if (error instanceof AccessDeniedException denied) { // its message is nothing but the path
+      command.getErr().println(denied.getFile() + ": permission denied");
+      return NO_FILE;
     }
     if (error instanceof IOException) {
       command.getErr().println(error.getMessage());

@@ -1,6 +1,6 @@
 /**
- * The subcommands of {@code paxos} that work on files: {@code log} inspects a log; {@code recover}
- * and {@code restore} create the first data directory of a new cluster.
+ * The subcommands of {@code paxos} that work on files: {@code log} inspects a log; {@code recover},
+ * {@code migrate} and {@code restore} create the first data directory of a new cluster.
  *
  * <p>The {@code log} subcommand writes nothing and takes no lock, so it is safe to use on a damaged
  * log and on the log of a running node. {@link io.github.multipaxos.log.inspect.LogInspection}

@@ -40,7 +40,7 @@ import picocli.CommandLine.Spec;
       "0:done; of 'status': the node is ready",
       "1:'status': the node is not ready; 'log': the log is damaged",
       "64:wrong arguments",
-      "65:'log': written by another release, in a format that this one cannot read",
+      "65:written by another release, in a format that a node of this one cannot open; 'migrate': there is nothing to migrate",
       "66:a file or directory does not exist, or cannot be read or written",
       "69:the node cannot be reached",
       "70:internal error of this command",
