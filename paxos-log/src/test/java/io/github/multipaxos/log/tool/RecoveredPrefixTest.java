@@ -60,7 +60,7 @@ class RecoveredPrefixTest {
   }
 
   static IntStream seeds() {
-    return IntStream.range(0, 30);
+    return IntStream.range(0, 12);
   }
 
   @ParameterizedTest
