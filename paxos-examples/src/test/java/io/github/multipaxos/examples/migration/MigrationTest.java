@@ -264,7 +264,8 @@ class MigrationTest {
     Path counter = Samples.unpack("counter", directory);
     Files.delete(counter.resolve("n1/peers"));
 
-    assertThat(migrate(counter, "1")).isEqualTo(64);
+    assertThat(migrate(counter, "1", "--json")).isEqualTo(64);
+    assertThat(out).contains("\"majority\":false");
     assertThat(migrate(counter, "13")).as(err).isZero();
   }
 

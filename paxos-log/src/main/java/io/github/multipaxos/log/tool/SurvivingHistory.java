@@ -186,8 +186,7 @@ final class SurvivingHistory {
         unseen.remove(survivor.identity().node());
       }
     }
-    return survivors.stream().anyMatch(Survivor::knowsVoters)
-        && !members.membership().isAcceptQuorum(unseen);
+    return !members.membership().isAcceptQuorum(unseen);
   }
 
   /** Returns whether the node cannot have voted with another directory, or a later copy of it. */
