@@ -207,6 +207,8 @@ class MigrationTest {
     try (var fifth = kv(network, 5, directory.resolve("n5")).joins().start();
         var sixth = kv(network, 6, directory.resolve("n6")).joins().start();
         var first = kv(network, 4, target).start()) {
+      // A change builds on the members that the node shows, which are current once it serves.
+      first.read(Consistency.LINEARIZABLE, moment -> moment, PATIENCE).join();
       first.changeMembers(to -> to.add(5, "a:5").add(6, "a:6")).join();
 
       assertThat(fifth.propose(new SessionCommand.Plain<>(visit), PATIENCE).join())
