@@ -42,7 +42,9 @@ public final class SnapshotPreamble {
               + version
               + ", and this release reads format "
               + VERSION
-              + "; run the release that wrote it, or a later one");
+              + (version < VERSION
+                  ? "; see docs/migrating.md: 'paxos migrate' converts the directories of a FileLog"
+                  : "; run the release that wrote it, or a later one"));
     }
     int length = in.readInt();
     if (length < 0 || length > MAX_CONFIGURATION_BYTES) {

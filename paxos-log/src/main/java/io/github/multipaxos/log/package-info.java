@@ -28,8 +28,10 @@
  *   <dd>the open log: appends, reading back, compaction
  *   <dt>{@code inspect}
  *   <dd>reads logs that may be damaged or in use
+ *   <dt>{@code legacy}
+ *   <dd>decodes the formats of commit 21edcbc
  *   <dt>{@code tool}
- *   <dd>command line tools to inspect a log, and to recover or restore a cluster
+ *   <dd>command line tools to inspect a log, and to recover, migrate or restore a cluster
  *   <dt>{@code memory}
  *   <dd>runs {@code FileLog} on a directory in memory that simulates crashes
  * </dl>

@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.multipaxos.PaxosNode;
+import io.github.multipaxos.examples.migration.Samples;
 import io.github.multipaxos.testkit.memory.MemoryNetwork;
 import java.io.IOException;
 import java.io.StringWriter;
@@ -46,6 +47,14 @@ class FileCommandsTest {
     Path to = directory.resolve("b");
     paxos("recovered", "recover", one, "--to=" + to, "--cluster=b", "--accept-data-loss");
     lines.add(Commands.paxosWritingTo(new BrokenOutput(), "internal error", "log stat", one));
+
+    Path old = Samples.unpack("solo", directory).resolve("n1");
+    paxos("only the report", "migrate", old);
+    paxos("migrated", "migrate", old, "--to=" + directory.resolve("c"), "--cluster=c");
+    paxos("not the old format", "migrate", one);
+    paxos("no such directory", "migrate", missing);
+    paxos("wrong arguments", "migrate");
+    paxos("needs migration", "log verify", old);
 
     inspect("intact", one);
     inspect("no such directory", missing);

@@ -13,14 +13,14 @@ import java.util.zip.ZipEntry;
 import java.util.zip.ZipInputStream;
 
 /** The data directories that commit 21edcbc wrote; the README beside them lists their content. */
-final class Samples {
+public final class Samples {
 
   private static final Path ARCHIVES = Path.of("src/test/resources/formats/21edcbc");
 
   private Samples() {}
 
   /** Unpacks the directories of a cluster, and returns the directory that contains them. */
-  static Path unpack(String cluster, Path into) throws IOException {
+  public static Path unpack(String cluster, Path into) throws IOException {
     Path root = into.resolve(cluster);
     try (InputStream file = Files.newInputStream(ARCHIVES.resolve(cluster + ".zip"));
         ZipInputStream zip = new ZipInputStream(file)) {
