@@ -5,9 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.github.multipaxos.model.Versions;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
@@ -15,22 +17,66 @@ import org.junit.jupiter.api.io.TempDir;
 import redis.clients.jedis.exceptions.JedisException;
 
 /** Upgrades a cluster node by node, while clients write. */
+@Tag("full")
 class RollingUpgradeIT {
 
   /** The {@code kv-server.jar} of an earlier release. {@code .ci/upgrade-from} sets it. */
   private static final String EARLIER = "earlier.release";
 
-  /** The highest feature level that the earlier release supports. */
-  private static final String EARLIER_LEVEL = "earlier.level";
+  private static final int NEW_MEMBER = 4;
 
   @TempDir private Path directory;
 
-  private static void restart(KvProcess node, Path jar, KvWorkload workload, String... options) {
-    node.terminate();
-    node.use(jar, options);
+  /** The highest priority that a member has been given. */
+  private int priority;
+
+  /** Starts a node that takes snapshots often, and leaves the upgrade to the operator. */
+  private static void start(KvProcess node, Path jar) {
+    List<String> options =
+        new ArrayList<>(List.of("--upgrade-delay", "0s", "--snapshot-every", "64KiB"));
+    if (node.id() == NEW_MEMBER) {
+      options.add("--join");
+    }
+    node.use(jar, options.toArray(String[]::new));
     node.start();
+  }
+
+  /** Restarts a node, and waits until it has a snapshot that the next release will have to read. */
+  private static void restart(KvProcess node, Path jar, KvWorkload workload) {
+    node.terminate();
+    start(node, jar);
     node.awaitReady();
+    String snapshot = KvCluster.info(node).get("snapshot_slot");
     CrashIT.awaitProgress(workload, 200);
+    Awaitility.await("a new snapshot of node " + node.id())
+        .atMost(Duration.ofSeconds(90))
+        .until(() -> !KvCluster.info(node).get("snapshot_slot").equals(snapshot));
+    System.out.println("node " + node.id() + " runs " + jar + ": " + workload);
+  }
+
+  private static void request(KvProcess at, List<String> edits) {
+    Awaitility.await("the change " + edits)
+        .atMost(Duration.ofSeconds(60))
+        .ignoreExceptionsInstanceOf(JedisException.class)
+        .until(() -> KvCluster.request(at, edits));
+  }
+
+  /** Changes the members so that a node leads, and lets clients work under it. */
+  private void lead(KvProcess leader, KvProcess askedAt, KvWorkload workload) {
+    priority++;
+    request(askedAt, List.of("PRIORITY", "" + leader.id(), "" + priority));
+    Awaitility.await("node " + leader.id() + " to lead")
+        .atMost(Duration.ofSeconds(60))
+        .until(() -> "leader".equals(KvCluster.info(leader).get("role")));
+    CrashIT.awaitProgress(workload, 200);
+  }
+
+  /** Finalizes the upgrade to the release of this node, and returns the cluster's level. */
+  private static int finalizeUpgrade(KvCluster cluster, KvProcess at) {
+    request(at, List.of("UPGRADE"));
+    int level = Integer.parseInt(KvCluster.info(at).get("level"));
+    awaitLevel(cluster, level);
+    return level;
   }
 
   private static void awaitLevel(KvCluster cluster, int level) {
@@ -60,43 +106,58 @@ class RollingUpgradeIT {
   }
 
   /**
-   * All nodes are upgraded, go back to the earlier release, and are upgraded again. After that the
-   * operator ends the way back.
+   * All nodes are upgraded, go back to the earlier release, and are upgraded again. Meanwhile the
+   * members change, under leaders of both releases. After that the operator ends the way back.
    */
   @Test
   @Timeout(value = 10, unit = TimeUnit.MINUTES)
   @EnabledIfSystemProperty(named = EARLIER, matches = ".+")
   void goesBackToTheEarlierReleaseUntilTheClusterIsUpgraded() {
     Path earlier = Path.of(System.getProperty(EARLIER));
+    Path current = KvProcess.JAR;
     try (KvCluster cluster = KvCluster.startRelease(3, directory, earlier);
         KvWorkload workload = KvWorkload.start(cluster, 4)) {
+      KvProcess first = cluster.node(1);
+      KvProcess second = cluster.node(2);
+      int earlierLevel = finalizeUpgrade(cluster, first);
+      restart(second, earlier, workload);
+
+      // Forward. Under a leader of the earlier release, a node of this one replaces node 3.
+      restart(first, current, workload);
+      lead(second, first, workload);
+      KvProcess joined = cluster.join(NEW_MEMBER).get(0);
+      cluster.change(
+          first,
+          List.of("REPLACE", "3", "" + NEW_MEMBER, joined.peerAddress()),
+          List.of(first, second, joined));
+      cluster.node(3).kill();
+      restart(joined, current, workload);
+      lead(joined, second, workload);
+      restart(second, current, workload);
+
+      // Back. Under a leader of this release, the members change for nodes of the earlier one.
+      restart(first, earlier, workload);
+      restart(second, earlier, workload);
+      lead(joined, first, workload);
+      lead(first, second, workload);
+      restart(joined, earlier, workload);
+
+      cluster.nodes().forEach(node -> restart(node, current, workload));
+      awaitLevel(cluster, earlierLevel);
+      assertThat(finalizeUpgrade(cluster, second)).isEqualTo(Versions.NEWEST_LEVEL);
+
+      joined.terminate();
+      start(joined, earlier);
+      if (earlierLevel < Versions.NEWEST_LEVEL) {
+        assertThat(joined.awaitExit()).isNotZero();
+        assertThat(joined.lastErrors())
+            .containsAnyOf(
+                "use the release that wrote it, or a later one",
+                "start the node with the release that the other members run");
+        start(joined, current);
+      }
+      joined.awaitReady();
       CrashIT.awaitProgress(workload, 200);
-
-      for (Path release : List.of(KvProcess.JAR, earlier, KvProcess.JAR)) {
-        String[] options =
-            release.equals(earlier) ? new String[0] : new String[] {"--upgrade-delay", "0s"};
-        cluster.nodes().forEach(node -> restart(node, release, workload, options));
-        System.out.println("all nodes run " + release + ": " + workload);
-      }
-      awaitLevel(cluster, 1);
-      Awaitility.await("the upgrade")
-          .atMost(Duration.ofSeconds(60))
-          .ignoreExceptionsInstanceOf(JedisException.class)
-          .until(() -> KvCluster.request(cluster.node(2), List.of("UPGRADE")));
-      awaitLevel(cluster, Versions.NEWEST_LEVEL);
-
-      KvProcess late = cluster.node(3);
-      late.terminate();
-      late.use(earlier);
-      late.start();
-      if (Integer.getInteger(EARLIER_LEVEL, 1) < Versions.NEWEST_LEVEL) {
-        assertThat(late.awaitExit()).isNotZero();
-        assertThat(late.lastErrors()).contains("use the release that wrote it, or a later one");
-
-        late.use(KvProcess.JAR);
-        late.start();
-      }
-      late.awaitReady();
       CrashIT.verify(cluster, workload);
       System.out.println("upgraded: " + workload);
     }
