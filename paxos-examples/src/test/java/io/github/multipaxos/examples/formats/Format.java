@@ -40,7 +40,7 @@ public final class Format {
       field.setAccessible(true);
       return field.getInt(null);
     } catch (ReflectiveOperationException e) {
-      throw new AssertionError(
+      throw new LinkageError(
           owner.getName() + " has no " + constant + "; name the constant with the format's number",
           e);
     }
@@ -51,7 +51,7 @@ public final class Format {
     try {
       return Class.forName(neighbour.getPackageName() + "." + simpleName);
     } catch (ClassNotFoundException e) {
-      throw new AssertionError(simpleName + " has moved; name the class that has its place", e);
+      throw new LinkageError(simpleName + " has moved; name the class that has its place", e);
     }
   }
 

@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.awaitility.Awaitility;
+import org.awaitility.core.ConditionTimeoutException;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -114,52 +115,65 @@ class RollingUpgradeIT {
   @EnabledIfSystemProperty(named = EARLIER, matches = ".+")
   void goesBackToTheEarlierReleaseUntilTheClusterIsUpgraded() {
     Path earlier = Path.of(System.getProperty(EARLIER));
-    Path current = KvProcess.JAR;
     try (KvCluster cluster = KvCluster.startRelease(3, directory, earlier);
         KvWorkload workload = KvWorkload.start(cluster, 4)) {
-      KvProcess first = cluster.node(1);
-      KvProcess second = cluster.node(2);
-      int earlierLevel = finalizeUpgrade(cluster, first);
-      restart(second, earlier, workload);
-
-      // Forward. Under a leader of the earlier release, a node of this one replaces node 3.
-      restart(first, current, workload);
-      lead(second, first, workload);
-      KvProcess joined = cluster.join(NEW_MEMBER).get(0);
-      cluster.change(
-          first,
-          List.of("REPLACE", "3", "" + NEW_MEMBER, joined.peerAddress()),
-          List.of(first, second, joined));
-      cluster.node(3).kill();
-      restart(joined, current, workload);
-      lead(joined, second, workload);
-      restart(second, current, workload);
-
-      // Back. Under a leader of this release, the members change for nodes of the earlier one.
-      restart(first, earlier, workload);
-      restart(second, earlier, workload);
-      lead(joined, first, workload);
-      lead(first, second, workload);
-      restart(joined, earlier, workload);
-
-      cluster.nodes().forEach(node -> restart(node, current, workload));
-      awaitLevel(cluster, earlierLevel);
-      assertThat(finalizeUpgrade(cluster, second)).isEqualTo(Versions.NEWEST_LEVEL);
-
-      joined.terminate();
-      start(joined, earlier);
-      if (earlierLevel < Versions.NEWEST_LEVEL) {
-        assertThat(joined.awaitExit()).isNotZero();
-        assertThat(joined.lastErrors())
-            .containsAnyOf(
-                "use the release that wrote it, or a later one",
-                "start the node with the release that the other members run");
-        start(joined, current);
+      try {
+        upgradeTwice(cluster, workload, earlier, KvProcess.JAR);
+      } catch (JedisException | ConditionTimeoutException e) {
+        // The cause is in the log of a node, which is deleted with the directory.
+        StringBuilder logs = new StringBuilder(String.valueOf(e.getMessage()));
+        for (KvProcess node : cluster.nodes()) {
+          logs.append("\nnode ").append(node.id()).append(node.isUp() ? " runs" : " has stopped");
+          logs.append("; its log:\n").append(node.lastErrors());
+        }
+        throw new AssertionError(logs.toString(), e);
       }
-      joined.awaitReady();
-      CrashIT.awaitProgress(workload, 200);
-      CrashIT.verify(cluster, workload);
-      System.out.println("upgraded: " + workload);
     }
+  }
+
+  private void upgradeTwice(KvCluster cluster, KvWorkload workload, Path earlier, Path current) {
+    KvProcess first = cluster.node(1);
+    KvProcess second = cluster.node(2);
+    int earlierLevel = finalizeUpgrade(cluster, first);
+    restart(second, earlier, workload);
+
+    // Forward. Under a leader of the earlier release, a node of this one replaces node 3.
+    restart(first, current, workload);
+    lead(second, first, workload);
+    KvProcess joined = cluster.join(NEW_MEMBER).get(0);
+    cluster.change(
+        first,
+        List.of("REPLACE", "3", "" + NEW_MEMBER, joined.peerAddress()),
+        List.of(first, second, joined));
+    cluster.node(3).kill();
+    restart(joined, current, workload);
+    lead(joined, second, workload);
+    restart(second, current, workload);
+
+    // Back. Under a leader of this release, the members change for nodes of the earlier one.
+    restart(first, earlier, workload);
+    restart(second, earlier, workload);
+    lead(joined, first, workload);
+    lead(first, second, workload);
+    restart(joined, earlier, workload);
+
+    cluster.nodes().forEach(node -> restart(node, current, workload));
+    awaitLevel(cluster, earlierLevel);
+    assertThat(finalizeUpgrade(cluster, second)).isEqualTo(Versions.NEWEST_LEVEL);
+
+    joined.terminate();
+    start(joined, earlier);
+    if (earlierLevel < Versions.NEWEST_LEVEL) {
+      assertThat(joined.awaitExit()).isNotZero();
+      assertThat(joined.lastErrors())
+          .containsAnyOf(
+              "use the release that wrote it, or a later one",
+              "start the node with the release that the other members run");
+      start(joined, current);
+    }
+    joined.awaitReady();
+    CrashIT.awaitProgress(workload, 200);
+    CrashIT.verify(cluster, workload);
+    System.out.println("upgraded: " + workload);
   }
 }
