@@ -1,35 +1,23 @@
 package io.github.multipaxos.log.file;
 
-import static java.nio.file.StandardOpenOption.CREATE;
 import static java.nio.file.StandardOpenOption.READ;
-import static java.nio.file.StandardOpenOption.WRITE;
 
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
-import java.nio.channels.FileLock;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.List;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** A directory on disk. */
 public final class DiskDirectory implements StorageDirectory {
 
-  private static final boolean WINDOWS = System.getProperty("os.name", "").startsWith("Windows");
-
-  /**
-   * The directories locked by this process. A file lock belongs to the whole process, and closing
-   * any other handle of the lock file releases it. A second attempt to open the directory must
-   * therefore be refused before the lock file is opened again.
-   */
-  private static final Set<Path> LOCKED = ConcurrentHashMap.newKeySet();
+  static final boolean WINDOWS = System.getProperty("os.name", "").startsWith("Windows");
 
   private final Path directory;
 
@@ -126,63 +114,33 @@ public final class DiskDirectory implements StorageDirectory {
 
   @Override
   public Closeable lock(String name) throws IOException {
-    Path real = directory.toRealPath();
-    if (!LOCKED.add(real)) {
-      throw new IOException(
-          directory + " is already open in this process; close the other log first");
-    }
-    FileChannel channel = null;
+    DirectoryLock lock;
     try {
-      channel = FileChannel.open(real.resolve(name), CREATE, WRITE);
-      FileLock lock = channel.tryLock();
-      if (lock != null) {
-        channelOfDirectory = WINDOWS ? null : FileChannel.open(real, READ);
-        return new HeldLock(this, real, channel);
-      }
-      throw new IOException(
-          directory
-              + " is in use by another process; stop that process, or configure another data"
-              + " directory for this node");
+      lock = DirectoryLock.acquire(directory, name);
     } catch (FileSystemException e) {
-      release(real, channel);
+      throw PathErrors.explain("lock", directory.resolve(name), e);
+    }
+    try {
+      FileChannel channel = WINDOWS ? null : FileChannel.open(directory, READ);
+      channelOfDirectory = channel;
+      return () -> {
+        try (lock) {
+          if (channel != null) {
+            channel.close();
+          }
+        }
+      };
+    } catch (FileSystemException e) {
+      lock.close();
       throw PathErrors.explain("lock", directory.resolve(name), e);
     } catch (IOException | RuntimeException e) {
-      release(real, channel);
+      lock.close();
       throw e;
-    }
-  }
-
-  private static void release(Path real, @Nullable FileChannel channel) throws IOException {
-    try {
-      if (channel != null) {
-        channel.close();
-      }
-    } finally {
-      LOCKED.remove(real);
     }
   }
 
   @Override
   public String toString() {
     return directory.toString();
-  }
-
-  private void closeChannel() throws IOException {
-    FileChannel held = channelOfDirectory;
-    channelOfDirectory = null;
-    if (held != null) {
-      held.close();
-    }
-  }
-
-  private record HeldLock(DiskDirectory directory, Path real, FileChannel channel)
-      implements Closeable {
-    @Override
-    public void close() throws IOException {
-      if (channel.isOpen()) {
-        directory.closeChannel();
-        release(real, channel);
-      }
-    }
   }
 }
