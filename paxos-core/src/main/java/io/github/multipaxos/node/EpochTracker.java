@@ -55,10 +55,12 @@ final class EpochTracker {
   private final Members local;
   private final SortedSet<NodeId> firstMembers;
   private final PeerMemory peers;
+  private final NamedDirectories named;
   private final RelayTransport relays;
   private final StatusView statusView;
   private final VotingAdmission admission;
   private final Consumer<ClusterConfiguration> operations;
+  private final FailStop failStop;
   private final Consumer<Event> inbox;
   private final PendingMembershipChange pending;
   private final AtomicLong requests = new AtomicLong();
@@ -68,9 +70,11 @@ final class EpochTracker {
   EpochTracker(
       NodeSettings<?, ?> settings,
       Identity self,
+      NamedDirectories named,
       RelayTransport relays,
       StatusView statusView,
       VotingAdmission admission,
+      FailStop failStop,
       ProtocolTiming timing,
       Consumer<ClusterConfiguration> operations,
       Consumer<Event> inbox) {
@@ -80,10 +84,12 @@ final class EpochTracker {
     this.local = settings.members();
     this.firstMembers = settings.log().firstEpoch().voters();
     this.peers = settings.log().peers();
+    this.named = named;
     this.relays = relays;
     this.statusView = statusView;
     this.admission = admission;
     this.operations = operations;
+    this.failStop = failStop;
     this.inbox = inbox;
     this.pending =
         new PendingMembershipChange(
@@ -193,6 +199,8 @@ final class EpochTracker {
           next.versions().commands());
     }
     configuration = next;
+    named.onConfiguration(next);
+    admission.otherDirectoryIn(next).ifPresent(failStop::fail);
     missingStateMachine(next.epoch()).ifPresent(this::onMissingStateMachine);
     relays.begin(addresses(next), next.membership());
     // A first member with a new directory must never be confirmed again (rule N4).

@@ -47,6 +47,7 @@ final class NodeParts<C, R> {
   private final Identity identity;
   private final Environment environment;
   private final Ticks ticks;
+  private final NamedDirectories directories;
   private final RelayTransport relays;
   private final Inbox inbox;
   private final ClientOperations<C, R> clientOperations;
@@ -94,7 +95,7 @@ final class NodeParts<C, R> {
       VotingAdmission.requireNotRejected(settings.self(), settings.log().peers());
       VotingAdmission votingAdmission =
           new VotingAdmission(
-              identity, settings.confirmingMembers(), settings.isJoining(), settings.log().peers());
+              identity, settings.log().firstEpoch().voters(), settings.log().peers());
       if (!votingAdmission.isAdmitted()) {
         found.state().awaitAdmission();
       }
@@ -102,7 +103,7 @@ final class NodeParts<C, R> {
           new NodeParts<>(settings, identity, found, votingAdmission, environment);
       settings.log().reportSyncs(parts.clientOperations.stopwatch());
       alarm.setShortageListener(parts::onShortage);
-      parts.relays.start(identity, settings.members(), settings.log().peers(), parts.receiver);
+      parts.relays.start(identity, settings.members(), parts.directories, parts.receiver);
       return parts;
     } catch (IOException | RuntimeException e) {
       settings.log().close(); // not the transport: it may belong to another node
@@ -125,12 +126,13 @@ final class NodeParts<C, R> {
     this.environment = environment;
     ticks = new Ticks(settings.config().tick(), settings.time());
     ProtocolConfig config = settings.protocolConfig(identity, ticks);
+    directories = new NamedDirectories(settings.log().peers());
     relays =
         new RelayTransport(
             settings.transport(),
             identity,
             settings.members(),
-            settings.log().peers(),
+            directories,
             config.timing().heartbeatTicks(),
             config.timing().electionTicks());
     inbox = new Inbox(settings.config().inboxBytes(), relays::resume);
@@ -141,9 +143,11 @@ final class NodeParts<C, R> {
         new EpochTracker(
             settings,
             identity,
+            directories,
             relays,
             statusView,
             votingAdmission,
+            failStop,
             config.timing(),
             clientOperations::onMembers,
             inbox::put);
@@ -162,7 +166,14 @@ final class NodeParts<C, R> {
     HistoryCheck history = new HistoryCheck(settings.self(), state::prefixes, failStop);
     receiver =
         new PeerReceiver(
-            inbox, history, found.position(), statusView, votingAdmission, epochs, failStop);
+            inbox,
+            history,
+            found.position(),
+            statusView,
+            votingAdmission,
+            directories,
+            epochs,
+            failStop);
     applier =
         new Applier<>(
             settings, identity, clientOperations, state, history, readable, snapshots, inbox::put);
@@ -207,6 +218,12 @@ final class NodeParts<C, R> {
     }
     recovered.restored(state.slot(), state.configuration());
     settings.requireSupport(recovered.configuration());
+    Optional<String> misplaced =
+        recovered.configuration().flatMap(votingAdmission::otherDirectoryIn);
+    if (misplaced.isPresent()) {
+      throw new IOException(misplaced.get());
+    }
+    recovered.configuration().ifPresent(directories::onConfiguration); // before any handshake
     if (recovered.configuration().filter(votingAdmission::onConfiguration).isPresent()) {
       recovered.admit();
     }

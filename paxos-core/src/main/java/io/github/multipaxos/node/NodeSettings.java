@@ -132,16 +132,6 @@ public record NodeSettings<C, R>(
     return isJoining ? Collections.emptySortedSet() : new TreeSet<>(members.ids());
   }
 
-  /**
-   * Returns this node and the members that must {@linkplain VotingAdmission confirm} its data
-   * directory (rule N4). A node that started as a single-node cluster needs no confirmation, even
-   * if its member list now includes nodes that were added later. The log must be open.
-   */
-  Members confirmingMembers() {
-    boolean isOnlyFirst = log.firstEpoch().voters().size() == 1;
-    return isOnlyFirst ? Members.of(members.get(self).stream().toList()) : members;
-  }
-
   /** Returns whether this node is a witness, which has no state machine. */
   boolean isWitness() {
     return machine instanceof NoStateMachine;

@@ -19,6 +19,7 @@ final class PeerReceiver implements Transport.Receiver {
   private final DurablePosition position;
   private final StatusView statusView;
   private final VotingAdmission votingAdmission;
+  private final NamedDirectories directories;
   private final EpochTracker epochs;
   private final FailStop failStop;
 
@@ -28,8 +29,10 @@ final class PeerReceiver implements Transport.Receiver {
       DurablePosition position,
       StatusView statusView,
       VotingAdmission votingAdmission,
+      NamedDirectories directories,
       EpochTracker epochs,
       FailStop failStop) {
+    this.directories = directories;
     this.epochs = epochs;
     this.inbox = inbox;
     this.history = history;
@@ -41,6 +44,9 @@ final class PeerReceiver implements Transport.Receiver {
 
   @Override
   public boolean receive(NodeId from, Message message) {
+    if (directories.isContradicted(from)) {
+      return true; // rule N10
+    }
     if (message instanceof Message.Heartbeat heartbeat) {
       Optional<String> problem = epochs.missingStateMachine(heartbeat.ballot().epoch());
       if (problem.isPresent()) {

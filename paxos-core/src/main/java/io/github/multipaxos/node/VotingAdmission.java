@@ -4,11 +4,12 @@ import io.github.multipaxos.logging.AsyncLogger;
 import io.github.multipaxos.model.ClusterConfiguration;
 import io.github.multipaxos.model.ConfiguredMember;
 import io.github.multipaxos.model.Identity;
-import io.github.multipaxos.model.Members;
 import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.spi.PeerMemory;
 import java.io.IOException;
 import java.util.Collections;
+import java.util.Optional;
+import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import org.slf4j.Logger;
@@ -34,15 +35,16 @@ final class VotingAdmission {
   /**
    * Creates the tracker for a node that has just started.
    *
-   * @param isJoining whether the node joins an existing cluster. A joining node may vote once a
-   *     membership change records its data directory, regardless of confirmations from peers
+   * @param firstMembers the initial members that the data directory records. The options of this
+   *     start do not count, because they may change after the first epoch. Empty if the node joined
+   *     later: it may vote once a membership change records its data directory
    */
-  VotingAdmission(Identity self, Members members, boolean isJoining, PeerMemory memory) {
+  VotingAdmission(Identity self, Set<NodeId> firstMembers, PeerMemory memory) {
     this.self = self;
     this.memory = memory;
-    this.isAdmitted = memory.isAdmitted() || (members.ids().size() == 1 && !isJoining);
-    if (!isAdmitted && !isJoining) {
-      awaited.addAll(members.ids());
+    this.isAdmitted = memory.isAdmitted() || firstMembers.size() == 1;
+    if (!isAdmitted && !firstMembers.isEmpty()) {
+      awaited.addAll(firstMembers);
       awaited.remove(self.node());
       publish();
       LOG.info(
@@ -73,6 +75,27 @@ final class VotingAdmission {
   /** Returns whether the node already had the right to vote when it started. */
   boolean isAdmitted() {
     return isAdmitted;
+  }
+
+  /**
+   * Returns an error message if a configuration names another data directory for this node's id
+   * (rule N10). This directory can then never vote, whatever its peers have confirmed.
+   */
+  Optional<String> otherDirectoryIn(ClusterConfiguration configuration) {
+    long named = NamedDirectories.namedIn(configuration, self.node());
+    if (named == 0 || named == self.incarnation()) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        "the cluster knows another data directory of node "
+            + self.node()
+            + " (incarnation "
+            + Long.toHexString(named)
+            + ") than this one (incarnation "
+            + Long.toHexString(self.incarnation())
+            + "), which lacks its promises and votes; check that the right volume is mounted and"
+            + " start the node with its own directory, or leave it stopped and replace it by a new"
+            + " member");
   }
 
   /**

@@ -10,13 +10,13 @@ import io.github.multipaxos.model.ConfiguredMember;
 import io.github.multipaxos.model.ConfiguredMember.Kind;
 import io.github.multipaxos.model.Identity;
 import io.github.multipaxos.model.KnownPeer;
-import io.github.multipaxos.model.Members;
 import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.model.WantedMembers;
 import io.github.multipaxos.spi.PeerMemory;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
@@ -25,7 +25,7 @@ class VotingAdmissionTest {
 
   private static final Identity SELF =
       new Identity(new ClusterId("c"), NodeId.of(1), 11, Boots.latest(1, 7));
-  private static final Members THREE = Members.parse("1=a:1,2=b:1,3=c:1");
+  private static final Set<NodeId> THREE = Set.of(NodeId.of(1), NodeId.of(2), NodeId.of(3));
 
   private final Disk disk = new Disk();
   private final List<String> told = new ArrayList<>();
@@ -70,7 +70,7 @@ class VotingAdmissionTest {
 
   @Test
   void awaitsEveryOtherMember() {
-    VotingAdmission votingAdmission = new VotingAdmission(SELF, THREE, false, disk);
+    VotingAdmission votingAdmission = new VotingAdmission(SELF, THREE, disk);
     assertThat(votingAdmission.isAdmitted()).isFalse();
     assertThat(votingAdmission.awaited()).containsExactly(NodeId.of(2), NodeId.of(3));
 
@@ -84,7 +84,7 @@ class VotingAdmissionTest {
 
   @Test
   void admitsOnceAndNotBeforeThatIsDurable() {
-    VotingAdmission votingAdmission = new VotingAdmission(SELF, THREE, false, disk);
+    VotingAdmission votingAdmission = new VotingAdmission(SELF, THREE, disk);
 
     markDurable(votingAdmission, 2);
     markDurable(votingAdmission, 3);
@@ -102,7 +102,7 @@ class VotingAdmissionTest {
   void needsNoConfirmationsAfterItHasBeenAdmitted() {
     disk.isAdmitted = true;
 
-    VotingAdmission votingAdmission = new VotingAdmission(SELF, THREE, false, disk);
+    VotingAdmission votingAdmission = new VotingAdmission(SELF, THREE, disk);
 
     assertThat(votingAdmission.isAdmitted()).isTrue();
     assertThat(votingAdmission.awaited()).isEmpty();
@@ -112,8 +112,7 @@ class VotingAdmissionTest {
 
   @Test
   void needsNoConfirmationsInAClusterOfOne() {
-    VotingAdmission votingAdmission =
-        new VotingAdmission(SELF, Members.parse("1=a:1"), false, disk);
+    VotingAdmission votingAdmission = new VotingAdmission(SELF, Set.of(SELF.node()), disk);
 
     assertThat(votingAdmission.isAdmitted()).isTrue();
     assertThat(votingAdmission.awaited()).isEmpty();
@@ -122,7 +121,7 @@ class VotingAdmissionTest {
   /** The member that it waits for may be removed. */
   @Test
   void needsNoConfirmationsOnceAChangeOfTheMembersNamesItsDirectory() {
-    VotingAdmission votingAdmission = new VotingAdmission(SELF, THREE, false, disk);
+    VotingAdmission votingAdmission = new VotingAdmission(SELF, THREE, disk);
 
     assertThat(votingAdmission.onConfiguration(naming(12))).isFalse();
     assertThat(votingAdmission.awaited()).isNotEmpty();
@@ -137,14 +136,14 @@ class VotingAdmissionTest {
   private static ClusterConfiguration naming(long incarnation) {
     SortedMap<NodeId, ConfiguredMember> wanted = new TreeMap<>();
     wanted.put(SELF.node(), new ConfiguredMember(Kind.VOTER, "", incarnation));
-    return ClusterConfiguration.first(THREE.ids())
+    return ClusterConfiguration.first(THREE)
         .towards(new WantedMembers(wanted), new CommandId(NodeId.of(2), 1, 1));
   }
 
   /** Node 1 has joined as a learner, and its disk was lost before it became a voter. */
   @Test
   void doesNotVoteIfTheStopSignNamesAnotherDirectory() {
-    VotingAdmission admission = new VotingAdmission(SELF, THREE, true, disk);
+    VotingAdmission admission = new VotingAdmission(SELF, Set.of(), disk);
 
     assertThat(admission.onConfiguration(naming(12))).isFalse();
     assertThat(admission.onConfiguration(naming(SELF.incarnation()))).isTrue();

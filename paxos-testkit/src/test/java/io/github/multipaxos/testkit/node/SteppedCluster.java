@@ -20,9 +20,12 @@ import io.github.multipaxos.testkit.memory.MemoryNetwork;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
@@ -42,6 +45,7 @@ final class SteppedCluster {
   private final PaxosConfig config;
   private final List<MemoryDisk> disks = new ArrayList<>();
   private final List<Running> running = new ArrayList<>();
+  private final Map<Integer, UnaryOperator<Transport>> transports = new HashMap<>();
 
   private static final class Time implements TimeSource {
     private long millis;
@@ -70,6 +74,10 @@ final class SteppedCluster {
 
   SteppedCluster(int size) throws IOException {
     this(size, CONFIG, Echo::new);
+  }
+
+  SteppedCluster(int size, PaxosConfig config) throws IOException {
+    this(size, config, Echo::new);
   }
 
   SteppedCluster(
@@ -108,7 +116,8 @@ final class SteppedCluster {
   private void start(int id, Members listed, boolean isJoining, StateMachine<Long, Long> machine)
       throws IOException {
     MemoryLog log = MemoryLog.stepped(disk(id));
-    Transport transport = network.newTransport();
+    Transport transport =
+        transports.getOrDefault(id, UnaryOperator.identity()).apply(network.newTransport());
     SteppedNode<Long, Long> node =
         SteppedNode.start(
             new NodeSettings<Long, Long>(
@@ -148,6 +157,16 @@ final class SteppedCluster {
       disks.add(new MemoryDisk(id));
     }
     return disks.get(id - 1);
+  }
+
+  /** Gives a node that is down another disk, and returns the one that it had. */
+  MemoryDisk swapDisk(int id, MemoryDisk other) {
+    return disks.set(id - 1, other);
+  }
+
+  /** Wraps the transport of a node from its next start on. */
+  void wrapTransport(int id, UnaryOperator<Transport> around) {
+    transports.put(id, around);
   }
 
   MemoryNetwork network() {

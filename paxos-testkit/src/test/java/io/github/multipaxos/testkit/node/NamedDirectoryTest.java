@@ -1,0 +1,252 @@
+package io.github.multipaxos.testkit.node;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.github.multipaxos.MembershipEdit;
+import io.github.multipaxos.PaxosConfig;
+import io.github.multipaxos.model.Identity;
+import io.github.multipaxos.model.KnownPeer;
+import io.github.multipaxos.model.Members;
+import io.github.multipaxos.model.NodeId;
+import io.github.multipaxos.spi.ForwardingTransport;
+import io.github.multipaxos.spi.PeerMemory;
+import io.github.multipaxos.spi.Transport;
+import io.github.multipaxos.testkit.memory.MemoryDisk;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.UnaryOperator;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/**
+ * Rule N10. Node 4 replaces node 2 while node 3 is down, so it knows the directory of node 3 only
+ * from the configuration.
+ */
+class NamedDirectoryTest {
+
+  private static final Duration SETTLED = Duration.ofSeconds(10);
+  private static final Members THREE_AND_FOUR = Members.parse("3=memory:3,4=memory:4");
+
+  private static final String ANOTHER_DIRECTORY =
+      "the cluster knows another data directory of node 3";
+
+  private SteppedCluster cluster;
+
+  @BeforeEach
+  void startFirstMembers() throws IOException {
+    cluster = new SteppedCluster(3);
+    cluster.pass(SETTLED);
+  }
+
+  private void change(UnaryOperator<MembershipEdit> edit) {
+    CompletableFuture<?> change =
+        cluster.node(1).changeMembers(now -> edit.apply(new MembershipEdit(now)).wanted());
+    cluster.pass(SETTLED);
+    assertThat(change).isCompleted();
+  }
+
+  private void join(int id) throws IOException {
+    cluster.start(id, SteppedCluster.members(id), true);
+  }
+
+  private void replaceTwoWhileThreeIsDown() throws IOException {
+    cluster.kill(3);
+    join(4);
+    change(to -> to.replace(2, 4, "memory:4"));
+    cluster.kill(2);
+  }
+
+  private void requireServing(int id) {
+    CompletableFuture<Long> write = cluster.propose(id, 7, SETTLED);
+    cluster.pass(SETTLED);
+    assertThat(write).isCompletedWithValue(7L);
+  }
+
+  /** Node 3 keeps running, because node 4 is not a voter among the members that it knows (N9). */
+  private void requireThreeRefusedByFour() {
+    cluster.pass(SETTLED);
+    assertThat(cluster.node(4).status().peers().get(NodeId.of(3)).isConnected()).isFalse();
+  }
+
+  private String failureOf(int id) {
+    cluster.pass(SETTLED);
+    return cluster.node(id).status().failure().orElse("still running");
+  }
+
+  @Test
+  void aMemberThatNeverMetAVoterRefusesItsEmptyDirectoryAndAcceptsTheRealOne() throws IOException {
+    replaceTwoWhileThreeIsDown();
+    cluster.kill(1);
+    MemoryDisk real = cluster.swapDisk(3, new MemoryDisk(33));
+
+    cluster.start(3);
+    requireThreeRefusedByFour();
+
+    cluster.kill(3);
+    cluster.swapDisk(3, real);
+    cluster.start(3);
+    requireServing(4);
+  }
+
+  @Test
+  void theConfigurationCountsFromTheFirstHandshakeAfterARestart() throws IOException {
+    replaceTwoWhileThreeIsDown();
+    cluster.kill(1);
+    cluster.kill(4);
+    cluster.swapDisk(3, new MemoryDisk(33));
+    cluster.start(3);
+
+    join(4);
+
+    requireThreeRefusedByFour();
+  }
+
+  @Test
+  void theSameHoldsForAVoterThatJoinedLater() throws IOException {
+    join(4);
+    change(to -> to.replace(3, 4, "memory:4"));
+    cluster.kill(3);
+    cluster.kill(4);
+    join(5);
+    change(to -> to.replace(2, 5, "memory:5"));
+    cluster.kill(2);
+    cluster.kill(1);
+    MemoryDisk real = cluster.swapDisk(4, new MemoryDisk(44));
+
+    join(4);
+    assertThat(failureOf(4)).contains("node 5 permanently rejects");
+
+    cluster.kill(4);
+    cluster.swapDisk(4, real);
+    join(4);
+    requireServing(5);
+  }
+
+  /** Node 4 meets the empty directory before it knows any configuration. */
+  private MemoryDisk meetEmptyDirectoryWhileJoining() throws IOException {
+    cluster.kill(3);
+    MemoryDisk real = cluster.swapDisk(3, new MemoryDisk(33));
+    cluster.network().cutBoth(NodeId.of(3), NodeId.of(1));
+    cluster.network().cutBoth(NodeId.of(3), NodeId.of(2));
+    cluster.start(3);
+    join(4);
+    change(to -> to.replace(2, 4, "memory:4"));
+    cluster.kill(2);
+    cluster.kill(1);
+    return real;
+  }
+
+  @Test
+  void theConfigurationOverridesWhatAMemberHasNotedBefore() throws IOException {
+    MemoryDisk real = meetEmptyDirectoryWhileJoining();
+    cluster.kill(3);
+
+    cluster.swapDisk(3, real);
+    cluster.start(3);
+
+    requireServing(4);
+  }
+
+  @Test
+  void aMemberIgnoresAConnectionThatItAcceptedBeforeItKnewTheConfiguration() throws IOException {
+    meetEmptyDirectoryWhileJoining();
+
+    cluster.pass(SETTLED);
+
+    assertThat(cluster.node(3).status().chosenSlot()).isZero();
+  }
+
+  @Test
+  void aNodeStopsWhenItsLogNamesAnotherDirectoryAndDoesNotStartAgain() throws IOException {
+    replaceTwoWhileThreeIsDown();
+    cluster.kill(1);
+    cluster.kill(4);
+    cluster.wrapTransport(4, AcceptsEveryDirectory::new);
+    join(4);
+    cluster.swapDisk(3, new MemoryDisk(33));
+
+    cluster.start(3);
+    assertThat(failureOf(3)).contains(ANOTHER_DIRECTORY, "replace it by a new member");
+
+    cluster.kill(3);
+    assertThatThrownBy(() -> cluster.start(3, THREE_AND_FOUR, false))
+        .isInstanceOf(IOException.class)
+        .hasMessageContaining(ANOTHER_DIRECTORY);
+  }
+
+  /** Rule N4. An upgrade ends the first epoch, and names no directory. */
+  @Test
+  void aShorterMemberListDoesNotReplaceAConfirmation() throws IOException {
+    cluster =
+        new SteppedCluster(
+            3,
+            PaxosConfig.builder()
+                .tick(Duration.ofMillis(50))
+                .upgradeDelay(Duration.ofSeconds(1))
+                .build());
+    cluster.pass(SETTLED);
+    cluster.kill(1);
+    cluster.kill(2);
+    cluster.kill(3);
+    cluster.wrapTransport(1, AcceptsEveryDirectory::new);
+    cluster.start(1);
+    cluster.swapDisk(3, new MemoryDisk(33));
+    cluster.start(3);
+    cluster.pass(SETTLED);
+    assertThat(cluster.node(3).status().members().epoch()).isPositive();
+    cluster.kill(3);
+
+    cluster.start(3, Members.parse("1=memory:1,3=memory:3"), false);
+    CompletableFuture<Long> write = cluster.propose(1, 7, SETTLED);
+    cluster.pass(SETTLED.multipliedBy(2));
+
+    assertThat(write).isCompletedExceptionally();
+    assertThat(cluster.node(3).status().awaited()).containsExactly(NodeId.of(2));
+  }
+
+  /** A transport that knows neither the configuration nor whom its node has met. */
+  private static final class AcceptsEveryDirectory extends ForwardingTransport
+      implements PeerMemory {
+
+    AcceptsEveryDirectory(Transport transport) {
+      super(transport);
+    }
+
+    @Override
+    public void start(Identity self, Members members, PeerMemory peers, Receiver receiver)
+        throws IOException {
+      super.start(self, members, this, receiver);
+    }
+
+    @Override
+    public Optional<KnownPeer> of(NodeId peer) {
+      return Optional.empty();
+    }
+
+    @Override
+    public void put(KnownPeer recorded, Runnable whenDurable) {
+      whenDurable.run();
+    }
+
+    @Override
+    public boolean isAdmitted() {
+      return true;
+    }
+
+    @Override
+    public void admit(Runnable whenDurable) {
+      whenDurable.run();
+    }
+
+    @Override
+    public boolean isRejected() {
+      return false;
+    }
+
+    @Override
+    public void reject() {}
+  }
+}
