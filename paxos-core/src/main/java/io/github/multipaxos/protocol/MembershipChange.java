@@ -164,7 +164,9 @@ final class MembershipChange {
   }
 
   private Optional<StopSign> decide(PendingChange request, long tick) {
-    SortedSet<NodeId> witnesses = upgrade.withoutStateMachine(request.next, tick);
+    // After a wait for witnesses, an answer since the request may be too old to rely on.
+    long answeredTick = Math.max(request.tick, tick - config.timing().electionTicks());
+    SortedSet<NodeId> witnesses = upgrade.withoutStateMachine(request.next, answeredTick, tick);
     if (!witnesses.isEmpty()) {
       // A report from before a restart with a state machine must have time to expire.
       if (tick - request.tick
@@ -174,8 +176,6 @@ final class MembershipChange {
       }
       return Optional.empty();
     }
-    // After the wait above, an answer since the request may be too old to rely on.
-    long answeredTick = Math.max(request.tick, tick - config.timing().electionTicks());
     SortedSet<NodeId> missing = missing(request.next, answeredTick);
     SortedSet<NodeId> tooOld = upgrade.tooOld(request.next, tick);
     if (tooOld.isEmpty() && canServeWithout(missing, request.next)) {
@@ -192,8 +192,8 @@ final class MembershipChange {
   private static String whyWitnessesStay(SortedSet<NodeId> witnesses) {
     return "the witnesses "
         + witnesses
-        + " run without a state machine, and would stop; restart them with one first, or add them"
-        + " as witnesses to change only their addresses";
+        + " run without a state machine or do not answer, and would stop without one; start them"
+        + " with one first, or add them as witnesses to change only their addresses";
   }
 
   private static String whyTooOld(SortedSet<NodeId> tooOld) {

@@ -116,17 +116,22 @@ final class VersionUpgrade {
 
   /**
    * Returns the witnesses that would need a state machine in {@code next}, but report that they
-   * have none (rule M9). They would stop. The leader also assumes this of a witness whose report
-   * has not had time to arrive, because the leader is new or the witness was away.
+   * have none (rule M9). They would stop. A node with a state machine may send no report, so the
+   * lack of one counts only for a witness that answers now, and has done so for long enough that
+   * its report would have arrived.
+   *
+   * @param answeredTick the tick after which the witness must have acknowledged a heartbeat
    */
-  SortedSet<NodeId> withoutStateMachine(ClusterConfiguration next, long tick) {
+  SortedSet<NodeId> withoutStateMachine(ClusterConfiguration next, long answeredTick, long tick) {
     SortedSet<NodeId> lacking = new TreeSet<>();
     epoch
         .configuration()
         .members()
         .forEach(
             (node, now) -> {
-              boolean isUnknown = tick - peers.returnTick(node) < config.timing().electionTicks();
+              boolean isUnknown =
+                  !peers.hasAcknowledgedSince(node, answeredTick)
+                      || tick - peers.returnTick(node) < config.timing().electionTicks();
               if (now.isWitness()
                   && !next.members().getOrDefault(node, now).isWitness()
                   && (isUnknown || supportedBy(node, tick).commands() == Versions.ANY_COMMANDS)) {

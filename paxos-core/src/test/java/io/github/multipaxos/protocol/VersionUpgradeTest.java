@@ -309,6 +309,41 @@ class VersionUpgradeTest {
     }
   }
 
+  /** Rule M9. Its report has expired, as that of a node with a state machine would have. */
+  @Test
+  void doesNotGiveAStateMachineToAWitnessThatIsDown() {
+    start(OLD_RELEASE, OLD_RELEASE, WITNESS);
+    change(to -> to.addWitness(3, "c:1"));
+    cluster.isolate(3);
+    cluster.ticks(5 * ELECTION_TICKS);
+
+    change(to -> to.add(3, "d:1"));
+    change(to -> to.addLearner(3, "d:1"));
+
+    assertThat(cluster.node(1).core.configuration().epoch()).isEqualTo(1);
+    assertThat(cluster.node(1).noticed(Notice.ChangeRefused.class))
+        .hasSize(2)
+        .allSatisfy(it -> assertThat(it.reason()).contains("witnesses [3]", "or do not answer"));
+
+    change(to -> to.addWitness(3, "d:1"));
+    assertThat(cluster.node(1).core.configuration().epoch()).isEqualTo(2);
+  }
+
+  @Test
+  void doesNotGiveAStateMachineToAWitnessThatDiesAtAboutTheTimeOfTheRequest() {
+    start(OLD_RELEASE, OLD_RELEASE, WITNESS);
+    change(to -> to.addWitness(3, "c:1"));
+    for (int silent = 0; silent <= 2 * ELECTION_TICKS; silent++) {
+      cluster.isolate(3);
+      cluster.ticks(silent);
+      change(to -> to.add(3, "c:1"));
+
+      assertThat(cluster.node(1).core.configuration().epoch()).isEqualTo(1);
+      cluster.heal();
+      cluster.ticks(2 * ELECTION_TICKS);
+    }
+  }
+
   @Test
   void aNewLeaderWaitsForTheReportOfAWitness() {
     start(OLD_RELEASE, OLD_RELEASE, WITNESS);

@@ -238,19 +238,25 @@ class WitnessTest {
   }
 
   @Test
-  void returnsAfterItWasMadeAReplicaByMistakeAndAWitnessAgain() throws Exception {
-    addWitness();
-    cluster.kill(3);
-    change(cluster.node(1).changeMembers(to -> to.add(3, cluster.addressOf(3))));
-    cluster.restart(3);
-    assertThat(cluster.node(3).awaitStop().orElseThrow()).contains("was started as a witness");
-    cluster.kill(3);
+  void returnsAfterItWasRestartedAsAWitnessTooEarly() throws Exception {
+    MemoryDisk disk = new MemoryDisk();
+    try (PaxosNode<Long, Long> replica = start(PaxosNode.builder(new Sum(), Codec.longs()), disk)) {
+      change(cluster.node(1).changeMembers(to -> to.add(3, cluster.addressOf(3))));
+      await()
+          .atMost(Duration.ofSeconds(60))
+          .until(() -> replica.status().members().isVoter(NodeId.of(3)));
+    }
+    try (PaxosNode<Long, Long> witness = start(PaxosNode.witness(), disk)) {
+      assertThat(witness.awaitStop().orElseThrow()).contains("was started as a witness");
+    }
 
     change(cluster.node(1).changeMembers(to -> to.addWitness(3, cluster.addressOf(3))));
-    cluster.restart(3);
-    cluster.kill(2);
+    try (PaxosNode<Long, Long> witness = start(PaxosNode.witness(), disk)) {
+      cluster.kill(2);
 
-    write(1, 3);
+      write(1, 3);
+      assertThat(witness.status().failure()).isEmpty();
+    }
   }
 
   /** No other node may lead, so no heartbeat would ever stop this one. */
