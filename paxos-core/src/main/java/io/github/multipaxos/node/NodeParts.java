@@ -188,7 +188,8 @@ final class NodeParts<C, R> {
             readable,
             state::prefixes,
             inbox::put);
-    protocol = protocolThread(new ProtocolCore(config, found.state()), new NodeEffects(readable));
+    ProtocolCore core = new ProtocolCore(config, found.state());
+    protocol = protocolThread(core, new NodeEffects(core, readable));
     inbox.setWakeup(protocol::wake);
   }
 
@@ -239,15 +240,21 @@ final class NodeParts<C, R> {
 
   /** Carries out the effects of each step of the protocol core. */
   private final class NodeEffects implements EffectHandler {
+    private final ProtocolCore core;
     private final ReadablePrefix readable;
+    private final PromotionGate promotion = new PromotionGate(settings.self());
 
-    NodeEffects(ReadablePrefix readable) {
+    NodeEffects(ProtocolCore core, ReadablePrefix readable) {
+      this.core = core;
       this.readable = readable;
     }
 
     @Override
     public void send(NodeId to, Message message) {
-      relays.send(to, message);
+      if (!(message instanceof Message.HeartbeatAck ack)
+          || promotion.passes(ack, core.configuration(), applier.appliedThrough())) {
+        relays.send(to, message);
+      }
     }
 
     @Override

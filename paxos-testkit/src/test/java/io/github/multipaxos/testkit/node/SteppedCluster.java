@@ -21,8 +21,10 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
@@ -46,6 +48,7 @@ final class SteppedCluster {
   private final List<MemoryDisk> disks = new ArrayList<>();
   private final List<Running> running = new ArrayList<>();
   private final Map<Integer, UnaryOperator<Transport>> transports = new HashMap<>();
+  private final Set<Integer> held = new HashSet<>();
 
   private static final class Time implements TimeSource {
     private long millis;
@@ -134,7 +137,7 @@ final class SteppedCluster {
                 time),
             Runnable::run,
             (core, inputs, effects) -> {},
-            () -> true);
+            () -> !held.contains(id));
     running.add(new Running(NodeId.of(id), log, transport, node));
     log.sync();
   }
@@ -167,6 +170,15 @@ final class SteppedCluster {
   /** Wraps the transport of a node from its next start on. */
   void wrapTransport(int id, UnaryOperator<Transport> around) {
     transports.put(id, around);
+  }
+
+  /** Stops or resumes the state machine of a node: it neither applies nor restores meanwhile. */
+  void holdStateMachine(int id, boolean isHeld) {
+    if (isHeld) {
+      held.add(id);
+    } else {
+      held.remove(id);
+    }
   }
 
   MemoryNetwork network() {
@@ -215,7 +227,7 @@ final class SteppedCluster {
           one.node.runOnce();
           isBusy = true;
         }
-        while (one.node.apply()) {
+        while (!held.contains(one.id.value()) && one.node.apply()) {
           isBusy = true;
         }
       }
