@@ -140,7 +140,11 @@ final class MembershipChanger<C, R> {
    */
   boolean mayBreakDown(SimulatedNode<C, R> node) {
     Set<NodeId> voters = world.epochs().latest().membership().voters();
+    // A first member that is lost before it has confirmed the others keeps them waiting (rule N4).
+    boolean hasConfirmed =
+        world.plan().line().tier() != Tier.FULL || world.votingRights().areAllAdmitted();
     return broken == null
+        && hasConfirmed
         && voters.size() >= 3 // two remain if a broken one was removed without a replacement
         && leastVoters >= 3
         && !mayRot
