@@ -1,5 +1,6 @@
 package io.github.multipaxos.testkit.simulation;
 
+import io.github.multipaxos.model.ConfiguredMember;
 import io.github.multipaxos.model.LogPosition;
 import io.github.multipaxos.model.NodeId;
 import org.jspecify.annotations.Nullable;
@@ -22,6 +23,8 @@ final class DiskReplacement<C, R> {
   private final SimulatedNode<C, R> node;
   private final RandomSource random;
   private @Nullable DiskCopy backup;
+  private boolean isUnmounted;
+  private boolean wasUnmounted;
 
   /** The boot and the log position of the node when its disk was copied. */
   private record DiskCopy(long boot, LogPosition written) {}
@@ -37,6 +40,54 @@ final class DiskReplacement<C, R> {
     if (node.storage() instanceof ReplaceableDisk disk && mayReplace(1)) {
       replace(disk::replaceByEmpty, "disk replaced by an empty one");
     }
+  }
+
+  /**
+   * Kills a voter whose directory the configuration names, starts it on an empty mount point some
+   * seconds later, and then with its own disk again (rule N10). Returns whether that was possible.
+   */
+  boolean unmount() {
+    ConfiguredMember member = world.epochs().latest().members().get(node.id());
+    boolean isNamed = member != null && member.kind().votes() && member.incarnation() != 0;
+    // With an empty directory, the only first member of a cluster founds another one.
+    boolean needsPeers = node.isJoining() || world.size() > 1;
+    if (!(node.storage() instanceof ReplaceableDisk disk)
+        || !isNamed
+        || !needsPeers
+        || node.isRetired()
+        || !world.votingRights().mayUnmount()) {
+      return false;
+    }
+    world.trace().add(node.id(), "disk unmounted");
+    world.coverage().mark("disk unmounted");
+    node.crash(true);
+    disk.replaceByEmpty();
+    node.memory().setAside(true);
+    world.votingRights().onUnmounted(node.id());
+    isUnmounted = true;
+    wasUnmounted = true;
+    long downNanos = random.between(20 * MILLIS, 5000 * MILLIS);
+    node.startAfter(downNanos);
+    world.timeline().after(downNanos + random.between(200 * MILLIS, 3000 * MILLIS), this::mount);
+    return true;
+  }
+
+  /** Restarts the node with its own disk, if that is unmounted. */
+  void mount() {
+    if (isUnmounted && node.storage() instanceof ReplaceableDisk disk) {
+      world.trace().add(node.id(), "disk mounted again");
+      node.crash(true);
+      disk.restoreOriginal();
+      node.memory().setAside(false);
+      world.votingRights().onMounted(node.id());
+      isUnmounted = false;
+      node.startAfter(0);
+    }
+  }
+
+  /** Returns whether the node has ever been given an empty mount point. */
+  boolean wasUnmounted() {
+    return wasUnmounted;
   }
 
   /** Copies the disk of a running node, unless there is a copy already. */
@@ -74,6 +125,7 @@ final class DiskReplacement<C, R> {
   /** Ends the process permanently, and puts the original disk back if it was replaced. */
   void restoreOriginal() {
     node.retire();
+    mount();
     if (node.storage() instanceof ReplaceableDisk disk
         && world.votingRights().hasForgotten(node.id())) {
       disk.restoreOriginal();

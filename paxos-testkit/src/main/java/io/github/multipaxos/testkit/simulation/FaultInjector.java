@@ -42,7 +42,7 @@ final class FaultInjector<C, R> {
     every(2 * SECONDS, Fault.LOG_ROT, () -> random.pick(world.nodes()).rotLog());
     every(5 * SECONDS, Fault.WALL_JUMP, this::jump);
     every(SECONDS, Fault.LEADERSHIP_TRANSFER, this::transferLeadership);
-    every(10 * SECONDS, Fault.LOST_DIRECTORY, () -> replaceDisk(pick(), DiskReplacement::loseDisk));
+    every(10 * SECONDS, Fault.LOST_DIRECTORY, this::loseDirectory);
     every(2 * SECONDS, Fault.OLD_BACKUP, () -> backUp(pick()));
     every(20 * SECONDS, Fault.ROLLING_RESTART, this::restartAll);
     every(3 * SECONDS, Fault.READ_SHORTAGE, this::failReads);
@@ -193,6 +193,16 @@ final class FaultInjector<C, R> {
     node.diskReplacement().backUp();
     for (int seconds = 1; seconds <= 10; seconds++) {
       after(seconds * SECONDS, () -> replaceDisk(node, DiskReplacement::restoreBackup));
+    }
+  }
+
+  /** In every other run in which the members change, a directory is only missing for a while. */
+  private void loseDirectory() {
+    SimulatedNode<C, R> node = pick();
+    if (!world.faults().has(Fault.MEMBERSHIP_CHANGE) || world.plan().line().seed() % 2 != 0) {
+      replaceDisk(node, DiskReplacement::loseDisk);
+    } else if (node.diskReplacement().unmount()) {
+      members.change(); // a member that joins now has never met the real directory
     }
   }
 

@@ -35,6 +35,8 @@ final class SimulatedNode<C, R> {
   /** Two windows of votes, and one window of decrees for which a leader has counted votes. */
   private static final int MOST_WINDOWS_HELD = 3;
 
+  private static final String ANOTHER_DIRECTORY = "the cluster knows another data directory";
+
   private final World<C, R> world;
   private final NodeId id;
   private final Members members;
@@ -189,6 +191,7 @@ final class SimulatedNode<C, R> {
         mayFail
             || storage.isPowerLost()
             || isRepaired
+            || (world.votingRights().hasForgotten(id) && e.getMessage().contains(ANOTHER_DIRECTORY))
             || world.releases().isReplaced(id, String.valueOf(e.getMessage())),
         "I18",
         "node %s does not start on a healthy disk: %s",
@@ -235,7 +238,17 @@ final class SimulatedNode<C, R> {
   void onHalted(String reason) {
     world.coverage().mark("node halted");
     world.trace().add(id, "stops: " + reason);
-    if (world.votingRights().hasForgotten(id) && reason.contains("permanently rejects this node")) {
+    boolean isRefused = reason.contains("permanently rejects this node");
+    boolean hasForgotten = world.votingRights().hasForgotten(id);
+    boolean isMisplaced = hasForgotten && reason.contains(ANOTHER_DIRECTORY);
+    if (diskReplacement.wasUnmounted() && (isRefused || isMisplaced)) {
+      // Its own disk is refused too, by a peer that does not know the configuration yet.
+      world.coverage().mark(hasForgotten ? "empty mount point refused" : "mounted disk refused");
+      crash(false);
+      startAfter(random.tailed(100 * MILLIS, 500 * MILLIS));
+      return;
+    }
+    if (hasForgotten && (isRefused || isMisplaced)) {
       world.coverage().mark("rejected node halted");
       onRejected();
       return;
@@ -376,6 +389,7 @@ final class SimulatedNode<C, R> {
   /** Ends all faults of this machine permanently, and starts its process. */
   void disableFaults() {
     isFaultFree = true;
+    diskReplacement.mount();
     pausedUntilNanos = 0;
     slowUntilNanos = 0;
     readsFailUntilNanos = 0;

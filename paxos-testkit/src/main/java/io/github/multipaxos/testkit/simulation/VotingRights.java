@@ -124,6 +124,25 @@ final class VotingRights {
     mostForgetful = forgetful.size();
   }
 
+  /** Returns whether a node may be started on an empty mount point: one node at a time. */
+  boolean mayUnmount() {
+    return areAllAdmitted() && forgetful.isEmpty();
+  }
+
+  /**
+   * As {@link #onForgotten}, until {@link #onMounted}. No disk may be lost from now on, because the
+   * notes of the empty directory, and those on it, are not told apart from the real ones here.
+   */
+  void onUnmounted(NodeId node) {
+    onForgotten(node);
+    mostForgetful = 0;
+  }
+
+  /** Records that {@code node} has its own disk again. */
+  void onMounted(NodeId node) {
+    forgetful.remove(node);
+  }
+
   boolean hasForgotten(NodeId node) {
     return forgetful.contains(node);
   }

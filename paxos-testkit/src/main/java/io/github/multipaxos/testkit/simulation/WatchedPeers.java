@@ -1,5 +1,6 @@
 package io.github.multipaxos.testkit.simulation;
 
+import io.github.multipaxos.model.ConfiguredMember;
 import io.github.multipaxos.model.KnownPeer;
 import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.spi.PeerMemory;
@@ -24,6 +25,7 @@ final class WatchedPeers extends Decorator<PeerMemory> {
   }
 
   public void put(KnownPeer knownPeer, Runnable whenDurable) {
+    world.guard(() -> requireNamed(knownPeer));
     boolean isSynced =
         target.of(knownPeer.node()).filter(knownPeer::isSameProcess).isEmpty(); // rule N8
     target.put(
@@ -37,6 +39,28 @@ final class WatchedPeers extends Decorator<PeerMemory> {
           }
           callbacks.accept(whenDurable);
         });
+  }
+
+  /** Checks invariant I14: no directory is newly noted against the node's own configuration. */
+  private void requireNamed(KnownPeer met) {
+    if (target.of(met.node()).filter(met::isSameProcess).isPresent()) {
+      return;
+    }
+    long named =
+        world.nodes().stream()
+            .filter(it -> it.id().equals(node))
+            .flatMap(it -> it.process().stream())
+            .map(it -> it.node().status().members().members().get(met.node()))
+            .filter(it -> it != null && it.kind().votes())
+            .mapToLong(ConfiguredMember::incarnation)
+            .findAny()
+            .orElse(0);
+    SimulationFailure.require(
+        named == 0 || named == met.incarnation(),
+        "I14",
+        "node %s admits node %s with another directory than its configuration names",
+        node,
+        met.node());
   }
 
   public void admit(Runnable whenDurable) {

@@ -16,10 +16,11 @@ import java.util.function.LongFunction;
  * Runs simulations for a given time on several threads, and prints the progress.
  *
  * <p>Settings are system properties: {@code minutes} (1), {@code threads} (one per core), {@code
- * profile} ({@code busy}, {@code members}, {@code stop-signs}, {@code mixed}, {@code storm}, {@code
- * full}, {@code leases} or {@code sessions}), {@code first}, the first seed (by default taken from
- * the clock, and printed), and {@code keep}, the file to which failed runs are added ({@code
- * regressions.txt} in the working directory). Exits with status 1 if any run failed.
+ * profile} ({@code busy}, {@code members}, {@code stop-signs}, {@code empty-mounts}, {@code mixed},
+ * {@code storm}, {@code full}, {@code leases} or {@code sessions}), {@code first}, the first seed
+ * (by default taken from the clock, and printed), and {@code keep}, the file to which failed runs
+ * are added ({@code regressions.txt} in the working directory). Exits with status 1 if any run
+ * failed.
  */
 public final class Simulate {
 
@@ -63,6 +64,7 @@ public final class Simulate {
       case "busy" -> keyValue(Suite::busy);
       case "members" -> keyValue(Suite::members);
       case "stop-signs" -> keyValue(Suite::stopSigns);
+      case "empty-mounts" -> keyValue(Suite::emptyMounts);
       case "mixed" -> keyValue(Suite::mixed);
       case "storm" -> keyValue(Suite::storm);
       case "full" -> keyValue(Suite::full);
@@ -72,8 +74,8 @@ public final class Simulate {
         System.err.println(
             "no profile '"
                 + name
-                + "'; there are busy, members, stop-signs, mixed, storm, full, leases and"
-                + " sessions");
+                + "'; there are busy, members, stop-signs, empty-mounts, mixed, storm, full,"
+                + " leases and sessions");
         System.exit(64);
         yield keyValue(Suite::busy);
       }

@@ -73,6 +73,26 @@ public final class Suite {
             allBut(Fault.MEMBERSHIP_CHANGE, Fault.INTERRUPTED_CHANGE, Fault.DELAY, Fault.UPGRADE));
   }
 
+  /**
+   * Returns a run in which the members change often, and voters are started on empty mount points;
+   * another one for each number.
+   */
+  public static SeedLine emptyMounts(long number) {
+    Predicate<Faults> areSuitable =
+        faults ->
+            faults.degree(Fault.MEMBERSHIP_CHANGE) > 0.5
+                && faults.degree(Fault.LOST_DIRECTORY) > 0.5;
+    long seed = seedFrom(number * 1000, areSuitable);
+    while (seed % 2 != 0) { // with an odd seed, directories are lost permanently
+      seed = seedFrom(seed + 1, areSuitable);
+    }
+    return full(seed)
+        .withNodes(3)
+        .withDuration(Duration.ofSeconds(40))
+        .withWithout(
+            allBut(Fault.MEMBERSHIP_CHANGE, Fault.LOST_DIRECTORY, Fault.DELAY, Fault.CRASH));
+  }
+
   /** Returns the lowest seed, from {@code first} on, that draws suitable faults. */
   private static long seedFrom(long first, Predicate<Faults> areSuitable) {
     long seed = first;

@@ -50,10 +50,14 @@ final class Hunt {
     if (expected.equals("I25")) {
       return countWork(seed);
     }
-    Simulation<?, ?, ?> simulation =
-        AT_STOP_SIGNS.contains(name.split("-")[0])
-            ? Suite.of(Suite.stopSigns(seed))
-            : simulation(expected, tier, seed);
+    Simulation<?, ?, ?> simulation;
+    if (name.startsWith("N10-")) {
+      simulation = Suite.of(Suite.emptyMounts(seed));
+    } else if (AT_STOP_SIGNS.contains(name.split("-")[0])) {
+      simulation = Suite.of(Suite.stopSigns(seed));
+    } else {
+      simulation = simulation(expected, tier, seed);
+    }
     return simulation.attempt().finding().map(finding -> finding.failure().getMessage());
   }
 
