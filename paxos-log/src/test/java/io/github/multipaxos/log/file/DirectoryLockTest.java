@@ -11,6 +11,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.lang.ref.WeakReference;
 import java.nio.channels.FileChannel;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -85,7 +86,7 @@ class DirectoryLockTest {
                 OtherProcess.class.getName(),
                 directory.resolve("lock").toString())
             .start();
-    try (var output = process.inputReader()) {
+    try (var output = process.inputReader(StandardCharsets.UTF_8)) {
       return output.readLine();
     } finally {
       process.waitFor();
