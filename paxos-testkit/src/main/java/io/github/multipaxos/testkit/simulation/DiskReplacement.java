@@ -66,6 +66,14 @@ final class DiskReplacement<C, R> {
     world.votingRights().onUnmounted(node.id());
     isUnmounted = true;
     wasUnmounted = true;
+    // A joining node that meets the empty directory first takes it for its cluster (rule N9).
+    world
+        .linkFaults()
+        .keepApart(
+            (one, other) ->
+                isUnmounted
+                    && one.equals(node.id())
+                    && !world.votingRights().hasNotedAny(other, one));
     long downNanos = random.between(20 * MILLIS, 5000 * MILLIS);
     node.startAfter(downNanos);
     world.timeline().after(downNanos + random.between(200 * MILLIS, 3000 * MILLIS), this::mount);

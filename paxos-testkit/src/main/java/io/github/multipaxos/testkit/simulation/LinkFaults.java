@@ -39,6 +39,7 @@ final class LinkFaults implements Links {
   private final long leastDelayNanos;
   private final long meanDelayNanos;
   private BiPredicate<NodeId, Message> selectedLoss = (to, message) -> false;
+  private BiPredicate<NodeId, NodeId> apart = (one, other) -> false;
 
   /** Creates the links between nodes 1 to {@code size}. */
   LinkFaults(Faults faults, RandomSource random, Timeline timeline, int size) {
@@ -70,7 +71,12 @@ final class LinkFaults implements Links {
 
   @Override
   public boolean isCut(NodeId from, NodeId to) {
-    return network.isCut(from, to);
+    return network.isCut(from, to) || apart.test(from, to) || apart.test(to, from);
+  }
+
+  /** Cuts both links between the nodes for which the predicate holds, for as long as it does. */
+  void keepApart(BiPredicate<NodeId, NodeId> areApart) {
+    apart = areApart;
   }
 
   @Override

@@ -138,6 +138,12 @@ final class VotingRights {
     mostForgetful = 0;
   }
 
+  /** Returns whether a peer other than {@code except} is noted on the disk of {@code owner}. */
+  boolean hasNotedAny(NodeId owner, NodeId except) {
+    return known.entrySet().stream()
+        .anyMatch(it -> !it.getKey().equals(except) && it.getValue().containsKey(owner));
+  }
+
   /** Records that {@code node} has its own disk again. */
   void onMounted(NodeId node) {
     forgetful.remove(node);
