@@ -27,7 +27,8 @@ import java.util.function.ToLongFunction;
  * @param quorums the quorum sizes that apply while no member is joining or leaving. While members
  *     are joining or leaving, a quorum is a majority of the current voters' total weight
  * @param request the id of the latest membership request that took effect; {@link #NO_REQUEST} if
- *     there is none
+ *     there is none. From feature level 3 on, the upper halves of its boot count and its sequence
+ *     number hold the {@link #clusterId}; {@link #lastRequest} returns it without them
  * @param versions the cluster's active feature level and command version, which all members support
  */
 public record ClusterConfiguration(
@@ -43,6 +44,8 @@ public record ClusterConfiguration(
 
   /** The highest epoch number that fits into a {@link Ballot}. */
   public static final long LAST_EPOCH = Long.MAX_VALUE >>> Ballot.ATTEMPT_BITS;
+
+  private static final long LOWER_HALF = 0xFFFF_FFFFL;
 
   /**
    * The placeholder request id of a configuration that did not result from a client's membership
@@ -120,6 +123,50 @@ public record ClusterConfiguration(
     return Quorums.majority(Math.max(1, votes));
   }
 
+  /**
+   * Returns the random number that tells this cluster from all others, also from those with the
+   * same name; 0 until the cluster has been upgraded to feature level 3. It never changes.
+   *
+   * @since 0.1.0
+   */
+  public long clusterId() {
+    return hasIdLevel() ? (request.boot() & ~LOWER_HALF) | request.sequence() >>> 32 : 0;
+  }
+
+  /**
+   * Returns the id of the latest membership request that took effect; {@link #NO_REQUEST} if there
+   * is none.
+   *
+   * @since 0.1.0
+   */
+  public CommandId lastRequest() {
+    return hasIdLevel()
+        ? new CommandId(
+            request.origin(), request.boot() & LOWER_HALF, request.sequence() & LOWER_HALF)
+        : request;
+  }
+
+  /**
+   * Returns a copy with the given {@link #clusterId}; this configuration if its feature level has
+   * no ids.
+   *
+   * @since 0.1.0
+   */
+  public ClusterConfiguration withClusterId(long id) {
+    if (!hasIdLevel()) {
+      return this;
+    }
+    // Not a component of its own: logs and transports that copy the components must keep the id.
+    CommandId last = lastRequest();
+    CommandId both =
+        new CommandId(last.origin(), (id & ~LOWER_HALF) | last.boot(), id << 32 | last.sequence());
+    return new ClusterConfiguration(epoch, lastId, members, quorums, both, versions);
+  }
+
+  private boolean hasIdLevel() {
+    return versions.level() >= Versions.ID_LEVEL;
+  }
+
   /** Returns whether the given node is a member that votes. */
   public boolean isVoter(NodeId node) {
     ConfiguredMember member = members.get(node);
@@ -187,7 +234,8 @@ public record ClusterConfiguration(
       }
     }
     requireLeader(next);
-    return new ClusterConfiguration(epoch + 1, highest, next, wanted.quorums(), by, versions);
+    return new ClusterConfiguration(epoch + 1, highest, next, wanted.quorums(), by, versions)
+        .withClusterId(clusterId());
   }
 
   private static void requireLeader(SortedMap<NodeId, ConfiguredMember> next) {
@@ -330,7 +378,8 @@ public record ClusterConfiguration(
 
   /**
    * Returns the configuration for recovery from a permanent loss of quorum: a new member is the
-   * only voter.
+   * only voter. The new cluster has an id of its own, taken from {@code incarnation}, and therefore
+   * at least feature level 3.
    *
    * @param next an epoch number higher than any that the cluster has used
    * @param node an id that no member has had before
@@ -339,7 +388,10 @@ public record ClusterConfiguration(
   public ClusterConfiguration recovered(long next, NodeId node, long incarnation) {
     SortedMap<NodeId, ConfiguredMember> only = new TreeMap<>();
     only.put(node, new ConfiguredMember(Kind.VOTER, "", incarnation));
-    return new ClusterConfiguration(next, node.value(), only, majority(only), NO_REQUEST, versions);
+    Versions used =
+        new Versions(Math.max(versions.level(), Versions.ID_LEVEL), versions.commands());
+    return new ClusterConfiguration(next, node.value(), only, majority(only), NO_REQUEST, used)
+        .withClusterId(incarnation);
   }
 
   /**

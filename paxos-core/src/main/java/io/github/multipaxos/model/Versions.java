@@ -18,9 +18,10 @@ public record Versions(int level, int commands) {
 
   /**
    * The newest feature level that this release supports. Level 2 added the application's command
-   * version to the cluster configuration.
+   * version to the cluster configuration, and level 3 the {@linkplain
+   * ClusterConfiguration#clusterId id of the cluster}.
    */
-  public static final int NEWEST_LEVEL = 2;
+  public static final int NEWEST_LEVEL = 3;
 
   /** The command version of a witness, which applies no commands and so supports every version. */
   public static final int ANY_COMMANDS = Integer.MAX_VALUE;
@@ -29,6 +30,9 @@ public record Versions(int level, int commands) {
   public static final Versions FIRST = new Versions(1, 1);
 
   private static final int COMMANDS_LEVEL = 2;
+
+  /** The level from which a cluster has an id. */
+  static final int ID_LEVEL = 3;
 
   /**
    * Checks that both versions are at least 1, and that the command version is 1 at feature level 1,

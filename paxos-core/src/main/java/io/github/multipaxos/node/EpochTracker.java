@@ -1,6 +1,7 @@
 package io.github.multipaxos.node;
 
 import io.github.multipaxos.logging.AsyncLogger;
+import io.github.multipaxos.model.Ballot;
 import io.github.multipaxos.model.ClusterConfiguration;
 import io.github.multipaxos.model.CommandId;
 import io.github.multipaxos.model.ConfiguredMember;
@@ -56,6 +57,7 @@ final class EpochTracker {
   private final SortedSet<NodeId> firstMembers;
   private final PeerMemory peers;
   private final NamedDirectories named;
+  private final KnownCluster cluster;
   private final RelayTransport relays;
   private final StatusView statusView;
   private final VotingAdmission admission;
@@ -71,6 +73,7 @@ final class EpochTracker {
       NodeSettings<?, ?> settings,
       Identity self,
       NamedDirectories named,
+      KnownCluster cluster,
       RelayTransport relays,
       StatusView statusView,
       VotingAdmission admission,
@@ -85,6 +88,7 @@ final class EpochTracker {
     this.firstMembers = settings.log().firstEpoch().voters();
     this.peers = settings.log().peers();
     this.named = named;
+    this.cluster = cluster;
     this.relays = relays;
     this.statusView = statusView;
     this.admission = admission;
@@ -188,7 +192,8 @@ final class EpochTracker {
     if (configuration.isChanging()) {
       identifyJoiningMembers();
     }
-    pending.observe(configuration, core.hasChosenInEpoch(), core.leader(), tick);
+    Ballot leader = core.awaitsClusterId() ? Ballot.NONE : core.leader(); // requests wait (M12)
+    pending.observe(configuration, core.hasChosenInEpoch(), leader, tick);
   }
 
   private void enter(ClusterConfiguration next) {
@@ -200,11 +205,16 @@ final class EpochTracker {
     }
     configuration = next;
     named.onConfiguration(next);
+    cluster.onConfiguration(next);
     admission.otherDirectoryIn(next).ifPresent(failStop::fail);
     missingStateMachine(next.epoch()).ifPresent(this::onMissingStateMachine);
     relays.begin(addresses(next), next.membership());
     // A first member with a new directory must never be confirmed again (rule N4).
-    peers.evict(it -> !firstMembers.contains(it) && MembershipStatus.of(it, next).isRemoved());
+    peers.evict(
+        it ->
+            !it.equals(NodeId.NOBODY) // the id of the cluster
+                && !firstMembers.contains(it)
+                && MembershipStatus.of(it, next).isRemoved());
     statusView.enter(next);
     operations.accept(next);
     MembershipStatus memberStatus = MembershipStatus.of(self.node(), next);

@@ -10,7 +10,7 @@ import java.util.function.Supplier;
 /**
  * Compares a hash of this node's committed log with that of a peer before this node accepts
  * catch-up entries from the peer (rule L13). If the hashes differ, the logs have diverged, and the
- * node stops.
+ * node stops. {@link StateSources} decides which peers are believed so far.
  */
 final class HistoryCheck {
 
@@ -25,6 +25,15 @@ final class HistoryCheck {
   private final AtomicReference<PeerHash> deferred = new AtomicReference<>();
 
   private record PeerHash(NodeId peer, PrefixHash prefix) {}
+
+  /** The result of comparing two histories. */
+  enum Verdict {
+    SAME,
+    DIFFERENT,
+
+    /** One of the nodes has no hash for the slot. This says nothing about the histories. */
+    UNKNOWN
+  }
 
   HistoryCheck(NodeId self, Supplier<PrefixHashes> own, FailStop failStop) {
     this.self = self;
@@ -82,11 +91,21 @@ final class HistoryCheck {
     return hash == 0 || compare(new PeerHash(NodeId.NOBODY, new PrefixHash(slot, hash)));
   }
 
+  /** Compares a peer's hash with this node's hash of the same slots. */
+  Verdict judge(PrefixHash theirs) {
+    long hash = own.get().after(theirs.slot());
+    if (hash == 0) {
+      return Verdict.UNKNOWN;
+    }
+    return hash == theirs.hash() ? Verdict.SAME : Verdict.DIFFERENT;
+  }
+
+  /** Stops the node if a peer of its own cluster has another history, and returns false then. */
   private boolean compare(PeerHash peerHash) {
     long slot = peerHash.prefix().slot();
     long hash = own.get().after(slot);
-    boolean isSame = hash == 0 || hash == peerHash.prefix().hash();
-    if (!isSame) {
+    boolean isDifferent = judge(peerHash.prefix()) == Verdict.DIFFERENT;
+    if (isDifferent) {
       failStop.fail(
           "node "
               + self
@@ -107,6 +126,6 @@ final class HistoryCheck {
               + " directories: each may hold acknowledged commands that the others lack. Compare"
               + " their logs, and continue with the directories that hold the right history");
     }
-    return isSame;
+    return !isDifferent;
   }
 }

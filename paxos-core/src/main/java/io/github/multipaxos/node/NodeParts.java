@@ -5,6 +5,7 @@ import io.github.multipaxos.logging.AsyncLogger;
 import io.github.multipaxos.message.Message;
 import io.github.multipaxos.model.ClusterConfiguration;
 import io.github.multipaxos.model.Identity;
+import io.github.multipaxos.model.LogPosition;
 import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.protocol.EffectDispatcher;
 import io.github.multipaxos.protocol.EffectHandler;
@@ -48,6 +49,7 @@ final class NodeParts<C, R> {
   private final Environment environment;
   private final Ticks ticks;
   private final NamedDirectories directories;
+  private final KnownCluster cluster;
   private final RelayTransport relays;
   private final Inbox inbox;
   private final ClientOperations<C, R> clientOperations;
@@ -127,6 +129,15 @@ final class NodeParts<C, R> {
     ticks = new Ticks(settings.config().tick(), settings.time());
     ProtocolConfig config = settings.protocolConfig(identity, ticks);
     directories = new NamedDirectories(settings.log().peers());
+    cluster =
+        new KnownCluster(
+            settings.self(),
+            settings.log().peers(),
+            settings.firstConfiguration(),
+            settings.log().firstEpoch().voters().isEmpty()
+                && identity.opened().equals(LogPosition.NONE)
+                && settings.log().snapshots().list().isEmpty(),
+            settings.transport().exchangesClusterIds());
     relays =
         new RelayTransport(
             settings.transport(),
@@ -144,6 +155,7 @@ final class NodeParts<C, R> {
             settings,
             identity,
             directories,
+            cluster,
             relays,
             statusView,
             votingAdmission,
@@ -167,7 +179,8 @@ final class NodeParts<C, R> {
     receiver =
         new PeerReceiver(
             inbox,
-            history,
+            cluster,
+            new StateSources(cluster, history),
             found.position(),
             statusView,
             votingAdmission,
@@ -225,6 +238,7 @@ final class NodeParts<C, R> {
       throw new IOException(misplaced.get());
     }
     recovered.configuration().ifPresent(directories::onConfiguration); // before any handshake
+    recovered.configuration().ifPresent(cluster::onConfiguration);
     if (recovered.configuration().filter(votingAdmission::onConfiguration).isPresent()) {
       recovered.admit();
     }

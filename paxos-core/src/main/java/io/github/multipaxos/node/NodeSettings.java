@@ -201,7 +201,12 @@ public record NodeSettings<C, R>(
             config.maxPendingBytes(),
             transferBytesPerTick()),
         identity.incarnation() ^ identity.boot() << 32 ^ self.value(),
-        new UpgradeTerms(supported(), upgradeTicks(ticks)));
+        new UpgradeTerms(
+            supported(),
+            upgradeTicks(ticks),
+            upgradeTicks(ticks) > 0
+                && transport.exchangesClusterIds()
+                && !log.firstEpoch().voters().isEmpty()));
   }
 
   private ProtocolTiming timing(Ticks ticks) {

@@ -1,6 +1,5 @@
 package io.github.multipaxos.node;
 
-import io.github.multipaxos.message.Decrees;
 import io.github.multipaxos.message.Message;
 import io.github.multipaxos.model.LogPosition;
 import io.github.multipaxos.model.NodeId;
@@ -15,7 +14,8 @@ import java.util.SortedSet;
 final class PeerReceiver implements Transport.Receiver {
 
   private final Inbox inbox;
-  private final HistoryCheck history;
+  private final KnownCluster cluster;
+  private final StateSources sources;
   private final DurablePosition position;
   private final StatusView statusView;
   private final VotingAdmission votingAdmission;
@@ -25,7 +25,8 @@ final class PeerReceiver implements Transport.Receiver {
 
   PeerReceiver(
       Inbox inbox,
-      HistoryCheck history,
+      KnownCluster cluster,
+      StateSources sources,
       DurablePosition position,
       StatusView statusView,
       VotingAdmission votingAdmission,
@@ -35,7 +36,8 @@ final class PeerReceiver implements Transport.Receiver {
     this.directories = directories;
     this.epochs = epochs;
     this.inbox = inbox;
-    this.history = history;
+    this.cluster = cluster;
+    this.sources = sources;
     this.position = position;
     this.statusView = statusView;
     this.votingAdmission = votingAdmission;
@@ -54,8 +56,7 @@ final class PeerReceiver implements Transport.Receiver {
         return true; // without an acknowledgement, so that this node is not promoted
       }
     }
-    return message instanceof Decrees decrees && !history.isContinuedBy(from, decrees)
-        || inbox.putReceived(from, message);
+    return !sources.admits(from, message) || inbox.putReceived(from, message);
   }
 
   @Override
@@ -71,6 +72,16 @@ final class PeerReceiver implements Transport.Receiver {
   @Override
   public VoterDirectories directories() {
     return epochs.directories();
+  }
+
+  @Override
+  public long clusterId() {
+    return cluster.id();
+  }
+
+  @Override
+  public void presented(NodeId peer, long clusterId) {
+    cluster.onPeer(peer, clusterId);
   }
 
   @Override

@@ -60,6 +60,8 @@ final class PendingMembershipChange {
   private final Consumer<Event> inbox;
   private @Nullable ClusterConfiguration request;
   private CompletableFuture<ClusterConfiguration> future = new CompletableFuture<>();
+  private ClusterConfiguration observed = ClusterConfiguration.UNKNOWN;
+  private ClusterConfiguration upgrade = ClusterConfiguration.UNKNOWN; // the latest one
   private Ballot leader = Ballot.NONE;
   private Ballot addressed = Ballot.NONE;
   private boolean hadOtherLeader;
@@ -101,15 +103,31 @@ final class PendingMembershipChange {
                   + " members and repeat the request"));
     }
     failAsUnknown(SUPERSEDED);
-    request = wanted;
+    ClusterConfiguration rebased = afterUpgrade(wanted);
+    request = rebased;
     addressed = Ballot.NONE;
     hadOtherLeader = false;
     hasBegun = false;
     requestTick = Long.MIN_VALUE / 2;
     progressTick = NOT_YET;
     future = new CompletableFuture<>();
-    send(wanted);
+    send(rebased);
     return future;
+  }
+
+  /**
+   * Returns the request for the epoch after an upgrade, if that upgrade has taken its epoch. The
+   * members are still those that the caller has seen. Only for a request that has not been sent,
+   * because a late refusal of the first form would be taken for one of the second.
+   */
+  private ClusterConfiguration afterUpgrade(ClusterConfiguration wanted) {
+    if (upgrade.epoch() != wanted.epoch()) {
+      return wanted;
+    }
+    return wanted
+        .upgraded(
+            upgrade.versions().supports(wanted.versions()) ? upgrade.versions() : wanted.versions())
+        .withClusterId(upgrade.clusterId());
   }
 
   /** Sends the request to the leader, if one is known. */
@@ -134,11 +152,20 @@ final class PendingMembershipChange {
   synchronized void observe(
       ClusterConfiguration members, boolean isServing, Ballot now, long tick) {
     leader = now;
+    if (members.epoch() == observed.epoch() + 1
+        && members.lastRequest().equals(observed.lastRequest())
+        && !members.versions().equals(observed.versions())) {
+      upgrade = members;
+      if (request != null && addressed.equals(Ballot.NONE)) {
+        request = afterUpgrade(request);
+      }
+    }
+    observed = members;
     ClusterConfiguration pending = request;
     if (pending == null) {
       return;
     }
-    boolean isBegun = members.request().equals(pending.request());
+    boolean isBegun = members.lastRequest().equals(pending.lastRequest());
     if (progressTick == NOT_YET || (isBegun && !now.equals(Ballot.NONE))) {
       progressTick = tick;
     }
@@ -200,7 +227,7 @@ final class PendingMembershipChange {
   synchronized void observe(Notice notice) {
     if (notice instanceof Notice.ChangeRefused refused
         && request != null
-        && refused.request().equals(request.request())) {
+        && refused.request().equals(request.lastRequest())) {
       if (hadOtherLeader) {
         failAsUnknown(
             "an earlier leader may have proposed it; this one refuses: " + refused.reason());

@@ -86,13 +86,15 @@ final class MembershipChange {
    */
   void onRequest(NodeId from, ClusterConfiguration next, long tick) {
     long now = epoch.configuration().epoch();
-    if (next.request().equals(epoch.configuration().request()) || isStopping || pending != null) {
+    if (next.lastRequest().equals(epoch.configuration().lastRequest())
+        || isStopping
+        || pending != null) {
       return; // already done, or the sender retries after the change in progress
     }
     MembershipRefused refusal = refusals.get(from);
-    if (refusal != null && !isAfter(next.request(), refusal.request())) {
+    if (refusal != null && !isAfter(next.lastRequest(), refusal.request())) {
       // The requester may have told its caller that the change will never take effect.
-      outbox.send(from, new MembershipRefused(next.request(), refusal.reason()));
+      outbox.send(from, new MembershipRefused(next.lastRequest(), refusal.reason()));
     } else if (next.epoch() == now + 1) {
       PendingChange wanted = new PendingChange(from, next, tick);
       next.versions()
@@ -108,7 +110,7 @@ final class MembershipChange {
   }
 
   private void refuse(PendingChange refused, String reason) {
-    MembershipRefused refusal = new MembershipRefused(refused.next.request(), reason);
+    MembershipRefused refusal = new MembershipRefused(refused.next.lastRequest(), reason);
     refusals.put(refused.from, refusal);
     outbox.send(refused.from, refusal);
   }
@@ -236,6 +238,6 @@ final class MembershipChange {
         leaders.contains(config.self())
             ? config.self()
             : peers.mostUpToDateOf(leaders, tick, config.timing().electionTicks());
-    return new StopSign(next, successor);
+    return new StopSign(upgrade.identified(next), successor);
   }
 }

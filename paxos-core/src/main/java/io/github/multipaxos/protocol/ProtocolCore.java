@@ -34,6 +34,7 @@ public final class ProtocolCore {
   private final RetainedLog retainedLog;
   private final ClientRequests clients;
   private final Invariants invariants;
+  private final NewClusterUpgrade newCluster;
   private EpochRoles roles;
 
   /** Creates a protocol core with the state that was recovered from its node's log. */
@@ -43,6 +44,7 @@ public final class ProtocolCore {
     this.epoch = new CurrentEpoch(config, recovered.configuration());
     this.votingRight =
         new VotingRight(epoch, recovered.isAdmitted(), config.upgrades().supported());
+    this.newCluster = new NewClusterUpgrade(config, recovered);
     this.acceptor = new Acceptor(outbox, clock, recovered, config.limits().pageBytes());
     this.learner = new Learner(config, outbox, recovered);
     acceptor.enter(epoch.configuration().epoch()); // the epoch's promise may have been lost
@@ -251,7 +253,15 @@ public final class ProtocolCore {
       deliverLocal();
       learner.ahead().forEach(roles.elections()::onChosenElsewhere); // P12: known before it led
     }
-    clients.onChosen(learner.takeChosen());
+    List<Effects.ChosenDecree> chosen = learner.takeChosen();
+    clients.onChosen(chosen);
+    newCluster.afterStep(
+        chosen,
+        learner.chosenThrough(),
+        !leader().equals(Ballot.NONE),
+        role() == Role.LEADER,
+        clock.tick());
+    epoch.setNew(newCluster.skipsDelay(clock.tick()));
     acceptor.removeThrough(learner.chosenThrough());
     serveClients();
     retainedLog.requestMissing(
@@ -296,6 +306,11 @@ public final class ProtocolCore {
   /** Returns whether this node knows that the current voters have committed an entry. */
   public boolean hasChosenInEpoch() {
     return epoch.hasChosen(learner.chosenThrough());
+  }
+
+  /** Returns whether the cluster is new, and is about to get its id (rule M12). */
+  public boolean awaitsClusterId() {
+    return configuration().epoch() == 0 && newCluster.isExpected(clock.tick());
   }
 
   /** Returns the highest ballot that this node has promised. */

@@ -40,6 +40,7 @@ public final class RecoveredState {
   private boolean isReachedAwaited;
   private boolean isAdmitted = true;
   private boolean isSnapshotAhead;
+  private boolean isUsed;
   private PartialSnapshot fetched = PartialSnapshot.NONE;
 
   /** Creates an empty state that keeps all decrees above the commit index in memory. */
@@ -64,8 +65,10 @@ public final class RecoveredState {
     } else if (record instanceof LogRecord.Voted voted) {
       raise(voted.vote().ballot());
       stopSigns.onRecord(voted.slot(), voted.vote().decree());
+      isUsed |= voted.vote().decree() instanceof Decree.CommandBatch;
       onVote(voted);
     } else if (record instanceof LogRecord.Learnt known) {
+      isUsed |= known.decree() instanceof Decree.CommandBatch;
       gaps.remove(known.slot());
       stopSigns.onRecord(known.slot(), known.decree());
       if (known.slot() > settledThrough) {
@@ -75,6 +78,7 @@ public final class RecoveredState {
       votes.removeThrough(mark.slot(), this::onVotesChosen);
       settle(mark.slot());
     } else {
+      isUsed = true;
       addRare(record);
     }
   }
@@ -199,6 +203,11 @@ public final class RecoveredState {
     isSnapshotAhead = slot > settledThrough;
     gaps.add(settledThrough + 1, slot);
     settle(slot);
+  }
+
+  /** Returns whether the log or the snapshot has a command, or may have had one. */
+  boolean isUsed() {
+    return isUsed || snapshotSlot > 0;
   }
 
   /**

@@ -95,8 +95,21 @@ final class VersionUpgrade {
       sinceTick = tick;
     }
     long delayTicks = config.upgrades().delayTicks();
-    boolean isDue = delayTicks > 0 && tick - sinceTick >= delayTicks && !used().supports(common);
-    return isDue ? Optional.of(epoch.configuration().upgraded(common)) : Optional.empty();
+    if (delayTicks <= 0 || used().supports(common)) {
+      return Optional.empty();
+    }
+    ClusterConfiguration next = epoch.configuration().upgraded(common);
+    boolean isImmediate = epoch.isNew() && identified(next).clusterId() != 0; // rule M12
+    return isImmediate || tick - sinceTick >= delayTicks ? Optional.of(next) : Optional.empty();
+  }
+
+  /**
+   * Returns {@code next} with the id of this cluster (rule N11). If the cluster has none yet, this
+   * node's seed becomes the id: it is random, because the id of its data directory is part of it.
+   */
+  ClusterConfiguration identified(ClusterConfiguration next) {
+    long id = epoch.configuration().clusterId();
+    return next.withClusterId(id != 0 ? id : config.seed() | 1);
   }
 
   /**

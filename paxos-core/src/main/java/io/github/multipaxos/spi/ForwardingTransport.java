@@ -85,6 +85,11 @@ public abstract class ForwardingTransport implements Transport, Transport.Receiv
   }
 
   @Override
+  public boolean exchangesClusterIds() {
+    return transport.exchangesClusterIds();
+  }
+
+  @Override
   public Traffic traffic(NodeId peer) {
     return transport.traffic(peer);
   }
@@ -117,6 +122,16 @@ public abstract class ForwardingTransport implements Transport, Transport.Receiv
   @Override
   public VoterDirectories directories() {
     return receiver().directories();
+  }
+
+  @Override
+  public long clusterId() {
+    return receiver().clusterId();
+  }
+
+  @Override
+  public void presented(NodeId peer, long clusterId) {
+    receiver().presented(peer, clusterId);
   }
 
   @Override

@@ -26,7 +26,7 @@ public interface Transport extends AutoCloseable {
 
   /**
    * Starts listening and connecting to the other members, and returns once the transport listens.
-   * Called once, before any other method. The peers need not be running yet.
+   * Called once, before the other methods. The peers need not be running yet.
    *
    * <p>The transport exchanges messages only with peers that have identified themselves. It
    * compares the identity of a peer with the entry in {@code peers}, and stores the identity there
@@ -102,6 +102,17 @@ public interface Transport extends AutoCloseable {
   }
 
   /**
+   * Returns whether this transport exchanges the {@linkplain Receiver#clusterId ids of clusters}
+   * when it connects. With such a transport, a new cluster is upgraded at once, so that it has an
+   * id. May be called before {@link #start}.
+   *
+   * @since 0.1.0
+   */
+  default boolean exchangesClusterIds() {
+    return false;
+  }
+
+  /**
    * Returns the amount of data exchanged with a peer; {@link Traffic#NONE} if the transport does
    * not count it. Called by any thread after {@link #start}.
    */
@@ -164,6 +175,27 @@ public interface Transport extends AutoCloseable {
     default VoterDirectories directories() {
       return VoterDirectories.NONE;
     }
+
+    /**
+     * Returns the id of this node's cluster; 0 if it knows none. A network transport sends it to
+     * each peer when it connects, and refuses a peer that has another id, unless one of the two is
+     * 0 (rule N11). Called by any thread.
+     *
+     * @since 0.1.0
+     */
+    default long clusterId() {
+      return 0;
+    }
+
+    /**
+     * Called with the id that a peer has sent, or with 0, once the transport has decided to accept
+     * the peer, and before it stores the peer in its {@link PeerMemory}. A joining node adopts the
+     * first id, so {@link #clusterId} may change. The transport checks no other peer between
+     * reading {@code clusterId} and this call.
+     *
+     * @since 0.1.0
+     */
+    default void presented(NodeId peer, long clusterId) {}
 
     /**
      * Returns the newest feature level and command version that this node supports. A network

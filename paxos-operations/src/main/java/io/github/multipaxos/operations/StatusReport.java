@@ -9,6 +9,7 @@ import io.github.multipaxos.model.Role;
 import io.github.multipaxos.model.Versions;
 import io.github.multipaxos.operations.json.Json;
 import io.github.multipaxos.spi.ConnectionProblem;
+import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -37,6 +38,9 @@ final class StatusReport {
     NodeHealth health = status.health();
     Map<String, Object> report = new LinkedHashMap<>();
     report.put("cluster", status.identity().cluster().name());
+    if (status.members().clusterId() != 0) {
+      report.put("clusterId", HexFormat.of().toHexDigits(status.members().clusterId()));
+    }
     report.put("node", status.identity().node().value());
     report.put("live", health.isLive());
     report.put("ready", health.isReady());

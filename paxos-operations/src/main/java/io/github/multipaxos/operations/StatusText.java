@@ -47,6 +47,8 @@ final class StatusText {
           status.members().versions(),
           status.supported());
     }
+    long clusterId = status.members().clusterId();
+    add(text, "\ncluster id: %s", clusterId == 0 ? "none yet" : "%016x".formatted(clusterId));
     add(
         text,
         "\nslots: %,d chosen, %,d applied, snapshot at %,d\noperations in flight: %,d\n",

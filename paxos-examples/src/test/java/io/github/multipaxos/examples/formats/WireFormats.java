@@ -124,7 +124,8 @@ final class WireFormats {
         POSITION,
         "host-c:7003",
         Versions.supported(version, 7),
-        new VoterDirectories(new TreeMap<>(Map.of(NodeId.of(3), -44L, NodeId.of(200), 45L))));
+        new VoterDirectories(new TreeMap<>(Map.of(NodeId.of(3), -44L, NodeId.of(200), 45L))),
+        version < 3 ? 0 : -46);
   }
 
   private static Map<String, Message> messages() {

@@ -13,6 +13,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import redis.clients.jedis.Jedis;
 import redis.clients.jedis.exceptions.JedisException;
 import redis.clients.jedis.params.SetParams;
@@ -73,7 +75,7 @@ class JoinMistakesIT {
     }
   }
 
-  /** Rule N9. Node 4 knows other directories under all ids of the second cluster. */
+  /** Rules N9 and N11. Node 4 knows other directories under all ids of the second cluster. */
   @Test
   void refusesAJoiningNodeThatHasReachedAnotherClusterBefore() throws IOException {
     try (KvCluster wrong = KvCluster.start(2, Files.createDirectory(directory.resolve("a")));
@@ -89,11 +91,47 @@ class JoinMistakesIT {
       KvCluster.request(right.node(1), List.of("LEARNER", "4", joiner.peerAddress()));
 
       for (KvProcess voter : right.nodes()) {
-        await()
-            .atMost(TIMEOUT)
-            .until(() -> voter.logged("they know different data directories") > 0);
+        await().atMost(TIMEOUT).until(() -> voter.logged("belong to different clusters") > 0);
         awaitValue(voter, "right");
       }
+    }
+  }
+
+  /**
+   * Rules N11 and N12. The wrong cluster has no voter id in common with the right one, a later
+   * epoch, and so long a history that the two cannot be compared. Without upgrades it has no id.
+   */
+  @ParameterizedTest
+  @CsvSource({"5m, belong to different clusters", "0s, takes no state from peer=5"})
+  void keepsItsStateWhenANewMemberBringsThatOfAnotherCluster(String delay, String complaint)
+      throws IOException {
+    String[] options = {
+      "--upgrade-delay", delay, "--durability", "unsafe-no-sync", "--snapshot-every", "256KiB"
+    };
+    try (KvCluster wrong =
+            KvCluster.start(1, Files.createDirectory(directory.resolve("a")), options);
+        KvCluster right =
+            KvCluster.start(2, Files.createDirectory(directory.resolve("b")), options)) {
+      awaitValue(wrong.node(1), "wrong");
+      try (Jedis jedis = JedisConnections.open(wrong.node(1))) {
+        for (int i = 0; i < 5_000; i++) {
+          jedis.incr("slots");
+        }
+      }
+      KvProcess four = wrong.join(4).get(0);
+      wrong.change(wrong.node(1), List.of("REPLACE", "1", "4", four.peerAddress()), List.of(four));
+      wrong.node(1).kill();
+      KvProcess five = wrong.join(5).get(0);
+      wrong.change(four, List.of("ADD", "5", five.peerAddress()), List.of(four, five));
+      awaitValue(right.node(1), "right");
+
+      KvCluster.request(right.node(1), List.of("LEARNER", "5", five.peerAddress()));
+
+      await()
+          .atMost(TIMEOUT)
+          .until(() -> right.nodes().stream().anyMatch(it -> it.logged(complaint) > 0));
+      right.nodes().forEach(voter -> awaitValue(voter, "right"));
+      awaitValue(five, "wrong");
     }
   }
 }

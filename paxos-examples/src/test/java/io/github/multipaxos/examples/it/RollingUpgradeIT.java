@@ -160,6 +160,9 @@ class RollingUpgradeIT {
     cluster.nodes().forEach(node -> restart(node, current, workload));
     awaitLevel(cluster, earlierLevel);
     assertThat(finalizeUpgrade(cluster, second)).isEqualTo(Versions.NEWEST_LEVEL);
+    assertThat(cluster.nodes().stream().map(it -> KvCluster.info(it).get("cluster_id")).distinct())
+        .singleElement()
+        .isNotEqualTo("0000000000000000");
 
     joined.terminate();
     start(joined, earlier);

@@ -134,6 +134,7 @@ final class Survivor implements LogVisitor {
   @Override
   public void peers(PeersCopy recorded) {
     peers.putAll(recorded.knownPeers());
+    peers.remove(NodeId.NOBODY); // the id of the cluster
     peersFile = recorded;
   }
 

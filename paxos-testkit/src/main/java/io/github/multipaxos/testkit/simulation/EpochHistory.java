@@ -87,7 +87,7 @@ final class EpochHistory {
 
   private void requireNoEffect(CommandId request) {
     require(
-        epochs.stream().noneMatch(it -> it.configuration().request().equals(request)),
+        epochs.stream().noneMatch(it -> it.configuration().lastRequest().equals(request)),
         "I12",
         "membership request %s is reported as rejected, and its stop sign is chosen",
         request);

@@ -185,7 +185,7 @@ final class MembershipChanger<C, R> {
               || (epochs.latest().equals(members)
                   && world.global().chosenThrough() >= epochs.firstSlot());
       SimulationFailure.require(
-          isHeld && members.request().equals(id),
+          isHeld && members.lastRequest().equals(id),
           "I8",
           "node %s reports that the members have changed to %s, but these do not hold the log",
           node,

@@ -86,10 +86,21 @@ final class SteppedCluster {
   SteppedCluster(
       int size, PaxosConfig config, Supplier<? extends StateMachine<Long, Long>> machines)
       throws IOException {
+    this(size, config, machines, UnaryOperator.identity());
+  }
+
+  /** Starts a cluster in which the transport of every first member is wrapped. */
+  SteppedCluster(
+      int size,
+      PaxosConfig config,
+      Supplier<? extends StateMachine<Long, Long>> machines,
+      UnaryOperator<Transport> around)
+      throws IOException {
     this.config = config;
     this.machines = machines;
     this.members = members(size);
     for (int id = 1; id <= size; id++) {
+      wrapTransport(id, around);
       start(id);
     }
   }

@@ -83,6 +83,8 @@ final class Network {
             self,
             receiver::firstMembers,
             receiver::directories,
+            receiver::clusterId,
+            receiver::presented,
             receiver.supported(),
             receiver::used,
             this.self.address(),

@@ -85,6 +85,8 @@ class ConnectionTest {
             TestNode.identity(1, 11, 1),
             () -> members,
             () -> VoterDirectories.NONE,
+            () -> 0,
+            (peer, clusterId) -> {},
             Versions.FIRST,
             () -> Versions.FIRST,
             "",

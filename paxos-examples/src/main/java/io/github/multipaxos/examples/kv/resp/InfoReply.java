@@ -5,6 +5,7 @@ import io.github.multipaxos.examples.kv.store.KvStateMachine.StateSummary;
 import io.github.multipaxos.model.ConfiguredMember;
 import io.github.multipaxos.model.NodeId;
 import java.util.ArrayList;
+import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -70,6 +71,7 @@ record InfoReply(int port, long startNanos) {
         .ifPresent(it -> lines.put("fetching_snapshot", it.bytes() + "/" + it.totalBytes()));
     lines.put("state_digest", report.summary().digest());
     lines.put("epoch", status.members().epoch());
+    lines.put("cluster_id", HexFormat.of().toHexDigits(status.members().clusterId()));
     lines.put("level", status.members().versions().level());
     lines.put("membership", membership(status));
     lines.put("members", members(report));

@@ -77,6 +77,8 @@ final class StreamTransport implements Transport {
             self,
             receiver::firstMembers,
             receiver::directories,
+            receiver::clusterId,
+            receiver::presented,
             receiver.supported(),
             receiver::used,
             "simulated:" + node,
@@ -289,6 +291,11 @@ final class StreamTransport implements Transport {
   @Override
   public void flush() {
     // Data is sent at once, or as soon as earlier data has arrived.
+  }
+
+  @Override
+  public boolean exchangesClusterIds() {
+    return true;
   }
 
   @Override

@@ -5,6 +5,7 @@ import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.transport.netty.wire.Hello;
 import io.github.multipaxos.transport.netty.wire.Refusal;
 import io.github.multipaxos.transport.netty.wire.Refusal.Reason;
+import java.util.HexFormat;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SortedSet;
@@ -12,14 +13,18 @@ import java.util.TreeSet;
 
 /**
  * Checks that a peer belongs to this node's cluster, and not to another one with the same name.
- * Compares the initial members (rule N5) and the random ids of the voters' data directories (rule
- * N9).
+ * Compares the ids of the clusters (rule N11). If one of the nodes knows none, compares the initial
+ * members (rule N5) and the random ids of the voters' data directories (rule N9).
  */
 final class ClusterCheck {
 
   private static final String REMEDY =
       "; check that all nodes of a new cluster are started with the same member list. A node that is"
           + " added to an existing cluster needs a new id, an empty data directory, and joinsAs() or --join-as";
+
+  private static final String MIXED_UP =
+      "; check the addresses in the member lists. If a joining node has connected to the wrong"
+          + " cluster, remove it, and start a node with a new id and an empty data directory";
 
   private final Local local;
   private final KnownPeers known;
@@ -31,6 +36,12 @@ final class ClusterCheck {
 
   /** Returns a refusal if the sender of the hello belongs to another cluster. */
   Optional<Refusal> check(Hello hello) {
+    long id = local.clusterId().getAsLong();
+    if (id != 0 && hello.clusterId() != 0 && hello.from() > 0) {
+      return id == hello.clusterId()
+          ? Optional.empty()
+          : Optional.of(new Refusal(Reason.WRONG_CLUSTER, otherId(hello, id)));
+    }
     SortedSet<NodeId> own = local.members();
     boolean areBothFirst = !hello.members().isEmpty() && !own.isEmpty();
     if (hello.from() <= 0 || (areBothFirst && !own.contains(NodeId.of(hello.from())))) {
@@ -85,7 +96,18 @@ final class ClusterCheck {
         + hello.from()
         + " belong to different clusters with the same name: they know different data directories of node "
         + voter
-        + "; check the addresses in the member lists. If a joining node has connected to the wrong"
-        + " cluster, remove it, and start a node with a new id and an empty data directory";
+        + MIXED_UP;
+  }
+
+  private String otherId(Hello hello, long id) {
+    return "nodes "
+        + local.node()
+        + " and "
+        + hello.from()
+        + " belong to different clusters with the same name: the ids of their clusters are "
+        + HexFormat.of().toHexDigits(id)
+        + " and "
+        + HexFormat.of().toHexDigits(hello.clusterId())
+        + MIXED_UP;
   }
 }

@@ -101,7 +101,8 @@ public final class Handshake {
         local.identity().opened(),
         local.address(),
         local.supported(),
-        local.directories().get());
+        local.directories().get(),
+        local.clusterId().getAsLong());
   }
 
   /**
@@ -125,6 +126,7 @@ public final class Handshake {
     if (amnesia.isPresent()) {
       return refused(hello, amnesia.get());
     }
+    local.presented().accept(peer.node(), hello.clusterId());
     return new HandshakeResult.Established(
         peer, target == null ? Optional.of(hello(peer.node())) : Optional.empty());
   }

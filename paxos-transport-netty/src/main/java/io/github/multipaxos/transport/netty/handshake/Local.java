@@ -9,6 +9,8 @@ import java.security.cert.X509Certificate;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.function.BiPredicate;
+import java.util.function.LongSupplier;
+import java.util.function.ObjLongConsumer;
 import java.util.function.Supplier;
 
 /**
@@ -18,6 +20,8 @@ import java.util.function.Supplier;
  * @param firstMembers returns the initial members of the cluster; see {@link
  *     io.github.multipaxos.spi.Transport.Receiver#firstMembers}
  * @param directories returns the random ids of the voters' data directories
+ * @param clusterId returns the id of this node's cluster; 0 if it knows none
+ * @param presented receives the cluster id of each peer that is accepted
  * @param supported the highest feature level and command version that this node supports
  * @param used returns the cluster's active feature level and command version, which every peer must
  *     support
@@ -29,6 +33,8 @@ public record Local(
     Identity identity,
     Supplier<SortedSet<NodeId>> firstMembers,
     Supplier<VoterDirectories> directories,
+    LongSupplier clusterId,
+    ObjLongConsumer<NodeId> presented,
     Versions supported,
     Supplier<Versions> used,
     String address,

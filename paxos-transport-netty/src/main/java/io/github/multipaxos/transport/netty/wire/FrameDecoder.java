@@ -101,7 +101,8 @@ public final class FrameDecoder {
         in.position(Wire.Hello.OPENED_FIELD_NUMBER),
         text(in, Wire.Hello.ADDRESS_FIELD_NUMBER, ConfiguredMember.MAX_ADDRESS),
         in.versions(Wire.Hello.LEVEL_FIELD_NUMBER, Wire.Hello.COMMAND_VERSION_FIELD_NUMBER),
-        directories(in));
+        directories(in),
+        in.fixed64(Wire.Hello.CLUSTER_ID_FIELD_NUMBER));
   }
 
   private static VoterDirectories directories(ValueReader in) throws MalformedFrameException {

@@ -56,6 +56,7 @@ final class FrameEncoder {
         Wire.Hello.VOTERS_FIELD_NUMBER,
         uint32s(voters.keySet().stream().map(NodeId::value).toList()));
     out.bytes(Wire.Hello.VOTER_INCARNATIONS_FIELD_NUMBER, fixed64s(List.copyOf(voters.values())));
+    out.fixed64(Wire.Hello.CLUSTER_ID_FIELD_NUMBER, hello.clusterId());
     out.end(part);
   }
 

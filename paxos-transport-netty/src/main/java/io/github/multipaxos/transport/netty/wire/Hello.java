@@ -29,6 +29,7 @@ import java.util.List;
  *     known
  * @param supported the highest feature level and command version that the sender supports
  * @param directories the random ids that the sender has recorded for the voters' data directories
+ * @param clusterId the id of the sender's cluster; 0 if it knows none
  */
 public record Hello(
     int version,
@@ -46,7 +47,8 @@ public record Hello(
     LogPosition opened,
     String address,
     Versions supported,
-    VoterDirectories directories)
+    VoterDirectories directories,
+    long clusterId)
     implements Frame {
 
   /** The first field of every hello; "MultiPax" in ASCII. */

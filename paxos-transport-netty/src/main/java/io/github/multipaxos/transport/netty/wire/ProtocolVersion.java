@@ -16,8 +16,11 @@ import io.github.multipaxos.model.Versions;
  */
 public final class ProtocolVersion {
 
-  /** The newest wire protocol version that this release supports. */
-  public static final int NEWEST = 2;
+  /**
+   * The newest wire protocol version that this release supports. Version 3 added the id of the
+   * cluster to the hello; earlier releases skip it.
+   */
+  public static final int NEWEST = 3;
 
   /** The oldest wire protocol version that this release supports. */
   public static final int OLDEST = 1;

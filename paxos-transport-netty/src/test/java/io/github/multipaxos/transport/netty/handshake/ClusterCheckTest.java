@@ -36,6 +36,8 @@ class ClusterCheckTest {
             self,
             TreeSet::new,
             () -> VoterDirectories.NONE,
+            () -> ownCluster,
+            (peer, clusterId) -> {},
             Versions.FIRST,
             () -> Versions.FIRST,
             "",
@@ -44,8 +46,35 @@ class ClusterCheckTest {
     KnownPeers known =
         new KnownPeers(id, memory, it -> false, Runnable::run, () -> LogPosition.NONE);
     return new ClusterCheck(local, known)
-        .check(new TestHello().members(List.of(1, 2, 3)).directories(VOTERS).build())
+        .check(
+            new TestHello()
+                .members(List.of(1, 2, 3))
+                .directories(VOTERS)
+                .clusterId(otherCluster)
+                .build())
         .map(Refusal::reason);
+  }
+
+  private long ownCluster;
+  private long otherCluster;
+
+  /** Rule N11. */
+  @Test
+  void refusesAnotherClusterIdAlthoughNothingElseDiffers() {
+    ownCluster = 71;
+    otherCluster = 72;
+
+    assertThat(refusalBy(4)).contains(Refusal.Reason.WRONG_CLUSTER);
+  }
+
+  @Test
+  void comparesDirectoriesOnlyIfOneOfTheNodesHasNoClusterId() {
+    meet(1, 999);
+    ownCluster = 71;
+    assertThat(refusalBy(4)).contains(Refusal.Reason.WRONG_CLUSTER);
+
+    otherCluster = 71;
+    assertThat(refusalBy(4)).isEmpty();
   }
 
   private void meet(int node, long incarnation) {

@@ -27,6 +27,12 @@ public final class TestHello {
   private String address = "";
   private VoterDirectories directories = VoterDirectories.NONE;
   private Versions supported = Versions.FIRST;
+  private long clusterId;
+
+  public TestHello clusterId(long id) {
+    clusterId = id;
+    return this;
+  }
 
   public TestHello versions(int oldest, int newest) {
     oldestVersion = oldest;
@@ -113,6 +119,7 @@ public final class TestHello {
         opened,
         address,
         supported,
-        directories);
+        directories,
+        clusterId);
   }
 }

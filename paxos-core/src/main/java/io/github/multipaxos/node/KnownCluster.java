@@ -1,0 +1,101 @@
+package io.github.multipaxos.node;
+
+import io.github.multipaxos.model.ClusterConfiguration;
+import io.github.multipaxos.model.KnownPeer;
+import io.github.multipaxos.model.LogPosition;
+import io.github.multipaxos.model.NodeId;
+import io.github.multipaxos.spi.PeerMemory;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+
+/**
+ * Knows the id of this node's cluster, and which peers certainly belong to that cluster (rules N11
+ * and N12). The id is stored among the notes on the peers, under {@link NodeId#NOBODY}, so that
+ * every {@link PeerMemory} keeps it. Thread-safe.
+ */
+final class KnownCluster {
+
+  private final NodeId self;
+  private final PeerMemory notes;
+  private final boolean areIdsExchanged;
+  private final Map<NodeId, Long> peerIds = new ConcurrentHashMap<>();
+  private volatile ClusterConfiguration configuration;
+  private volatile long id;
+  private boolean mayAdopt;
+
+  /**
+   * Starts with the id that the notes have, if any.
+   *
+   * @param first the configuration from this node's settings
+   * @param mayAdopt whether this node joins, and has nothing in its log
+   * @param areIdsExchanged whether the transport tells the ids of the peers
+   */
+  KnownCluster(
+      NodeId self,
+      PeerMemory notes,
+      ClusterConfiguration first,
+      boolean mayAdopt,
+      boolean areIdsExchanged) {
+    this.self = self;
+    this.notes = notes;
+    this.configuration = first;
+    this.mayAdopt = mayAdopt;
+    this.areIdsExchanged = areIdsExchanged;
+    this.id = notes.of(NodeId.NOBODY).map(KnownPeer::incarnation).orElse(0L);
+  }
+
+  /** Returns the id of this node's cluster; 0 if it knows none. */
+  long id() {
+    return id;
+  }
+
+  /**
+   * Takes the id of a configuration that has this node as a member. Other configurations do not
+   * count: the log of a recovered cluster begins with those of its predecessor.
+   */
+  synchronized void onConfiguration(ClusterConfiguration next) {
+    configuration = next;
+    if (next.clusterId() != 0 && next.members().containsKey(self)) {
+      store(next.clusterId());
+    }
+  }
+
+  /**
+   * Records the id that a peer has shown, and adopts it if this node has neither an id nor any
+   * state. The transport notes the peer next, and notes become durable in order, so the id is
+   * durable before a message of that peer is accepted.
+   */
+  synchronized void onPeer(NodeId peer, long peerId) {
+    if (peerId != 0) {
+      peerIds.put(peer, peerId);
+      if (id == 0 && mayAdopt) {
+        store(peerId);
+      }
+    }
+  }
+
+  private void store(long next) {
+    if (id != next) {
+      id = next;
+      notes.put(new KnownPeer(NodeId.NOBODY, next, 0, 0, LogPosition.NONE), () -> {});
+    }
+  }
+
+  /**
+   * Returns whether this node may take decrees or a snapshot from a peer without comparing their
+   * histories. If so, it has state from now on, and takes its id only from its own log.
+   */
+  synchronized boolean trust(NodeId peer) {
+    ClusterConfiguration now = configuration;
+    boolean isVoter = now.isVoter(self);
+    boolean knowsMembers = isVoter || (now.epoch() > 0 && now.members().containsKey(self));
+    // A new member of a cluster without an id has nothing by which it could judge its peers.
+    boolean canJudge = isVoter || (id != 0 && areIdsExchanged);
+    boolean isTrusted =
+        !canJudge
+            || (knowsMembers && now.isVoter(peer))
+            || (id != 0 && peerIds.getOrDefault(peer, 0L) == id);
+    mayAdopt &= !isTrusted;
+    return isTrusted;
+  }
+}
