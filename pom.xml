@@ -103,7 +103,9 @@
     <build.directory.name>target</build.directory.name>
 
     <!-- Small heap and one collector thread: several JVMs share two cores in the process tests. -->
-    <argLine>-Xmx768m -XX:+UseSerialGC -Djava.io.tmpdir=${java.io.tmpdir}</argLine>
+    <argLine>-Xmx768m -XX:+UseSerialGC ${tests.compiler} -Djava.io.tmpdir=${java.io.tmpdir}</argLine>
+    <!-- On two cores, the optimizing compiler takes more time from short tests than it saves them. -->
+    <tests.compiler>-XX:TieredStopAtLevel=1</tests.compiler>
     <!-- Test classes run in two JVMs side by side, each with ports of its own. -->
     <forkCount>2</forkCount>
     <!-- Tags of tests that only the profile of the same name runs. -->
@@ -449,6 +451,7 @@
             <failOnWarnings>true</failOnWarnings>
             <quiet>true</quiet>
             <show>protected</show>
+            <additionalJOption>-J-XX:TieredStopAtLevel=1 -J-XX:+UseSerialGC</additionalJOption>
             <!-- Generated messages: documented in their .proto file, and not exported. -->
             <excludePackageNames>*.proto</excludePackageNames>
             <!-- Links to other sites would have to be fetched; the build must work offline. -->
@@ -869,6 +872,7 @@
       <properties>
         <excludedGroups>spec</excludedGroups>
         <tests.full>true</tests.full>
+        <tests.compiler>-XX:+TieredCompilation</tests.compiler>
       </properties>
     </profile>
 

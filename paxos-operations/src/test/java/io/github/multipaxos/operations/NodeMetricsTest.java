@@ -229,7 +229,7 @@ class NodeMetricsTest {
       awaitValue(1, "paxos.reads", "outcome", "failed", "reason", "exception");
 
       cluster.network().loseIf(sent -> sent.message() instanceof Message.Accepted);
-      node.propose(1L);
+      node.propose(1L, Duration.ofSeconds(2));
       awaitValue(1, "paxos.proposals", "outcome", "unknown", "reason", "deadline");
 
       cluster.network().loseIf(sent -> true);

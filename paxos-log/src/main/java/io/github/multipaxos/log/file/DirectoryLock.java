@@ -106,6 +106,7 @@ final class DirectoryLock implements Closeable {
    * Keeps a channel open even if the refused application is undeployed. The garbage collector
    * closes an unreachable channel, so a shutdown hook keeps this class and its table reachable.
    */
+  @SuppressWarnings("ReachabilityFenceUsage") // the fence guards no block; it is only a reference
   private static void keepOpen(Path path, FileChannel channel) throws IOException {
     KEPT_OPEN.put(keyOf(path), channel);
     if (!isPinned) {

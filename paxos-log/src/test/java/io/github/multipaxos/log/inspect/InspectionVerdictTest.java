@@ -23,6 +23,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.function.IntPredicate;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests that an inspection and the recovery come to the same result. */
@@ -66,6 +67,7 @@ class InspectionVerdictTest {
   }
 
   @Test
+  @Tag("full")
   void judgesEveryFlippedBitAsAnOpeningDoes() throws IOException {
     for (String name : List.of("identity", FIRST, SECOND)) {
       byte[] good = directory.bytes(name);

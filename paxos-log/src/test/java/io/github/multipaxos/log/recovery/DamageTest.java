@@ -26,6 +26,7 @@ import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Damages durable data bit by bit, sector by sector, and file by file. */
@@ -65,6 +66,7 @@ class DamageTest {
   }
 
   @Test
+  @Tag("full")
   void everyByteReplacedByZerosOrOnesIsHarmlessOrToldOrRefused() throws IOException {
     CheckedLog node = crashedNode();
 

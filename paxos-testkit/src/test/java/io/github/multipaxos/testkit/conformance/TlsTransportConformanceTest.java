@@ -9,9 +9,11 @@ import io.netty.pkitesting.X509Bundle;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The same with encrypted connections. All nodes share a certificate that names their host. */
+@Tag("full")
 class TlsTransportConformanceTest extends NettyTransportConformanceTest {
 
   @TempDir private static Path directory;

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Timeout;
 class ExplorerTest {
 
   private static final int STATES =
-      Integer.getInteger("explore.states", Boolean.getBoolean("tests.full") ? 1_600_000 : 100_000);
+      Integer.getInteger("explore.states", Boolean.getBoolean("tests.full") ? 1_600_000 : 30_000);
 
   /** More than a small scope has. */
   private static final int ALL = 1_600_000;
@@ -46,6 +46,7 @@ class ExplorerTest {
   }
 
   @Test
+  @Tag("full")
   void findsNothingInAllThereIsToTwoCampaignsOfTwoNodes() {
     Exploration explored = explore(new Scope(2, 2, 0, 0, false, ALL));
 
@@ -64,6 +65,7 @@ class ExplorerTest {
   }
 
   @Test
+  @Tag("full")
   void findsNothingInAnyStateOfTwoNodesWithAStopSign() {
     Exploration explored = explore(new Scope(2, 1, 1, 0, false, ALL).withStopSign());
 

@@ -13,6 +13,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -247,6 +248,7 @@ class PartialConnectivityTest {
   }
 
   @Test
+  @Tag("full")
   void servesWhoeverIsConnectedWithAMajorityOfFiveWhereLinksBreakOneWay() throws IOException {
     List<Integer> shapes = shapesOfFive();
     List<Topology> topologies = new ArrayList<>();

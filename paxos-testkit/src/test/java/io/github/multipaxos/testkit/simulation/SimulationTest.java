@@ -15,6 +15,7 @@ import java.io.InputStream;
 import java.time.Duration;
 import java.util.Set;
 import java.util.TreeSet;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -110,6 +111,7 @@ class SimulationTest {
   /** A transfer takes seconds, during which commands are chosen and other transfers begin. */
   @ParameterizedTest
   @EnumSource
+  @Tag("full")
   void catchesUpWithLargeDataOverSlowLinks(Tier tier) {
     Faults faults =
         Faults.none()
@@ -139,6 +141,7 @@ class SimulationTest {
         "seed=3 nodes=1 millis=7200000 clients=1 think=1000 tier=full",
         "seed=3 nodes=3 millis=600000 clients=1 think=1000 tier=full"
       })
+  @Tag("full")
   void keepsTheDiskBoundedWhenCommandsArriveOneAtATimeForHours(String line) {
     Report report = counters(0).like(SeedLine.parse(line)).faults(Faults.none()).run();
 

@@ -26,6 +26,7 @@ import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -192,6 +193,7 @@ class TlsTransportTest {
   }
 
   @Test
+  @Tag("full")
   void refusesToResumeASessionWhoseCertificateHasExpired() throws Exception {
     start(1);
     Instant expires = Instant.now().plusSeconds(5);
@@ -287,6 +289,7 @@ class TlsTransportTest {
   // ---- certificates that are replaced while they are in use
 
   @Test
+  @Tag("full")
   void renewsConnectionsUnderLoadWithoutLosingOrReorderingMessages() throws Exception {
     Instant expires = Instant.now().plusSeconds(8);
     TestNode one = start(1, tls(1, shortLived(1, expires)));

@@ -7,6 +7,7 @@ import io.github.multipaxos.testkit.simulation.SeedLine;
 import io.github.multipaxos.testkit.simulation.Simulation;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -21,6 +22,7 @@ class ReplayTest {
 
   @ParameterizedTest(allowZeroInvocations = true)
   @MethodSource("regressions")
+  @Tag("full")
   void findsNothingInARunThatOnceFailed(String line) {
     replay(line);
   }

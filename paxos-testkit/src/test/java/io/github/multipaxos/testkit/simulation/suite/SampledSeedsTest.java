@@ -26,7 +26,7 @@ class SampledSeedsTest {
 
   private static final long FIRST = Long.getLong("sim.first", 20_805_000_000L);
   private static final int SEEDS =
-      Integer.getInteger("sim.seeds", Boolean.getBoolean("tests.full") ? 200 : 12);
+      Integer.getInteger("sim.seeds", Boolean.getBoolean("tests.full") ? 200 : 4);
 
   @Test
   void findNothingInTheMixedProfile() {

@@ -19,7 +19,7 @@ class SessionTrialTest {
 
   private static final long FIRST = Long.getLong("sessions.first", 1);
   private static final long SEEDS =
-      Long.getLong("sessions.seeds", Boolean.getBoolean("tests.full") ? 30 : 6);
+      Long.getLong("sessions.seeds", Boolean.getBoolean("tests.full") ? 30 : 2);
 
   @Test
   void haveEachEffectOnceAndGiveEachRetryTheOriginalAnswer() {

@@ -2,6 +2,7 @@ package io.github.multipaxos.testkit.simulation.work;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -10,6 +11,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Checks invariant I25 in simulated runs: the work of a step depends on its events and effects, and
  * not on how far the node is behind. Otherwise a node that lags under load never catches up.
  */
+@Tag("full")
 class StepWorkTest {
 
   @ParameterizedTest
