@@ -321,7 +321,7 @@ final class EpochTracker {
    */
   CompletableFuture<ClusterConfiguration> change(
       Function<ClusterConfiguration, WantedMembers> change) {
-    ClusterConfiguration now = configuration;
+    ClusterConfiguration now = cluster.configuration();
     if (!now.members().containsKey(self.node())) { // its member list may be out of date
       return CompletableFuture.failedFuture(MembershipStatus.changeRejected(self.node(), now));
     }
@@ -391,7 +391,7 @@ final class EpochTracker {
    */
   private ConfiguredMember withDirectory(NodeId node, ConfiguredMember member) {
     boolean isUnnamed = member.kind() == Kind.VOTER && member.incarnation() == 0;
-    return isUnnamed && isConfirmed() && configuration.isVoter(node)
+    return isUnnamed && isConfirmed() && cluster.configuration().isVoter(node)
         ? member.votingWith(incarnationOf(node))
         : member;
   }

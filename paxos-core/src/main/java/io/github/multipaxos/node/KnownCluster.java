@@ -49,6 +49,11 @@ final class KnownCluster {
     return id;
   }
 
+  /** Returns the latest configuration, which is that of the log even before the first step. */
+  ClusterConfiguration configuration() {
+    return configuration;
+  }
+
   /**
    * Takes the id of a configuration that has this node as a member. Other configurations do not
    * count: the log of a recovered cluster begins with those of its predecessor.

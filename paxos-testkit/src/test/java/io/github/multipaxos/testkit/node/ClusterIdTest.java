@@ -95,6 +95,22 @@ class ClusterIdTest {
   }
 
   @Test
+  void aChangeRightAfterARestartBeginsWithTheMembersInTheLog() throws IOException {
+    start(3, DELAY, ClusterIdTest::withIds);
+    CompletableFuture<ClusterConfiguration> first = change(to -> to.priority(2, 5));
+    cluster.pass(SETTLED);
+    assertThat(first).isCompleted();
+    cluster.kill(1);
+    cluster.start(1);
+
+    CompletableFuture<ClusterConfiguration> second = change(to -> to.remove(3));
+    cluster.pass(SETTLED);
+
+    assertThat(second).isCompleted();
+    assertThat(second.join().members().get(NodeId.of(2)).settings().priority()).isEqualTo(5);
+  }
+
+  @Test
   void aClusterWithACommandWaitsForTheDelay() throws IOException {
     start(3, DELAY, UnaryOperator.identity());
     CompletableFuture<Long> write = cluster.propose(1, 7, SETTLED);
