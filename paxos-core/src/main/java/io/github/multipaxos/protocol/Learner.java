@@ -34,6 +34,7 @@ final class Learner {
   private long grownTick;
   private Ballot watermarkBallot = Ballot.NONE;
   private long watermark;
+  private boolean isClosing;
 
   Learner(ProtocolConfig config, Outbox outbox, RecoveredState recovered) {
     this.outbox = outbox;
@@ -309,6 +310,14 @@ final class Learner {
   }
 
   /**
+   * Makes this step, the node's last, record the commit index. If the other members are lost, only
+   * that record proves that the last acknowledged commands were chosen.
+   */
+  void onClosing() {
+    isClosing = true;
+  }
+
+  /**
    * Persists the commit index lazily, so that it survives a restart. The commit index is appended
    * together with other log records, which costs no extra sync. If the step writes no other
    * records, the commit index is appended only after it has been unchanged for a heartbeat
@@ -320,7 +329,7 @@ final class Learner {
       grownTick = tick;
     }
     boolean isDue = outbox.persistsAnything() || tick - grownTick >= persistTicks;
-    if (chosenThrough > persistedThrough && isDue) {
+    if (chosenThrough > persistedThrough && (isDue || isClosing)) {
       persistedThrough = chosenThrough;
       outbox.persist(new LogRecord.ChosenThrough(chosenThrough));
     }

@@ -25,6 +25,7 @@ import io.github.multipaxos.protocol.Outcome.Rejected;
 import io.github.multipaxos.protocol.Outcome.RejectedCode;
 import io.github.multipaxos.protocol.Outcome.Unknown;
 import io.github.multipaxos.protocol.Outcome.UnknownCode;
+import io.github.multipaxos.record.LogRecord;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
@@ -155,6 +156,20 @@ class ProtocolClientTest {
     assertThat(node.saidTo(2, Accept.class))
         .extracting(Accept::decree)
         .containsExactly(new Decree.CommandBatch(7000, 0, List.of(command(1, 1))));
+  }
+
+  @Test
+  void recordsTheCommitIndexWhenItCloses() {
+    Ballot ballot = node.leadThroughBarrier(2);
+    node.propose(command(1, 1), node.tick + 5);
+    node.receive(2, new Accepted(ballot, 2));
+    node.sync();
+    assertThat(node.durable).doesNotContain(new LogRecord.ChosenThrough(2));
+
+    node.step(new Event.Closing());
+    node.sync();
+
+    assertThat(node.durable).contains(new LogRecord.ChosenThrough(2));
   }
 
   @Test
