@@ -54,36 +54,37 @@ record RecoveredCluster(SurvivingHistory history, Consumer<String> progress)
 
   @Override
   public NewCluster.HistoryEnd writeTo(OpenLog log) throws IOException {
-    copySnapshot(log);
-    copyRecords(log);
-    history.adopted().forEach((slot, decree) -> append(log, new LogRecord.Learnt(slot, decree)));
+    copyTo(log.snapshots(), record -> log.append(List.of(record), () -> {}));
     return new NewCluster.HistoryEnd(history.throughSlot(), history.members(), history.nextEpoch());
   }
 
-  private static void append(OpenLog log, LogRecord record) {
-    log.append(List.of(record), () -> {});
+  /** Stores the snapshot of the history, and passes the records after it to {@code log}. */
+  void copyTo(SnapshotStore snapshots, Consumer<LogRecord> log) throws IOException {
+    copySnapshot(snapshots, log);
+    copyRecords(log);
+    history.adopted().forEach((slot, decree) -> log.accept(new LogRecord.Learnt(slot, decree)));
   }
 
-  private void copySnapshot(OpenLog log) throws IOException {
+  private void copySnapshot(SnapshotStore snapshots, Consumer<LogRecord> log) throws IOException {
     long slot = history.base().snapshotSlot();
     if (slot == 0) {
       return;
     }
-    try (SnapshotStore.Draft to = log.snapshots().begin(slot)) {
+    try (SnapshotStore.Draft to = snapshots.begin(slot)) {
       Progress copied = new Progress("copied", history.base().snapshotBytes(), progress);
       OutputStream out = new BufferedOutputStream(copied.count(to.stream()));
       history.base().copySnapshot(out);
       out.flush();
       to.finish();
     }
-    append(log, new LogRecord.Installed(slot));
+    log.accept(new LogRecord.Installed(slot));
   }
 
   /**
    * Copies the records of the slots between the snapshot and the end of the gapless chosen prefix.
    * Records of later slots stay behind: the new cluster may use those slots for other decrees.
    */
-  private void copyRecords(OpenLog log) throws IOException {
+  private void copyRecords(Consumer<LogRecord> log) throws IOException {
     Survivor base = history.base();
     long chosen = base.state().chosenThrough();
     LongPredicate isKept = slot -> slot > base.snapshotSlot() && slot <= chosen;
@@ -94,7 +95,7 @@ record RecoveredCluster(SurvivingHistory history, Consumer<String> progress)
             if (record instanceof LogRecord.Voted voted && isKept.test(voted.slot())
                 || record instanceof LogRecord.Learnt learnt && isKept.test(learnt.slot())
                 || record instanceof LogRecord.ChosenThrough mark && isKept.test(mark.slot())) {
-              append(log, record);
+              log.accept(record);
             }
           }
         };

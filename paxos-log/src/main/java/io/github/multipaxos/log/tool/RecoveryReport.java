@@ -35,8 +35,26 @@ record RecoveryReport(SurvivingHistory history) {
                 + " in "
                 + TextFormat.slots(chosen + 1, through)
                 + "; clients may have been told that they failed");
+    if (history.hasUnproved()) {
+      line(
+          text,
+          "not a proved prefix",
+          SurvivorsCommand.KEEP_UNPROVED
+              + " keeps votes in slots where the missing voters may have chosen other commands");
+    }
     if (history.leftOutThrough() > 0) {
       line(text, "left out", leftOut(through + 1));
+    }
+    if (history.endsBeforeUnproved()) {
+      line(
+          text,
+          "unproved",
+          "slot "
+              + (through + 1)
+              + " has a vote for the last known leader, which may have been acknowledged, or"
+              + " replaced by another command; "
+              + SurvivorsCommand.KEEP_UNPROVED
+              + " keeps such votes");
     }
     line(
         text,

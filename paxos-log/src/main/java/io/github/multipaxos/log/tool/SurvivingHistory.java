@@ -17,6 +17,7 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
 /**
@@ -25,11 +26,12 @@ import java.util.stream.Stream;
  * slot:
  *
  * <ul>
- *   <li>with a decree that a survivor knows to be chosen;
+ *   <li>with a decree that is proved to be chosen: a survivor knows it, or an accept quorum of the
+ *       survivors has voted for it in one ballot;
  *   <li>if the survivors have a member of every accept quorum, with what a new leader would propose
- *       (rules P3 and M4): the vote of the highest ballot, or a no-op. This loses nothing;
- *   <li>otherwise with a vote in the highest ballot that any survivor has promised. The commit
- *       index is recorded late, so the last acknowledged commands are usually among these votes.
+ *       (rules P3 and M4): the vote of the highest ballot, or a no-op. No other decree can have
+ *       been chosen there;
+ *   <li>on request, with an unproved vote in the highest ballot that any survivor has promised.
  * </ul>
  *
  * <p>It ends before the first slot to which none of these applies. The missing members may have
@@ -37,27 +39,27 @@ import java.util.stream.Stream;
  */
 final class SurvivingHistory {
 
-  /** A sentinel ballot, higher than any real one, for decrees that are known to be chosen. */
-  private static final Ballot CHOSEN = new Ballot(Long.MAX_VALUE, NodeId.of(Integer.MAX_VALUE));
-
   private final List<Survivor> survivors;
   private final Survivor base;
+  private final SurvivingSlots slots;
   private final SortedMap<Long, Decree> adopted = new TreeMap<>();
-  private final SortedMap<Long, Vote> leftOut;
+  private final SortedMap<Long, Decree> leftOut;
   private final Ballot lastBallot;
   private final ClusterConfiguration baseMembers;
   private ClusterConfiguration members;
   private long uncertainCommands;
   private long firstUncertain;
+  private boolean hasUnproved;
 
   /**
    * Merges the logs of the surviving members.
    *
-   * @param isChosenOnly whether to leave out all votes that too few survivors confirm
+   * @param keepsUnproved whether to keep the votes for the last known leader, although the missing
+   *     members may have chosen other decrees in their slots
    * @throws IOException if they belong to different clusters, or if two directories belong to the
    *     same node
    */
-  SurvivingHistory(List<Survivor> survivors, boolean isChosenOnly) throws IOException {
+  SurvivingHistory(List<Survivor> survivors, boolean keepsUnproved) throws IOException {
     this.survivors = List.copyOf(survivors);
     this.base =
         survivors.stream()
@@ -68,15 +70,17 @@ final class SurvivingHistory {
     this.members = baseMembers;
     this.lastBallot =
         survivors.stream().map(it -> it.state().promised()).max(Ballot::compareTo).orElseThrow();
-    SortedMap<Long, Vote> votes = votes();
-    adopt(votes, isChosenOnly);
-    this.leftOut = votes.tailMap(throughSlot() + 1);
+    this.slots = new SurvivingSlots(survivors, throughSlot());
+    adopt(keepsUnproved);
+    this.leftOut = slots.after(throughSlot(), members.epoch());
   }
 
-  /** Returns the initial voters that any survivor knows; some may know only a part of them. */
+  /** Returns the initial voters. If no survivor has their list, each may know a part of them. */
   private static ClusterConfiguration firstMembers(List<Survivor> survivors) {
+    boolean isListed = survivors.stream().anyMatch(Survivor::knowsVoters);
     return ClusterConfiguration.first(
         survivors.stream()
+            .filter(it -> it.knowsVoters() || !isListed)
             .map(Survivor::members)
             .filter(it -> it.epoch() == 0)
             .flatMap(it -> it.members().keySet().stream())
@@ -120,103 +124,123 @@ final class SurvivingHistory {
     }
   }
 
-  /**
-   * Returns the highest-ballot vote in each slot above the highest commit index. A decree that a
-   * survivor knows to be chosen outranks every vote. Votes with a ballot of an earlier epoch
-   * (configuration) are ignored, because they can no longer be chosen.
-   */
-  private SortedMap<Long, Vote> votes() throws IOException {
-    SortedMap<Long, Vote> votes = new TreeMap<>();
-    long chosen = base.state().chosenThrough();
-    for (Survivor survivor : survivors) {
-      survivor
-          .votesAfter(chosen)
-          .forEach((slot, vote) -> votes.merge(slot, vote, SurvivingHistory::higher));
-      survivor
-          .chosenAfter(chosen)
-          .forEach((slot, decree) -> votes.put(slot, new Vote(CHOSEN, decree)));
-    }
-    removeVoid(votes);
-    return votes;
-  }
-
-  private void removeVoid(SortedMap<Long, Vote> votes) {
-    votes.values().removeIf(vote -> vote.ballot().epoch() < members.epoch());
-  }
-
-  private static Vote higher(Vote one, Vote other) {
-    return one.ballot().isBelow(other.ballot()) ? other : one;
-  }
-
-  private void adopt(SortedMap<Long, Vote> votes, boolean isChosenOnly) {
-    for (long slot = throughSlot() + 1; !votes.tailMap(slot).isEmpty(); slot++) {
-      Vote vote = votes.get(slot);
-      boolean isChosen = vote != null && vote.ballot().equals(CHOSEN);
-      boolean isLatest = vote != null && vote.ballot().equals(lastBallot) && !isChosenOnly;
-      if (!isChosen && !isLatest && !seesEveryChoiceFrom(slot)) {
+  private void adopt(boolean keepsUnproved) {
+    long last = lastUsedSlot();
+    for (long slot = throughSlot() + 1; slot <= last; slot++) {
+      Optional<Decree> chosen = provedChosen(slot);
+      Optional<Decree> safe = chosen.isPresent() ? chosen : proposedByNewLeader(slot);
+      Optional<Decree> kept = safe.isEmpty() && keepsUnproved ? proposedByLastLeader(slot) : safe;
+      if (kept.isEmpty()) {
         return;
       }
-      Decree decree = vote == null ? Noop.INSTANCE : vote.decree();
-      if (vote != null && decree instanceof StopSign sign) {
-        if (!isVoid(vote, votes.tailMap(slot + 1))) {
-          members = sign.next();
-          removeVoid(votes.tailMap(slot + 1)); // keeps decrees known to be chosen in later epochs
-        } else if (seesEveryChoiceFrom(slot)) {
-          decree = Noop.INSTANCE;
-        } else {
-          return;
-        }
-      }
-      adopted.put(slot, decree);
-      if (!isChosen) {
+      adopted.put(slot, kept.get());
+      hasUnproved |= safe.isEmpty();
+      if (chosen.isEmpty() && (safe.isEmpty() || !isDecided(slot))) {
         firstUncertain = firstUncertain == 0 ? slot : firstUncertain;
-        uncertainCommands += commandsIn(decree);
+        uncertainCommands += commandsIn(kept.get());
+      }
+      if (kept.get() instanceof StopSign sign) {
+        members = sign.next();
+        last = lastUsedSlot();
       }
     }
   }
 
+  private long lastUsedSlot() {
+    SortedMap<Long, Decree> open = slots.after(throughSlot(), members.epoch());
+    return open.isEmpty() ? 0 : open.lastKey();
+  }
+
+  private Optional<Decree> provedChosen(long slot) {
+    Optional<Decree> known = slots.knownChosen(slot);
+    return known.isPresent() || survivors.stream().noneMatch(Survivor::knowsVoters)
+        ? known
+        : slots.votedByQuorum(slot, members);
+  }
+
+  /** Returns the only decree that can have been chosen; empty if the survivors cannot tell. */
+  private Optional<Decree> proposedByNewLeader(long slot) {
+    if (!seesEveryChoiceIn(slot)) {
+      return Optional.empty();
+    }
+    Vote vote = slots.highestVote(slot, members.epoch()).orElse(null);
+    if (vote == null) { // a chosen slot without a vote shows that a directory is an old copy
+      return isDecided(slot) ? Optional.empty() : Optional.of(Noop.INSTANCE);
+    }
+    if (!(vote.decree() instanceof StopSign)) {
+      return Optional.of(vote.decree());
+    }
+    if (slots.isOutvotedAfter(slot, vote.ballot())) {
+      return Optional.of(Noop.INSTANCE);
+    }
+    return isDecided(slot) || seesEveryChoiceFrom(slot)
+        ? Optional.of(vote.decree())
+        : Optional.empty();
+  }
+
   /**
-   * Returns whether no decree can have been chosen in this or a later slot of the current epoch
-   * without a vote that a survivor still has.
+   * Returns whether some decree is known to be chosen in the next slot of the history: a commit
+   * index covers it, or a later epoch has begun.
    */
-  private boolean seesEveryChoiceFrom(long slot) {
+  private boolean isDecided(long slot) {
+    return slot <= settledThrough() || lastBallot.epoch() > members.epoch();
+  }
+
+  private Optional<Decree> proposedByLastLeader(long slot) {
+    return slots
+        .highestVote(slot, members.epoch())
+        .filter(vote -> vote.ballot().equals(lastBallot))
+        .map(Vote::decree);
+  }
+
+  /**
+   * Returns whether no decree can have been chosen in this slot, in the current epoch, without a
+   * vote that a survivor still has (rule A8).
+   */
+  private boolean seesEveryChoiceIn(long slot) {
     SortedSet<NodeId> unseen = new TreeSet<>(members.membership().voters());
     for (Survivor survivor : survivors) {
-      if (survivor.knowsVotesFrom(slot) && isTheVotingDirectory(survivor)) {
+      if (survivor.knowsVoteIn(slot) && isTheVotingDirectory(survivor)) {
         unseen.remove(survivor.identity().node());
       }
     }
     return !members.membership().isAcceptQuorum(unseen);
   }
 
+  /** As {@link #seesEveryChoiceIn}, for this and all later slots. */
+  private boolean seesEveryChoiceFrom(long slot) {
+    long faulty = survivors.stream().mapToLong(it -> it.state().faultyThrough()).max().orElse(0);
+    return LongStream.rangeClosed(slot, Math.max(slot, faulty + 1))
+        .allMatch(this::seesEveryChoiceIn);
+  }
+
+  /** Returns the slot through which some survivor knows that all slots are chosen. */
+  private long settledThrough() {
+    return survivors.stream().mapToLong(it -> it.state().settledThrough()).max().orElse(0);
+  }
+
   /** Returns whether the node cannot have voted with another directory, or a later copy of it. */
   private boolean isTheVotingDirectory(Survivor survivor) {
-    if (survivors.stream().anyMatch(survivor::isRefusedBy)) {
-      return false;
-    }
+    return !isRefused(survivor)
+        && (namedDirectory(survivor) != 0
+            || survivor.isAdmitted()
+            || survivors.stream().anyMatch(it -> it.isAdmitted() && it.hasMet(survivor)));
+  }
+
+  /** Returns whether the cluster would not let this directory vote (rules N3, N8 and N10). */
+  private boolean isRefused(Survivor survivor) {
+    long named = namedDirectory(survivor);
+    return (named != 0 && named != survivor.identity().incarnation())
+        || survivors.stream().anyMatch(survivor::isRefusedBy);
+  }
+
+  private long namedDirectory(Survivor survivor) {
     ConfiguredMember member = members.members().get(survivor.identity().node());
-    if (member != null && member.incarnation() != 0) {
-      return member.incarnation() == survivor.identity().incarnation();
-    }
-    return survivor.isAdmitted()
-        || survivors.stream().anyMatch(it -> it.isAdmitted() && it.hasMet(survivor));
+    return member == null ? 0 : member.incarnation();
   }
 
   private static long commandsIn(Decree decree) {
     return decree instanceof CommandBatch batch ? batch.commands().size() : 0;
-  }
-
-  /**
-   * Returns whether a later slot holds a vote with a higher ballot than {@code sign}, the vote for
-   * a configuration change (stop sign). If so, that change was not chosen (rule M4). Votes of later
-   * configurations do not count, because they follow every chosen change. A later decree that is
-   * known to be chosen has no ballot; it counts, because dropping the change discards no commands.
-   */
-  private static boolean isVoid(Vote sign, SortedMap<Long, Vote> later) {
-    return later.values().stream()
-        .map(Vote::ballot)
-        .filter(ballot -> ballot.equals(CHOSEN) || ballot.epoch() == sign.ballot().epoch())
-        .anyMatch(ballot -> ballot.isAbove(sign.ballot()));
   }
 
   List<Survivor> survivors() {
@@ -255,21 +279,28 @@ final class SurvivingHistory {
 
   /** Returns the number of commands that the survivors have in slots after the history. */
   long leftOutCommands() {
-    return leftOut.values().stream().mapToLong(it -> commandsIn(it.decree())).sum();
+    return leftOut.values().stream().mapToLong(SurvivingHistory::commandsIn).sum();
+  }
+
+  /** Returns whether the history has votes in slots where other decrees may have been chosen. */
+  boolean hasUnproved() {
+    return hasUnproved;
+  }
+
+  /** Returns whether the history would be longer if it kept unproved votes. */
+  boolean endsBeforeUnproved() {
+    return proposedByLastLeader(throughSlot() + 1).isPresent();
   }
 
   /** Returns the last slot after the history that the survivors know to be used; 0 for none. */
   long leftOutThrough() {
-    long last = leftOut.isEmpty() ? 0 : leftOut.lastKey();
-    for (Survivor survivor : survivors) {
-      last = Math.max(last, survivor.state().settledThrough());
-    }
+    long last = Math.max(leftOut.isEmpty() ? 0 : leftOut.lastKey(), settledThrough());
     return last > throughSlot() ? last : 0;
   }
 
   /** Returns whether the history has every command that the cluster can have acknowledged. */
   boolean isComplete() {
-    return leftOutThrough() == 0 && seesEveryChoiceFrom(throughSlot() + 1);
+    return !hasUnproved && leftOutThrough() == 0 && seesEveryChoiceFrom(throughSlot() + 1);
   }
 
   /**
@@ -293,7 +324,7 @@ final class SurvivingHistory {
   boolean isQuorum() {
     SortedSet<NodeId> nodes = new TreeSet<>();
     for (Survivor survivor : survivors) {
-      if (!survivor.isEndLost() && survivors.stream().noneMatch(survivor::isRefusedBy)) {
+      if (!survivor.isEndLost() && !isRefused(survivor)) {
         nodes.add(survivor.identity().node());
       }
     }

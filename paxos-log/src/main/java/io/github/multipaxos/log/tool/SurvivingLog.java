@@ -4,6 +4,7 @@ import io.github.multipaxos.log.inspect.LogFinding;
 import io.github.multipaxos.log.inspect.LogFrame;
 import io.github.multipaxos.log.inspect.LogVisitor;
 import io.github.multipaxos.model.Identity;
+import io.github.multipaxos.model.LogPosition;
 import io.github.multipaxos.model.Vote;
 import io.github.multipaxos.protocol.RecoveredState;
 import io.github.multipaxos.record.LogRecord;
@@ -18,6 +19,7 @@ final class SurvivingLog implements LogVisitor {
 
   private final RecoveredState state = new RecoveredState();
   private final SortedMap<Long, Vote> beforeLosses = new TreeMap<>();
+  private LogRecord.Reached reached = LogRecord.Reached.NOTHING;
   private boolean isAfterLoss;
   private boolean isIdentityLost;
 
@@ -35,6 +37,7 @@ final class SurvivingLog implements LogVisitor {
 
   @Override
   public void maxima(LogRecord.Reached before) {
+    reached = reached.with(before);
     if (isAfterLoss) {
       isAfterLoss = false;
       beforeLosses.putAll(state.votes());
@@ -45,7 +48,13 @@ final class SurvivingLog implements LogVisitor {
 
   @Override
   public void record(LogFrame frame, long offset, LogRecord record) {
+    reached = reached.with(record);
     state.add(record);
+  }
+
+  /** Returns the highest ballot and slot that the log has ever had, as far as it tells. */
+  LogPosition position() {
+    return new LogPosition(reached.promised(), reached.votedThrough());
   }
 
   RecoveredState state() {

@@ -1,6 +1,7 @@
 package io.github.multipaxos.log.tool;
 
 import io.github.multipaxos.log.file.ReadOnlyDirectory;
+import io.github.multipaxos.log.file.StorageDirectory;
 import io.github.multipaxos.log.identity.PeersCopy;
 import io.github.multipaxos.log.inspect.LogFinding;
 import io.github.multipaxos.log.inspect.LogFormats;
@@ -12,6 +13,7 @@ import io.github.multipaxos.log.legacy.LegacyCheckpoint;
 import io.github.multipaxos.log.legacy.LegacyFormats;
 import io.github.multipaxos.log.snapshot.SnapshotInputStream;
 import io.github.multipaxos.model.ClusterConfiguration;
+import io.github.multipaxos.model.ConfiguredMember;
 import io.github.multipaxos.model.Decree;
 import io.github.multipaxos.model.Epoch;
 import io.github.multipaxos.model.Identity;
@@ -50,19 +52,22 @@ final class Survivor implements LogVisitor {
   private static final Path LOCKS = Path.of("/proc/locks");
 
   private final Path directory;
+  private final StorageDirectory files;
   private final boolean isLegacy;
   private final SurvivingLog log = new SurvivingLog();
   private final RecoveredState state = log.state();
   private final SortedMap<NodeId, KnownPeer> peers = new TreeMap<>();
   private final List<SnapshotFileInfo> snapshots = new ArrayList<>();
   private final List<LogFinding> damage = new ArrayList<>();
+  private SortedMap<Long, Vote> latestVotes = new TreeMap<>();
   private @Nullable PeersCopy peersFile;
   private @Nullable Identity identity;
   private @Nullable Epoch first;
   private @Nullable SnapshotFileInfo snapshot;
   private @Nullable LogFinding unreadable;
 
-  private Survivor(Path directory, boolean isLegacy) {
+  private Survivor(Path directory, StorageDirectory files, boolean isLegacy) {
+    this.files = files;
     this.directory = directory;
     this.isLegacy = isLegacy;
   }
@@ -89,14 +94,35 @@ final class Survivor implements LogVisitor {
    *     cluster it belongs
    */
   static Survivor in(Path directory, Consumer<String> progress) throws IOException {
-    Survivor survivor = new Survivor(directory, isLegacy(directory));
+    Survivor survivor =
+        new Survivor(directory, new ReadOnlyDirectory(directory), isLegacy(directory));
     requireUnused(directory);
-    LogVisitor read = DirectoryArgument.progress(directory, "read in " + directory, progress);
-    LogVisitor both = new TeeVisitor(read, survivor);
-    survivor.inspect().walk(new TeeVisitor(both, survivor.log));
-    survivor.inspect().walkSnapshots(both);
-    survivor.restore();
+    survivor.read(DirectoryArgument.progress(directory, "read in " + directory, progress));
     return survivor;
+  }
+
+  /** Reads a simulated data directory, which has the current format. */
+  static Survivor in(StorageDirectory files) throws IOException {
+    Survivor survivor = new Survivor(Path.of(files.toString()), files, false);
+    survivor.read(new LogVisitor() {});
+    return survivor;
+  }
+
+  private void read(LogVisitor progress) throws IOException {
+    LogVisitor both = new TeeVisitor(progress, this);
+    inspect().walk(new TeeVisitor(both, log));
+    inspect().walkSnapshots(both);
+    restore();
+    latestVotes = state.votes();
+    peers.values().removeIf(this::isOverruled);
+  }
+
+  /** Returns whether the configuration names another directory than this note (rule N10). */
+  private boolean isOverruled(KnownPeer note) {
+    ConfiguredMember member = members().members().get(note.node());
+    return member != null
+        && member.incarnation() != 0
+        && member.incarnation() != note.incarnation();
   }
 
   /**
@@ -115,10 +141,7 @@ final class Survivor implements LogVisitor {
 
   /** Returns a read-only {@link LogInspection} for scanning the directory's log and snapshots. */
   LogInspection inspect() {
-    return LogInspection.of(
-        new ReadOnlyDirectory(directory),
-        false,
-        isLegacy ? LegacyFormats.FORMATS : LogFormats.CURRENT);
+    return LogInspection.of(files, false, isLegacy ? LegacyFormats.FORMATS : LogFormats.CURRENT);
   }
 
   @Override
@@ -192,8 +215,7 @@ final class Survivor implements LogVisitor {
   private InputStream openSnapshot() throws IOException {
     SnapshotFileInfo newest = Objects.requireNonNull(snapshot);
     String name = String.valueOf(Path.of(newest.file()).getFileName());
-    return new SnapshotInputStream(
-        new ReadOnlyDirectory(directory).openFile(name), newest.snapshot().bytes());
+    return new SnapshotInputStream(files.openFile(name), newest.snapshot().bytes());
   }
 
   /**
@@ -290,9 +312,11 @@ final class Survivor implements LogVisitor {
     return state.chosenThrough() < state.settledThrough() || state.faultyThrough() > 0;
   }
 
-  /** Returns whether the log has the node's latest vote, if any, in this and every later slot. */
-  boolean knowsVotesFrom(long slot) {
-    return !isEndLost() && slot > Math.max(state.settledThrough(), state.faultyThrough());
+  /** Returns whether the log has the node's latest vote in a slot, if it has cast one (rule A8). */
+  boolean knowsVoteIn(long slot) {
+    return !isEndLost()
+        && slot > state.settledThrough()
+        && (slot > state.faultyThrough() || latestVotes.containsKey(slot));
   }
 
   /**
@@ -302,7 +326,7 @@ final class Survivor implements LogVisitor {
   boolean isAdmitted() {
     return peersFile != null
         && (peersFile.isAdmitted()
-            || peers.isEmpty()
+            || (first != null || peers.isEmpty())
                 && members().members().size() == 1
                 && state.promised().node().equals(identity().node()));
   }
@@ -379,13 +403,14 @@ final class Survivor implements LogVisitor {
 
   /**
    * Returns whether {@code other} would reject this data directory as outdated, or a peer has
-   * already rejected it (rule N3).
+   * already rejected it (rules N3 and N8).
    */
   boolean isRefusedBy(Survivor other) {
     KnownPeer recorded = other.peers.get(identity().node());
     return peersFile != null && peersFile.isRejected()
         || recorded != null
-            && recorded.amnesiaOf(identity().openedAt(recorded.reached())).isPresent();
+            && (recorded.amnesiaOf(identity().openedAt(log.position())).isPresent()
+                || log.position().isBehind(recorded.reached()));
   }
 
   /** Returns the highest node id among past and present members, known peers and this node. */

@@ -24,6 +24,8 @@ import picocli.CommandLine.Spec;
  */
 abstract class SurvivorsCommand implements Callable<Integer> {
 
+  static final String KEEP_UNPROVED = "--keep-unproved";
+
   @SuppressWarnings("NullAway.Init") // set by picocli
   @Spec
   private CommandSpec spec;
@@ -56,11 +58,12 @@ abstract class SurvivorsCommand implements Callable<Integer> {
   private boolean isConfirmed;
 
   @Option(
-      names = "--chosen-only",
+      names = KEEP_UNPROVED,
       description =
-          "Without a majority, keeps only the commands that are known to be chosen. By default the"
-              + " last leader's proposals that follow them without a gap are kept too.")
-  private boolean isChosenOnly;
+          "Without a majority, also keeps the last known leader's proposals that follow the chosen"
+              + " commands without a gap. They are often the last acknowledged commands, but the"
+              + " missing members may have chosen others in their place.")
+  private boolean keepsUnproved;
 
   SurvivorsCommand(JsonOption json) {
     this.json = json;
@@ -89,7 +92,7 @@ abstract class SurvivorsCommand implements Callable<Integer> {
     checkOptions(target != null, name != null, isConfirmed);
     ClusterId cluster = newName();
     Consumer<String> err = spec.commandLine().getErr()::println;
-    SurvivingHistory history = new SurvivingHistory(survivors(err), isChosenOnly);
+    SurvivingHistory history = new SurvivingHistory(survivors(err), keepsUnproved);
     RecoveryReport report = new RecoveryReport(history);
     PrintWriter out = spec.commandLine().getOut();
     Map<String, Object> data = report.data();

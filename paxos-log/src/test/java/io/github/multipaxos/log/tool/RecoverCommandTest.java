@@ -39,6 +39,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -203,7 +204,7 @@ class RecoverCommandTest {
     Path left =
         survivor(
             2,
-            voted(1, 1, "one"),
+            learnt(1, "one"),
             voted(4, 1, "void"),
             new LogRecord.Learnt(2, sign),
             learnt(3, "three"));
@@ -263,7 +264,7 @@ class RecoverCommandTest {
 
   @Test
   void repeatsARecoveryThatDied() throws IOException {
-    Path left = survivor(2, voted(1, 1, "one"));
+    Path left = survivor(2, learnt(1, "one"));
     Path unfinished = Files.createDirectory(directory.resolve("new.unfinished"));
     Files.writeString(unfinished.resolve("identity"), "half");
 
@@ -413,15 +414,110 @@ class RecoverCommandTest {
     assertThat(write(directory.resolve("new"), left)).as(err.toString()).isZero();
 
     RecoveredState state = open(directory.resolve("new"), decrees);
-    assertThat(decrees).containsExactly(decree("one"), decree("two"));
+    assertThat(decrees).containsExactly(decree("one"));
     assertThat(state.learnt()).isEmpty();
     assertThat(state.votes()).isEmpty();
     assertThat(out.toString())
-        .containsSubsequence("perhaps never chosen", "1 command in slot 2")
-        .containsSubsequence(
-            "left out", "slots 3 to 5, of which these directories have 2 commands");
-    assertThat(run(left, "--chosen-only", "--json")).isZero();
-    assertThat(out.toString()).contains("lastSlot=1, uncertainCommands=0", "leftOutCommands=3");
+        .containsSubsequence("left out", "slots 2 to 5, of which these directories have 3 commands")
+        .containsSubsequence("unproved", "slot 2 has a vote", "--keep-unproved keeps")
+        .doesNotContain("not a proved prefix");
+
+    assertThat(run(left, "--keep-unproved")).isZero();
+    assertThat(out.toString())
+        .containsSubsequence("1 command in slot 2", "not a proved prefix", "--keep-unproved")
+        .contains("slots 3 to 5, of which these directories have 2 commands");
+  }
+
+  /** The power failed before node 2 had recorded that the sign, for which it voted, is chosen. */
+  @Test
+  void doesNotTakeDecreesOfTheNextEpochAsProofAgainstAStopSign() throws IOException {
+    StopSign sign =
+        new StopSign(ClusterConfiguration.first(FOUR).completed(node -> 1), NodeId.of(1));
+    Vote vote = new Vote(new Ballot(1, NodeId.of(1)), sign);
+    Path left = half(2, new LogRecord.Voted(1, vote), learnt(2, "two"));
+    List<Decree> decrees = new ArrayList<>();
+
+    assertThat(write(directory.resolve("new"), left, half(4))).as(err.toString()).isZero();
+
+    open(directory.resolve("new"), decrees);
+    assertThat(decrees).containsExactly(sign, decree("two"));
+  }
+
+  /** Unconfirmed directories prove nothing by what they lack, but their votes were cast. */
+  @Test
+  void keepsWhatAnAcceptQuorumHasVotedForInOneBallot() throws IOException {
+    Path one = survivor(1, voted(1, 1, "one"), voted(2, 1, "two"));
+    Path two = survivor(2, voted(1, 1, "one"), voted(2, 2, "two"));
+    Path three = survivor(3, voted(1, 1, "one"), voted(2, 2, "two"));
+    changePeers(three, 3, PeerMemory::reject);
+    List<Decree> decrees = new ArrayList<>();
+
+    assertThat(write(directory.resolve("new"), one, two, three)).as(err.toString()).isZero();
+
+    open(directory.resolve("new"), decrees);
+    assertThat(decrees).containsExactly(decree("one"));
+  }
+
+  /** The missing voters may have chosen anything instead of the sign that makes node 2 enough. */
+  @Test
+  void promisesNothingAfterAnUnprovedStopSign() throws IOException {
+    Path left = survivor(2);
+    try (FileLog log = FileLog.in(left, CheckedLog.SMALL)) {
+      Identity own =
+          log.open(new ClusterId("shop"), NodeId.of(2), VOTERS, record -> {}, (why, cause) -> {});
+      ClusterConfiguration alone =
+          new ClusterConfiguration(
+              1,
+              5,
+              new TreeMap<>(
+                  Map.of(own.node(), new ConfiguredMember(Kind.VOTER, "", own.incarnation()))),
+              ClusterConfiguration.NO_REQUEST);
+      Vote vote = new Vote(new Ballot(1, own.node()), new StopSign(alone, own.node()));
+      log.append(List.of(new LogRecord.Voted(1, vote)), () -> {});
+    }
+
+    assertThat(run(left, "--keep-unproved", "--json")).as(err.toString()).isZero();
+
+    assertThat(out.toString()).contains("lastSlot=1", "complete=false");
+  }
+
+  private static KnownPeer noteOf(Path data, int node) throws IOException {
+    try (FileLog log = FileLog.in(data, CheckedLog.SMALL)) {
+      return KnownPeer.of(
+          log.open(
+              new ClusterId("shop"), NodeId.of(node), VOTERS, record -> {}, (why, cause) -> {}));
+    }
+  }
+
+  /** Node 1 knows that the log of node 3 got further in the same boot (rule N8). */
+  @Test
+  void doesNotCountACopyOfARunningNodeTowardsAMajority() throws IOException {
+    Path one = survivor(1, voted(1, 1, "one"));
+    Path copy = survivor(3, voted(1, 1, "one"));
+    KnownPeer note = noteOf(copy, 3).withPosition(new LogPosition(new Ballot(1, NodeId.of(1)), 9));
+    changePeers(one, 1, it -> it.put(note, () -> {}));
+
+    assertThat(run(one, survivor(2), copy, "--json")).as(err.toString()).isZero();
+
+    assertThat(out.toString()).contains("majority=false", "complete=false");
+  }
+
+  /** Node 4 met node 2 on an empty mount point before it knew the configuration (rule N10). */
+  @Test
+  void believesTheConfigurationRatherThanANote() throws IOException {
+    Path two = survivor(2);
+    long named = noteOf(two, 2).incarnation();
+    SortedMap<NodeId, ConfiguredMember> members =
+        new TreeMap<>(ClusterConfiguration.first(VOTERS).members());
+    members.put(NodeId.of(2), new ConfiguredMember(Kind.VOTER, "", named));
+    StopSign sign =
+        new StopSign(
+            new ClusterConfiguration(1, 5, members, ClusterConfiguration.NO_REQUEST), NodeId.of(1));
+    Path four = survivor(4, new LogRecord.Learnt(1, sign), new LogRecord.ChosenThrough(1));
+    KnownPeer note = new KnownPeer(NodeId.of(2), named + 1, 1, 1, LogPosition.NONE);
+    changePeers(four, 4, it -> it.put(note, () -> {}));
+
+    assertThat(run(two, four)).as(err.toString()).isZero();
   }
 
   @Test
@@ -429,7 +525,7 @@ class RecoverCommandTest {
     Path volume = Files.createDirectories(directory.resolve("volume/lost+found")).getParent();
     List<Decree> decrees = new ArrayList<>();
 
-    assertThat(write(volume, survivor(2, voted(1, 1, "one")))).as(err.toString()).isZero();
+    assertThat(write(volume, survivor(2, learnt(1, "one")))).as(err.toString()).isZero();
 
     open(volume, decrees);
     assertThat(decrees).containsExactly(decree("one"));

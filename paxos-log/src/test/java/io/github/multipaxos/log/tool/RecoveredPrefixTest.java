@@ -45,7 +45,6 @@ class RecoveredPrefixTest {
   @TempDir private Path directory;
   private final List<Acceptor> nodes = List.of(new Acceptor(1), new Acceptor(2), new Acceptor(3));
   private final SortedMap<Long, Decree> chosen = new TreeMap<>();
-  private final List<List<Decree>> logsOfLeaders = new ArrayList<>();
 
   private static final class Acceptor {
     private final NodeId id;
@@ -101,13 +100,11 @@ class RecoveredPrefixTest {
     if (history.isComplete()) {
       chosen.forEach((slot, it) -> assertThat(kept.get((int) (slot - 1))).as(report).isEqualTo(it));
     } else {
-      assertThat(logsOfLeaders)
-          .as(report)
-          .anyMatch(log -> log.size() >= kept.size() && log.subList(0, kept.size()).equals(kept));
-    }
-    if (survivors.size() == 1) {
-      SurvivingHistory strict = new SurvivingHistory(survivors, true);
-      assertThat(strict.throughSlot()).isEqualTo(strict.chosenThrough());
+      assertThat(history.uncertainCommands() == 0 || survivors.size() > 1).as(report).isTrue();
+      for (long slot = 1; slot <= kept.size(); slot++) {
+        Decree found = kept.get((int) slot - 1);
+        assertThat(found).as(report).isEqualTo(chosen.getOrDefault(slot, found));
+      }
     }
   }
 
@@ -127,12 +124,9 @@ class RecoveredPrefixTest {
               highest.merge(slot, vote, (a, b) -> a.ballot().isAbove(b.ballot()) ? a : b));
     }
     long last = highest.isEmpty() ? 0 : highest.lastKey();
-    List<Decree> log = new ArrayList<>();
-    logsOfLeaders.add(log);
     for (long slot = 1; slot <= last + 4; slot++) {
       Decree fresh = slot < last ? Decree.Noop.INSTANCE : decree("value " + round + "/" + slot);
       Vote vote = new Vote(ballot, highest.containsKey(slot) ? highest.get(slot).decree() : fresh);
-      log.add(vote.decree());
       propose(slot, vote, reached, random);
     }
   }
