@@ -13,5 +13,6 @@ module io.github.multipaxos.log {
   exports io.github.multipaxos.log.memory to
       io.github.multipaxos.testkit;
   exports io.github.multipaxos.log.tool to
-      io.github.multipaxos.operations;
+      io.github.multipaxos.operations,
+      io.github.multipaxos.testkit;
 }
