@@ -61,6 +61,11 @@ final class FileStorage implements Storage, ReplaceableDisk {
     return SimulatedLog.in(directory, options, own, random::nextLong);
   }
 
+  /** Returns the directory that is mounted now. */
+  SimulatedDirectory directory() {
+    return directory;
+  }
+
   private long syncNanos() {
     return Math.max(0, stalledUntilNanos - timeline.nanos())
         + random.tailed(30 * MICROS, meanSyncNanos);

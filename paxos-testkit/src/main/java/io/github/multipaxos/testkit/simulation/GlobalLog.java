@@ -10,6 +10,7 @@ import io.github.multipaxos.model.Decree.StopSign;
 import io.github.multipaxos.model.NodeId;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.BiConsumer;
 
 /**
@@ -99,6 +100,11 @@ final class GlobalLog {
   /** Returns whether the slot is chosen. */
   boolean isChosen(long slot) {
     return slot <= chosenThrough || slot(slot).chosen() != null;
+  }
+
+  /** Returns the chosen decree of a slot; empty if there is none yet. */
+  Optional<Decree> chosen(long slot) {
+    return slot > slots.size() ? Optional.empty() : Optional.ofNullable(slot(slot).chosen());
   }
 
   /** Checks invariant I7: a decree that a node treats as chosen is chosen. */

@@ -65,7 +65,7 @@ final class Run<C, R> implements LivenessPhase.Runner {
     faultInjector.start();
     clients.start();
     other.ifPresent(OtherCluster::start);
-    run(plan.durationNanos());
+    new RecoveryCheck(world).runWithChecks(this, plan.durationNanos());
     faultInjector.stop();
     clients.stop();
     other.ifPresent(OtherCluster::stop);
