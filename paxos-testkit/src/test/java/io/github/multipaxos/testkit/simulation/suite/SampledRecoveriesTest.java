@@ -1,0 +1,31 @@
+package io.github.multipaxos.testkit.simulation.suite;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.github.multipaxos.testkit.simulation.Coverage;
+import io.github.multipaxos.testkit.simulation.Tier;
+import java.time.Duration;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** Invariant I27 in runs in which the members change. */
+@Tag("search")
+class SampledRecoveriesTest {
+
+  private static final int SEEDS = Boolean.getBoolean("tests.full") ? 40 : 3;
+
+  @Test
+  void recoverGivesAPrefixAroundStopSigns() {
+    Coverage coverage = new Coverage();
+    for (long number = 1; number <= SEEDS; number++) {
+      coverage.add(
+          Suite.of(Suite.stopSigns(number).withTier(Tier.FULL).withDuration(Duration.ofSeconds(15)))
+              .run()
+              .coverage());
+    }
+
+    assertThat(coverage.counts())
+        .containsKeys(
+            "recovery gives a prefix", "recovery keeps everything", "recovery after a stop sign");
+  }
+}
