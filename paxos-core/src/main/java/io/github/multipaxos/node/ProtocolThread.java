@@ -126,7 +126,7 @@ final class ProtocolThread {
       return;
     }
     if (isLast) {
-      loop.runOnce(List.of(new Event.Closing()));
+      loop.runOnce(List.of(new Event.Closing(), new Event.LogClosing()));
     } else {
       runOnce();
     }

@@ -214,4 +214,7 @@ public sealed interface Event {
 
   /** The node is closing: all operations of its clients fail. */
   record Closing() implements Event {}
+
+  /** The log is closed after this step, and still writes what the step appends. */
+  record LogClosing() implements Event {}
 }

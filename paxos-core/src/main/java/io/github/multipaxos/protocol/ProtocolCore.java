@@ -113,6 +113,7 @@ public final class ProtocolCore {
       outbox.send(requested.request().leader().node(), requested.request());
     } else if (event instanceof Event.Closing) {
       clients.close();
+    } else if (event instanceof Event.LogClosing) {
       learner.onClosing();
     }
   }

@@ -166,7 +166,7 @@ class ProtocolClientTest {
     node.sync();
     assertThat(node.durable).doesNotContain(new LogRecord.ChosenThrough(2));
 
-    node.step(new Event.Closing());
+    node.step(new Event.LogClosing());
     node.sync();
 
     assertThat(node.durable).contains(new LogRecord.ChosenThrough(2));
