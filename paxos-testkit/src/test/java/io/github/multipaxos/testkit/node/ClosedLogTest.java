@@ -3,6 +3,7 @@ package io.github.multipaxos.testkit.node;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.multipaxos.Codec;
+import io.github.multipaxos.PaxosConfig;
 import io.github.multipaxos.PaxosNode;
 import io.github.multipaxos.log.FileLog;
 import io.github.multipaxos.log.FileLogOptions;
@@ -22,10 +23,18 @@ class ClosedLogTest {
 
   private static final FileLogOptions SMALL = FileLogOptions.DEFAULT.withSegmentBytes(1 << 16);
 
+  /** An idle node records its commit index after a heartbeat interval. */
+  private static final PaxosConfig SLOW =
+      PaxosConfig.builder()
+          .heartbeat(Duration.ofMinutes(1))
+          .electionTimeout(Duration.ofMinutes(10))
+          .build();
+
   @Test
   void recordsThatTheLastAcknowledgedCommandIsChosen(@TempDir Path directory) throws IOException {
     try (var node =
         PaxosNode.builder(new Sum(), Codec.longs())
+            .config(SLOW)
             .cluster("shop")
             .self(1)
             .members("1=a:1")
