@@ -100,6 +100,8 @@ spec:
               valueFrom:
                 fieldRef:
                   fieldPath: metadata.name
+            - name: KV_BOOTSTRAP # an empty volume never founds a cluster; ../kubernetes.md has the very first start
+              value: "false"
             - name: KV_PASSWORD
               valueFrom:
                 secretKeyRef:

@@ -17,6 +17,7 @@ import java.io.InputStream;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
@@ -238,6 +239,16 @@ public final class PaxosNode<C, R> implements AutoCloseable {
   }
 
   /**
+   * Returns what an operator should change in the options of this node, as sentences; empty if
+   * nothing. A warning affects neither liveness nor readiness: show it after the reasons of {@link
+   * NodeStatus#health}. There is one if the cluster has gained members, and this node was started
+   * with neither {@link Builder#existing} nor {@link Builder#joins}. Never blocks.
+   */
+  public List<String> warnings() {
+    return node.warnings();
+  }
+
+  /**
    * Waits until the node has stopped, and returns the reason if it has failed; empty if it was
    * closed. The node's threads are daemon threads, which do not keep the process alive: call this
    * at the end of a {@code main} method that has nothing else to do.
@@ -278,6 +289,7 @@ public final class PaxosNode<C, R> implements AutoCloseable {
     private NodeListener listener = event -> {};
     private TimeSource time = TimeSource.SYSTEM;
     private boolean isJoining;
+    private boolean isExisting;
     private @Nullable NodeId self;
     private @Nullable Members members;
     private @Nullable DurableLog log;
@@ -337,6 +349,19 @@ public final class PaxosNode<C, R> implements AutoCloseable {
     }
 
     /**
+     * Makes {@link #start} fail if the log is missing or empty, so that the node never founds a
+     * cluster. Use it for every start of a first member except the very first one, and for a
+     * directory that {@code paxos restore}, {@code recover} or {@code migrate} has written. Without
+     * it, a first member that has lost its volume founds a second cluster if no member of its own
+     * can reach it. A node that {@link #joins} never founds a cluster, but may use this too once it
+     * has a directory.
+     */
+    public Builder<C, R> existing() {
+      this.isExisting = true;
+      return this;
+    }
+
+    /**
      * Sets the log, in which the node stores its votes and snapshots durably. Required. The node
      * closes it on shutdown.
      */
@@ -379,8 +404,11 @@ public final class PaxosNode<C, R> implements AutoCloseable {
      * Starts the node and returns when it accepts connections. It does not wait for a leader or for
      * other members, and the state machine catches up with the log in the background.
      *
-     * @throws IOException if the log cannot be opened, or if the node cannot listen on its address;
-     *     the message names the cause and the fix
+     * <p>The only first member of a cluster, if its log is empty, first listens for {@linkplain
+     * Transport#redialTime a moment} whether members of an existing cluster call it.
+     *
+     * @throws IOException if the log cannot be opened, if it is empty although it should not be, or
+     *     if the node cannot listen on its address; the message names the cause and the fix
      * @throws IllegalArgumentException if a required setting is missing, or if settings contradict
      *     each other
      * @throws IllegalStateException if a node was already started with this state machine object
@@ -393,7 +421,9 @@ public final class PaxosNode<C, R> implements AutoCloseable {
       NodeSettings<C, R> settings =
           new NodeSettings<>(
               cluster, id, all, isJoining, machine, codec, disk, network, config, listener, time);
-      return new PaxosNode<>(ThreadedNode.start(settings), config.operationTimeout());
+      return new PaxosNode<>(
+          ThreadedNode.start(isExisting ? settings.existing() : settings),
+          config.operationTimeout());
     }
   }
 }

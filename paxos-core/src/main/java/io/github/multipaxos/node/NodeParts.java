@@ -58,6 +58,7 @@ final class NodeParts<C, R> {
   private final Snapshots snapshots;
   private final FoundRecords found;
   private final VotingAdmission votingAdmission;
+  private final FoundingGuard founding;
   private final Applier<C, R> applier;
   private final InlineApply inlineApply;
   private final Compaction compaction;
@@ -86,6 +87,7 @@ final class NodeParts<C, R> {
 
   private static <C, R> NodeParts<C, R> openLog(
       NodeSettings<C, R> settings, Environment environment) throws IOException {
+    FoundingOptions.checkBeforeOpening(settings);
     LogAlarm alarm = new LogAlarm(environment.failStop());
     FoundRecords found = new FoundRecords(VOTE_WINDOWS * settings.config().windowBytes());
     Identity opened =
@@ -95,6 +97,7 @@ final class NodeParts<C, R> {
     Identity identity = opened.openedAt(found.position().get());
     try {
       VotingAdmission.requireNotRejected(settings.self(), settings.log().peers());
+      FoundingOptions.checkOpened(settings, identity);
       VotingAdmission votingAdmission =
           new VotingAdmission(
               identity, settings.log().firstEpoch().voters(), settings.log().peers());
@@ -147,6 +150,7 @@ final class NodeParts<C, R> {
             config.timing().heartbeatTicks(),
             config.timing().electionTicks());
     inbox = new Inbox(settings.config().inboxBytes(), relays::resume);
+    founding = new FoundingGuard(settings, identity, found.position()::get, failStop, inbox::put);
     clientOperations =
         new ClientOperations<>(settings, identity, ticks, inbox, votingAdmission::awaited);
     statusView = new StatusView(settings.members(), settings.self(), environment.events());
@@ -162,7 +166,7 @@ final class NodeParts<C, R> {
             failStop,
             config.timing(),
             clientOperations::onMembers,
-            inbox::put);
+            founding::put);
     snapshots =
         new Snapshots(
             settings.log().snapshots(),
@@ -174,6 +178,7 @@ final class NodeParts<C, R> {
             environment.writer(),
             inbox::put);
     ReplicatedState<C, R> state = restore(settings, found.state());
+    founding.begin(found.state(), ticks);
     ReadablePrefix readable = new ReadablePrefix(found.state().chosenThrough());
     HistoryCheck history = new HistoryCheck(settings.self(), state::prefixes, failStop);
     receiver =
@@ -184,6 +189,7 @@ final class NodeParts<C, R> {
             found.position(),
             statusView,
             votingAdmission,
+            founding,
             directories,
             epochs,
             failStop);
@@ -342,11 +348,16 @@ final class NodeParts<C, R> {
     statusView.update(core);
     statusView.updateProgress(core, tick, ticks.of(settings.config().electionTimeout()));
     epochs.afterStep(core, effects, tick);
+    founding.afterStep(core.configuration(), tick);
     relays.onTick(tick);
     if (!relays.isolated().equals(isolated)) {
       isolated = relays.isolated();
       inbox.put(new Event.LinksChanged(isolated));
     }
+  }
+
+  FoundingGuard founding() {
+    return founding;
   }
 
   EpochTracker epochs() {

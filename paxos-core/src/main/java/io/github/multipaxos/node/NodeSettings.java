@@ -44,6 +44,7 @@ import org.jspecify.annotations.Nullable;
  * @param listener receives the events of the node
  * @param time the clocks of the node
  * @param level the newest feature level of the library that the node supports
+ * @param isExisting whether the node refuses to start with an empty log
  */
 public record NodeSettings<C, R>(
     ClusterId cluster,
@@ -57,7 +58,8 @@ public record NodeSettings<C, R>(
     PaxosConfig config,
     NodeListener listener,
     TimeSource time,
-    int level) {
+    int level,
+    boolean isExisting) {
 
   /**
    * The maximum snapshot transfer rate, in bytes per tick. The cap only prevents {@code long}
@@ -98,6 +100,32 @@ public record NodeSettings<C, R>(
         listener,
         time,
         Versions.NEWEST_LEVEL);
+  }
+
+  /** Creates the settings of a node that may begin with an empty log. */
+  public NodeSettings(
+      ClusterId cluster,
+      NodeId self,
+      Members members,
+      boolean isJoining,
+      StateMachine<C, R> machine,
+      Codec<C> codec,
+      DurableLog log,
+      Transport transport,
+      PaxosConfig config,
+      NodeListener listener,
+      TimeSource time,
+      int level) {
+    this(
+        cluster, self, members, isJoining, machine, codec, log, transport, config, listener, time,
+        level, false);
+  }
+
+  /** Returns a copy of these settings with which the node refuses to start with an empty log. */
+  public NodeSettings<C, R> existing() {
+    return new NodeSettings<>(
+        cluster, self, members, isJoining, machine, codec, log, transport, config, listener, time,
+        level, true);
   }
 
   /** Returns the newest feature level and command version that this node supports. */

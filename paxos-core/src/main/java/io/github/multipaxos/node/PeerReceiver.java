@@ -19,6 +19,7 @@ final class PeerReceiver implements Transport.Receiver {
   private final DurablePosition position;
   private final StatusView statusView;
   private final VotingAdmission votingAdmission;
+  private final FoundingGuard founding;
   private final NamedDirectories directories;
   private final EpochTracker epochs;
   private final FailStop failStop;
@@ -30,6 +31,7 @@ final class PeerReceiver implements Transport.Receiver {
       DurablePosition position,
       StatusView statusView,
       VotingAdmission votingAdmission,
+      FoundingGuard founding,
       NamedDirectories directories,
       EpochTracker epochs,
       FailStop failStop) {
@@ -41,6 +43,7 @@ final class PeerReceiver implements Transport.Receiver {
     this.position = position;
     this.statusView = statusView;
     this.votingAdmission = votingAdmission;
+    this.founding = founding;
     this.failStop = failStop;
   }
 
@@ -111,7 +114,13 @@ final class PeerReceiver implements Transport.Receiver {
 
   @Override
   public void confirmed(NodeId peer) {
-    votingAdmission.confirmed(peer, () -> inbox.put(new Event.Admitted()));
+    votingAdmission.confirmed(peer, () -> founding.put(new Event.Admitted()));
+  }
+
+  @Override
+  public void mistaken(
+      NodeId peer, long expected, SortedSet<NodeId> firstMembers, VoterDirectories directories) {
+    founding.onMistaken(peer, expected, firstMembers, directories);
   }
 
   @Override

@@ -18,6 +18,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
@@ -84,7 +85,33 @@ public final class ThreadedNode<C, R> implements AutoCloseable {
         new NodeThreads(new NodeThreads.Parts(parts, transfer, publisher, reader, writer));
     parts.ticks().start();
     threads.start();
-    return new ThreadedNode<>(parts, transfer, threads, publisher);
+    ThreadedNode<C, R> node = new ThreadedNode<>(parts, transfer, threads, publisher);
+    node.awaitListening();
+    return node;
+  }
+
+  /**
+   * Waits while the only first member listens before it votes (rule N13), so that this time does
+   * not count against the timeouts of the first operations. The wait is limited, because a node
+   * whose log is stalled counts no ticks.
+   */
+  private void awaitListening() throws IOException {
+    if (!parts.founding().listensAlone()) {
+      return;
+    }
+    long begun = System.nanoTime();
+    long limit = parts.settings().transport().redialTime().multipliedBy(4).toNanos();
+    while (parts.founding().listensAlone()
+        && !parts.failStop().hasFailed()
+        && !Thread.currentThread().isInterrupted()
+        && System.nanoTime() - begun < limit) {
+      LockSupport.parkNanos(this, 2_000_000);
+    }
+    Optional<String> failure = parts.failStop().reason();
+    if (failure.isPresent()) {
+      close();
+      throw new IOException(failure.get());
+    }
   }
 
   private static <C, R> NodeParts<C, R> open(NodeSettings<C, R> settings, Environment environment)
@@ -253,6 +280,11 @@ public final class ThreadedNode<C, R> implements AutoCloseable {
   /** Registers a callback for latency measurements; see {@code PaxosNode}. */
   public void addTimings(NodeTimings timings) {
     parts.clientOperations().stopwatch().add(timings);
+  }
+
+  /** Returns what an operator should change in the options of the node; see {@code PaxosNode}. */
+  public List<String> warnings() {
+    return FoundingOptions.warnings(parts.settings(), members());
   }
 
   /** Returns the current status of the node. */

@@ -9,6 +9,7 @@ import io.github.multipaxos.model.Vote;
 import io.github.multipaxos.record.LogRecord;
 import java.io.IOException;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 
@@ -24,8 +25,8 @@ public interface DurableLog extends AutoCloseable {
 
   /**
    * Opens the log, or creates it if it does not exist, and passes every surviving record to {@code
-   * replay}, oldest first. Called once, before any other method, by the thread that starts the
-   * node.
+   * replay}, oldest first. Called once, before any other method but {@link #absence}, by the thread
+   * that starts the node.
    *
    * <p><b>Damage.</b> Where durable records are damaged or missing, {@code replay} receives a
    * {@link LogRecord.Lost} in their place. After the {@code Lost} record, and before any record of
@@ -66,6 +67,18 @@ public interface DurableLog extends AutoCloseable {
       Consumer<LogRecord> replay,
       FailureListener listener)
       throws IOException;
+
+  /**
+   * Says where the log is missing, such as {@code /data contains no log}, if {@link #open} would
+   * create a new one. Writes nothing. Called before {@code open} for a node that must not begin
+   * with an empty log. If a log does not implement this method, such a node opens it, and refuses
+   * to start when it finds it empty.
+   *
+   * @throws IOException if the storage cannot be read
+   */
+  default Optional<String> absence() throws IOException {
+    return Optional.empty();
+  }
 
   /**
    * Appends the records in order and returns without waiting for the disk. {@code whenDurable} runs

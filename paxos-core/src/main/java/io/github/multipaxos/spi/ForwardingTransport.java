@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Prefer this class to a wrapper that implements the interfaces directly. Such a wrapper
  * compiles without forwarding the default methods of {@link Transport.Receiver}, but the handshake
- * needs them to detect a wrong or outdated data directory (rules N5, N8 and N9).
+ * needs them to detect a wrong or outdated data directory (rules N5, N8, N9 and N13).
  *
  * <p>An overriding method must keep the guarantees of {@link Transport}. In particular, {@code
  * send} and {@code receive} are called by several threads and must neither block nor throw. To drop
@@ -77,6 +77,11 @@ public abstract class ForwardingTransport implements Transport, Transport.Receiv
   @Override
   public Optional<ScheduledExecutorService> eventLoop() {
     return transport.eventLoop();
+  }
+
+  @Override
+  public Duration redialTime() {
+    return transport.redialTime();
   }
 
   @Override
@@ -167,6 +172,12 @@ public abstract class ForwardingTransport implements Transport, Transport.Receiv
   @Override
   public void rejected(NodeId peer, String detail) {
     receiver().rejected(peer, detail);
+  }
+
+  @Override
+  public void mistaken(
+      NodeId peer, long expected, SortedSet<NodeId> firstMembers, VoterDirectories directories) {
+    receiver().mistaken(peer, expected, firstMembers, directories);
   }
 
   private Receiver receiver() {

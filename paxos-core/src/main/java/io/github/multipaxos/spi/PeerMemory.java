@@ -27,6 +27,9 @@ public interface PeerMemory {
    * <p>If only the highest durable ballot and slot that the peer has reported have changed, the
    * entry is written without a sync (rule N8), because an extra sync would delay proposals. A power
    * failure may revert such a change.
+   *
+   * <p>A node may also store an entry under its own id: the other directory that a peer knows of it
+   * (rule N13).
    */
   void put(KnownPeer recorded, Runnable whenDurable);
 

@@ -26,7 +26,8 @@ public interface Transport extends AutoCloseable {
 
   /**
    * Starts listening and connecting to the other members, and returns once the transport listens.
-   * Called once, before the other methods. The peers need not be running yet.
+   * Called once, before any other method but {@link #redialTime} and {@link #exchangesClusterIds}.
+   * The peers need not be running yet.
    *
    * <p>The transport exchanges messages only with peers that have identified themselves. It
    * compares the identity of a peer with the entry in {@code peers}, and stores the identity there
@@ -91,6 +92,16 @@ public interface Transport extends AutoCloseable {
    */
   default Optional<ScheduledExecutorService> eventLoop() {
     return Optional.empty();
+  }
+
+  /**
+   * Returns how long after its start a node can expect that every running peer that can reach it
+   * has called. A first member with an empty log listens for so long before it votes (rule N13).
+   * Zero if peers need no time, or if the transport does not report {@link Receiver#mistaken}. May
+   * be called before {@link #start}.
+   */
+  default Duration redialTime() {
+    return Duration.ZERO;
   }
 
   /**
@@ -250,6 +261,19 @@ public interface Transport extends AutoCloseable {
      * @param detail a sentence from the peer that says what happened and what to do
      */
     void rejected(NodeId peer, String detail);
+
+    /**
+     * Called when a peer with the same cluster name has reached this node, but knows another data
+     * directory under this node's id. Either the peer belongs to another cluster (rule N7), or this
+     * node has lost its directory; the node decides whether it stops (rule N13). May be called for
+     * each attempt of the peer, which need not be a member.
+     *
+     * @param expected the random id (incarnation) of the directory that the peer knows
+     * @param firstMembers the peer's {@link #firstMembers}
+     * @param directories the peer's {@link #directories}
+     */
+    default void mistaken(
+        NodeId peer, long expected, SortedSet<NodeId> firstMembers, VoterDirectories directories) {}
 
     /**
      * Calls {@link #confirmed}.

@@ -27,6 +27,8 @@ class ForwardingTransportTest {
       Map.of(
           boolean.class,
           false,
+          long.class,
+          7L,
           NodeId.class,
           NodeId.of(7),
           String.class,

@@ -1,6 +1,7 @@
 package io.github.multipaxos.log;
 
 import io.github.multipaxos.log.engine.OpenLog;
+import io.github.multipaxos.log.format.DataDirectoryFiles;
 import io.github.multipaxos.model.ClusterId;
 import io.github.multipaxos.model.Decree;
 import io.github.multipaxos.model.Epoch;
@@ -14,6 +15,7 @@ import io.github.multipaxos.spi.SnapshotStore;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -73,6 +75,13 @@ public final class FileLog implements DurableLog {
     OpenLog opened = setup.open(cluster, node, voters, replay, listener);
     open = opened;
     return opened.identity();
+  }
+
+  @Override
+  public Optional<String> absence() throws IOException {
+    return DataDirectoryFiles.containsLog(setup.directory())
+        ? Optional.empty()
+        : Optional.of(setup.directory() + " contains no log");
   }
 
   @Override

@@ -70,7 +70,8 @@ public final class OperationsServer implements AutoCloseable {
     MetricsText metrics = MetricsText.of(node, options, threads);
     SlotRates rates = new SlotRates(node.status().chosenSlot(), System.nanoTime());
     threads.eachSecond(() -> rates.add(node.status().chosenSlot(), System.nanoTime()));
-    StatusReport report = new StatusReport(history, rates, options.data().map(DataDirectory::new));
+    StatusReport report =
+        new StatusReport(history, rates, options.data().map(DataDirectory::new), node::warnings);
     BackupTransfers backups = new BackupTransfers();
     threads.eachSecond(backups::abortStalled);
     OperatorRequests requests = new OperatorRequests(node, options, threads, backups);

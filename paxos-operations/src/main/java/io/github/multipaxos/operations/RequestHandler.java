@@ -113,7 +113,7 @@ final class RequestHandler implements HttpHandler {
 
   /** Answers a probe. Probes need no password, but then do not learn the reasons. */
   private HttpAnswer probe(String what, boolean isAllowed) {
-    NodeHealth health = afterPause().health();
+    NodeHealth health = report.health(afterPause());
     boolean isWell = what.equals("live") ? health.isLive() : health.isReady();
     List<String> reasons = isAllowed ? health.reasons() : List.of();
     String text = (isWell ? what : "not " + what) + "\n" + String.join("\n", reasons);

@@ -9,12 +9,14 @@ import io.github.multipaxos.model.Role;
 import io.github.multipaxos.model.Versions;
 import io.github.multipaxos.operations.json.Json;
 import io.github.multipaxos.spi.ConnectionProblem;
+import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /** Formats the status of a node as JSON, for the status page and for scripts. */
 final class StatusReport {
@@ -22,20 +24,34 @@ final class StatusReport {
   private final EventHistory history;
   private final SlotRates rates;
   private final Optional<DataDirectory> disk;
+  private final Supplier<List<String>> warnings;
 
-  StatusReport(EventHistory history, SlotRates rates, Optional<DataDirectory> disk) {
+  StatusReport(
+      EventHistory history,
+      SlotRates rates,
+      Optional<DataDirectory> disk,
+      Supplier<List<String>> warnings) {
+    this.warnings = warnings;
     this.history = history;
     this.rates = rates;
     this.disk = disk;
   }
 
+  /** Returns the health of the node, with the warnings about its options as the last reasons. */
+  NodeHealth health(NodeStatus status) {
+    NodeHealth health = status.health();
+    List<String> reasons = new ArrayList<>(health.reasons());
+    reasons.addAll(warnings.get());
+    return new NodeHealth(health.isLive(), health.isReady(), reasons);
+  }
+
   /** Returns the text for terminals. */
   String text(NodeStatus status) {
-    return StatusText.of(status, history.newestFirst());
+    return StatusText.of(status, health(status), history.newestFirst());
   }
 
   String json(NodeStatus status) {
-    NodeHealth health = status.health();
+    NodeHealth health = health(status);
     Map<String, Object> report = new LinkedHashMap<>();
     report.put("cluster", status.identity().cluster().name());
     if (status.members().clusterId() != 0) {

@@ -24,7 +24,11 @@ final class StatusText {
   private StatusText() {}
 
   static String of(NodeStatus status, List<EventHistory.TimedEvent> newestFirst) {
-    NodeHealth health = status.health();
+    return of(status, status.health(), newestFirst);
+  }
+
+  static String of(
+      NodeStatus status, NodeHealth health, List<EventHistory.TimedEvent> newestFirst) {
     StringBuilder text = new StringBuilder();
     add(
         text,

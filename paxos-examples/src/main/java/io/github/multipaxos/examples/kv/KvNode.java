@@ -68,8 +68,20 @@ public final class KvNode implements KvStore, AutoCloseable {
    * @param members all members of the cluster, including this node
    * @param start how the node takes part in the cluster
    * @param config the configuration of the node
+   * @param isExisting whether the node refuses to start with an empty data directory
    */
-  public record Settings(String cluster, int id, Members members, Start start, PaxosConfig config) {
+  public record Settings(
+      String cluster,
+      int id,
+      Members members,
+      Start start,
+      PaxosConfig config,
+      boolean isExisting) {
+    /** Creates the settings of a node that may begin with an empty data directory. */
+    public Settings(String cluster, int id, Members members, Start start, PaxosConfig config) {
+      this(cluster, id, members, start, config, false);
+    }
+
     /** Creates the settings of one of the first members. */
     public Settings(String cluster, int id, Members members, PaxosConfig config) {
       this(cluster, id, members, Start.FIRST_MEMBER, config);
@@ -107,6 +119,9 @@ public final class KvNode implements KvStore, AutoCloseable {
             .log(log)
             .transport(transport)
             .listener(listener);
+    if (settings.isExisting()) {
+      builder.existing();
+    }
     return new KvNode(
         settings.members(),
         machine,

@@ -112,7 +112,7 @@ public final class KvServer implements Callable<Integer> {
   }
 
   private KvNode.Settings settings() {
-    return checked(options::settings);
+    return checked(() -> options.settings(System.getenv()));
   }
 
   private <T> T checked(Supplier<T> read) {
@@ -130,6 +130,10 @@ public final class KvServer implements Callable<Integer> {
             .replace(
                 "add withTls(Tls.fromPem(...)) to the NettyOptions, or onTrustedNetwork()",
                 "set --tls-cert-file, --tls-key-file and --tls-ca-cert-file, or --trusted-network")
+            .replace(
+                "leave out existing() or --existing",
+                "leave out --existing, and set KV_BOOTSTRAP=true")
+            .replace("existing() or --existing", "--existing")
             .replace("the password of the operations endpoint", StatusOptions.PASSWORD)
             .replace("the operations endpoint needs a password", "the status page needs a password")
             .replace(

@@ -12,6 +12,7 @@ import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -60,10 +61,19 @@ final class Options {
   private boolean isWitness;
 
   @Option(
+      names = "--existing",
+      description =
+          "Refuse to start if the data directory is missing or empty, and so never found a cluster."
+              + " Give it to a first member at every start but the very first. The environment"
+              + " variable KV_BOOTSTRAP=false does the same, except for a node that joins.")
+  private boolean isExisting;
+
+  @Option(
       names = "--data",
       required = true,
       paramLabel = "DIR",
-      description = "The data directory of this node. It is created if it does not exist.")
+      description =
+          "The data directory of this node. It is created if it does not exist, except with --existing.")
   private @Nullable Path data;
 
   @Option(
@@ -179,7 +189,7 @@ final class Options {
   private Duration upgradeDelay = Duration.ZERO;
 
   /** Validates the options and returns the identity and configuration of the node. */
-  KvNode.Settings settings() {
+  KvNode.Settings settings(Map<String, String> environment) {
     if (cluster == null) {
       throw new IllegalStateException("the command line has not been parsed yet");
     }
@@ -198,7 +208,18 @@ final class Options {
             .leaseDuration(lease)
             .upgradeDelay(upgradeDelay)
             .build();
-    return new KvNode.Settings(cluster.name(), id, members, start(), config);
+    boolean mustNotFound = !mayBootstrap(environment) && start() == KvNode.Start.FIRST_MEMBER;
+    return new KvNode.Settings(
+        cluster.name(), id, members, start(), config, isExisting || mustNotFound);
+  }
+
+  private static boolean mayBootstrap(Map<String, String> environment) {
+    String value = environment.getOrDefault("KV_BOOTSTRAP", "true").strip();
+    if (!value.equalsIgnoreCase("true") && !value.equalsIgnoreCase("false")) {
+      throw new IllegalArgumentException(
+          "the environment variable KV_BOOTSTRAP must be true or false, was '" + value + "'");
+    }
+    return value.equalsIgnoreCase("true");
   }
 
   private Members members() {

@@ -101,6 +101,10 @@ class ShippedJarsIT {
     two.destroy();
     exit("kv-server", "terminated", two);
     exit("kv-server", "stopped after a failure", server(2, "empty", Map.of()));
+    exit(
+        "kv-server",
+        "$KV_BOOTSTRAP is false and the directory is empty",
+        server(2, "unmounted", Map.of("KV_BOOTSTRAP", "false")));
     exitInThisJvm("cannot start", options(1, "data-1")); // the directory is in use
     exitInThisJvm("wrong arguments", "--nonsense");
     exitInThisJvm("--help", "--help");

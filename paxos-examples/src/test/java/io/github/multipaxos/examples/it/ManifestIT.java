@@ -114,6 +114,7 @@ class ManifestIT {
     Map<String, String> variables = new HashMap<>();
     VARIABLE.matcher(manifest).results().forEach(it -> variables.put(it.group(1), it.group(2)));
     assertThat(variables).isNotEmpty();
+    variables.replaceAll((name, value) -> value.replace("\"", ""));
     builder.environment().putAll(variables);
     builder.environment().put("KV_PASSWORD", "for the clients");
     builder.environment().put("PAXOS_STATUS_PASSWORD", "for the operators");
@@ -122,7 +123,7 @@ class ManifestIT {
     return process;
   }
 
-  private void startPod(MatchResult pod) throws IOException {
+  private Process startPod(MatchResult pod) throws IOException {
     String name = pod.group(1);
     Files.writeString(directory.resolve("members").resolve(name), pod.group(2));
     String data = directory.resolve("data-" + name).toString();
@@ -131,7 +132,7 @@ class ManifestIT {
     for (String argument : groups(ARGUMENT, groups(ARGUMENTS, manifest).get(0))) {
       arguments.add(argument.replace("$(POD_NAME)", name).replace("/data/kv", data));
     }
-    start(directory.resolve(name), KvProcess.JAR, arguments);
+    return start(directory.resolve(name), KvProcess.JAR, arguments);
   }
 
   private int awaitPage(String pod) {
@@ -150,10 +151,58 @@ class ManifestIT {
   void startsThreeNodesThatPassTheirProbes() throws Exception {
     List<MatchResult> pods = POD.matcher(manifest).results().toList();
     assertThat(pods).hasSize(3);
+    String permanent = manifest;
+    manifest = permanent.replaceFirst("(KV_BOOTSTRAP.*\\n.*)false", "$1true"); // as the page does
     for (MatchResult pod : pods) {
       startPod(pod);
     }
+    awaitProbes(pods);
+    for (MatchResult pod : pods) {
+      awaitAChosenSlot(pod.group(1));
+    }
+    for (Process process : processes) {
+      process.destroy();
+      process.waitFor();
+    }
+    manifest = permanent;
+    for (MatchResult pod : pods) {
+      startPod(pod);
+    }
+    awaitProbes(pods);
 
+    Path output = directory.resolve("status");
+    String endpoint = "127.0.0.1:" + awaitPage("kv-0");
+    Process paxos = start(output, PaxosTool.JAR, List.of("status", "--endpoint", endpoint));
+    assertThat(paxos.waitFor(60, TimeUnit.SECONDS)).isTrue();
+    assertThat(Files.readString(output)).startsWith("node 1 of cluster default is ready");
+    assertThat(paxos.exitValue()).isZero();
+  }
+
+  @Test
+  void refusesAnEmptyVolume() throws Exception {
+    Process pod = startPod(POD.matcher(manifest).results().findFirst().orElseThrow());
+
+    assertThat(pod.waitFor(60, TimeUnit.SECONDS)).isTrue();
+    assertThat(pod.exitValue()).isOne();
+    assertThat(directory.resolve("kv-0")).content().contains("contains no log", "KV_BOOTSTRAP");
+    assertThat(directory.resolve("data-kv-0")).doesNotExist();
+  }
+
+  private void awaitAChosenSlot(String pod) throws Exception {
+    HttpClient client = HttpClient.newBuilder().sslContext(trustingAll()).build();
+    HttpRequest request =
+        HttpRequest.newBuilder(URI.create("https://127.0.0.1:" + awaitPage(pod) + "/status.txt"))
+            .header("Authorization", "Bearer for the operators")
+            .build();
+    await(pod)
+        .atMost(MAX_WAIT)
+        .untilAsserted(
+            () ->
+                assertThat(client.send(request, BodyHandlers.ofString()).body())
+                    .containsPattern("slots: [1-9]"));
+  }
+
+  private void awaitProbes(List<MatchResult> pods) throws Exception {
     HttpClient kubelet = HttpClient.newBuilder().sslContext(trustingAll()).build();
     for (MatchResult pod : pods) {
       int port = awaitPage(pod.group(1));
@@ -166,13 +215,6 @@ class ManifestIT {
             .untilAsserted(() -> assertThat(get(kubelet, uri).statusCode()).isEqualTo(200));
       }
     }
-
-    Path output = directory.resolve("status");
-    String endpoint = "127.0.0.1:" + awaitPage("kv-0");
-    Process paxos = start(output, PaxosTool.JAR, List.of("status", "--endpoint", endpoint));
-    assertThat(paxos.waitFor(60, TimeUnit.SECONDS)).isTrue();
-    assertThat(Files.readString(output)).startsWith("node 1 of cluster default is ready");
-    assertThat(paxos.exitValue()).isZero();
   }
 
   private static HttpResponse<String> get(HttpClient client, URI uri) throws Exception {

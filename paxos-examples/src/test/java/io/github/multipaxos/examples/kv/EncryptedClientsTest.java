@@ -19,6 +19,7 @@ import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.KeyStore;
+import java.time.Duration;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -65,7 +66,8 @@ class EncryptedClientsTest {
         ServerLifecycle.start(
             new KvNode.Settings("test", 1, Loopback.members(1), PaxosConfig.defaults()),
             FileLog.in(directory.resolve("data")),
-            NettyTransport.create(NettyOptions.defaults().withTls(tls)),
+            NettyTransport.create(
+                NettyOptions.builder().maxReconnect(Duration.ofMillis(50)).build().withTls(tls)),
             ClientOptions.at("127.0.0.1", 0).with(security));
   }
 

@@ -10,6 +10,7 @@ import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.operations.OperationsOptions;
 import io.github.multipaxos.operations.OperationsServer;
 import io.github.multipaxos.transport.netty.Loopback;
+import io.github.multipaxos.transport.netty.NettyOptions;
 import io.github.multipaxos.transport.netty.NettyTransport;
 import java.io.IOException;
 import java.net.URI;
@@ -18,6 +19,7 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -123,6 +125,13 @@ class InstallationFilesTest {
   }
 
   @Test
+  void neverFoundAClusterByThemselves() {
+    assertThat(read("operations/Containerfile")).contains("\nENV KV_BOOTSTRAP=false\n");
+    assertThat(read("operations/kv-server.service")).contains("\nEnvironment=KV_BOOTSTRAP=false\n");
+    assertThat(manifest).containsPattern("name: KV_BOOTSTRAP.*\n +value: \"false\"\n");
+  }
+
+  @Test
   void exposeThePortsOfTheServer() {
     String ports = String.join(" ", find(PORT, manifest).values().stream().sorted().toList());
 
@@ -135,7 +144,12 @@ class InstallationFilesTest {
     KvNode.Settings settings =
         new KvNode.Settings("test", 1, Loopback.members(1), PaxosConfig.builder().build());
     try (KvNode node =
-            KvNode.start(settings, FileLog.in(data), NettyTransport.create(), event -> {});
+            KvNode.start(
+                settings,
+                FileLog.in(data),
+                NettyTransport.create(
+                    NettyOptions.builder().maxReconnect(Duration.ofMillis(50)).build()),
+                event -> {});
         OperationsServer server = node.serveStatus(OperationsOptions.onPort(0))) {
       assertThat(probes).containsOnlyKeys("/live", "/ready").containsValue("status");
       for (String path : probes.keySet()) {

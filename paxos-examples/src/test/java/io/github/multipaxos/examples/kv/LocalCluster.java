@@ -8,6 +8,7 @@ import io.github.multipaxos.log.FileLog;
 import io.github.multipaxos.log.FileLogOptions;
 import io.github.multipaxos.model.Members;
 import io.github.multipaxos.transport.netty.Loopback;
+import io.github.multipaxos.transport.netty.NettyOptions;
 import io.github.multipaxos.transport.netty.NettyTransport;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -53,7 +54,11 @@ final class LocalCluster implements AutoCloseable {
     servers.put(
         id,
         ServerLifecycle.start(
-            settings, log, NettyTransport.create(), ClientOptions.at("127.0.0.1", 0)));
+            settings,
+            log,
+            NettyTransport.create(
+                NettyOptions.builder().maxReconnect(Duration.ofMillis(50)).build()),
+            ClientOptions.at("127.0.0.1", 0)));
   }
 
   void stop(int id) {

@@ -10,6 +10,7 @@ import io.github.multipaxos.log.FileLogOptions;
 import io.github.multipaxos.spi.DurableLog;
 import io.github.multipaxos.spi.DurableLog.FailureListener;
 import io.github.multipaxos.transport.netty.Loopback;
+import io.github.multipaxos.transport.netty.NettyOptions;
 import io.github.multipaxos.transport.netty.NettyTransport;
 import java.io.IOException;
 import java.lang.reflect.InvocationHandler;
@@ -96,7 +97,11 @@ class ServerLifecycleTest {
         new KvNode.Settings("test", 1, Loopback.members(1), PaxosConfig.defaults());
     try (ServerLifecycle server =
         ServerLifecycle.start(
-            settings, log, NettyTransport.create(), ClientOptions.at("127.0.0.1", 0))) {
+            settings,
+            log,
+            NettyTransport.create(
+                NettyOptions.builder().maxReconnect(Duration.ofMillis(50)).build()),
+            ClientOptions.at("127.0.0.1", 0))) {
       assertThat(server.failure()).isNotDone();
 
       listener.get().failed("the disk is gone", new IOException("the disk is gone"));

@@ -2,6 +2,8 @@ package io.github.multipaxos.log.format;
 
 import io.github.multipaxos.log.file.StorageDirectory;
 import java.io.IOException;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.NotDirectoryException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -65,6 +67,19 @@ public final class DataDirectoryFiles {
     return name.startsWith(".") || SYSTEM_FILES.contains(name);
   }
 
+  /** Returns whether the directory exists and contains a log, or parts of one. Writes nothing. */
+  public static boolean containsLog(StorageDirectory directory) throws IOException {
+    try {
+      return directory.list().stream().anyMatch(DataDirectoryFiles::isData);
+    } catch (NoSuchFileException | NotDirectoryException e) {
+      return false;
+    }
+  }
+
+  private static boolean isData(String name) {
+    return isOwn(name) && !isUnfinished(name) && !name.equals(LogFormat.LOCK);
+  }
+
   /**
    * Throws if the directory contains files of an earlier log. Called when the identity file is
    * missing. Creating a new log in such a directory would silently discard the node's earlier
@@ -72,10 +87,7 @@ public final class DataDirectoryFiles {
    */
   public static void refuseRemains(StorageDirectory directory, List<String> names)
       throws IOException {
-    Optional<String> remains =
-        names.stream()
-            .filter(it -> isOwn(it) && !isUnfinished(it) && !it.equals(LogFormat.LOCK))
-            .findFirst();
+    Optional<String> remains = names.stream().filter(DataDirectoryFiles::isData).findFirst();
     if (remains.isPresent()) {
       throw new IOException(
           directory.pathOf(LogFormat.IDENTITY)

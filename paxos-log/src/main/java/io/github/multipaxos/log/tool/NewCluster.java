@@ -50,6 +50,15 @@ record NewCluster(ClusterId cluster, NodeId node, Path target) {
     return Map.of("directory", target.toString(), "cluster", cluster.name(), "node", node.value());
   }
 
+  /** Returns how to start the first member, with options that never found another cluster. */
+  String howToStart() {
+    return String.format(
+        "start node %1$s of cluster %2$s with this directory and itself as the only member"
+            + " (--id %1$s --cluster %2$s --members %1$s=HOST:PORT --existing, or existing() of the"
+            + " builder, at every start), then add new members with higher ids",
+        node, cluster);
+  }
+
   /** The source of the snapshot and log entries with which the new cluster begins. */
   interface HistorySource {
     /**

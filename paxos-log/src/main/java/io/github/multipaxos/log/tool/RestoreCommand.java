@@ -94,10 +94,8 @@ final class RestoreCommand implements Callable<Integer> {
 
   private String nextSteps(NewCluster created) {
     return String.format(
-        "wrote %s, with this description in %s%n"
-            + "next: start node %s of cluster %s with this directory and itself as the only member,"
-            + " then add new members with higher ids%n",
-        target, NewCluster.ORIGIN, created.node(), created.cluster());
+        "wrote %s, with this description in %s%nnext: %s%n",
+        target, NewCluster.ORIGIN, created.howToStart());
   }
 
   private ClusterId newName(String wanted, ClusterId old) {

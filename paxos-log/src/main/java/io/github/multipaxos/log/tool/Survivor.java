@@ -158,6 +158,7 @@ final class Survivor implements LogVisitor {
   public void peers(PeersCopy recorded) {
     peers.putAll(recorded.knownPeers());
     peers.remove(NodeId.NOBODY); // the id of the cluster
+    peers.remove(identity().node()); // a call that has stopped a first member
     peersFile = recorded;
   }
 

@@ -149,9 +149,8 @@ abstract class SurvivorsCommand implements Callable<Integer> {
   private String nextSteps(NewCluster created) {
     return String.format(
         "wrote %s, with this report in %s%n"
-            + "next: start node %s of cluster %s with this directory and itself as the only member,"
-            + " then add new members with higher ids. Never start the old members again: together"
+            + "next: %s. Never start the old members again: together"
             + " they could serve as the old cluster%n",
-        target, NewCluster.ORIGIN, created.node(), created.cluster());
+        target, NewCluster.ORIGIN, created.howToStart());
   }
 }

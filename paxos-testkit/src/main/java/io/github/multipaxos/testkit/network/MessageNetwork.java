@@ -114,11 +114,29 @@ public final class MessageNetwork {
     for (NodeEndpoint other : started.values()) {
       if (mayMeet(endpoint, other)
           && isReached(endpoint, other)
-          && !endpoint.isConnected(other.self().node())
-          && !refuses(other, endpoint)
-          && !refuses(endpoint, other)) {
-        introduce(endpoint, other);
+          && !endpoint.isConnected(other.self().node())) {
+        reportIfMistaken(endpoint, other);
+        reportIfMistaken(other, endpoint);
+        if (!refuses(other, endpoint) && !refuses(endpoint, other)) {
+          introduce(endpoint, other);
+        }
       }
+    }
+  }
+
+  /**
+   * Tells {@code called} if {@code caller} knows another directory of it (rule N13). The report is
+   * not queued, so a node that starts has it before its first tick and need not listen.
+   */
+  private static void reportIfMistaken(NodeEndpoint caller, NodeEndpoint called) {
+    if (knowsAnotherDirectory(caller, called)) {
+      called
+          .receiver()
+          .mistaken(
+              caller.self().node(),
+              caller.peers().of(called.self().node()).orElseThrow().incarnation(),
+              caller.receiver().firstMembers(),
+              caller.receiver().directories());
     }
   }
 

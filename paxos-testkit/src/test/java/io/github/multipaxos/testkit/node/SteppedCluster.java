@@ -8,6 +8,7 @@ import io.github.multipaxos.StateMachine;
 import io.github.multipaxos.model.ClusterId;
 import io.github.multipaxos.model.Members;
 import io.github.multipaxos.model.NodeId;
+import io.github.multipaxos.model.Versions;
 import io.github.multipaxos.node.NoStateMachine;
 import io.github.multipaxos.node.NodeSettings;
 import io.github.multipaxos.node.SteppedNode;
@@ -49,6 +50,7 @@ final class SteppedCluster {
   private final List<Running> running = new ArrayList<>();
   private final Map<Integer, UnaryOperator<Transport>> transports = new HashMap<>();
   private final Set<Integer> held = new HashSet<>();
+  private final Set<Integer> existing = new HashSet<>();
 
   private static final class Time implements TimeSource {
     private long millis;
@@ -145,7 +147,9 @@ final class SteppedCluster {
                 transport,
                 config,
                 event -> {},
-                time),
+                time,
+                Versions.NEWEST_LEVEL,
+                existing.contains(id)),
             Runnable::run,
             (core, inputs, effects) -> {},
             () -> !held.contains(id));
@@ -181,6 +185,11 @@ final class SteppedCluster {
   /** Wraps the transport of a node from its next start on. */
   void wrapTransport(int id, UnaryOperator<Transport> around) {
     transports.put(id, around);
+  }
+
+  /** Makes a node refuse an empty log from its next start on. */
+  void requireExisting(int id) {
+    existing.add(id);
   }
 
   /** Stops or resumes the state machine of a node: it neither applies nor restores meanwhile. */

@@ -2,7 +2,10 @@ package io.github.multipaxos.transport.netty;
 
 import java.net.InetSocketAddress;
 import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The settings of a transport. Immutable, and checked at creation. The defaults suit a local
@@ -36,6 +39,7 @@ public record NettyOptions(
     boolean trustedNetwork) {
 
   private static final Duration MAX_SPIN = Duration.ofMillis(100);
+  private static final Duration MAX_RECONNECT = Duration.ofMillis(500);
 
   /**
    * Checks that each size and timeout is in its range, and that they are consistent with each
@@ -172,7 +176,7 @@ public record NettyOptions(
     private Duration connectTimeout = Duration.ofSeconds(2);
     private Duration handshakeTimeout = Duration.ofSeconds(3);
     private Duration minReconnect = Duration.ofMillis(50);
-    private Duration maxReconnect = Duration.ofSeconds(2);
+    private @Nullable Duration maxReconnect;
     private Duration keepAlive = Duration.ofSeconds(1);
     private Duration silenceTimeout = Duration.ofSeconds(10);
     private Duration spin = Duration.ZERO;
@@ -230,9 +234,11 @@ public record NettyOptions(
     }
 
     /**
-     * Sets the maximum delay between connection attempts. 2 s by default. A higher value causes
-     * less traffic while a peer is down. With a lower value, a peer that was down for a long time
-     * is reconnected sooner.
+     * Sets the maximum delay between connection attempts. 500 ms by default, or {@link
+     * #minReconnect} if that is more. A higher value causes less traffic while a peer is down. With
+     * a lower value, a peer that was down for a long time is reconnected sooner. Use the same value
+     * on all nodes, and at most 2 s: a first member that has lost its directory {@linkplain
+     * NettyTransport#redialTime listens} only so long for its peers.
      */
     public Builder maxReconnect(Duration maxReconnect) {
       this.maxReconnect = maxReconnect;
@@ -303,7 +309,9 @@ public record NettyOptions(
           connectTimeout,
           handshakeTimeout,
           minReconnect,
-          maxReconnect,
+          maxReconnect != null
+              ? maxReconnect
+              : Collections.max(List.of(MAX_RECONNECT, minReconnect)),
           keepAlive,
           silenceTimeout,
           spin,

@@ -31,6 +31,9 @@ import org.jspecify.annotations.Nullable;
  */
 public final class NettyTransport implements Transport {
 
+  /** Covers the 2 s that peers of commit 3bd5dd14 wait between attempts, and a handshake. */
+  private static final Duration MAX_REDIAL_TIME = Duration.ofMillis(2500);
+
   private final NettyOptions options;
   private final AtomicBoolean starts = new AtomicBoolean();
   private final AtomicBoolean closed = new AtomicBoolean();
@@ -108,6 +111,14 @@ public final class NettyTransport implements Transport {
   @Override
   public Optional<ScheduledExecutorService> eventLoop() {
     return Optional.of(started().eventLoop());
+  }
+
+  /** Returns five times {@link NettyOptions#maxReconnect}, but at most 2.5 seconds. */
+  @Override
+  public Duration redialTime() {
+    return options.maxReconnect().compareTo(MAX_REDIAL_TIME.dividedBy(5)) < 0
+        ? options.maxReconnect().multipliedBy(5)
+        : MAX_REDIAL_TIME;
   }
 
   @Override

@@ -92,6 +92,7 @@ final class Network {
             options.tls().map(settings -> isNamedBy(settings, self.cluster())));
     KnownPeers known =
         new KnownPeers(self.node(), memory, this::isActive, loops::execute, receiver::position);
+    known.reportMistakesTo(receiver);
     this.connections = new Connections(loops, resolver, options, local, known);
     this.receiver = receiver;
     this.peers = new PeerTable(self.node(), members, this::stateFor);

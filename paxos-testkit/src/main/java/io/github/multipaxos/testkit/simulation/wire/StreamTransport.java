@@ -72,6 +72,7 @@ final class StreamTransport implements Transport {
   public void start(Identity self, Members members, PeerMemory peers, Receiver receiver) {
     this.receiver = receiver;
     this.known = new KnownPeers(node, peers, this::isAlive, this::unlessOver, receiver::position);
+    known.reportMistakesTo(receiver);
     this.local =
         new Local(
             self,

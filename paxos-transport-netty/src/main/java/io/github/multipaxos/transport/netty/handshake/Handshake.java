@@ -191,6 +191,7 @@ public final class Handshake {
     if (hello.to() != local.node().value() || isNotTarget(hello)) {
       return refuse(Reason.WRONG_TARGET, wrongTarget(hello));
     }
+    known.reportIfMistaken(hello, local.identity().incarnation());
     if (hello.knownIncarnation() != 0
         && hello.knownIncarnation() != local.identity().incarnation()) {
       return refuse(Reason.STRANGER, otherDirectory(hello));

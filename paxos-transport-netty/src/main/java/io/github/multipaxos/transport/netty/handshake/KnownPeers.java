@@ -6,12 +6,17 @@ import io.github.multipaxos.model.KnownPeer;
 import io.github.multipaxos.model.LogPosition;
 import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.spi.PeerMemory;
+import io.github.multipaxos.spi.Transport;
+import io.github.multipaxos.transport.netty.wire.Hello;
 import io.github.multipaxos.transport.netty.wire.Refusal;
 import io.github.multipaxos.transport.netty.wire.Refusal.Reason;
 import java.util.Optional;
+import java.util.SortedSet;
+import java.util.TreeSet;
 import java.util.concurrent.Executor;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Compares the identity of a peer with the one recorded for its node id. Refuses a peer whose data
@@ -31,6 +36,7 @@ public final class KnownPeers {
   private final Predicate<NodeId> isActive;
   private final Executor callbackExecutor;
   private final Supplier<LogPosition> position;
+  private Transport.@Nullable Receiver receiver;
 
   /**
    * Creates an instance that uses the peer identities in {@code memory}.
@@ -62,6 +68,27 @@ public final class KnownPeers {
    */
   long incarnationOf(NodeId node) {
     return memory.of(node).map(KnownPeer::incarnation).orElse(0L);
+  }
+
+  /** Sets the receiver that is told of peers that know another directory of this node. */
+  public void reportMistakesTo(Transport.Receiver receiver) {
+    this.receiver = receiver;
+  }
+
+  /**
+   * Tells the receiver if the sender has met another directory under this node's id, or has never
+   * met this node but names another one in its configuration (rule N13).
+   */
+  void reportIfMistaken(Hello hello, long incarnation) {
+    long expected =
+        hello.knownIncarnation() != 0
+            ? hello.knownIncarnation()
+            : hello.directories().incarnations().getOrDefault(self, 0L);
+    if (receiver != null && hello.from() > 0 && expected != 0 && expected != incarnation) {
+      SortedSet<NodeId> firstMembers = new TreeSet<>();
+      hello.members().forEach(id -> firstMembers.add(NodeId.of(id)));
+      receiver.mistaken(NodeId.of(hello.from()), expected, firstMembers, hello.directories());
+    }
   }
 
   /** Records durably that a peer has permanently rejected this node's data directory. */

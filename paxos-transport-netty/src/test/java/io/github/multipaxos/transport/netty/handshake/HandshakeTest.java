@@ -11,6 +11,7 @@ import io.github.multipaxos.model.LogPosition;
 import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.model.Versions;
 import io.github.multipaxos.model.VoterDirectories;
+import io.github.multipaxos.spi.Transport;
 import io.github.multipaxos.transport.netty.TestMemory;
 import io.github.multipaxos.transport.netty.wire.EncodedFrame;
 import io.github.multipaxos.transport.netty.wire.Frame;
@@ -21,13 +22,16 @@ import io.github.multipaxos.transport.netty.wire.MalformedFrameException;
 import io.github.multipaxos.transport.netty.wire.Refusal;
 import io.github.multipaxos.transport.netty.wire.Refusal.Reason;
 import io.github.multipaxos.transport.netty.wire.TestHello;
+import java.lang.reflect.Proxy;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 
@@ -532,6 +536,28 @@ class HandshakeTest {
     outcome(Handshake.outbound(local, known, TWO), fromTwo(22, 5, 222));
 
     refuses(fromTwo(33, 5, 333), Reason.OTHER_INCARNATION);
+  }
+
+  /**
+   * A member of commit 3bd5dd14 that has never met this node knows it only by its configuration.
+   */
+  @Test
+  void reportsACallerThatHasMetOrNamesAnotherDirectoryOfThisNode() throws Exception {
+    List<Object> expected = new ArrayList<>();
+    known.reportMistakesTo(
+        (Transport.Receiver)
+            Proxy.newProxyInstance(
+                getClass().getClassLoader(),
+                new Class<?>[] {Transport.Receiver.class},
+                (proxy, method, arguments) -> expected.add(arguments[1])));
+
+    answer(new TestHello().met(77).build());
+    answer(
+        new TestHello().directories(new VoterDirectories(new TreeMap<>(Map.of(ONE, 88L)))).build());
+    answer(new TestHello().met(11).build());
+    answer(new TestHello().cluster("billing").met(99).build());
+
+    assertThat(expected).containsExactly(77L, 88L);
   }
 
   @Test

@@ -1,0 +1,208 @@
+package io.github.multipaxos.node;
+
+import io.github.multipaxos.logging.AsyncLogger;
+import io.github.multipaxos.model.ClusterConfiguration;
+import io.github.multipaxos.model.Identity;
+import io.github.multipaxos.model.KnownPeer;
+import io.github.multipaxos.model.LogPosition;
+import io.github.multipaxos.model.NodeId;
+import io.github.multipaxos.model.VoterDirectories;
+import io.github.multipaxos.protocol.Event;
+import io.github.multipaxos.protocol.RecoveredState;
+import io.github.multipaxos.spi.PeerMemory;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+
+/**
+ * Keeps first members that have lost their directories from founding a second cluster (rule N13).
+ * They confirm each other (N4), and know no address of the members that joined later, so they learn
+ * of their mistake only when one of those calls. A first member with an empty log therefore listens
+ * before it votes, and stops if a caller knows another directory of it.
+ *
+ * <p>The directory remembers such a call as a note under the node's own id in its {@link
+ * PeerMemory}, so that a restart does not found the cluster after all. {@link PeerMemory#reject}
+ * would be too strong: the caller may be a stranger (N7), and an operator must be able to go on.
+ */
+final class FoundingGuard {
+
+  private static final Logger LOG = AsyncLogger.of("io.github.multipaxos.node");
+
+  private final Identity self;
+  private final boolean mayFound;
+  private final Duration redialTime;
+  private final SortedSet<NodeId> firstMembers;
+  private final PeerMemory notes;
+  private final Supplier<LogPosition> position;
+  private final FailStop failStop;
+  private final Consumer<Event> inbox;
+  private volatile ClusterConfiguration configuration = ClusterConfiguration.UNKNOWN;
+  private volatile long ticksToListen;
+  private boolean isAdmissionDue; // guarded by this
+  private long lastTick;
+
+  FoundingGuard(
+      NodeSettings<?, ?> settings,
+      Identity self,
+      Supplier<LogPosition> position,
+      FailStop failStop,
+      Consumer<Event> inbox) {
+    this.self = self;
+    this.mayFound = !settings.isExisting();
+    this.redialTime = settings.transport().redialTime();
+    this.firstMembers = settings.log().firstEpoch().voters();
+    this.notes = settings.log().peers();
+    this.position = position;
+    this.failStop = failStop;
+    this.inbox = inbox;
+  }
+
+  /**
+   * Withholds the right to vote if the node must listen first. Called once, before the protocol
+   * core is created from {@code recovered}.
+   *
+   * @throws IOException if a caller has stopped this directory before
+   */
+  synchronized void begin(RecoveredState recovered, Ticks ticks) throws IOException {
+    configuration = recovered.configuration().orElse(ClusterConfiguration.UNKNOWN);
+    boolean wasStopped = isAsFounded() && notes.of(self.node()).isPresent();
+    if (wasStopped && mayFound) {
+      throw new IOException(
+          "the cluster knows another data directory of node "
+              + self.node()
+              + ", as a peer said after an earlier start"
+              + explanation(notes.of(self.node()).orElseThrow().incarnation()));
+    }
+    if ((wasStopped || isUnused()) && redialTime.compareTo(Duration.ZERO) > 0) {
+      ticksToListen = ticks.of(redialTime);
+      isAdmissionDue = recovered.isAdmitted();
+      recovered.awaitAdmission();
+      LOG.info(
+          "listens for members of an existing cluster before it votes millis={}",
+          redialTime.toMillis());
+    }
+  }
+
+  /** Returns whether this is a first member whose log contains no promise and no decree. */
+  private boolean isUnused() {
+    return !firstMembers.isEmpty() && position.get().equals(LogPosition.NONE);
+  }
+
+  /**
+   * Returns whether the first members began with empty logs, and have not gained a member since.
+   * The first configuration of a restored cluster names its member's directory without a request.
+   */
+  private boolean isAsFounded() {
+    ClusterConfiguration now = configuration;
+    if (now.epoch() == 0) { // also while a lost snapshot hides a later configuration
+      return !firstMembers.isEmpty() && position.get().ballot().epoch() == 0;
+    }
+    boolean isRestored =
+        now.lastRequest().equals(ClusterConfiguration.NO_REQUEST)
+            && NamedDirectories.namedIn(now, self.node()) != 0;
+    return !firstMembers.isEmpty()
+        && !isRestored
+        && firstMembers.containsAll(now.membership().voters())
+        && (now.lastId() == firstMembers.last().value() || now.isChanging());
+  }
+
+  /** Passes an event to the protocol, but delays the right to vote while the node listens. */
+  synchronized void put(Event event) {
+    if (event instanceof Event.Admitted && isListening()) {
+      isAdmissionDue = true;
+    } else {
+      inbox.accept(event);
+    }
+  }
+
+  /**
+   * Counts the ticks in which the node ran: a process that was paused has not listened. Called by
+   * the protocol thread.
+   */
+  void afterStep(ClusterConfiguration now, long tick) {
+    configuration = now;
+    if (isListening() && tick > lastTick && !failStop.hasFailed()) {
+      lastTick = tick;
+      countTick();
+    }
+  }
+
+  private synchronized void countTick() {
+    long left = ticksToListen - 1;
+    if (left == 0 && isAdmissionDue) {
+      inbox.accept(new Event.Admitted());
+    }
+    ticksToListen = left;
+  }
+
+  private boolean isListening() {
+    return ticksToListen > 0;
+  }
+
+  /**
+   * Returns whether the node is the only first member, and listens or has yet to write the first
+   * promise that follows.
+   */
+  boolean listensAlone() {
+    return firstMembers.size() == 1 && (isListening() || (isUnused() && !redialTime.isZero()));
+  }
+
+  /**
+   * Stops the node if the caller may belong to the cluster whose member it was. The arguments are
+   * those of {@link io.github.multipaxos.spi.Transport.Receiver#mistaken}. Called by any thread.
+   */
+  void onMistaken(
+      NodeId caller, long expected, SortedSet<NodeId> itsFirstMembers, VoterDirectories named) {
+    if (failStop.hasFailed() || firstMembers.contains(caller)) {
+      return; // another first member never confirms this directory, or is a stranger (N4, N7)
+    }
+    if (isUnused() || (itsFirstMembers.isEmpty() && mayBeSecondCluster(named))) {
+      notes.put(new KnownPeer(self.node(), expected, 1, 0, LogPosition.NONE), () -> {});
+      failStop.fail(
+          "node "
+              + caller
+              + " permanently rejects this node: it knows another data directory of node "
+              + self.node()
+              + explanation(expected));
+    }
+  }
+
+  /**
+   * Returns whether this cluster, which has voted already, looks like one that emptied first
+   * members have founded beside the caller's. Every other caller is a stranger (rule N7).
+   */
+  private boolean mayBeSecondCluster(VoterDirectories named) {
+    Set<NodeId> voters = named.incarnations().keySet();
+    long first = voters.stream().filter(firstMembers::contains).count();
+    return isAsFounded()
+        && (mayFound || notes.of(self.node()).isPresent())
+        && 2 * first <= voters.size()
+        && named.conflictWith(this::directoryOf).isPresent();
+  }
+
+  private long directoryOf(NodeId node) {
+    return node.equals(self.node())
+        ? self.incarnation()
+        : notes.of(node).map(KnownPeer::incarnation).orElse(0L);
+  }
+
+  private String explanation(long expected) {
+    return " (incarnation "
+        + Long.toHexString(expected)
+        + ", this one is "
+        + Long.toHexString(self.incarnation())
+        + "). This node began with an empty directory, and must not found a second cluster. Mount"
+        + " its own directory and start it with existing() or --existing; if that directory is lost,"
+        + " leave the node stopped and replace it by a new member. "
+        + (isUnused()
+            ? "If you mean to found a cluster, stop that peer or correct its addresses, and empty"
+                + " the directories of all first members"
+            : "What this node has acknowledged is only in this directory. If the peer belongs to"
+                + " another cluster with the same name, correct its addresses, and start this node"
+                + " on this directory with existing() or --existing");
+  }
+}

@@ -1,0 +1,141 @@
+package io.github.multipaxos.examples.kv;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIOException;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+import static org.awaitility.Awaitility.await;
+
+import io.github.multipaxos.PaxosConfig;
+import io.github.multipaxos.log.FileLog;
+import io.github.multipaxos.model.Members;
+import io.github.multipaxos.operations.OperationsOptions;
+import io.github.multipaxos.operations.OperationsServer;
+import io.github.multipaxos.transport.netty.Loopback;
+import io.github.multipaxos.transport.netty.NettyOptions;
+import io.github.multipaxos.transport.netty.NettyTransport;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import picocli.CommandLine;
+
+/** Rules N13 and N14 with the options of the server, real sockets and real files. */
+class EmptiedFirstMemberTest {
+
+  private static final Duration MAX_WAIT = Duration.ofMinutes(1);
+  private static final NettyOptions QUICK =
+      NettyOptions.builder().maxReconnect(Duration.ofMillis(50)).build();
+  private static final String WARNING = "runs with options that found a cluster";
+
+  @TempDir private Path directory;
+  private final String first = "1=127.0.0.1:" + Loopback.freePort();
+  private final List<KvNode> nodes = new ArrayList<>();
+
+  @AfterEach
+  void close() {
+    nodes.forEach(KvNode::close);
+  }
+
+  private static KvNode.Settings parse(Map<String, String> environment, String arguments) {
+    String[] words = ("--data unused " + arguments).split(" ", -1);
+    return CommandLine.populateCommand(new Options(), words).settings(environment);
+  }
+
+  private KvNode start(String data, NettyOptions network, KvNode.Settings settings)
+      throws IOException {
+    KvNode node =
+        KvNode.start(
+            settings, FileLog.in(directory.resolve(data)), NettyTransport.create(network), e -> {});
+    nodes.add(node);
+    return node;
+  }
+
+  private KvNode startFirst(String data, NettyOptions network, String more) throws IOException {
+    return start(data, network, parse(Map.of(), "--id 1 --members " + first + more));
+  }
+
+  private KvNode growToTwo() throws IOException {
+    KvNode one = startFirst("real", QUICK, "");
+    String address = "127.0.0.1:" + Loopback.freePort();
+    Members own = Members.parse("2=" + address);
+    start(
+        "two",
+        QUICK,
+        new KvNode.Settings("default", 2, own, KvNode.Start.JOINING, PaxosConfig.defaults()));
+    assertThat(one.changeMembers(to -> to.add(2, address), MAX_WAIT)).succeedsWithin(MAX_WAIT);
+    return one;
+  }
+
+  private static List<String> pagesOf(KvNode node) throws IOException {
+    List<String> pages = new ArrayList<>();
+    await().atMost(MAX_WAIT).until(() -> node.status().health().isReady());
+    try (OperationsServer server = node.serveStatus(OperationsOptions.onPort(0))) {
+      for (String path : List.of("/live", "/status", "/status.txt")) {
+        try (InputStream in = server.page().resolve(path).toURL().openStream()) {
+          pages.add(new String(in.readAllBytes(), StandardCharsets.UTF_8));
+        }
+      }
+    }
+    return pages;
+  }
+
+  @Test
+  void isWarnedThenStopsOnAnEmptyDirectoryAndServesOnItsOwn() throws IOException {
+    KvNode one = growToTwo();
+    assertThat(pagesOf(one)).allMatch(page -> page.contains(WARNING));
+    assertThat(pagesOf(nodes.get(1))).noneMatch(page -> page.contains(WARNING));
+    one.close();
+
+    assertThatIOException()
+        .isThrownBy(() -> startFirst("empty", NettyOptions.defaults(), ""))
+        .withMessageContainingAll("node 2", "must not found a second cluster", "Mount its own");
+    assertThatIOException()
+        .isThrownBy(() -> startFirst("empty", QUICK, ""))
+        .withMessageContaining("after an earlier start");
+    assertThatIOException()
+        .isThrownBy(() -> startFirst("empty", QUICK, " --existing"))
+        .withMessageContaining("the log of node 1 is empty");
+
+    assertThat(pagesOf(startFirst("real", QUICK, " --existing")))
+        .noneMatch(page -> page.contains(WARNING));
+  }
+
+  @Test
+  void aClusterThatHasNotGrownGetsNoWarning() throws IOException {
+    assertThat(pagesOf(startFirst("new", QUICK, ""))).noneMatch(page -> page.contains(WARNING));
+  }
+
+  @Test
+  void writesNothingWhereItExpectsAnExistingDirectory() throws IOException {
+    Path mountPoint = Files.createDirectory(directory.resolve("mount"));
+
+    for (String data : List.of("mount", "mount/missing")) {
+      assertThatIOException()
+          .isThrownBy(() -> startFirst(data, QUICK, " --existing"))
+          .withMessageContainingAll(directory.resolve(data) + " contains no log", "is mounted");
+    }
+
+    assertThat(mountPoint).isEmptyDirectory();
+  }
+
+  @Test
+  void theVariableForbidsFoundingButNotJoining() {
+    Map<String, String> never = Map.of("KV_BOOTSTRAP", "false");
+    String founding = "--id 1 --members " + first;
+
+    assertThat(parse(never, founding).isExisting()).isTrue();
+    assertThat(parse(never, "--id 2 --join-as 127.0.0.1:7002").isExisting()).isFalse();
+    assertThat(parse(Map.of("KV_BOOTSTRAP", "true"), founding).isExisting()).isFalse();
+    assertThatIllegalArgumentException()
+        .isThrownBy(() -> parse(Map.of("KV_BOOTSTRAP", "no"), founding))
+        .withMessageContaining("true or false");
+  }
+}
