@@ -58,9 +58,9 @@ final class KnownCluster {
    * Takes the id of a configuration that has this node as a member. Other configurations do not
    * count: the log of a recovered cluster begins with those of its predecessor.
    */
-  synchronized void onConfiguration(ClusterConfiguration next) {
+  void onConfiguration(ClusterConfiguration next) {
     configuration = next;
-    if (next.clusterId() != 0 && next.members().containsKey(self)) {
+    if (next.clusterId() != 0 && next.members().containsKey(self) && take(next.clusterId(), true)) {
       store(next.clusterId());
     }
   }
@@ -70,20 +70,25 @@ final class KnownCluster {
    * state. The transport notes the peer next, and notes become durable in order, so the id is
    * durable before a message of that peer is accepted.
    */
-  synchronized void onPeer(NodeId peer, long peerId) {
+  void onPeer(NodeId peer, long peerId) {
     if (peerId != 0) {
       peerIds.put(peer, peerId);
-      if (id == 0 && mayAdopt) {
+      if (take(peerId, false)) {
         store(peerId);
       }
     }
   }
 
+  /** Changes the id if it may, and returns whether it did. */
+  private synchronized boolean take(long next, boolean isFromLog) {
+    boolean changes = id != next && (isFromLog || (id == 0 && mayAdopt));
+    id = changes ? next : id;
+    return changes;
+  }
+
+  /** Holds no lock, because a store may run its callbacks while it holds a lock of its own. */
   private void store(long next) {
-    if (id != next) {
-      id = next;
-      notes.put(new KnownPeer(NodeId.NOBODY, next, 0, 0, LogPosition.NONE), () -> {});
-    }
+    notes.put(new KnownPeer(NodeId.NOBODY, next, 0, 0, LogPosition.NONE), () -> {});
   }
 
   /**
@@ -92,10 +97,9 @@ final class KnownCluster {
    */
   synchronized boolean trust(NodeId peer) {
     ClusterConfiguration now = configuration;
-    boolean isVoter = now.isVoter(self);
-    boolean knowsMembers = isVoter || (now.epoch() > 0 && now.members().containsKey(self));
-    // A new member of a cluster without an id has nothing by which it could judge its peers.
-    boolean canJudge = isVoter || (id != 0 && areIdsExchanged);
+    boolean knowsMembers = now.members().containsKey(self);
+    // A node that is no member yet and has no id has nothing by which it could judge its peers.
+    boolean canJudge = knowsMembers || (id != 0 && areIdsExchanged);
     boolean isTrusted =
         !canJudge
             || (knowsMembers && now.isVoter(peer))

@@ -45,14 +45,14 @@ final class NewClusterUpgrade {
     if (unusedThrough == NEVER) {
       return;
     }
-    if (isLeader) {
-      ledUnusedTick = tick;
-    }
     // Slots that are not delivered, such as those of a snapshot, may have commands too.
     boolean isUnused =
         unusedThrough + chosen.size() == chosenThrough
             && chosen.stream().noneMatch(it -> it.decree() instanceof Decree.CommandBatch);
     unusedThrough = isUnused ? chosenThrough : NEVER;
+    if (isUnused && isLeader) {
+      ledUnusedTick = tick;
+    }
   }
 
   /** Returns whether this node has very recently led a cluster without any command. */

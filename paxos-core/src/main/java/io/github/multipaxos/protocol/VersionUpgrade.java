@@ -98,9 +98,16 @@ final class VersionUpgrade {
     if (delayTicks <= 0 || used().supports(common)) {
       return Optional.empty();
     }
-    ClusterConfiguration next = epoch.configuration().upgraded(common);
-    boolean isImmediate = epoch.isNew() && identified(next).clusterId() != 0; // rule M12
-    return isImmediate || tick - sinceTick >= delayTicks ? Optional.of(next) : Optional.empty();
+    if (tick - sinceTick >= delayTicks) {
+      return Optional.of(epoch.configuration().upgraded(common));
+    }
+    if (!epoch.isNew()) {
+      return Optional.empty();
+    }
+    // Rule M12. The application's command version still waits for the delay.
+    Versions level = new Versions(common.level(), used().commands());
+    return Optional.of(epoch.configuration().upgraded(level))
+        .filter(next -> identified(next).clusterId() != 0);
   }
 
   /**

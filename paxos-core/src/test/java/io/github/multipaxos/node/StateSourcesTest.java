@@ -7,6 +7,7 @@ import io.github.multipaxos.message.Fetch;
 import io.github.multipaxos.message.SnapshotPart;
 import io.github.multipaxos.model.Bytes;
 import io.github.multipaxos.model.ClusterConfiguration;
+import io.github.multipaxos.model.ConfiguredMember;
 import io.github.multipaxos.model.KnownPeer;
 import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.model.PrefixHash;
@@ -17,6 +18,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
 /** Rules N11 and N12. */
@@ -85,6 +88,18 @@ class StateSourcesTest {
 
     assertThat(takesState(VOTER, DIFFERENT)).isFalse();
     assertThat(failStop.reason()).isPresent();
+  }
+
+  @Test
+  void aLearnerFollowsTheSameRule() {
+    SortedMap<NodeId, ConfiguredMember> members = new TreeMap<>(FIRST.members());
+    members.put(JOINER, new ConfiguredMember(ConfiguredMember.Kind.LEARNER, "", 0));
+    start(JOINER, ClusterConfiguration.UNKNOWN);
+
+    cluster.onConfiguration(new ClusterConfiguration(1, 6, members, FIRST.request()));
+
+    assertThat(takesState(OTHER, PrefixHash.NONE)).isFalse();
+    assertThat(takesState(VOTER, PrefixHash.NONE)).isTrue();
   }
 
   @Test

@@ -29,6 +29,11 @@ class ClusterIdTest {
     public Long apply(Long command, Moment at) {
       return command;
     }
+
+    @Override
+    public int newestCommandVersion() {
+      return 2;
+    }
   }
 
   private static Transport withIds(Transport transport) {
@@ -72,6 +77,7 @@ class ClusterIdTest {
 
     assertThat(write).isCompletedWithValue(7L);
     assertThat(idAt(1)).isNotZero().isEqualTo(idAt(2)).isEqualTo(idAt(3));
+    assertThat(cluster.node(1).status().members().versions().commands()).isEqualTo(1);
   }
 
   @Test
