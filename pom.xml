@@ -451,7 +451,7 @@
             <failOnWarnings>true</failOnWarnings>
             <quiet>true</quiet>
             <show>protected</show>
-            <additionalJOption>-J-XX:TieredStopAtLevel=1 -J-XX:+UseSerialGC</additionalJOption>
+            <additionalJOption>-J-XX:TieredStopAtLevel=1</additionalJOption>
             <!-- Generated messages: documented in their .proto file, and not exported. -->
             <excludePackageNames>*.proto</excludePackageNames>
             <!-- Links to other sites would have to be fetched; the build must work offline. -->

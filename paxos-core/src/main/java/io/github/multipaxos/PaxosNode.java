@@ -404,7 +404,7 @@ public final class PaxosNode<C, R> implements AutoCloseable {
      * Starts the node and returns when it accepts connections. It does not wait for a leader or for
      * other members, and the state machine catches up with the log in the background.
      *
-     * <p>The only first member of a cluster, if its log is empty, first listens for {@linkplain
+     * <p>A first member of a cluster, if its log is empty, first listens for {@linkplain
      * Transport#redialTime a moment} whether members of an existing cluster call it.
      *
      * @throws IOException if the log cannot be opened, if it is empty although it should not be, or

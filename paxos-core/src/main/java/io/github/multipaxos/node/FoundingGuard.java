@@ -12,6 +12,7 @@ import io.github.multipaxos.protocol.RecoveredState;
 import io.github.multipaxos.spi.PeerMemory;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.function.Consumer;
@@ -107,7 +108,7 @@ final class FoundingGuard {
     return !firstMembers.isEmpty()
         && !isRestored
         && firstMembers.containsAll(now.membership().voters())
-        && (now.lastId() == firstMembers.last().value() || now.isChanging());
+        && (now.lastId() == Collections.max(firstMembers).value() || now.isChanging());
   }
 
   /** Passes an event to the protocol, but delays the right to vote while the node listens. */
@@ -139,7 +140,12 @@ final class FoundingGuard {
     ticksToListen = left;
   }
 
-  private boolean isListening() {
+  /** Returns whether the node listens, and has been confirmed by all other first members. */
+  synchronized boolean onlyListens() {
+    return isListening() && isAdmissionDue;
+  }
+
+  boolean isListening() {
     return ticksToListen > 0;
   }
 

@@ -91,24 +91,27 @@ public final class ThreadedNode<C, R> implements AutoCloseable {
   }
 
   /**
-   * Waits while the only first member listens before it votes (rule N13), so that this time does
-   * not count against the timeouts of the first operations. The wait is limited, because a node
-   * whose log is stalled counts no ticks.
+   * Waits while a first member listens before it votes (rule N13), so that this time does not count
+   * against the timeouts of the first operations. It does not wait if other first members are
+   * missing: the caller may be about to start them. The wait is limited, because a node whose log
+   * is stalled counts no ticks.
    */
   private void awaitListening() throws IOException {
-    if (!parts.founding().listensAlone()) {
-      return;
-    }
+    FoundingGuard founding = parts.founding();
+    boolean isAlone = founding.listensAlone();
     long begun = System.nanoTime();
-    long limit = parts.settings().transport().redialTime().multipliedBy(4).toNanos();
-    while (parts.founding().listensAlone()
+    long redial = parts.settings().transport().redialTime().toNanos();
+    long limit = 4 * redial;
+    while ((founding.listensAlone()
+            || founding.onlyListens()
+            || (founding.isListening() && System.nanoTime() - begun < redial / 5))
         && !parts.failStop().hasFailed()
         && !Thread.currentThread().isInterrupted()
         && System.nanoTime() - begun < limit) {
       LockSupport.parkNanos(this, 2_000_000);
     }
     Optional<String> failure = parts.failStop().reason();
-    if (failure.isPresent()) {
+    if (isAlone && failure.isPresent()) {
       close();
       throw new IOException(failure.get());
     }

@@ -147,6 +147,7 @@ final class Survivor implements LogVisitor {
   @Override
   public void identity(Identity found) {
     identity = found;
+    peers.remove(found.node()); // the note on a call that has stopped a first member
   }
 
   @Override
@@ -158,7 +159,6 @@ final class Survivor implements LogVisitor {
   public void peers(PeersCopy recorded) {
     peers.putAll(recorded.knownPeers());
     peers.remove(NodeId.NOBODY); // the id of the cluster
-    peers.remove(identity().node()); // a call that has stopped a first member
     peersFile = recorded;
   }
 
