@@ -6,6 +6,7 @@ import io.github.multipaxos.log.memory.SimulatedDirectory;
 import io.github.multipaxos.log.memory.SimulatedLog;
 import io.github.multipaxos.spi.DurableLog;
 import io.github.multipaxos.testkit.simulation.engine.Timeline;
+import io.github.multipaxos.testkit.simulation.engine.TimelineThreads;
 import org.jspecify.annotations.Nullable;
 
 /** The real file log on a simulated disk. */

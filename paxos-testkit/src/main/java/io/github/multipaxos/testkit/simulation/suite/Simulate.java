@@ -3,12 +3,14 @@ package io.github.multipaxos.testkit.simulation.suite;
 import io.github.multipaxos.testkit.simulation.Finding;
 import io.github.multipaxos.testkit.simulation.SeedLine;
 import io.github.multipaxos.testkit.simulation.Simulation;
+import io.github.multipaxos.testkit.simulation.identity.IdentitySearch;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongFunction;
 
@@ -16,11 +18,11 @@ import java.util.function.LongFunction;
  * Runs simulations for a given time on several threads, and prints the progress.
  *
  * <p>Settings are system properties: {@code minutes} (1), {@code threads} (one per core), {@code
- * profile} ({@code busy}, {@code members}, {@code stop-signs}, {@code empty-mounts}, {@code mixed},
- * {@code storm}, {@code full}, {@code leases} or {@code sessions}), {@code first}, the first seed
- * (by default taken from the clock, and printed), and {@code keep}, the file to which failed runs
- * are added ({@code regressions.txt} in the working directory). Exits with status 1 if any run
- * failed.
+ * profile} ({@code busy}, {@code members}, {@code stop-signs}, {@code empty-mounts}, {@code
+ * identity}, {@code mixed}, {@code storm}, {@code full}, {@code leases} or {@code sessions}),
+ * {@code first}, the first seed (by default taken from the clock, and printed), and {@code keep},
+ * the file to which failed runs are added ({@code regressions.txt} in the working directory). Exits
+ * with status 1 if any run failed.
  */
 public final class Simulate {
 
@@ -30,10 +32,15 @@ public final class Simulate {
 
   private final RunTotals totals = new RunTotals();
   private final AtomicLong nextSeed;
-  private final LongFunction<Trial> profile;
+  private final Profile profile;
   private final long endNanos;
 
-  private Simulate(long first, LongFunction<Trial> profile, double minutes) {
+  /** Runs a seed, adds the run to the totals, and prints what it has found. */
+  private interface Profile {
+    void run(long seed, RunTotals totals);
+  }
+
+  private Simulate(long first, Profile profile, double minutes) {
     this.nextSeed = new AtomicLong(first);
     this.profile = profile;
     this.endNanos = System.nanoTime() + (long) (minutes * MINUTE_NANOS);
@@ -59,7 +66,15 @@ public final class Simulate {
     return value.isEmpty() ? otherwise : value;
   }
 
-  private static LongFunction<Trial> profile(String name) {
+  private static Profile profile(String name) {
+    if (name.equals("identity")) {
+      return Simulate::runTwoClusters;
+    }
+    LongFunction<Trial> trials = trials(name);
+    return (seed, totals) -> runTrial(seed, trials.apply(seed), totals);
+  }
+
+  private static LongFunction<Trial> trials(String name) {
     return switch (name) {
       case "busy" -> keyValue(Suite::busy);
       case "members" -> keyValue(Suite::members);
@@ -75,7 +90,7 @@ public final class Simulate {
             "no profile '"
                 + name
                 + "'; there are busy, members, stop-signs, empty-mounts, mixed, storm, full,"
-                + " leases and sessions");
+                + " leases, sessions and identity");
         System.exit(64);
         yield keyValue(Suite::busy);
       }
@@ -108,14 +123,22 @@ public final class Simulate {
 
   private void work() {
     while (System.nanoTime() < endNanos && totals.findings() < MOST_FINDINGS) {
-      long seed = nextSeed.getAndIncrement();
-      Trial trial = profile.apply(seed);
-      Simulation.RunResult outcome = trial.simulation().attempt();
-      boolean isGood = outcome.finding().isEmpty() && trial.violation().isEmpty();
-      totals.add(outcome.report(), trial.counts(), isGood);
-      trial.violation().ifPresent(what -> report(seed, what));
-      outcome.finding().ifPresent(found -> report(seed, trial, found));
+      profile.run(nextSeed.getAndIncrement(), totals);
     }
+  }
+
+  private static void runTwoClusters(long seed, RunTotals totals) {
+    IdentitySearch.Outcome outcome = IdentitySearch.run(seed);
+    totals.add(outcome.report(), Map.of(), outcome.failure().isEmpty());
+    outcome.violation().ifPresent(what -> report(seed, what));
+  }
+
+  private static void runTrial(long seed, Trial trial, RunTotals totals) {
+    Simulation.RunResult outcome = trial.simulation().attempt();
+    boolean isGood = outcome.finding().isEmpty() && trial.violation().isEmpty();
+    totals.add(outcome.report(), trial.counts(), isGood);
+    trial.violation().ifPresent(what -> report(seed, what));
+    outcome.finding().ifPresent(found -> report(seed, trial, found));
   }
 
   private static void report(long seed, String what) {

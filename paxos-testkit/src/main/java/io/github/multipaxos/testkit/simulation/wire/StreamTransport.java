@@ -35,6 +35,7 @@ final class StreamTransport implements Transport {
 
   private final StreamNetwork network;
   private final NodeId node;
+  private final Addressing addressing;
   private final SortedMap<NodeId, StreamPair> links = new TreeMap<>();
   private @Nullable Local local;
   private @Nullable KnownPeers known;
@@ -52,6 +53,11 @@ final class StreamTransport implements Transport {
   }
 
   StreamTransport(StreamNetwork network, NodeId node) {
+    this(network, node, new NodeIdAddressing(network, node));
+  }
+
+  StreamTransport(StreamNetwork network, NodeId node, Addressing addressing) {
+    this.addressing = addressing;
     this.network = network;
     this.node = node;
   }
@@ -82,10 +88,11 @@ final class StreamTransport implements Transport {
             receiver::presented,
             receiver.supported(),
             receiver::used,
-            "simulated:" + node,
+            addressing.ownAddress(),
             MAX_FRAME_BYTES,
             Optional.empty());
-    network.listen(node, this);
+    addressing.listen(this);
+    addressing.setMembers(members);
     for (NodeId member : members.ids()) {
       if (!member.equals(node)) {
         links.put(member, new StreamPair());
@@ -97,6 +104,8 @@ final class StreamTransport implements Transport {
 
   @Override
   public void setMembers(Members members) {
+    addressing.setMembers(members);
+    copyOfLinks().forEach(this::dropIfFormerGuest);
     for (NodeId member : members.ids()) {
       if (!member.equals(node)) {
         linkWith(member);
@@ -151,7 +160,7 @@ final class StreamTransport implements Transport {
         .after(
             there,
             () -> {
-              StreamTransport listener = network.listener(node, peer);
+              StreamTransport listener = addressing.listener(peer);
               boolean isReached =
                   listener != null
                       && !network.links().isCut(node, peer)
@@ -194,6 +203,7 @@ final class StreamTransport implements Transport {
       link.dialled = end;
     } else {
       link.accepted = end;
+      addressing.onAccepted(peer);
     }
     if (old != null) {
       old.close();
@@ -234,11 +244,19 @@ final class StreamTransport implements Transport {
                 link.dialled = link.dialled == end ? null : link.dialled;
                 link.accepted = link.accepted == end ? null : link.accepted;
                 update(peer, link, "the stream ended");
+                dropIfFormerGuest(peer, link);
                 if (end.isDialler() && !isOver) {
                   retry(peer);
                 }
               }
             });
+  }
+
+  /** Stops calling a peer that is not a member, once that peer is no longer connected. */
+  private void dropIfFormerGuest(NodeId peer, StreamPair link) {
+    if (link.accepted == null && addressing.forgetGuest(peer)) {
+      List.copyOf(link.begun).stream().filter(StreamEnd::isDialler).forEach(StreamEnd::close);
+    }
   }
 
   private void update(NodeId peer, StreamPair link, String reason) {
@@ -310,7 +328,7 @@ final class StreamTransport implements Transport {
   @Override
   public void close() {
     isOver = true;
-    network.close(node, this);
+    addressing.close(this);
     links.values().forEach(link -> List.copyOf(link.begun).forEach(StreamEnd::close));
   }
 

@@ -1,7 +1,6 @@
-package io.github.multipaxos.testkit.simulation;
+package io.github.multipaxos.testkit.simulation.engine;
 
 import io.github.multipaxos.log.file.LogScheduler;
-import io.github.multipaxos.testkit.simulation.engine.Timeline;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -12,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * Runs the work of a log's threads in virtual time. Each iteration takes as long as a sync. Not
  * thread-safe.
  */
-final class TimelineThreads implements LogScheduler {
+public final class TimelineThreads implements LogScheduler {
 
   private static final long IDLE_NANOS = 50_000_000;
 
@@ -32,7 +31,7 @@ final class TimelineThreads implements LogScheduler {
    *
    * @param latencyNanos returns how long the next iteration takes
    */
-  TimelineThreads(Timeline timeline, LongSupplier latencyNanos) {
+  public TimelineThreads(Timeline timeline, LongSupplier latencyNanos) {
     this.timeline = timeline;
     this.latencyNanos = latencyNanos;
   }

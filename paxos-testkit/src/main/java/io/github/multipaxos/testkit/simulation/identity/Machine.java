@@ -1,0 +1,174 @@
+package io.github.multipaxos.testkit.simulation.identity;
+
+import io.github.multipaxos.PaxosConfig;
+import io.github.multipaxos.model.Member;
+import io.github.multipaxos.model.NodeId;
+import java.io.IOException;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One machine: its address, its own directory, its usual options, and a supervisor that starts the
+ * node again when it has stopped.
+ */
+final class Machine {
+
+  private final Site site;
+  private final Member self;
+  private final PaxosConfig config;
+  private final Options usual;
+  private final Directory own;
+  private Options options;
+  private Directory directory;
+  private @Nullable NodeProcess process;
+  private @Nullable Usurpation usurpation;
+  private boolean isSwitchedOff;
+  private String lastProblem = "";
+
+  /** Adds a machine to the site. Its node is not started yet. */
+  Machine(Site site, Member self, PaxosConfig config, Options usual, Directory own) {
+    this.site = site;
+    this.self = self;
+    this.config = config;
+    this.usual = usual;
+    this.options = usual;
+    this.own = own;
+    this.directory = own;
+    site.add(this);
+  }
+
+  Member self() {
+    return self;
+  }
+
+  NodeId id() {
+    return self.id();
+  }
+
+  PaxosConfig config() {
+    return config;
+  }
+
+  Options usualOptions() {
+    return usual;
+  }
+
+  Options options() {
+    return options;
+  }
+
+  Directory ownDirectory() {
+    return own;
+  }
+
+  /** Returns the directory that is mounted. */
+  Directory directory() {
+    return directory;
+  }
+
+  Optional<NodeProcess> process() {
+    return Optional.ofNullable(process);
+  }
+
+  /** Returns whether the machine is in use, with its own directory and its usual options. */
+  boolean isAsUsual() {
+    return !isSwitchedOff && directory.equals(own) && options.equals(usual);
+  }
+
+  /** Returns whether a node of that cluster runs here. */
+  boolean runsFor(Cluster cluster) {
+    return process != null && directory.belongsTo(cluster);
+  }
+
+  /** Starts the node, unless it runs or the machine is switched off. */
+  void start() {
+    if (process != null || isSwitchedOff) {
+      return;
+    }
+    NodeProcess started = new NodeProcess(site, this);
+    process = started;
+    if (usurpation != null) {
+      usurpation.onStart(started);
+    }
+    try {
+      started.start();
+    } catch (IOException e) {
+      onStopped("does not start: " + e.getMessage());
+    }
+  }
+
+  /** Kills the process, and starts another one after {@code nanos}. */
+  void restartAfter(long nanos) {
+    kill();
+    site.timeline().after(nanos, this::start);
+  }
+
+  /** Restarts the node with other options. */
+  void restartWith(Options next) {
+    options = next;
+    restartAfter(site.random().tailed(20 * Site.MILLIS, 200 * Site.MILLIS));
+  }
+
+  /** Restarts the node on an empty directory, although {@code cluster} counts on its own. */
+  void restartEmpty(Cluster cluster, Options next) {
+    restartWith(next);
+    directory = Directory.usurping(site);
+    usurpation = new Usurpation(site, cluster, this);
+  }
+
+  /** Restarts the node with its own directory and its usual options, unless it has them. */
+  void correct() {
+    if (!isSwitchedOff && !isAsUsual()) {
+      site.tell(this + " is started as usual");
+      restartWith(usual);
+      directory = own;
+      usurpation = null;
+    }
+  }
+
+  /** Ends the process permanently. */
+  void switchOff() {
+    if (!isSwitchedOff) {
+      site.tell(this + " is switched off");
+      isSwitchedOff = true;
+      kill();
+    }
+  }
+
+  private void kill() {
+    NodeProcess ended = process;
+    if (ended != null) {
+      process = null;
+      ended.end();
+      site.network().kill(self.address());
+      directory.crash();
+    }
+  }
+
+  /** Called when the node has voted, or has given a client an answer that needs a quorum. */
+  void onActed(String how) {
+    if (usurpation != null) {
+      usurpation.onActed(how);
+    }
+  }
+
+  /**
+   * Checks invariant I18 when the node has stopped by itself: no mistake elsewhere stops a voter.
+   */
+  void onStopped(String problem) {
+    if (!problem.equals(lastProblem)) {
+      site.tell(this + " " + problem);
+    }
+    lastProblem = problem;
+    site.count(directory.isUsurper() ? "usurper stopped" : "other node stopped");
+    if (isAsUsual() && own.owner().filter(it -> it.countsOn(id(), own)).isPresent()) {
+      site.fail("I18", this + ", a voter with its own directory and options, " + problem);
+    }
+    restartAfter(site.random().tailed(Site.SECONDS, 2 * Site.SECONDS));
+  }
+
+  @Override
+  public String toString() {
+    return "node " + self.host();
+  }
+}

@@ -1,0 +1,11 @@
+/**
+ * Searches for violations of the identity rules: a node votes or serves only with the directory
+ * that its cluster knows for its id, and takes state only from its own cluster.
+ *
+ * <p>Two clusters with the same name share a network. Their members change, and an operator makes
+ * mistakes. The nodes, their logs and their handshakes are the production code.
+ */
+@NullMarked
+package io.github.multipaxos.testkit.simulation.identity;
+
+import org.jspecify.annotations.NullMarked;
