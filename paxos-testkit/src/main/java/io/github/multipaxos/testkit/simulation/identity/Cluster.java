@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /** One cluster as only the simulator knows it: what it has chosen, and who its members are. */
 final class Cluster {
@@ -23,6 +24,7 @@ final class Cluster {
   private final Map<Long, Decree> decrees = new HashMap<>();
   private final Map<Long, Ledger.State> states = new HashMap<>();
   private ClusterConfiguration configuration = ClusterConfiguration.UNKNOWN;
+  private Set<NodeId> firstMembers = Set.of();
   private int lastId;
 
   /**
@@ -52,6 +54,7 @@ final class Cluster {
     }
     Members members = Members.of(first);
     configuration = ClusterConfiguration.first(members.ids());
+    firstMembers = Set.copyOf(members.ids());
     site.tell(this + " is founded by " + members + ", upgradeDelay " + config.upgradeDelay());
     for (Member member : first) {
       Options options = new Options(members, false);
@@ -68,6 +71,10 @@ final class Cluster {
   /** Returns the highest id that was given out. */
   int lastId() {
     return Math.max(lastId, configuration.lastId());
+  }
+
+  Set<NodeId> firstMembers() {
+    return firstMembers;
   }
 
   PaxosConfig config() {

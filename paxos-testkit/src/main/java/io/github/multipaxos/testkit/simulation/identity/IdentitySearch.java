@@ -65,19 +65,25 @@ public final class IdentitySearch {
     requireService();
     clusters.forEach(this::use);
     clients.keepAsking(it -> it.directory().owner().isEmpty(), 0.5);
+    site.run(2 * Site.SECONDS);
     long began = site.timeline().nanos();
     act();
     long faultyNanos = site.timeline().nanos() - began;
     mishaps.correctAll();
     site.run(2 * Site.SECONDS);
+    clusters.forEach(mishaps::correctRecordedAddresses);
     requireService();
     return new Outcome(report(faultyNanos), site.failure(), List.copyOf(site.story()));
   }
 
   /** Starts the clients. Logs of very different lengths have no hash in common (rule L13). */
   private void use(Cluster cluster) {
-    clients.writeInTurn(cluster, random.pick(List.of(0, 0, 30, 1000)));
-    clients.keepAsking(it -> it.runsFor(cluster), random.pick(List.of(0.0, 0.1, 0.5)));
+    if (random.chance(0.4)) {
+      cluster.voters().forEach(it -> it.setUsualOptions(it.usualOptions().existing()));
+    }
+    int many = cluster.voters().size() == 1 ? 4000 : 300; // a single node writes cheaply
+    clients.writeInTurn(cluster, random.pick(List.of(0, 0, 30, many)));
+    clients.keepAsking(it -> it.runsFor(cluster), random.pick(List.of(0.0, 0.0, 0.1, 0.5)));
   }
 
   private void act() {
@@ -91,6 +97,7 @@ public final class IdentitySearch {
       random.pick(actions).accept(random.pick(clusters));
       site.run(random.tailed(0, 1500 * Site.MILLIS));
     }
+    site.run(4 * Site.SECONDS);
   }
 
   /** Leaves out about half of the kinds of action, so that the others meet more often. */

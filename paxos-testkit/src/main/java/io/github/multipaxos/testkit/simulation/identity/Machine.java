@@ -13,11 +13,13 @@ import org.jspecify.annotations.Nullable;
  */
 final class Machine {
 
+  private static final String SECOND_CLUSTER = "must not found a second cluster";
+
   private final Site site;
   private final Member self;
   private final PaxosConfig config;
-  private final Options usual;
   private final Directory own;
+  private Options usual;
   private Options options;
   private Directory directory;
   private @Nullable NodeProcess process;
@@ -51,6 +53,12 @@ final class Machine {
 
   Options usualOptions() {
     return usual;
+  }
+
+  /** Changes the usual options, from the next start on. */
+  void setUsualOptions(Options next) {
+    options = options.equals(usual) ? next : options;
+    usual = next;
   }
 
   Options options() {
@@ -161,10 +169,24 @@ final class Machine {
     }
     lastProblem = problem;
     site.count(directory.isUsurper() ? "usurper stopped" : "other node stopped");
-    if (isAsUsual() && own.owner().filter(it -> it.countsOn(id(), own)).isPresent()) {
+    boolean isTold = problem.contains(SECOND_CLUSTER);
+    if (isTold && usurpation != null) {
+      usurpation.onTold();
+    } else if (isTold && directory.equals(own) && mayBeMistakenForUsurper()) {
+      site.count("first member with founding options stopped");
+      setUsualOptions(usual.existing()); // as its message says
+    } else if (isAsUsual() && own.owner().filter(it -> it.countsOn(id(), own)).isPresent()) {
       site.fail("I18", this + ", a voter with its own directory and options, " + problem);
     }
     restartAfter(site.random().tailed(Site.SECONDS, 2 * Site.SECONDS));
+  }
+
+  /**
+   * Returns whether this node cannot tell the call of a stranger from that of a cluster whose
+   * member it was: its options may found a cluster, and it knows no voter but the first members.
+   */
+  private boolean mayBeMistakenForUsurper() {
+    return options.mayFound() && process().filter(NodeProcess::knowsLaterVoter).isEmpty();
   }
 
   @Override

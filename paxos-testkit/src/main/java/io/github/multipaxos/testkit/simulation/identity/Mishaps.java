@@ -1,11 +1,15 @@
 package io.github.multipaxos.testkit.simulation.identity;
 
+import io.github.multipaxos.model.ConfiguredMember;
 import io.github.multipaxos.model.Member;
 import io.github.multipaxos.model.Members;
+import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.testkit.simulation.RandomSource;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 
 /** Things that go wrong with machines and addresses. Each is corrected after some seconds. */
@@ -30,18 +34,17 @@ final class Mishaps {
 
   /** Cuts off a node, and its namesake in the other cluster. */
   void isolate(Cluster cluster) {
-    site.any(it -> it.runsFor(cluster))
-        .map(Machine::id)
-        .ifPresent(
-            id -> {
-              begin("partition", "the nodes with id " + id + " are cut off");
-              site.isolated().add(id);
-              correctLater(
-                  () -> {
-                    site.tell("the nodes with id " + id + " are back");
-                    site.isolated().remove(id);
-                  });
-            });
+    site.any(it -> it.runsFor(cluster)).ifPresent(it -> cutOff(it.id()));
+  }
+
+  private void cutOff(NodeId id) {
+    begin("partition", "the nodes with id " + id + " are cut off");
+    site.isolated().add(id);
+    correctLater(
+        () -> {
+          site.tell("the nodes with id " + id + " are back");
+          site.isolated().remove(id);
+        });
   }
 
   /** Restarts a node, whose address leads to its namesake in the other cluster meanwhile. */
@@ -98,7 +101,11 @@ final class Mishaps {
     if (machine.isAsUsual()) {
       begin("empty directory", machine + " is restarted on an empty directory, " + options);
       machine.restartEmpty(cluster, options);
-      correctLater(machine::correct);
+      if (site.random().chance(0.3)) {
+        site.timeline()
+            .after(site.random().pick(List.of(0L, Site.SECONDS)), () -> cutOff(machine.id()));
+      }
+      correctLater(() -> correctLater(machine::correct)); // after most partitions have ended
     }
   }
 
@@ -142,9 +149,31 @@ final class Mishaps {
             });
   }
 
+  /**
+   * Restarts the later voters with the addresses of all voters, if the configuration has a wrong
+   * one: it was taken from a wrong member list, or a namesake has joined instead of the node there.
+   */
+  void correctRecordedAddresses(Cluster cluster) {
+    Members right = Members.of(cluster.voters().stream().map(Machine::self).toList());
+    Map<NodeId, ConfiguredMember> recorded = cluster.configuration().members();
+    if (right.all().stream()
+        .allMatch(
+            it -> it.address().equals(Objects.requireNonNull(recorded.get(it.id())).address()))) {
+      return;
+    }
+    for (Machine voter : cluster.voters()) {
+      if (voter.usualOptions().isJoining()) {
+        site.tell(voter + " is restarted with the addresses " + right);
+        voter.setUsualOptions(new Options(right, true));
+        voter.restartAfter(0);
+      }
+    }
+  }
+
   /** Corrects everything now. */
   void correctAll() {
-    corrections.forEach(Runnable::run);
-    corrections.clear();
+    while (!corrections.isEmpty()) {
+      corrections.remove(0).run();
+    }
   }
 }

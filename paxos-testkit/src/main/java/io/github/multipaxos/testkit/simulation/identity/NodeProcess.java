@@ -23,6 +23,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -78,7 +79,12 @@ final class NodeProcess {
             machine.config(),
             event -> {},
             new TrueTime());
-    node = SteppedNode.start(settings, this::runSoon, this::observe, () -> false);
+    node =
+        SteppedNode.start(
+            machine.options().isExisting() ? settings.existing() : settings,
+            this::runSoon,
+            this::observe,
+            () -> false);
     machine.directory().onOpened(node().identity().incarnation());
     tick();
   }
@@ -113,6 +119,18 @@ final class NodeProcess {
     }
     return Optional.of(
         machine.options().members().get(peer).map(Member::address).orElse(member.address()));
+  }
+
+  /** Returns whether this node and most voters that it knows are not among these ids. */
+  boolean knowsMajorityWithout(Set<NodeId> ids) {
+    Set<NodeId> voters = configuration.membership().voters();
+    return !ids.contains(machine.id())
+        && 2 * voters.stream().filter(ids::contains).count() < voters.size();
+  }
+
+  /** Returns whether the node knows a voter that is not in its member list. */
+  boolean knowsLaterVoter() {
+    return !machine.usualOptions().members().ids().containsAll(configuration.membership().voters());
   }
 
   CompletableFuture<Ledger.State> write(long command) {
@@ -191,6 +209,7 @@ final class NodeProcess {
       failure = Optional.of(e.toString());
     }
     if (failure.isPresent()) {
+      threads.runPendingNow(); // a node that stops closes its log
       machine.onStopped("stops: " + failure.get());
     } else if (running.hasEvents()) {
       wake();

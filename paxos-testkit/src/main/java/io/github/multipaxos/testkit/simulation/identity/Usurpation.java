@@ -1,24 +1,35 @@
 package io.github.multipaxos.testkit.simulation.identity;
 
+import io.github.multipaxos.model.NodeId;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 
 /**
  * Checks invariant I14 for a node that runs on an empty directory under the id of a voter: it
- * neither votes nor serves. The one exception is a node that no voter could call since it was
- * started, because that looks like the first start of a new cluster.
+ * neither votes nor serves. The one exception is a node with founding options that no voter could
+ * call since it was started, because that looks like the first start of a new cluster. If it is a
+ * first member, the exception ends when the later members, as a majority, can call it again.
  */
 final class Usurpation {
 
   private static final long LOOK_NANOS = 10 * Site.MILLIS;
 
+  /** Enough for a peer to give up a dead stream, and to try both addresses that it knows. */
+  private static final long CALL_NANOS = 3 * Site.SECONDS;
+
   private final Site site;
   private final Cluster cluster;
   private final Machine machine;
 
-  /** The processes that could call the node all the time since it was started. */
-  private List<NodeProcess> callers = List.of();
+  /** Since when each process of a voter has been able to call the node. */
+  private final Map<NodeProcess, Long> callers = new HashMap<>();
 
+  private long startNanos;
   private boolean wasAlone;
+  private boolean wasTold;
   private boolean hasActed;
 
   Usurpation(Site site, Cluster cluster, Machine machine) {
@@ -28,28 +39,33 @@ final class Usurpation {
   }
 
   void onStart(NodeProcess process) {
-    callers = currentCallers();
-    look(process);
+    startNanos = site.timeline().nanos();
+    callers.clear();
+    keepLooking(process);
   }
 
-  private void look(NodeProcess process) {
-    if (!process.isOver() && !wasAlone) {
-      dropLostCallers();
-      site.timeline().after(LOOK_NANOS, () -> look(process));
+  /** Called when the node has stopped because a peer knows another directory of it. */
+  void onTold() {
+    wasTold = true;
+  }
+
+  private void keepLooking(NodeProcess process) {
+    if (!process.isOver()) {
+      look();
+      site.timeline().after(LOOK_NANOS, () -> keepLooking(process));
     }
   }
 
-  private void dropLostCallers() {
-    callers = callers.stream().filter(currentCallers()::contains).toList();
-    wasAlone |= callers.isEmpty();
-  }
-
-  private List<NodeProcess> currentCallers() {
-    return cluster.voters().stream()
-        .filter(it -> it.runsFor(cluster) && !site.isCut(it.id(), machine.id()))
-        .flatMap(it -> it.process().stream())
-        .filter(this::callsTheNode)
-        .toList();
+  private void look() {
+    List<NodeProcess> current =
+        cluster.voters().stream()
+            .filter(it -> it.runsFor(cluster) && !site.isCut(it.id(), machine.id()))
+            .flatMap(it -> it.process().stream())
+            .filter(this::callsTheNode)
+            .toList();
+    callers.keySet().retainAll(current);
+    current.forEach(it -> callers.putIfAbsent(it, site.timeline().nanos()));
+    wasAlone |= !callers.containsValue(startNanos);
   }
 
   private boolean callsTheNode(NodeProcess peer) {
@@ -60,14 +76,35 @@ final class Usurpation {
   }
 
   void onActed(String how) {
-    dropLostCallers();
-    if (!wasAlone || machine.options().isJoining()) {
-      site.fail(
-          "I14", machine + " " + how + " on an empty directory; it can be called by " + callers);
+    look();
+    Optional<String> objection = objection();
+    if (objection.isPresent()) {
+      site.fail("I14", machine + " " + how + " on an empty directory, although " + objection.get());
     } else if (!hasActed) {
       site.count("usurper out of reach founded a cluster");
       site.tell(machine + ", which no voter could call, " + how);
     }
     hasActed = true;
+  }
+
+  private Optional<String> objection() {
+    if (!machine.options().mayFound()) {
+      return Optional.of("its options never found a cluster");
+    }
+    if (wasTold) {
+      return Optional.of("a peer has stopped it before");
+    }
+    if (!wasAlone) {
+      return Optional.of("a voter could call it all the time");
+    }
+    return isFoundByLaterMembers() ? Optional.of("a voter can call it again") : Optional.empty();
+  }
+
+  private boolean isFoundByLaterMembers() {
+    Set<NodeId> first = cluster.firstMembers();
+    long longAgo = site.timeline().nanos() - CALL_NANOS;
+    return machine.options().equals(machine.usualOptions())
+        && callers.entrySet().stream()
+            .anyMatch(it -> it.getValue() < longAgo && it.getKey().knowsMajorityWithout(first));
   }
 }

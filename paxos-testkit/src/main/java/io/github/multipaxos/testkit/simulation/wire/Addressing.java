@@ -3,6 +3,7 @@ package io.github.multipaxos.testkit.simulation.wire;
 import io.github.multipaxos.model.Members;
 import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.transport.netty.handshake.Peer;
+import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /** How one process is found by its peers, and how it finds them. */
@@ -19,6 +20,11 @@ interface Addressing {
 
   /** Returns the transport that the next call to a peer reaches, or null. */
   @Nullable StreamTransport listener(NodeId peer);
+
+  /** Returns how long the only first member of a cluster listens before it votes. */
+  default Duration redialTime() {
+    return Duration.ZERO;
+  }
 
   /** Takes the current members. */
   default void setMembers(Members members) {}

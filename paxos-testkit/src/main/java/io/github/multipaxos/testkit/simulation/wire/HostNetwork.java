@@ -5,6 +5,7 @@ import io.github.multipaxos.model.Members;
 import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.spi.Transport;
 import io.github.multipaxos.transport.netty.handshake.Peer;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
@@ -18,6 +19,9 @@ import org.jspecify.annotations.Nullable;
  * member only while that peer is connected. Not thread-safe.
  */
 public final class HostNetwork {
+
+  /** As with the default options of the Netty transport, whose peers retry equally often. */
+  private static final Duration REDIAL_TIME = Duration.ofMillis(2500);
 
   private final StreamNetwork streams;
   private final Map<String, StreamTransport> listening = new HashMap<>();
@@ -92,6 +96,11 @@ public final class HostNetwork {
       boolean isListedNext = calls.merge(peer, 1, Integer::sum) % 2 == 0;
       return listening.get(
           resolve(isListedNext ? address : advertised.getOrDefault(peer, address)));
+    }
+
+    @Override
+    public Duration redialTime() {
+      return REDIAL_TIME;
     }
 
     @Override

@@ -13,6 +13,7 @@ import io.github.multipaxos.transport.netty.handshake.Peer;
 import io.github.multipaxos.transport.netty.wire.Frame;
 import io.github.multipaxos.transport.netty.wire.ProtocolVersion;
 import io.github.multipaxos.transport.netty.wire.Refusal;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -100,6 +101,11 @@ final class StreamTransport implements Transport {
       }
     }
     check();
+  }
+
+  @Override
+  public Duration redialTime() {
+    return addressing.redialTime();
   }
 
   @Override

@@ -3,6 +3,7 @@ package io.github.multipaxos.testkit.simulation.mutants;
 import io.github.multipaxos.testkit.simulation.SeedLine;
 import io.github.multipaxos.testkit.simulation.Simulation;
 import io.github.multipaxos.testkit.simulation.Tier;
+import io.github.multipaxos.testkit.simulation.identity.IdentitySearch;
 import io.github.multipaxos.testkit.simulation.suite.Suite;
 import io.github.multipaxos.testkit.simulation.work.StepCounter;
 import java.util.Optional;
@@ -17,12 +18,15 @@ final class Hunt {
   /** The mutants that do harm only if leaders fail around a stop sign. */
   private static final Set<String> AT_STOP_SIGNS = Set.of("S2", "S4", "S5", "S8", "S10", "S12");
 
+  /** The profile of the mutants that do harm only between two clusters. */
+  static final String IDENTITY = "identity";
+
   private Hunt() {}
 
   /**
    * Takes the tier, the first seed, the most seeds and seconds to spend, the invariant that is
-   * expected to notice, and the name of the mutant. Some invariants need runs of their own, and so
-   * do some mutants.
+   * expected to notice, the name of the mutant, and its profile. Some invariants need runs of their
+   * own, and so do some mutants.
    */
   public static void main(String[] arguments) throws ReflectiveOperationException {
     Tier tier = Tier.valueOf(arguments[0]);
@@ -31,7 +35,10 @@ final class Hunt {
     long limitNanos = Long.parseLong(arguments[3]) * 1_000_000_000L;
     long began = System.nanoTime();
     for (int spent = 1; spent <= seeds; spent++) {
-      Optional<String> failure = run(arguments[5], arguments[4], tier, first + spent);
+      Optional<String> failure =
+          arguments[6].equals(IDENTITY)
+              ? IdentitySearch.run(first + spent).failure().map(Throwable::getMessage)
+              : run(arguments[5], arguments[4], tier, first + spent);
       long nanos = System.nanoTime() - began;
       if (failure.isPresent()) {
         print("found", spent, nanos, failure.get());

@@ -19,9 +19,16 @@ import java.util.stream.Stream;
  * @param expected which invariant is expected to notice
  * @param tier on which tier it can be noticed
  * @param mustBeCaught whether a run of all mutants fails if it is not
+ * @param profile {@code identity} if only that profile can notice it; otherwise empty
  */
 record Mutant(
-    String name, Path patch, String what, String expected, Tier tier, boolean mustBeCaught) {
+    String name,
+    Path patch,
+    String what,
+    String expected,
+    Tier tier,
+    boolean mustBeCaught,
+    String profile) {
 
   private static final String SUFFIX = ".patch";
   private static final List<String> HEADER = List.of("What", "Expect", "Tier", "Must be caught");
@@ -57,7 +64,8 @@ record Mutant(
         header.get("What"),
         header.get("Expect"),
         Tier.valueOf(header.get("Tier").toUpperCase(Locale.ROOT)),
-        header.get("Must be caught").equals("yes"));
+        header.get("Must be caught").equals("yes"),
+        header.getOrDefault("Profile", ""));
   }
 
   /** Returns the modules whose source it changes. */

@@ -75,7 +75,10 @@ final class Mutants {
     try {
       List<Future<Boolean>> hunts = new ArrayList<>();
       for (Tier tier : Tier.values()) {
-        hunts.add(hunters.submit(() -> showControl(tier)));
+        hunts.add(hunters.submit(() -> showControl(tier, "")));
+      }
+      if (mutants.stream().anyMatch(it -> it.profile().equals(Hunt.IDENTITY))) {
+        hunts.add(hunters.submit(() -> showControl(Tier.FULL, Hunt.IDENTITY)));
       }
       for (Mutant mutant : mutants) {
         hunts.add(hunters.submit(() -> show(mutant)));
@@ -92,9 +95,10 @@ final class Mutants {
   }
 
   /** In the product as it is, nothing is found. */
-  private boolean showControl(Tier tier) throws IOException, InterruptedException {
-    Catch came = hunt("none, " + tier, tier, "-", System.getProperty("java.class.path"));
-    row("none, " + tier, came.isCaught ? "FOUND" : "good", came, "");
+  private boolean showControl(Tier tier, String profile) throws IOException, InterruptedException {
+    String name = "none, " + (profile.isEmpty() ? tier : profile);
+    Catch came = hunt(name, tier, profile, "-", System.getProperty("java.class.path"));
+    row(name, came.isCaught ? "FOUND" : "good", came, "");
     return !came.isCaught;
   }
 
@@ -104,7 +108,8 @@ final class Mutants {
           build.classesOf(mutant)
               + System.getProperty("path.separator")
               + System.getProperty("java.class.path");
-      Catch came = hunt(mutant.name(), mutant.tier(), mutant.expected(), classPath);
+      Catch came =
+          hunt(mutant.name(), mutant.tier(), mutant.profile(), mutant.expected(), classPath);
       boolean isGood = came.isCaught || !mutant.mustBeCaught();
       row(
           mutant.name(),
@@ -128,7 +133,7 @@ final class Mutants {
         came.sentence.substring(0, Math.min(90, came.sentence.length())));
   }
 
-  private Catch hunt(String name, Tier tier, String expected, String classPath)
+  private Catch hunt(String name, Tier tier, String profile, String expected, String classPath)
       throws IOException, InterruptedException {
     Process hunt =
         new ProcessBuilder(
@@ -143,7 +148,8 @@ final class Mutants {
                 seeds,
                 seconds,
                 expected,
-                name)
+                name,
+                profile)
             .redirectError(ProcessBuilder.Redirect.DISCARD)
             .start();
     try {
