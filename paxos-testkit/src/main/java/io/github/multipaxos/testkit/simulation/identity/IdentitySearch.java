@@ -63,6 +63,12 @@ public final class IdentitySearch {
   private Outcome run() {
     clusters.forEach(Cluster::found);
     requireService();
+    for (Cluster cluster : clusters) {
+      if (random.chance(0.4)) {
+        cluster.voters().forEach(it -> it.reconfigure(it.usualOptions().existing()));
+      }
+    }
+    requireService();
     clusters.forEach(this::use);
     clients.keepAsking(it -> it.directory().owner().isEmpty(), 0.5);
     site.run(2 * Site.SECONDS);
@@ -78,9 +84,7 @@ public final class IdentitySearch {
 
   /** Starts the clients. Logs of very different lengths have no hash in common (rule L13). */
   private void use(Cluster cluster) {
-    if (random.chance(0.4)) {
-      cluster.voters().forEach(it -> it.setUsualOptions(it.usualOptions().existing()));
-    }
+
     int many = cluster.voters().size() == 1 ? 4000 : 300; // a single node writes cheaply
     clients.writeInTurn(cluster, random.pick(List.of(0, 0, 30, many)));
     clients.keepAsking(it -> it.runsFor(cluster), random.pick(List.of(0.0, 0.0, 0.1, 0.5)));

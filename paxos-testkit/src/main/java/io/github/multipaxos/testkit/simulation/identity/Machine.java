@@ -55,10 +55,11 @@ final class Machine {
     return usual;
   }
 
-  /** Changes the usual options, from the next start on. */
-  void setUsualOptions(Options next) {
-    options = options.equals(usual) ? next : options;
+  /** Restarts the node with options that it keeps from now on. */
+  void reconfigure(Options next) {
+    site.tell(this + " is restarted for good, " + next);
     usual = next;
+    restartWith(next);
   }
 
   Options options() {
@@ -174,7 +175,7 @@ final class Machine {
       usurpation.onTold();
     } else if (isTold && directory.equals(own) && mayBeMistakenForUsurper()) {
       site.count("first member with founding options stopped");
-      setUsualOptions(usual.existing()); // as its message says
+      reconfigure(usual.existing()); // as its message says
     } else if (isAsUsual() && own.owner().filter(it -> it.countsOn(id(), own)).isPresent()) {
       site.fail("I18", this + ", a voter with its own directory and options, " + problem);
     }

@@ -163,9 +163,7 @@ final class Mishaps {
     }
     for (Machine voter : cluster.voters()) {
       if (voter.usualOptions().isJoining()) {
-        site.tell(voter + " is restarted with the addresses " + right);
-        voter.setUsualOptions(new Options(right, true));
-        voter.restartAfter(0);
+        voter.reconfigure(new Options(right, true));
       }
     }
   }

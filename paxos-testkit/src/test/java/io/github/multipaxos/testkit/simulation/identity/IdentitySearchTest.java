@@ -28,8 +28,11 @@ class IdentitySearchTest {
       coverage.add(outcome.report().coverage());
     }
 
-    assertThat(coverage.counts())
-        .containsKeys("membership change complete", "refused as WRONG_CLUSTER", "usurper stopped");
+    if (System.getProperty("sim.seeds") == null) { // a single run lacks most kinds of action
+      assertThat(coverage.counts())
+          .containsKeys(
+              "membership change complete", "refused as WRONG_CLUSTER", "usurper stopped");
+    }
   }
 
   @Test
