@@ -38,7 +38,7 @@ final class Origins {
   private static boolean mayBeInBoth(Decree decree) {
     return decree instanceof Decree.Noop
         || (decree instanceof Decree.StopSign sign
-            && sign.next().request().equals(ClusterConfiguration.NO_REQUEST));
+            && sign.next().clusterId() == 0 && sign.next().request().equals(ClusterConfiguration.NO_REQUEST));
   }
 
   /** Checks a state that a node has reached, by a command or from a snapshot. */
