@@ -31,8 +31,9 @@ final class Cluster {
    * Draws the settings of a cluster that has no machines yet.
    *
    * @param label begins the names of its hosts; the nodes do not know it
+   * @param hasId whether it gets an id at once, rather than when it is asked to upgrade
    */
-  Cluster(Site site, String label) {
+  Cluster(Site site, String label, boolean hasId) {
     this.site = site;
     this.label = label;
     RandomSource random = site.random();
@@ -40,7 +41,7 @@ final class Cluster {
         PaxosConfig.builder()
             .tick(Duration.ofMillis(50)) // long, because idle nodes cost most of the time
             .heartbeat(Duration.ofMillis(200))
-            .upgradeDelay(Duration.ofSeconds(random.pick(List.of(0, 300))))
+            .upgradeDelay(Duration.ofMinutes(hasId ? 5 : 0))
             .snapshotBytes(random.pick(List.of(1L << 10, 1L << 13, 1L << 28)))
             .build();
   }

@@ -52,7 +52,8 @@ public final class IdentitySearch {
     this.clients = new Clients(site);
     this.changes = new Changes(site);
     this.mishaps = new Mishaps(site);
-    this.clusters = List.of(new Cluster(site, "a"), new Cluster(site, "b"));
+    int withIds = random.pick(List.of(0, 0, 1, 2, 2));
+    this.clusters = List.of(new Cluster(site, "a", withIds > 0), new Cluster(site, "b", withIds > 1));
   }
 
   /** Runs a seed. */
@@ -69,7 +70,10 @@ public final class IdentitySearch {
       }
     }
     requireService();
-    clusters.forEach(this::use);
+    Cluster busy = random.pick(clusters);
+    int many = busy.voters().size() == 1 ? 4000 : 300; // a single node writes cheaply
+    use(busy, random.pick(List.of(30, many)));
+    use(otherThan(busy), random.pick(List.of(0, 0, 30)));
     clients.keepAsking(it -> it.directory().owner().isEmpty(), 0.5);
     site.run(2 * Site.SECONDS);
     long began = site.timeline().nanos();
@@ -83,10 +87,7 @@ public final class IdentitySearch {
   }
 
   /** Starts the clients. Logs of very different lengths have no hash in common (rule L13). */
-  private void use(Cluster cluster) {
-
-    int many = cluster.voters().size() == 1 ? 4000 : 300; // a single node writes cheaply
-    clients.writeInTurn(cluster, random.pick(List.of(0, 0, 30, many)));
+  private void use(Cluster cluster, int writes) { clients.writeInTurn(cluster, writes);
     clients.keepAsking(it -> it.runsFor(cluster), random.pick(List.of(0.0, 0.0, 0.1, 0.5)));
   }
 
