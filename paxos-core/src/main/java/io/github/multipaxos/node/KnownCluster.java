@@ -18,10 +18,12 @@ final class KnownCluster {
   private final NodeId self;
   private final PeerMemory notes;
   private final boolean areIdsExchanged;
+  private final boolean beganEmpty;
   private final Map<NodeId, Long> peerIds = new ConcurrentHashMap<>();
   private volatile ClusterConfiguration configuration;
   private volatile long id;
   private boolean mayAdopt;
+  private volatile boolean wasMember;
 
   /**
    * Starts with the id that the notes have, if any.
@@ -40,6 +42,8 @@ final class KnownCluster {
     this.notes = notes;
     this.configuration = first;
     this.mayAdopt = mayAdopt;
+    this.beganEmpty = mayAdopt;
+    this.wasMember = first.members().containsKey(self);
     this.areIdsExchanged = areIdsExchanged;
     this.id = notes.of(NodeId.NOBODY).map(KnownPeer::incarnation).orElse(0L);
   }
@@ -60,6 +64,8 @@ final class KnownCluster {
    */
   void onConfiguration(ClusterConfiguration next) {
     configuration = next;
+    // A joining node that begins empty may pass configurations of the predecessor, with higher ids.
+    wasMember |= next.members().containsKey(self) || (!beganEmpty && self.value() <= next.lastId());
     if (next.clusterId() != 0 && next.members().containsKey(self) && take(next.clusterId(), true)) {
       store(next.clusterId());
     }
@@ -96,13 +102,11 @@ final class KnownCluster {
    * histories. If so, it has state from now on, and takes its id only from its own log.
    */
   synchronized boolean trust(NodeId peer) {
-    ClusterConfiguration now = configuration;
-    boolean knowsMembers = now.members().containsKey(self);
-    // A node that is no member yet and has no id has nothing by which it could judge its peers.
-    boolean canJudge = knowsMembers || (id != 0 && areIdsExchanged);
+    // Until its log names it, a new node has nothing but ids by which it could judge its peers.
+    boolean canJudge = wasMember || (id != 0 ? areIdsExchanged : peerIds.containsKey(peer));
     boolean isTrusted =
         !canJudge
-            || (knowsMembers && now.isVoter(peer))
+            || (wasMember && configuration.isVoter(peer))
             || (id != 0 && peerIds.getOrDefault(peer, 0L) == id);
     mayAdopt &= !isTrusted;
     return isTrusted;

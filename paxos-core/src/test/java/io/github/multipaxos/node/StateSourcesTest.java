@@ -2,6 +2,7 @@ package io.github.multipaxos.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.multipaxos.MembershipEdit;
 import io.github.multipaxos.message.Decrees;
 import io.github.multipaxos.message.Fetch;
 import io.github.multipaxos.message.SnapshotPart;
@@ -18,8 +19,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.SortedMap;
-import java.util.TreeMap;
+import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
 
 /** Rules N11 and N12. */
@@ -70,6 +70,37 @@ class StateSourcesTest {
   }
 
   @Test
+  void aMemberWithoutAVoteAndAFormerMemberAreAsCarefulAsAVoter() {
+    ClusterConfiguration added = changed(FIRST, it -> it.addLearner(JOINER.value(), "host:1"));
+    ClusterConfiguration removed = changed(added, it -> it.remove(JOINER.value()));
+    start(JOINER, ClusterConfiguration.UNKNOWN);
+
+    for (ClusterConfiguration next : List.of(added, removed)) {
+      cluster.onConfiguration(next);
+
+      assertThat(takesState(OTHER, PrefixHash.NONE)).isFalse();
+      assertThat(takesState(VOTER, PrefixHash.NONE)).isTrue();
+    }
+  }
+
+  private static ClusterConfiguration changed(
+      ClusterConfiguration now, UnaryOperator<MembershipEdit> edit) {
+    return now.towards(
+        edit.apply(new MembershipEdit(now)).wanted(), ClusterConfiguration.NO_REQUEST);
+  }
+
+  @Test
+  void aJoiningNodeWithStateAndNoIdTakesNothingUncomparedFromAClusterWithAnId() {
+    start(JOINER, ClusterConfiguration.UNKNOWN);
+    assertThat(takesState(ONE, PrefixHash.NONE)).isTrue();
+
+    cluster.onPeer(OTHER, ID);
+
+    assertThat(takesState(OTHER, PrefixHash.NONE)).isFalse();
+    assertThat(takesState(OTHER, SAME)).isTrue();
+  }
+
+  @Test
   void aVoterTakesTheStateOfAnyNodeThatContinuesItsHistory() {
     start(ONE, FIRST);
 
@@ -88,18 +119,6 @@ class StateSourcesTest {
 
     assertThat(takesState(VOTER, DIFFERENT)).isFalse();
     assertThat(failStop.reason()).isPresent();
-  }
-
-  @Test
-  void aLearnerFollowsTheSameRule() {
-    SortedMap<NodeId, ConfiguredMember> members = new TreeMap<>(FIRST.members());
-    members.put(JOINER, new ConfiguredMember(ConfiguredMember.Kind.LEARNER, "", 0));
-    start(JOINER, ClusterConfiguration.UNKNOWN);
-
-    cluster.onConfiguration(new ClusterConfiguration(1, 6, members, FIRST.request()));
-
-    assertThat(takesState(OTHER, PrefixHash.NONE)).isFalse();
-    assertThat(takesState(VOTER, PrefixHash.NONE)).isTrue();
   }
 
   @Test
