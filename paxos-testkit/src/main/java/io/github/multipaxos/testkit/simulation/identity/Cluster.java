@@ -74,6 +74,10 @@ final class Cluster {
     return Math.max(lastId, configuration.lastId());
   }
 
+  boolean beganWithId() {
+    return !config.upgradeDelay().isZero();
+  }
+
   Set<NodeId> firstMembers() {
     return firstMembers;
   }

@@ -22,6 +22,7 @@ final class Directory {
   private final boolean isUsurper;
   private @Nullable Cluster owner;
   private long incarnation;
+  private boolean knowsMembership;
 
   private Directory(Site site, @Nullable Cluster founded, boolean isUsurper) {
     this.random = site.random().fork();
@@ -78,8 +79,17 @@ final class Directory {
     return cluster.equals(owner);
   }
 
-  void setOwner(Cluster cluster) {
+  void setOwner(@Nullable Cluster cluster) {
     owner = cluster;
+  }
+
+  /** Returns whether the node has known a configuration that has it as a member. */
+  boolean knowsMembership() {
+    return knowsMembership;
+  }
+
+  void onMember() {
+    knowsMembership = true;
   }
 
   /** Returns the incarnation; 0 before the first start. */

@@ -53,7 +53,8 @@ public final class IdentitySearch {
     this.changes = new Changes(site);
     this.mishaps = new Mishaps(site);
     int withIds = random.pick(List.of(0, 0, 1, 2, 2));
-    this.clusters = List.of(new Cluster(site, "a", withIds > 0), new Cluster(site, "b", withIds > 1));
+    this.clusters =
+        List.of(new Cluster(site, "a", withIds > 0), new Cluster(site, "b", withIds > 1));
   }
 
   /** Runs a seed. */
@@ -87,7 +88,8 @@ public final class IdentitySearch {
   }
 
   /** Starts the clients. Logs of very different lengths have no hash in common (rule L13). */
-  private void use(Cluster cluster, int writes) { clients.writeInTurn(cluster, writes);
+  private void use(Cluster cluster, int writes) {
+    clients.writeInTurn(cluster, writes);
     clients.keepAsking(it -> it.runsFor(cluster), random.pick(List.of(0.0, 0.0, 0.1, 0.5)));
   }
 

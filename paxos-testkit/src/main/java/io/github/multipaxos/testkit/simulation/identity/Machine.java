@@ -25,6 +25,7 @@ final class Machine {
   private @Nullable NodeProcess process;
   private @Nullable Usurpation usurpation;
   private boolean isSwitchedOff;
+  private boolean wasMistakenForUsurper;
   private String lastProblem = "";
 
   /** Adds a machine to the site. Its node is not started yet. */
@@ -175,6 +176,7 @@ final class Machine {
       usurpation.onTold();
     } else if (isTold && directory.equals(own) && mayBeMistakenForUsurper()) {
       site.count("first member with founding options stopped");
+      wasMistakenForUsurper = true;
       reconfigure(usual.existing()); // as its message says
     } else if (isAsUsual() && own.owner().filter(it -> it.countsOn(id(), own)).isPresent()) {
       site.fail("I18", this + ", a voter with its own directory and options, " + problem);
@@ -184,10 +186,12 @@ final class Machine {
 
   /**
    * Returns whether this node cannot tell the call of a stranger from that of a cluster whose
-   * member it was: its options may found a cluster, and it knows no voter but the first members.
+   * member it was: it knows no voter but the first members, and its options may found a cluster, or
+   * did so when a stranger first called.
    */
   private boolean mayBeMistakenForUsurper() {
-    return options.mayFound() && process().filter(NodeProcess::knowsLaterVoter).isEmpty();
+    return (options.mayFound() || wasMistakenForUsurper)
+        && process().filter(NodeProcess::knowsLaterVoter).isEmpty();
   }
 
   @Override

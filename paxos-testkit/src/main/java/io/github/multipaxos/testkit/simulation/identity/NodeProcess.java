@@ -217,9 +217,12 @@ final class NodeProcess {
   }
 
   private void observe(ProtocolCore core, List<Event> unused, Effects effects) {
-    configuration = core.configuration();
     for (Effects.ChosenDecree chosen : effects.chosen()) {
       site.origins().onChosen(machine, chosen.slot(), chosen.decree());
+    }
+    configuration = core.configuration();
+    if (configuration.members().containsKey(machine.id())) {
+      machine.directory().onMember();
     }
   }
 

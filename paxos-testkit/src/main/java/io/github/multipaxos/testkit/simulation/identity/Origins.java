@@ -23,6 +23,9 @@ final class Origins {
   /** The new nodes that have joined a cluster which was founded by mistake. */
   private final Set<Directory> strays = new HashSet<>();
 
+  /** The new nodes that hold state of two clusters, as they may if neither has an id. */
+  private final Set<Directory> mixed = new HashSet<>();
+
   Origins(Site site) {
     this.site = site;
   }
@@ -38,7 +41,8 @@ final class Origins {
   private static boolean mayBeInBoth(Decree decree) {
     return decree instanceof Decree.Noop
         || (decree instanceof Decree.StopSign sign
-            && sign.next().clusterId() == 0 && sign.next().request().equals(ClusterConfiguration.NO_REQUEST));
+            && sign.next().clusterId() == 0
+            && sign.next().request().equals(ClusterConfiguration.NO_REQUEST));
   }
 
   /** Checks a state that a node has reached, by a command or from a snapshot. */
@@ -51,6 +55,9 @@ final class Origins {
 
   private void take(Machine machine, Object what, String description) {
     Directory directory = machine.directory();
+    if (mixed.contains(directory)) {
+      return;
+    }
     Optional<Cluster> owner = directory.owner();
     Optional<Cluster> origin = origins.computeIfAbsent(what, it -> owner);
     if (directory.isUsurper() || origin.equals(owner)) {
@@ -60,10 +67,24 @@ final class Origins {
     } else if (owner.isEmpty() && !strays.contains(directory)) {
       directory.setOwner(origin.orElseThrow());
       site.tell(machine + " takes its first state from " + name(origin));
+    } else if (isUndetectable(machine, owner, origin)) {
+      site.count("joiner mixed clusters without ids");
+      site.tell(machine + " takes " + description + " of " + name(origin) + " too");
+      directory.setOwner(null);
+      mixed.add(directory);
+      site.timeline().after(0, machine::switchOff);
     } else {
       site.fail(
           "I28", machine + " of " + name(owner) + " takes " + description + " of " + name(origin));
     }
+  }
+
+  /** Returns whether the node has nothing by which it could tell the two clusters apart (N12). */
+  private static boolean isUndetectable(
+      Machine machine, Optional<Cluster> owner, Optional<Cluster> origin) {
+    return !machine.directory().knowsMembership()
+        && owner.filter(Cluster::beganWithId).isEmpty()
+        && origin.filter(Cluster::beganWithId).isEmpty();
   }
 
   private static String name(Optional<Cluster> cluster) {
