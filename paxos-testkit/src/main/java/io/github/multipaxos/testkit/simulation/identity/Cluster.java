@@ -11,6 +11,7 @@ import io.github.multipaxos.testkit.simulation.RandomSource;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -24,7 +25,8 @@ final class Cluster {
   private final Map<Long, Decree> decrees = new HashMap<>();
   private final Map<Long, Ledger.State> states = new HashMap<>();
   private ClusterConfiguration configuration = ClusterConfiguration.UNKNOWN;
-  private Set<NodeId> firstMembers = Set.of();
+  private final Set<ClusterConfiguration> configurations = new HashSet<>();
+private Set<NodeId> firstMembers = Set.of();
   private int lastId;
 
   /**
@@ -54,7 +56,7 @@ final class Cluster {
       first.add(newMember(0));
     }
     Members members = Members.of(first);
-    configuration = ClusterConfiguration.first(members.ids());
+    enter(ClusterConfiguration.first(members.ids()));
     firstMembers = Set.copyOf(members.ids());
     site.tell(this + " is founded by " + members + ", upgradeDelay " + config.upgradeDelay());
     for (Member member : first) {
@@ -91,6 +93,13 @@ final class Cluster {
     return configuration;
   }
 
+  private void enter(ClusterConfiguration next) {
+    configuration = next;
+    configurations.add(next);
+  }
+
+  boolean hasHad(ClusterConfiguration known) { return configurations.contains(known); }
+
   long chosenSlots() {
     return decrees.size();
   }
@@ -101,7 +110,7 @@ final class Cluster {
     if (earlier != null && !earlier.equals(decree)) {
       site.fail("I1", by + " learns " + decree + " in slot " + slot + ", others " + earlier);
     } else if (earlier == null && decree instanceof Decree.StopSign sign) {
-      configuration = sign.next();
+      enter(sign.next());
       site.count("epoch begun");
       site.tell(this + " ends an epoch in slot " + slot + ": " + describe(configuration));
     }

@@ -4,6 +4,7 @@ import io.github.multipaxos.log.Durability;
 import io.github.multipaxos.log.FileLogOptions;
 import io.github.multipaxos.log.memory.SimulatedDirectory;
 import io.github.multipaxos.log.memory.SimulatedLog;
+import io.github.multipaxos.model.ClusterConfiguration;
 import io.github.multipaxos.spi.DurableLog;
 import io.github.multipaxos.testkit.simulation.RandomSource;
 import io.github.multipaxos.testkit.simulation.engine.TimelineThreads;
@@ -83,13 +84,13 @@ final class Directory {
     owner = cluster;
   }
 
-  /** Returns whether the node has known a configuration that has it as a member. */
+  /** Returns whether the node has known a configuration of its cluster that has it as a member. */
   boolean knowsMembership() {
     return knowsMembership;
   }
 
-  void onMember() {
-    knowsMembership = true;
+  void onMemberOf(ClusterConfiguration known) {
+    knowsMembership = knowsMembership || (owner != null && owner.hasHad(known));
   }
 
   /** Returns the incarnation; 0 before the first start. */

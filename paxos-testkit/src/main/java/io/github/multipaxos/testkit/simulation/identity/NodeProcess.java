@@ -221,9 +221,7 @@ final class NodeProcess {
       site.origins().onChosen(machine, chosen.slot(), chosen.decree());
     }
     configuration = core.configuration();
-    if (configuration.members().containsKey(machine.id())) {
-      machine.directory().onMember();
-    }
+    if (configuration.members().containsKey(machine.id())) { machine.directory().onMemberOf(configuration); }
   }
 
   @Override
