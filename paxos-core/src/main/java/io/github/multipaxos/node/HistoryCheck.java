@@ -14,6 +14,9 @@ import java.util.function.Supplier;
  */
 final class HistoryCheck {
 
+  /** Limits the work of recognizing a log without any command. Each election adds one no-op. */
+  private static final long MOST_FIRST_NOOPS = 4096;
+
   private final NodeId self;
   private final Supplier<PrefixHashes> own;
   private final FailStop failStop;
@@ -31,7 +34,7 @@ final class HistoryCheck {
     SAME,
     DIFFERENT,
 
-    /** One of the nodes has no hash for the slot. This says nothing about the histories. */
+    /** A hash is missing, or covers only no-ops. This says nothing about the histories. */
     UNKNOWN
   }
 
@@ -97,7 +100,13 @@ final class HistoryCheck {
     if (hash == 0) {
       return Verdict.UNKNOWN;
     }
-    return hash == theirs.hash() ? Verdict.SAME : Verdict.DIFFERENT;
+    if (hash != theirs.hash()) {
+      return Verdict.DIFFERENT;
+    }
+    // Every cluster begins with the no-ops of its first leaders.
+    boolean isCommon =
+        theirs.slot() <= MOST_FIRST_NOOPS && hash == RollingHash.ofNoops(theirs.slot());
+    return isCommon ? Verdict.UNKNOWN : Verdict.SAME;
   }
 
   /** Stops the node if a peer of its own cluster has another history, and returns false then. */

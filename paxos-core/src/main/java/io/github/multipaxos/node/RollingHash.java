@@ -41,6 +41,15 @@ final class RollingHash {
     }
   }
 
+  /** Returns the hash of a log that has no-ops in its first {@code slots} slots. */
+  static long ofNoops(long slots) {
+    RollingHash hash = new RollingHash();
+    for (long slot = 1; slot <= slots; slot++) {
+      hash.add(slot, Decree.Noop.INSTANCE);
+    }
+    return hash.value();
+  }
+
   void add(long more) {
     value = mix(value ^ more);
   }

@@ -8,7 +8,7 @@ import io.github.multipaxos.message.Fetch;
 import io.github.multipaxos.message.SnapshotPart;
 import io.github.multipaxos.model.Bytes;
 import io.github.multipaxos.model.ClusterConfiguration;
-import io.github.multipaxos.model.ConfiguredMember;
+import io.github.multipaxos.model.Decree;
 import io.github.multipaxos.model.KnownPeer;
 import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.model.PrefixHash;
@@ -106,6 +106,19 @@ class StateSourcesTest {
 
     assertThat(takesState(OTHER, SAME)).isTrue();
     assertThat(sources.admits(OTHER, PART)).isTrue();
+  }
+
+  @Test
+  void theNoopWithWhichEveryClusterBeginsProvesNothing() {
+    RollingHash hash = new RollingHash();
+    hash.add(1, Decree.Noop.INSTANCE);
+    PrefixHashes own = new PrefixHashes();
+    own.add(1, hash.value());
+    cluster = new KnownCluster(ONE, notes, FIRST, false, true);
+    sources = new StateSources(cluster, new HistoryCheck(ONE, () -> own, failStop));
+
+    assertThat(takesState(OTHER, new PrefixHash(1, hash.value()))).isFalse();
+    assertThat(takesState(VOTER, new PrefixHash(1, hash.value()))).isTrue();
   }
 
   @Test

@@ -26,7 +26,7 @@ final class Cluster {
   private final Map<Long, Ledger.State> states = new HashMap<>();
   private ClusterConfiguration configuration = ClusterConfiguration.UNKNOWN;
   private final Set<ClusterConfiguration> configurations = new HashSet<>();
-private Set<NodeId> firstMembers = Set.of();
+  private Set<NodeId> firstMembers = Set.of();
   private int lastId;
 
   /**
@@ -98,7 +98,9 @@ private Set<NodeId> firstMembers = Set.of();
     configurations.add(next);
   }
 
-  boolean hasHad(ClusterConfiguration known) { return configurations.contains(known); }
+  boolean hasHad(ClusterConfiguration known) {
+    return configurations.contains(known);
+  }
 
   long chosenSlots() {
     return decrees.size();

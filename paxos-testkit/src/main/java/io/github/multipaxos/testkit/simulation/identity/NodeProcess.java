@@ -221,7 +221,9 @@ final class NodeProcess {
       site.origins().onChosen(machine, chosen.slot(), chosen.decree());
     }
     configuration = core.configuration();
-    if (configuration.members().containsKey(machine.id())) { machine.directory().onMemberOf(configuration); }
+    if (configuration.members().containsKey(machine.id())) {
+      machine.directory().onMemberOf(configuration);
+    }
   }
 
   @Override
