@@ -39,7 +39,13 @@ final class Changes {
     request(cluster, startJoiners(cluster, site.random().below(2)), Set.of(leaving));
   }
 
-  /** Replaces all voters, so that the clusters can have no voter id in common. */
+  /** Replaces all voters by one whose id is above those of {@code other}. */
+  void moveAbove(Cluster cluster, Cluster other) {
+    request(
+        cluster, List.of(startJoiner(cluster, cluster.newMember(other.lastId()))), voters(cluster));
+  }
+
+  /** Replaces all voters. */
   void replaceAll(Cluster cluster) {
     request(cluster, startJoiners(cluster, site.random().between(1, 3)), voters(cluster));
   }

@@ -78,7 +78,7 @@ public final class IdentitySearch {
     clients.keepAsking(it -> it.directory().owner().isEmpty(), 0.5);
     site.run(2 * Site.SECONDS);
     long began = site.timeline().nanos();
-    act();
+    act(busy);
     long faultyNanos = site.timeline().nanos() - began;
     mishaps.correctAll();
     site.run(2 * Site.SECONDS);
@@ -93,13 +93,17 @@ public final class IdentitySearch {
     clients.keepAsking(it -> it.runsFor(cluster), random.pick(List.of(0.0, 0.0, 0.1, 0.5)));
   }
 
-  private void act() {
-    List<Consumer<Cluster>> history = List.of(changes::grow, changes::replaceAll, it -> {});
-    for (int round = 0; round < 2; round++) {
-      clusters.forEach(it -> random.pick(history).accept(it));
-      site.run(random.between(Site.SECONDS, 3 * Site.SECONDS));
-    }
+  private void act(Cluster busy) {
+    // Only ids and hashes tell clusters apart that have no voter id in common (rule N9).
+    boolean areDisjoint = random.chance(0.4);
     List<Consumer<Cluster>> actions = drawActions();
+    if (areDisjoint) {
+      changes.moveAbove(busy, otherThan(busy));
+      site.run(3 * Site.SECONDS);
+      actions.addAll(joinerMistakes());
+    } else {
+      changeBoth();
+    }
     for (int step = 0; step < STEPS && site.failure().isEmpty(); step++) {
       random.pick(actions).accept(random.pick(clusters));
       site.run(random.tailed(0, 1500 * Site.MILLIS));
@@ -107,24 +111,37 @@ public final class IdentitySearch {
     site.run(4 * Site.SECONDS);
   }
 
+  private List<Consumer<Cluster>> joinerMistakes() {
+    return List.of(
+        it -> changes.addToBoth(it, otherThan(it)),
+        it -> changes.addStranger(it, otherThan(it)),
+        it -> changes.addWithWrongList(it, otherThan(it)));
+  }
+
+  private void changeBoth() {
+    List<Consumer<Cluster>> history = List.of(changes::grow, changes::replaceAll, it -> {});
+    for (int round = 0; round < 2; round++) {
+      clusters.forEach(it -> random.pick(history).accept(it));
+      site.run(random.between(Site.SECONDS, 3 * Site.SECONDS));
+    }
+  }
+
   /** Leaves out about half of the kinds of action, so that the others meet more often. */
   private List<Consumer<Cluster>> drawActions() {
-    List<Consumer<Cluster>> all =
+    List<Consumer<Cluster>> all = new ArrayList<>(joinerMistakes());
+    all.addAll(
         List.of(
             changes::grow,
             changes::replaceOne,
             changes::replaceAll,
             changes::upgrade,
             changes::addFounder,
-            it -> changes.addToBoth(it, otherThan(it)),
-            it -> changes.addStranger(it, otherThan(it)),
-            it -> changes.addWithWrongList(it, otherThan(it)),
             mishaps::crash,
             mishaps::isolate,
             mishaps::reuseAddress,
             mishaps::startWrongly,
             mishaps::emptyFirstMembers,
-            mishaps::emptyVoter);
+            mishaps::emptyVoter));
     List<Consumer<Cluster>> drawn = new ArrayList<>(List.of(random.pick(all)));
     all.stream().filter(it -> random.chance(0.4)).forEach(drawn::add);
     return drawn;
