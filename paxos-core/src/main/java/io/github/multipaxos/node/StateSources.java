@@ -3,6 +3,7 @@ package io.github.multipaxos.node;
 import io.github.multipaxos.logging.AsyncLogger;
 import io.github.multipaxos.message.Decrees;
 import io.github.multipaxos.message.Message;
+import io.github.multipaxos.message.ReadIndexResponse;
 import io.github.multipaxos.message.SnapshotPart;
 import io.github.multipaxos.model.NodeId;
 import java.util.Map;
@@ -34,7 +35,8 @@ final class StateSources {
           ? history.isContinuedBy(from, decrees)
           : offersNothing(decrees) || verify(from, decrees);
     }
-    if (message instanceof SnapshotPart) {
+    // The read index of another cluster says nothing about what this one has acknowledged.
+    if (message instanceof SnapshotPart || message instanceof ReadIndexResponse) {
       return cluster.trust(from) || verdicts.get(from) == HistoryCheck.Verdict.SAME;
     }
     return verdicts.isEmpty()

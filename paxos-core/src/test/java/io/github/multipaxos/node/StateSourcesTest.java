@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.github.multipaxos.MembershipEdit;
 import io.github.multipaxos.message.Decrees;
 import io.github.multipaxos.message.Fetch;
+import io.github.multipaxos.message.ReadIndexResponse;
 import io.github.multipaxos.message.SnapshotPart;
 import io.github.multipaxos.model.Bytes;
 import io.github.multipaxos.model.ClusterConfiguration;
@@ -119,6 +120,17 @@ class StateSourcesTest {
 
     assertThat(takesState(OTHER, new PrefixHash(1, hash.value()))).isFalse();
     assertThat(takesState(VOTER, new PrefixHash(1, hash.value()))).isTrue();
+  }
+
+  @Test
+  void aJoiningNodeTakesNoReadIndexFromTheLeaderOfAnotherCluster() {
+    ReadIndexResponse index = new ReadIndexResponse(1, 1, 4, false);
+    start(JOINER, ClusterConfiguration.UNKNOWN);
+    cluster.onPeer(ONE, ID);
+    cluster.onPeer(OTHER, 0);
+
+    assertThat(sources.admits(OTHER, index)).isFalse();
+    assertThat(sources.admits(ONE, index)).isTrue();
   }
 
   @Test
