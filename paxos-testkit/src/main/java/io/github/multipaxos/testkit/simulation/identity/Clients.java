@@ -45,7 +45,7 @@ final class Clients {
             state -> {
               answered++;
               machine.onActed(isWrite ? "acknowledges a write" : "answers a linearizable read");
-              if (state.commands() < before + (isWrite ? 1 : 0)) {
+              if (canTellLeaders(directory) && state.commands() < before + (isWrite ? 1 : 0)) {
                 site.fail(
                     "I11",
                     machine + " answers " + state + " after " + before + " acknowledged commands");
@@ -55,6 +55,12 @@ final class Clients {
                   .ifPresent(it -> acknowledged.merge(it, state.commands(), Math::max));
               then.run();
             });
+  }
+
+  /** Returns whether the node can tell its leader from that of another cluster (rule N12). */
+  private static boolean canTellLeaders(Directory directory) {
+    return directory.knowsMembership()
+        || directory.owner().filter(Cluster::beganWithId).isPresent();
   }
 
   /** Sends that many writes to a cluster, each when the one before is acknowledged. */
