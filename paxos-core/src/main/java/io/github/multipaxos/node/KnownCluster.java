@@ -85,6 +85,11 @@ final class KnownCluster {
     }
   }
 
+  /** Returns whether this node is in that epoch, and so knows who may lead it. */
+  boolean isIn(long epoch) {
+    return configuration.epoch() == epoch;
+  }
+
   /** Changes the id if it may, and returns whether it did. */
   private synchronized boolean take(long next, boolean isFromLog) {
     boolean changes = id != next && (isFromLog || (id == 0 && mayAdopt));
@@ -102,13 +107,17 @@ final class KnownCluster {
    * histories. If so, it has state from now on, and takes its id only from its own log.
    */
   synchronized boolean trust(NodeId peer) {
-    // Until its log names it, a new node has nothing but ids by which it could judge its peers.
-    boolean canJudge = wasMember || (id != 0 ? areIdsExchanged : peerIds.containsKey(peer));
-    boolean isTrusted =
-        !canJudge
-            || (wasMember && configuration.isVoter(peer))
-            || (id != 0 && peerIds.getOrDefault(peer, 0L) == id);
+    boolean isTrusted = knows(peer);
     mayAdopt &= !isTrusted;
     return isTrusted;
+  }
+
+  /** Returns what {@link #trust} would, but takes no state. */
+  synchronized boolean knows(NodeId peer) {
+    // Until its log names it, a new node has nothing but ids by which it could judge its peers.
+    boolean canJudge = wasMember || (id != 0 ? areIdsExchanged : peerIds.containsKey(peer));
+    return !canJudge
+        || (wasMember && configuration.isVoter(peer))
+        || (id != 0 && peerIds.getOrDefault(peer, 0L) == id);
   }
 }

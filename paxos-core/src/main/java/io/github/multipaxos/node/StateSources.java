@@ -39,6 +39,11 @@ final class StateSources {
     if (message instanceof SnapshotPart || message instanceof ReadIndexResponse) {
       return cluster.trust(from) || verdicts.get(from) == HistoryCheck.Verdict.SAME;
     }
+    if (message instanceof Message.Heartbeat heartbeat
+        && cluster.isIn(heartbeat.ballot().epoch())
+        && !cluster.knows(from)) {
+      return false; // an answer would make the leader of another cluster promote this node
+    }
     return verdicts.isEmpty()
         || verdicts.get(from) != HistoryCheck.Verdict.DIFFERENT
         || cluster.trust(from);

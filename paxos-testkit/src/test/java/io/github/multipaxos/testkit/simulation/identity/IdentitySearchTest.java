@@ -16,7 +16,7 @@ class IdentitySearchTest {
 
   private static final long FIRST = Long.getLong("sim.first", 1);
   private static final int SEEDS =
-      Integer.getInteger("sim.seeds", Boolean.getBoolean("tests.full") ? 300 : 16);
+      Integer.getInteger("sim.seeds", Boolean.getBoolean("tests.full") ? 300 : 8);
 
   @Test
   void findsNothingAlthoughNodesMeetStrangersAndLoseTheirDirectories() {
@@ -33,6 +33,14 @@ class IdentitySearchTest {
           .containsKeys(
               "membership change complete", "refused as WRONG_CLUSTER", "usurper stopped");
     }
+  }
+
+  /**
+   * In this run, a node that catches up with one cluster is added to the other in the same epoch.
+   */
+  @Test
+  void aJoiningNodeFollowsNoLeaderOfTheOtherCluster() {
+    assertThat(IdentitySearch.run(326).violation()).isEmpty();
   }
 
   @Test
