@@ -269,7 +269,10 @@ final class EpochTracker {
         .forEach(
             (node, member) -> {
               if (!node.equals(self.node())) {
-                local.get(node).or(() -> addressOf(node, member)).ifPresent(it -> add(it, members));
+                local
+                    .get(node)
+                    .or(() -> addressOf(node, member, next.members().containsKey(self.node())))
+                    .ifPresent(it -> add(it, members));
               }
             });
     local.get(self.node()).ifPresent(it -> add(it, members));
@@ -285,7 +288,10 @@ final class EpochTracker {
     members.add(member);
   }
 
-  private static Optional<Member> addressOf(NodeId node, ConfiguredMember member) {
+  private static Optional<Member> addressOf(NodeId node, ConfiguredMember member, boolean isPeer) {
+    if (!isPeer && member.address().isEmpty()) {
+      return Optional.empty(); // a configuration from before this node joined
+    }
     if (member.kind() == Kind.LEAVING && member.address().isEmpty()) {
       return Optional.empty(); // an initial member: if it is up, it connects to this node
     }

@@ -78,7 +78,9 @@ final class FoundingGuard {
               + ", as a peer said after an earlier start"
               + explanation(notes.of(self.node()).orElseThrow().incarnation()));
     }
-    if ((wasStopped || isUnused()) && redialTime.compareTo(Duration.ZERO) > 0) {
+    // The tool that restored a directory has had its first boot.
+    boolean isFirstStart = isUnused() || (isAsRestored() && self.boot() <= 2);
+    if ((wasStopped || isFirstStart) && redialTime.compareTo(Duration.ZERO) > 0) {
       ticksToListen = ticks.of(redialTime);
       isAdmissionDue = recovered.isAdmitted();
       recovered.awaitAdmission();
@@ -94,19 +96,24 @@ final class FoundingGuard {
   }
 
   /**
-   * Returns whether the first members began with empty logs, and have not gained a member since.
-   * The first configuration of a restored cluster names its member's directory without a request.
+   * Returns whether the members are those that a restore or a recovery has written: that
+   * configuration names its member's directory without a request. Repeating the command under the
+   * same name founds a second cluster, whatever the options of the node are.
    */
+  private boolean isAsRestored() {
+    ClusterConfiguration now = configuration;
+    return !firstMembers.isEmpty()
+        && now.lastRequest().equals(ClusterConfiguration.NO_REQUEST)
+        && NamedDirectories.namedIn(now, self.node()) != 0;
+  }
+
+  /** Returns whether the cluster has gained no member since it was founded or restored. */
   private boolean isAsFounded() {
     ClusterConfiguration now = configuration;
     if (now.epoch() == 0) { // also while a lost snapshot hides a later configuration
       return !firstMembers.isEmpty() && position.get().ballot().epoch() == 0;
     }
-    boolean isRestored =
-        now.lastRequest().equals(ClusterConfiguration.NO_REQUEST)
-            && NamedDirectories.namedIn(now, self.node()) != 0;
     return !firstMembers.isEmpty()
-        && !isRestored
         && firstMembers.containsAll(now.membership().voters())
         && (now.lastId() == Collections.max(firstMembers).value() || now.isChanging());
   }
@@ -183,9 +190,9 @@ final class FoundingGuard {
    */
   private boolean mayBeSecondCluster(VoterDirectories named) {
     Set<NodeId> voters = named.incarnations().keySet();
-    long first = voters.stream().filter(firstMembers::contains).count();
+    long first = voters.stream().filter(it -> firstMembers.contains(it)).count();
     return isAsFounded()
-        && (mayFound || notes.of(self.node()).isPresent())
+        && (mayFound || isAsRestored() || notes.of(self.node()).isPresent())
         && 2 * first <= voters.size()
         && named.conflictWith(this::directoryOf).isPresent();
   }
@@ -201,7 +208,7 @@ final class FoundingGuard {
         + Long.toHexString(expected)
         + ", this one is "
         + Long.toHexString(self.incarnation())
-        + "). This node began with an empty directory, and must not found a second cluster. Mount"
+        + "). This node began with an empty or a restored directory, and must not found a second cluster. Mount"
         + " its own directory and start it with existing() or --existing; if that directory is lost,"
         + " leave the node stopped and replace it by a new member. "
         + (isUnused()

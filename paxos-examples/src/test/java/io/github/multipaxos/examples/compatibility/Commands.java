@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 import picocli.CommandLine;
 
 /** Runs {@code paxos} in this JVM, and describes what a script sees: exit code and JSON fields. */
-final class Commands {
+public final class Commands {
 
   private Commands() {}
 
@@ -22,6 +22,15 @@ final class Commands {
     Method factory = program.getDeclaredMethod("commandLine");
     factory.setAccessible(true);
     return (CommandLine) factory.invoke(null);
+  }
+
+  /** Returns the command line of {@code paxos}. */
+  public static CommandLine paxos() {
+    try {
+      return of(PaxosCommand.class);
+    } catch (ReflectiveOperationException e) {
+      throw new IllegalStateException(e);
+    }
   }
 
   /**

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 import static org.awaitility.Awaitility.await;
 
 import io.github.multipaxos.PaxosConfig;
+import io.github.multipaxos.examples.compatibility.Commands;
 import io.github.multipaxos.log.FileLog;
 import io.github.multipaxos.model.Members;
 import io.github.multipaxos.operations.OperationsOptions;
@@ -15,6 +16,8 @@ import io.github.multipaxos.transport.netty.NettyOptions;
 import io.github.multipaxos.transport.netty.NettyTransport;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.PrintWriter;
+import java.io.StringWriter;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -103,9 +106,47 @@ class EmptiedFirstMemberTest {
     assertThatIOException()
         .isThrownBy(() -> startFirst("empty", QUICK, " --existing"))
         .withMessageContaining("the log of node 1 is empty");
+    assertThat(paxos("recover", directory.resolve("empty").toString()))
+        .contains("was created on an empty volume");
 
     assertThat(pagesOf(startFirst("real", QUICK, " --existing")))
         .noneMatch(page -> page.contains(WARNING));
+  }
+
+  @Test
+  void aRestoreThatIsRepeatedUnderTheSameNameDoesNotServe() throws IOException {
+    Path backup = directory.resolve("backup");
+    KvNode original = startFirst("original", QUICK, "");
+    await().atMost(MAX_WAIT).until(() -> original.status().health().isReady());
+    try (OperationsServer page = original.serveStatus(OperationsOptions.onPort(0).withChanges())) {
+      assertThat(paxos("backup", backup.toString(), "--endpoint=" + page.page()))
+          .doesNotContain("paxos:");
+    }
+    original.close();
+    for (String data : List.of("restored", "again")) {
+      paxos("restore", backup.toString(), "--to=" + directory.resolve(data), "--cluster=next");
+    }
+    String options =
+        "--id 2 --cluster next --existing --members 2=127.0.0.1:" + Loopback.freePort();
+    KvNode restored = start("restored", QUICK, parse(Map.of(), options));
+    String address = "127.0.0.1:" + Loopback.freePort();
+    start("three", QUICK, parse(Map.of(), "--id 3 --cluster next --join-as " + address));
+    assertThat(restored.changeMembers(to -> to.add(3, address), MAX_WAIT)).succeedsWithin(MAX_WAIT);
+    restored.close();
+
+    assertThatIOException()
+        .isThrownBy(() -> start("again", NettyOptions.defaults(), parse(Map.of(), options)))
+        .withMessageContainingAll("node 3", "must not found a second cluster");
+  }
+
+  /** Runs the command, and returns its error output. */
+  private static String paxos(String... arguments) {
+    StringWriter errors = new StringWriter();
+    Commands.paxos()
+        .setOut(new PrintWriter(new StringWriter()))
+        .setErr(new PrintWriter(errors))
+        .execute(arguments);
+    return errors.toString();
   }
 
   @Test

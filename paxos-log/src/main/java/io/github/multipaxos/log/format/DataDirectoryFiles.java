@@ -105,6 +105,13 @@ public final class DataDirectoryFiles {
   public static void refuseForeignFiles(StorageDirectory directory) throws IOException {
     List<String> names = directory.list();
     List<String> foreign = names.stream().filter(it -> !isOwn(it) && !isIgnored(it)).toList();
+    if (!names.contains(LogFormat.IDENTITY) && names.contains(LogFormat.STAGED)) {
+      throw new IOException(
+          directory
+              + " contains "
+              + LogFormat.STAGED
+              + ": 'paxos restore', 'recover' or 'migrate' was interrupted; repeat that command");
+    }
     if (!names.contains(LogFormat.IDENTITY) && !foreign.isEmpty()) {
       int more = foreign.size() - 1;
       throw new IOException(

@@ -24,6 +24,9 @@ public final class LogFormat {
   /** The name of the peers file, which records the identity of each known peer's data directory. */
   public static final String PEERS = "peers";
 
+  /** The subdirectory in which a tool writes a new log before it moves the files into place. */
+  public static final String STAGED = "paxos.unfinished";
+
   /** The suffix of temporary files, which are deleted when the log is opened. */
   public static final String UNFINISHED = ".tmp";
 

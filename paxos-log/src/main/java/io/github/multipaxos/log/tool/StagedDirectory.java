@@ -29,7 +29,7 @@ final class StagedDirectory implements Closeable {
   private static final String BESIDE = ".unfinished";
 
   /** Not a hidden name: a node ignores hidden files, and would take the target for empty. */
-  private static final String INSIDE = "paxos.unfinished";
+  private static final String INSIDE = LogFormat.STAGED;
 
   private final Path target;
   private final Path path;

@@ -104,6 +104,13 @@ final class SurvivingHistory {
   private void checkSameCluster() throws IOException {
     SortedSet<NodeId> nodes = new TreeSet<>();
     for (Survivor survivor : survivors) {
+      if (survivor.wasStoppedAsFounder() && survivor.state().promised().equals(Ballot.NONE)) {
+        throw new IOException(
+            survivor.directory()
+                + " was created on an empty volume, and its cluster knows another directory of node "
+                + survivor.identity().node()
+                + "; name that one, or the directories of the other members");
+      }
       if (!survivor.identity().cluster().equals(base.identity().cluster())) {
         throw new IOException(
             survivor.directory()
@@ -112,7 +119,8 @@ final class SurvivingHistory {
                 + ", and "
                 + base.directory()
                 + " to cluster "
-                + base.identity().cluster());
+                + base.identity().cluster()
+                + "; name the directories of one cluster only");
       }
       if (!nodes.add(survivor.identity().node())) {
         throw new IOException(

@@ -61,6 +61,7 @@ final class Survivor implements LogVisitor {
   private final List<LogFinding> damage = new ArrayList<>();
   private SortedMap<Long, Vote> latestVotes = new TreeMap<>();
   private @Nullable PeersCopy peersFile;
+  private boolean wasStoppedAsFounder;
   private @Nullable Identity identity;
   private @Nullable Epoch first;
   private @Nullable SnapshotFileInfo snapshot;
@@ -147,7 +148,12 @@ final class Survivor implements LogVisitor {
   @Override
   public void identity(Identity found) {
     identity = found;
-    peers.remove(found.node()); // the note on a call that has stopped a first member
+    wasStoppedAsFounder = peers.remove(found.node()) != null;
+  }
+
+  /** Returns whether a peer has told this first member that it knows another directory of it. */
+  boolean wasStoppedAsFounder() {
+    return wasStoppedAsFounder;
   }
 
   @Override

@@ -51,6 +51,7 @@ class DamageTest {
   }
 
   @Test
+  @Tag("full")
   void everyFlippedBitIsHarmlessOrToldOrRefused() throws IOException {
     CheckedLog node = crashedNode();
 

@@ -12,6 +12,7 @@ import io.github.multipaxos.protocol.RecoveredState;
 import io.github.multipaxos.record.LogRecord;
 import io.github.multipaxos.spi.DurableLog;
 import io.github.multipaxos.testkit.simulation.engine.Timeline;
+import io.github.multipaxos.testkit.simulation.engine.TimelineThreads;
 import java.io.IOException;
 import java.util.List;
 import java.util.Set;

@@ -17,6 +17,7 @@ import io.github.multipaxos.transport.netty.wire.EncodedFrame;
 import io.github.multipaxos.transport.netty.wire.Frame;
 import io.github.multipaxos.transport.netty.wire.FrameReader;
 import io.github.multipaxos.transport.netty.wire.Hello;
+import io.github.multipaxos.transport.netty.wire.ProtocolVersion;
 import io.github.multipaxos.transport.netty.wire.Refusal;
 import io.github.multipaxos.transport.netty.wire.Refusal.Reason;
 import io.github.multipaxos.transport.netty.wire.TestHello;
@@ -264,7 +265,12 @@ class HostilePeersTest {
   @Test
   void refusesAnotherVersion() throws Exception {
     refuses(
-        new TestHello().versions(3, 4).nodes(3, 1).directory(33, 5, 7).maxFrameBytes(9).build(),
+        new TestHello()
+            .versions(ProtocolVersion.NEWEST + 1, ProtocolVersion.NEWEST + 2)
+            .nodes(3, 1)
+            .directory(33, 5, 7)
+            .maxFrameBytes(9)
+            .build(),
         Reason.UNSUPPORTED_VERSION);
   }
 
