@@ -16,7 +16,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        profile: [busy, mixed, storm, leases, sessions, full]
+        profile: [busy, mixed, storm, leases, sessions, full, identity, empty-mounts]
     steps:
       - uses: actions/checkout@v7
       - uses: actions/setup-java@v5
