@@ -106,8 +106,9 @@
     <argLine>-Xmx768m -XX:+UseSerialGC ${tests.compiler} -Djava.io.tmpdir=${java.io.tmpdir}</argLine>
     <!-- On two cores, the optimizing compiler takes more time from short tests than it saves them. -->
     <tests.compiler>-XX:TieredStopAtLevel=1</tests.compiler>
-    <!-- Test classes run in two JVMs side by side, each with ports of its own. -->
-    <forkCount>2</forkCount>
+    <!-- Test classes run in JVMs side by side, each with ports of its own. Three keep two cores
+         busy, because many short tests wait for a timer or a disk. -->
+    <forkCount>3</forkCount>
     <!-- Tags of tests that only the profile of the same name runs. -->
     <excludedGroups>full,spec</excludedGroups>
     <tests.full>false</tests.full>
@@ -115,8 +116,8 @@
     <skipTests>false</skipTests>
     <skipUnitTests>${skipTests}</skipUnitTests>
     <skipITs>${skipTests}</skipITs>
-    <!-- When the page of paxos-playground is made; "none" leaves it out. -->
-    <playground.phase>process-classes</playground.phase>
+    <!-- When the page of paxos-playground is made; only -Pplayground and -Pfull make it. -->
+    <playground.phase>none</playground.phase>
     <tests.timeout>2 m</tests.timeout>
     <integrationTests.timeout>10 m</integrationTests.timeout>
   </properties>
@@ -871,6 +872,8 @@
       <id>full</id>
       <properties>
         <excludedGroups>spec</excludedGroups>
+        <forkCount>2</forkCount>
+        <playground.phase>process-classes</playground.phase>
         <tests.full>true</tests.full>
         <tests.compiler>-XX:+TieredCompilation</tests.compiler>
       </properties>
@@ -880,7 +883,6 @@
       <!-- mvn -Pspec verify: no other tests than those of the specification (see paxos-testkit). -->
       <id>spec</id>
       <properties>
-        <playground.phase>none</playground.phase>
         <skipUnitTests>true</skipUnitTests>
         <skipITs>true</skipITs>
       </properties>
@@ -890,7 +892,6 @@
       <!-- mvn -Pquick: install the jars in the local repository, and check nothing. -->
       <id>quick</id>
       <properties>
-        <playground.phase>none</playground.phase>
         <maven.test.skip>true</maven.test.skip>
         <!-- A newer JDK may have new warnings. -->
         <maven.compiler.failOnWarning>false</maven.compiler.failOnWarning>
@@ -911,7 +912,6 @@
       <!-- mvn -Pdemo: build what the demo needs, check nothing, and run it (see paxos-examples). -->
       <id>demo</id>
       <properties>
-        <playground.phase>none</playground.phase>
         <maven.test.skip>true</maven.test.skip>
         <!-- A newer JDK may have new warnings. -->
         <maven.compiler.failOnWarning>false</maven.compiler.failOnWarning>
@@ -933,6 +933,7 @@
       <!-- mvn -Pplayground: build what the page needs, check nothing, and make the page. -->
       <id>playground</id>
       <properties>
+        <playground.phase>process-classes</playground.phase>
         <maven.test.skip>true</maven.test.skip>
         <!-- A newer JDK may have new warnings. -->
         <maven.compiler.failOnWarning>false</maven.compiler.failOnWarning>
@@ -954,7 +955,6 @@
       <!-- mvn -Psimulate: build the test kit, check nothing, and simulate (see paxos-testkit). -->
       <id>simulate</id>
       <properties>
-        <playground.phase>none</playground.phase>
         <maven.test.skip>true</maven.test.skip>
         <!-- A newer JDK may have new warnings. -->
         <maven.compiler.failOnWarning>false</maven.compiler.failOnWarning>
@@ -976,7 +976,6 @@
       <!-- mvn -Pmutants: build the tests too, run none, and look for known bugs (see paxos-testkit). -->
       <id>mutants</id>
       <properties>
-        <playground.phase>none</playground.phase>
         <skipTests>true</skipTests>
         <!-- A newer JDK may have new warnings. -->
         <maven.compiler.failOnWarning>false</maven.compiler.failOnWarning>

@@ -20,6 +20,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Cuts the power before every file operation of a log. */
@@ -174,6 +175,7 @@ class CrashTest {
   }
 
   @Test
+  @Tag("full")
   void manyLivesOnOneDirectoryLoseNothing() {
     Random random = new Random(5);
     List<LogRecord> owed = new ArrayList<>();

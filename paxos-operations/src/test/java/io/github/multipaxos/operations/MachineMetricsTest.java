@@ -25,6 +25,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -50,6 +51,7 @@ class MachineMetricsTest {
   }
 
   @Test
+  @Tag("full")
   void countsTheBytesForTheDiskAndForEachPeer(@TempDir Path data) throws IOException {
     String members = Loopback.members(2).toString();
     try (PaxosNode<Long, Long> node =

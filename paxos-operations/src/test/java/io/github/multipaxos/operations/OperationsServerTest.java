@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.github.multipaxos.model.Versions;
 import io.github.multipaxos.testkit.memory.MemoryCluster;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -124,7 +125,7 @@ class OperationsServerTest {
               () -> get(server, "status").body().contains("\"upgradeWaitsFor\":[" + killed + "]"));
       assertThat(get(server, "status").body())
           .contains("\"versions\":{\"level\":1,\"commands\":1}")
-          .contains("\"supports\":{\"level\":2,\"commands\":1}");
+          .contains("\"supports\":{\"level\":" + Versions.NEWEST_LEVEL + ",\"commands\":1}");
       assertThat(get(server, "status.txt").body())
           .contains(
               "the upgrade of the cluster waits for ["

@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.mozilla.javascript.Context;
 import org.mozilla.javascript.Function;
@@ -17,6 +18,7 @@ import org.mozilla.javascript.ScriptableObject;
  * to the same messages, records and decisions. A class library that differs in one method would be
  * enough to make acceptors forget their votes.
  */
+@Tag("full")
 class CompiledProtocolTest {
 
   private static final Path PAGE =

@@ -2,10 +2,12 @@ package io.github.multipaxos.examples.it;
 
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Replaces a member that is lost with its data, while clients write. */
+@Tag("full")
 class ReplaceMemberIT {
 
   @TempDir private Path directory;

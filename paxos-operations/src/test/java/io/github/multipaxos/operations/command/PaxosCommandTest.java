@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import io.github.multipaxos.Backup;
 import io.github.multipaxos.message.Message;
 import io.github.multipaxos.model.Decree.StopSign;
+import io.github.multipaxos.model.Versions;
 import io.github.multipaxos.operations.OperationsOptions;
 import io.github.multipaxos.operations.OperationsServer;
 import io.github.multipaxos.operations.Total;
@@ -18,6 +19,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -93,6 +95,7 @@ class PaxosCommandTest {
   }
 
   @Test
+  @Tag("full")
   void showsForWhichMembersAChangeWaits() throws InterruptedException {
     Thread late =
         new Thread(
@@ -147,6 +150,7 @@ class PaxosCommandTest {
   }
 
   @Test
+  @Tag("full")
   void reportsTheRemovalOfTheContactedNodeAsProgress() {
     cluster
         .network()
@@ -168,7 +172,10 @@ class PaxosCommandTest {
     assertThat(terminal.ask(node, "members", "upgrade")).as(terminal.err()).isZero();
 
     assertThat(terminal.out())
-        .isEqualTo("the members are [1, 2, 3], with level 2 and command version 1\n");
+        .isEqualTo(
+            "the members are [1, 2, 3], with level "
+                + Versions.NEWEST_LEVEL
+                + " and command version 1\n");
   }
 
   @ParameterizedTest

@@ -14,6 +14,7 @@ import io.github.multipaxos.spi.SnapshotStore;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -175,6 +176,11 @@ final class WatchedLog implements DurableLog {
   @Override
   public long storedBytes(long firstSlot, long throughSlot) {
     return log.storedBytes(firstSlot, throughSlot);
+  }
+
+  @Override
+  public Optional<String> absence() throws IOException {
+    return log.absence();
   }
 
   @Override

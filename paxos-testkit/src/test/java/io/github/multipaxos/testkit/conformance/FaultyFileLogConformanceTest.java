@@ -14,10 +14,12 @@ import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
 import java.security.SecureRandom;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 
 /**
  * The file log keeps every promise of its interface on a disk that hangs, fails and loses power.
  */
+@Tag("full")
 class FaultyFileLogConformanceTest implements DurableLogConformance, SnapshotStoreConformance {
 
   private static final SecureRandom RANDOM = new SecureRandom();

@@ -8,11 +8,13 @@ import java.util.HashSet;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Each check of the suite for transports fails on a transport made to break what it checks. */
+@Tag("full")
 class TransportSuiteTest {
 
   @ParameterizedTest

@@ -84,6 +84,7 @@ class ExplorerTest {
   }
 
   @Test
+  @Tag("full")
   void visitsTheSameStatesAgain() {
     Scope scope = new Scope(3, 2, 1, 0, false, 20_000);
 

@@ -18,6 +18,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicReference;
 import org.assertj.core.api.InstanceOfAssertFactories;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -71,6 +72,7 @@ class CloseTest {
   }
 
   @Test
+  @Tag("full")
   void waitsLongerThanByDefaultForWhatIsUnderWayIfToldTo() throws InterruptedException {
     try (Cluster<Journal> cluster = Cluster.quick(1)) {
       TestMember<Journal> testMember = cluster.testMember(1).config(it -> it.closeTimeout(LONG));

@@ -12,6 +12,7 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Named;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -52,6 +53,7 @@ class LeaderLossTest {
   }
 
   @Test
+  @Tag("full")
   void writesResumeAndEveryAnswerIsTrueWhenOneLeaderAfterTheOtherIsCutOff() {
     try (Cluster<Journal> cluster = Cluster.quick(3).start()) {
       List<Load> patient = loadOn(cluster.testMembers(), "patient", LONG);

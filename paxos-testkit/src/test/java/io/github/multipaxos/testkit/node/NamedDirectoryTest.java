@@ -39,6 +39,7 @@ class NamedDirectoryTest {
   void startFirstMembers() throws IOException {
     cluster = new SteppedCluster(3);
     cluster.pass(SETTLED);
+    requireServing(1); // without a command, node 3 could not compare its history (rule N12)
   }
 
   private void change(UnaryOperator<MembershipEdit> edit) {
@@ -164,8 +165,8 @@ class NamedDirectoryTest {
     replaceTwoWhileThreeIsDown();
     cluster.kill(1);
     cluster.kill(4);
-    cluster.wrapTransport(4, AcceptsEveryDirectory::new);
-    join(4);
+    cluster.wrapTransport(1, AcceptsEveryDirectory::new);
+    cluster.start(1);
     cluster.swapDisk(3, new MemoryDisk(33));
 
     cluster.start(3);

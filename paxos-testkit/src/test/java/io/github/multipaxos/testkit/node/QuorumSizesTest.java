@@ -17,9 +17,11 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The votes of members and the quorum sizes decide which nodes are enough. */
+@Tag("full")
 class QuorumSizesTest {
 
   private final MemoryCluster<Sum, Long, Long> cluster =

@@ -20,12 +20,14 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Nodes 1 and 2 are two data centres, and node 3 is a witness: any two of them are enough, and no
  * acknowledged command is lost.
  */
+@Tag("full")
 class WitnessTest {
 
   private static final PaxosConfig CONFIG =

@@ -101,6 +101,7 @@ class SimulationTest {
   /** Nodes go back to older releases until the cluster is upgraded, and are refused after it. */
   @ParameterizedTest
   @EnumSource
+  @Tag("full")
   void upgradesAClusterWhoseNodesRunDifferentReleases(Tier tier) {
     Faults faults = Faults.none().with(Fault.UPGRADE, 1);
 
@@ -257,6 +258,7 @@ class SimulationTest {
   }
 
   @Test
+  @Tag("full")
   void findsASnapshotOfLiveState() {
     Simulation<Live, Long, Long> simulation =
         Simulation.of(3, Live::new).commands(Codec.longs(), random -> 1L);

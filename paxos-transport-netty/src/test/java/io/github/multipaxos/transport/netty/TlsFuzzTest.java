@@ -24,6 +24,7 @@ import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLSocket;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -32,6 +33,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Sends damaged TLS handshakes, hellos and messages to a node that serves another one meanwhile. A
  * longer run: {@code -Dfuzz.seconds=600}, and {@code -Dfuzz.seed} repeats the input of a run.
  */
+@Tag("full")
 class TlsFuzzTest {
 
   private static final int SECONDS = Integer.getInteger("fuzz.seconds", 3);

@@ -335,6 +335,7 @@ class TlsTransportTest {
   }
 
   @Test
+  @Tag("full")
   void keepsAConnectionWhoseCertificateHasExpired() throws Exception {
     Instant expires = Instant.now().plusSeconds(4);
     TestNode one = start(1, tls(1, shortLived(1, expires)));

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.jar.JarFile;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -77,6 +78,7 @@ class LinearizabilityIT {
   }
 
   @Test
+  @Tag("full")
   void doesNotTakeALackOfMemoryForAVerdict() throws Exception {
     StringBuilder lines = new StringBuilder();
     for (int i = 0; i < 150_000; i++) {

@@ -10,7 +10,7 @@ import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-@Tag("search")
+@Tag("full")
 class DeterminismTest {
 
   @Test
@@ -20,7 +20,6 @@ class DeterminismTest {
         new ProcessBuilder(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "-XX:+UseSerialGC",
-                "-Dtests.full=" + Boolean.getBoolean("tests.full"),
                 "-classpath",
                 System.getProperty("java.class.path"),
                 TraceHashes.class.getName(),

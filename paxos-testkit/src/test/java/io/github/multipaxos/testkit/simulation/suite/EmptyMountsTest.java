@@ -2,17 +2,21 @@ package io.github.multipaxos.testkit.simulation.suite;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.github.multipaxos.testkit.simulation.Report;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
 /** Rule N10 in the simulator. */
 class EmptyMountsTest {
 
-  /** Without the rule, a member admits the empty directory in this run. */
+  /** Each run must pass. Not every run lets a peer reach the empty directory in time. */
   @Test
   void aVoterIsRefusedOnAnEmptyMountPointAndReturnsWithItsOwnDisk() {
-    Report report = Suite.of(Suite.emptyMounts(32)).run();
+    boolean wasRefused =
+        LongStream.rangeClosed(1, 50)
+            .mapToObj(number -> Suite.of(Suite.emptyMounts(number)).run())
+            .anyMatch(
+                report -> report.coverage().counts().containsKey("empty mount point refused"));
 
-    assertThat(report.coverage().counts()).containsKey("empty mount point refused");
+    assertThat(wasRefused).isTrue();
   }
 }

@@ -44,6 +44,7 @@ class SampledSeedsTest {
   }
 
   @Test
+  @Tag("full")
   void findNothingWhenLeadersFailAroundStopSigns() {
     RunTotals totals = run(Suite::stopSigns, Math.max(10, SEEDS / 4));
 

@@ -6,7 +6,7 @@ import java.util.List;
 /** Says what came of some seeds, so that two JVMs can be compared. */
 final class TraceHashes {
 
-  private static final int SEEDS = Boolean.getBoolean("tests.full") ? 6 : 1;
+  private static final int SEEDS = 6;
 
   private TraceHashes() {}
 
