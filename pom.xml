@@ -382,7 +382,8 @@
             <!-- Tests are not modules: they reach package-private code on the class path. -->
             <useModulePath>false</useModulePath>
             <trimStackTrace>false</trimStackTrace>
-            <runOrder>alphabetical</runOrder>
+            <!-- The longest classes, those of the simulator, come first: no JVM waits for another. -->
+            <runOrder>reversealphabetical</runOrder>
             <!-- The console keeps one line per class; what tests print is in *-output.txt. -->
             <redirectTestOutputToFile>true</redirectTestOutputToFile>
             <systemPropertyVariables>

@@ -102,7 +102,7 @@ class JoinMistakesIT {
    * epoch, and so long a history that the two cannot be compared. Without upgrades it has no id.
    */
   @ParameterizedTest
-  @CsvSource({"5m, belong to different clusters", "0s, takes no state from peer=5"})
+  @CsvSource({"300s, belong to different clusters", "0s, takes no state from peer=5"})
   void keepsItsStateWhenANewMemberBringsThatOfAnotherCluster(String delay, String complaint)
       throws IOException {
     String[] options = {

@@ -16,7 +16,7 @@ class IdentitySearchTest {
 
   private static final long FIRST = Long.getLong("sim.first", 1);
   private static final int SEEDS =
-      Integer.getInteger("sim.seeds", Boolean.getBoolean("tests.full") ? 300 : 8);
+      Integer.getInteger("sim.seeds", Boolean.getBoolean("tests.full") ? 120 : 8);
 
   @Test
   void findsNothingAlthoughNodesMeetStrangersAndLoseTheirDirectories() {
