@@ -38,6 +38,10 @@ class DamagedBytesTest {
 
   /** Decodes the bytes, or fails in the documented way. Returns whether they were accepted. */
   private static boolean tryToDecode(Codec<?> codec, byte[] bytes) {
+    return tryToDecode(codec, bytes, true);
+  }
+
+  private static boolean tryToDecode(Codec<?> codec, byte[] bytes, boolean isFirstTry) {
     ByteBuffer buffer = ByteBuffer.wrap(bytes).asReadOnlyBuffer();
     long before = THREADS.getCurrentThreadAllocatedBytes();
     boolean accepted = true;
@@ -49,6 +53,9 @@ class DamagedBytesTest {
       accepted = false;
     }
     long allocated = THREADS.getCurrentThreadAllocatedBytes() - before;
+    if (isFirstTry && allocated >= BASE_BYTES + FACTOR * bytes.length) {
+      return tryToDecode(codec, bytes, false); // a fresh JVM first loads and links classes
+    }
     assertThat(allocated)
         .as(() -> HexFormat.of().formatHex(bytes, 0, Math.min(bytes.length, 100)))
         .isLessThan(BASE_BYTES + FACTOR * bytes.length);
