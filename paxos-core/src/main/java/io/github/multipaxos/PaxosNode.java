@@ -239,6 +239,17 @@ public final class PaxosNode<C, R> implements AutoCloseable {
   }
 
   /**
+   * Returns a future that completes as soon as this node is {@linkplain NodeHealth ready}: it knows
+   * a leader and has caught up, so that it answers proposals and reads. In a new cluster, that
+   * takes until all first members have been started. The future has no timeout; while it is
+   * incomplete, {@link NodeStatus#health} says why. It fails with a {@link RejectedException} if
+   * the node stops first.
+   */
+  public CompletableFuture<Void> whenReady() {
+    return node.whenReady();
+  }
+
+  /**
    * Returns what an operator should change in the options of this node, as sentences; empty if
    * nothing. A warning affects neither liveness nor readiness: show it after the reasons of {@link
    * NodeStatus#health}. There is one if the cluster has gained members, and this node was started

@@ -40,6 +40,7 @@ final class NodeThreads {
   static final Duration LOG_FLUSH_TIMEOUT = Duration.ofSeconds(1);
 
   private final Parts parts;
+  private final ReadyWaiters ready;
   private final Watchdog watchdog;
   private final @Nullable ScheduledExecutorService ownProtocol;
   private final Thread applyThread;
@@ -72,12 +73,14 @@ final class NodeThreads {
             (message, cause) -> LOG.warn(message, cause));
     NoLeaderAlarm noLeaderAlarm = new NoLeaderAlarm(System.nanoTime());
     PauseAlarm pauseAlarm = new PauseAlarm(LOG::warn);
+    this.ready = new ReadyWaiters(parts.node()::status);
     this.watchdog =
         new Watchdog(
             parts.failStop(),
             List.of(
                 () -> pauseAlarm.check(System.nanoTime()),
                 userCodeWatch::check,
+                ready::check,
                 parts.node().clientOperations()::failOverdue,
                 () -> noLeaderAlarm.check(parts.node().statusView(), System.nanoTime())),
             this::shutDown);
@@ -141,6 +144,10 @@ final class NodeThreads {
     ScheduledExecutorService on =
         ownProtocol != null ? ownProtocol : parts.settings().transport().eventLoop().orElseThrow();
     parts.node().protocol().start(on, parts.settings().config().tick());
+  }
+
+  ReadyWaiters ready() {
+    return ready;
   }
 
   boolean isOwn(Thread thread) {
@@ -208,6 +215,7 @@ final class NodeThreads {
     parts.node().clientOperations().failAll(why);
     parts.node().epochs().close(why);
     parts.node().applier().failSnapshot(why);
+    ready.close(why);
     parts.transfer().fail(RejectionReason.STOPPED, why);
     NodeEvent.Stopped last = new NodeEvent.Stopped(parts.failStop().reason());
     NodeLog.write(last);

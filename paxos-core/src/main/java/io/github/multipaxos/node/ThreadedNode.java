@@ -275,6 +275,11 @@ public final class ThreadedNode<C, R> implements AutoCloseable {
     return result;
   }
 
+  /** Returns a future that completes once the node is ready; see {@code PaxosNode}. */
+  public CompletableFuture<Void> whenReady() {
+    return threads.ready().add(new NodeFuture<>(parts.clientOperations().userCode()));
+  }
+
   /** Adds a listener; see {@code PaxosNode}. */
   public void addListener(NodeListener listener) {
     publisher.add(listener);
