@@ -15,8 +15,9 @@ import java.util.Locale;
  * not live. A failure of another node never affects this node's liveness, because restarting this
  * node would not fix it.
  *
- * <p><b>Ready</b> means that the node knows a leader that gets its proposals chosen, is not far
- * behind and can write to its disk, so it can serve clients.
+ * <p><b>Ready</b> means that the node answers clients: it knows a leader that gets its proposals
+ * chosen, is behind by no more than a quarter of {@link PaxosConfig#operationTimeout}, and can
+ * write to its disk.
  *
  * @param isLive whether the node is running and processes events
  * @param isReady whether clients should use this node
@@ -37,6 +38,9 @@ public record NodeHealth(boolean isLive, boolean isReady, List<String> reasons) 
   /** A node is not ready if a slot has lacked a quorum of votes for longer than this. */
   public static final Duration MAX_STALL = Duration.ofSeconds(10);
 
+  /** A node that has processed no events for longer than this is not ready. */
+  private static final Duration MAX_BLOCKED = Duration.ofSeconds(2);
+
   /** Takes an unmodifiable copy of the reasons. */
   public NodeHealth {
     reasons = List.copyOf(reasons);
@@ -51,7 +55,8 @@ public record NodeHealth(boolean isLive, boolean isReady, List<String> reasons) 
     boolean isLive = status.sinceIteration().compareTo(MAX_SINCE_ITERATION) <= 0;
     long behind = status.knownSlot() - status.appliedSlot();
     List<String> reasons = new ArrayList<>();
-    if (!isLive) {
+    boolean isBlocked = status.sinceIteration().compareTo(MAX_BLOCKED) > 0;
+    if (isBlocked) {
       reasons.add(blocked(status.sinceIteration()));
     }
     status.shortage().ifPresent(it -> reasons.add("this node cannot serve new commands: " + it));
@@ -62,19 +67,27 @@ public record NodeHealth(boolean isLive, boolean isReady, List<String> reasons) 
     } else if (status.spareVoters() < 1) {
       addUnreachable(status, reasons);
     }
-    boolean isStalled = status.stalled().compareTo(MAX_STALL) > 0;
+    boolean isStalled = behind <= 0 && status.stalled().compareTo(MAX_STALL) > 0;
     if (isStalled) {
       reasons.add(stalled(status));
     }
     addRefusals(status, reasons);
     status.transfer().ifPresent(it -> reasons.add(fetching(it)));
-    if (behind > MAX_SLOTS_BEHIND) {
-      reasons.add(String.format(Locale.ROOT, "catching up, %,d slots behind", behind));
+    boolean isBehind = behind > MAX_SLOTS_BEHIND || (behind > 0 && !status.stalled().isZero());
+    if (isBehind) {
+      reasons.add(catchingUp(status, behind));
     }
-    boolean isUpToDate = status.transfer().isEmpty() && behind <= MAX_SLOTS_BEHIND;
+    boolean isUpToDate = status.transfer().isEmpty() && !isBehind;
     boolean isServing =
         status.leader().isPresent() && !lacksQuorum(status) && status.shortage().isEmpty();
-    return new NodeHealth(isLive, isLive && isUpToDate && isServing && !isStalled, reasons);
+    return new NodeHealth(isLive, !isBlocked && isUpToDate && isServing && !isStalled, reasons);
+  }
+
+  private static String catchingUp(NodeStatus status, long behind) {
+    long seconds = status.stalled().toSeconds();
+    return String.format(
+            Locale.ROOT, "catching up, %,d slot%s behind", behind, behind == 1 ? "" : "s")
+        + (seconds > 0 ? ", not up to date for " + seconds + " s" : "");
   }
 
   private static String blocked(Duration since) {

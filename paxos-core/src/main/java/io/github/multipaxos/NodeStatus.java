@@ -49,8 +49,11 @@ import java.util.TreeSet;
  * @param sinceIteration the time since the node last processed events. A healthy node processes
  *     events at least once per tick; a long time means that the disk or a callback is blocking the
  *     protocol thread
- * @param stalled how long the slot after {@code chosenSlot} has lacked a quorum, although a leader
- *     has proposed a decree for it and this node has voted; zero in an idle or working cluster
+ * @param stalled how long the node has been held up; zero in an idle or working cluster. If {@code
+ *     appliedSlot} has reached {@code knownSlot}: how long the next slot has lacked a quorum,
+ *     although a leader has proposed a decree for it and this node has voted. Otherwise: how long
+ *     the node has not been up to date, if that is more than a quarter of {@link
+ *     PaxosConfig#operationTimeout} or it has not been since its start
  * @param shortage why the node rejects new commands or cannot catch up, for instance because its
  *     disk is full; empty if it does not
  * @param damagedRecords how many damaged or missing records this node has found in its log since it

@@ -346,7 +346,12 @@ final class NodeParts<C, R> {
   private void observe(ProtocolCore core, List<Event> events, Effects effects, long tick) {
     environment.observer().onStep(core, events, effects);
     statusView.update(core);
-    statusView.updateProgress(core, tick, ticks.of(settings.config().electionTimeout()));
+    statusView.updateProgress(
+        core,
+        tick,
+        ticks.of(settings.config().electionTimeout()),
+        ticks.of(settings.config().operationTimeout()),
+        applier.appliedThrough());
     epochs.afterStep(core, effects, tick);
     founding.afterStep(core.configuration(), tick);
     relays.onTick(tick);
@@ -418,14 +423,16 @@ final class NodeParts<C, R> {
   /** Returns the current status of the node. Called by any thread. */
   NodeStatus status() {
     StatusView.View view = statusView.view();
+    long known = Math.max(statusView.progress().knownThrough(), view.chosenThrough());
+    long applied = Math.min(applier.appliedThrough(), view.chosenThrough());
     return new NodeStatus(
         identity,
         view.role(),
         view.leaderNode(),
         view.ballot(),
         view.chosenThrough(),
-        Math.max(statusView.progress().knownThrough(), view.chosenThrough()),
-        Math.min(applier.appliedThrough(), view.chosenThrough()),
+        known,
+        applied,
         snapshots.newest().slot(),
         view.transfer(),
         clientOperations.limiter().operations(),
@@ -435,7 +442,7 @@ final class NodeParts<C, R> {
         statusView.supported(),
         votingAdmission.awaited(),
         settings.config().tick().multipliedBy(protocol.ticksSinceIteration()),
-        settings.config().tick().multipliedBy(statusView.stalledTicks()),
+        settings.config().tick().multipliedBy(statusView.stalledTicks(applied < known)),
         clientOperations
             .limiter()
             .shortage()

@@ -49,6 +49,7 @@ final class StatusView {
 
   private final Consumer<NodeEvent> listener;
   private final NodeId self;
+  private final ApplyLag lag = new ApplyLag();
   private final Set<NodeId> connected = ConcurrentHashMap.newKeySet();
   private final Map<NodeId, Long> silentTicks = new TreeMap<>();
   private volatile Set<NodeId> silentVoters = Set.of();
@@ -141,8 +142,12 @@ final class StatusView {
   /**
    * Refreshes the published replication progress every {@link #PROGRESS_TICKS} ticks. Called by the
    * protocol thread.
+   *
+   * @param operationTicks the default timeout of an operation. A lag of a quarter of it is
+   *     tolerated, which leaves a read the time to be answered
    */
-  void updateProgress(ProtocolCore core, long tick, int electionTicks) {
+  void updateProgress(
+      ProtocolCore core, long tick, int electionTicks, int operationTicks, long appliedThrough) {
     if (tick >= progressTick) {
       progressTick = tick + PROGRESS_TICKS;
       progress = core.progress();
@@ -151,6 +156,12 @@ final class StatusView {
       stalledTicks = isStalled ? stalledTicks + PROGRESS_TICKS : 0;
       progressSlot = core.chosenThrough();
       updateSilentVoters(core, electionTicks);
+      lag.observe(
+          tick,
+          !core.leader().equals(Ballot.NONE),
+          Math.max(progress.knownThrough(), core.chosenThrough()),
+          appliedThrough,
+          Math.max(operationTicks / 4, 4 * PROGRESS_TICKS));
     }
   }
 
@@ -200,9 +211,13 @@ final class StatusView {
     return progress;
   }
 
-  /** Returns for how many ticks the next slot has lacked a quorum although this node has voted. */
-  long stalledTicks() {
-    return stalledTicks;
+  /**
+   * Returns the ticks of {@link io.github.multipaxos.NodeStatus#stalled}.
+   *
+   * @param isBehind whether the node knows of a chosen slot that it has not applied
+   */
+  long stalledTicks(boolean isBehind) {
+    return isBehind ? lag.ticks() : stalledTicks;
   }
 
   /**

@@ -1,9 +1,12 @@
 package io.github.multipaxos.testkit.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
+import io.github.multipaxos.NodeHealth;
 import io.github.multipaxos.RejectedException;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import org.junit.jupiter.api.Test;
@@ -26,6 +29,49 @@ class ReadinessTest {
 
       assertThat(ready).succeedsWithin(PATIENCE);
       assertThat(first.propose("first")).succeedsWithin(PATIENCE);
+    }
+  }
+
+  @Test
+  void isNotReadyWhileOneCommandHoldsItsStateMachineUp() {
+    Gate gate = new Gate();
+    try (Cluster<Journal> cluster = Cluster.steady(3)) {
+      TestMember<Journal> slow = cluster.testMember(3);
+      slow.config(it -> it.operationTimeout(Duration.ofMillis(400)));
+      cluster.startLed();
+      assertThat(slow.node().whenReady()).succeedsWithin(PATIENCE);
+      slow.machine().holdUp("held", gate);
+
+      assertThat(cluster.testMember(1).propose("held")).succeedsWithin(PATIENCE);
+      gate.awaitSomebody();
+      NodeHealth health = await().until(() -> slow.node().status().health(), it -> !it.isReady());
+      gate.open();
+
+      assertThat(health.isLive()).isTrue();
+      assertThat(health.reasons()).anyMatch(it -> it.startsWith("catching up"));
+      assertThat(slow.node().whenReady()).succeedsWithin(PATIENCE);
+    }
+  }
+
+  @Test
+  void isNotReadyWhileItRestoresAFetchedSnapshot() {
+    Gate gate = new Gate();
+    try (Cluster<Journal> cluster = Cluster.steady(3)) {
+      Logs logs = new Logs(cluster);
+      TestMember<Journal> away = cluster.testMember(3);
+      away.config(it -> it.operationTimeout(Duration.ofMillis(400)));
+      cluster.startLed();
+      cluster.isolate(away.id());
+      cluster.testMember(1).write();
+      logs.compact(List.of(cluster.testMember(1), cluster.testMember(2)));
+      away.machine().beforeRestore(gate::pass);
+
+      cluster.network().healAll();
+      gate.awaitSomebody();
+      await().until(away.node()::status, it -> it.transfer().isEmpty() && !it.health().isReady());
+      gate.open();
+
+      assertThat(away.node().whenReady()).succeedsWithin(PATIENCE);
     }
   }
 
