@@ -31,7 +31,8 @@ import java.time.Duration;
  *     applyApart} is false, commands and queries run on the protocol thread as long as recent ones
  *     were fast
  * @param snapshotBytes how many bytes the log may grow on disk after a snapshot before the node
- *     takes the next one and compacts the log; 0 to take snapshots only on request
+ *     takes the next one and compacts the log; after a larger snapshot, the log grows by the size
+ *     of that snapshot. 0 to take snapshots only on request
  * @param transferBytesPerSecond the maximum rate at which the node downloads a snapshot from a peer
  * @param leaseDuration how long a node that acknowledges a heartbeat refuses to promise a higher
  *     ballot to other nodes, so that the leader can serve {@link Consistency#LEASE} reads without

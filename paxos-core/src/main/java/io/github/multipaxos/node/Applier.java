@@ -83,7 +83,11 @@ final class Applier<C, R> implements ReplicatedState.Outcomes<R> {
     this.readable = readable;
     this.snapshots = snapshots;
     this.schedule =
-        new SnapshotSchedule(settings.config().snapshotBytes(), log::storedBytes, state.slot());
+        new SnapshotSchedule(
+            settings.config().snapshotBytes(),
+            log::storedBytes,
+            () -> snapshots.newest().bytes(),
+            state.slot());
     this.chosenThrough = readable.throughSlot();
   }
 

@@ -5,13 +5,16 @@ import io.github.multipaxos.RejectionReason;
 import io.github.multipaxos.logging.AsyncLogger;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.LongBinaryOperator;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 
 /**
- * Decides when to take a snapshot: when the log has grown by {@code snapshotBytes} since the last
- * snapshot, or when a caller requests one. At most one snapshot is written at a time. Any thread
- * may request a snapshot; everything else is done by the thread that applies decrees.
+ * Decides when to take a snapshot: when a caller requests one, or when the log has grown since the
+ * last snapshot by {@code snapshotBytes} and by the size of that snapshot. The second condition
+ * keeps a large state from being written again and again for a little log. At most one snapshot is
+ * written at a time. Any thread may request a snapshot; everything else is done by the thread that
+ * applies decrees.
  */
 final class SnapshotSchedule {
 
@@ -26,18 +29,16 @@ final class SnapshotSchedule {
   /** The assumed upper bound on the log's overhead per slot, in bytes. */
   private static final int SLOT_OVERHEAD_BYTES = 1 << 15;
 
-  /**
-   * A failed snapshot is retried after {@code everyBytes / RETRIES_PER_LIMIT} bytes of further log
-   * growth.
-   */
+  /** A failed snapshot is retried after this fraction of the usual log growth. */
   private static final int RETRIES_PER_LIMIT = 4;
 
   private final long everyBytes;
   private final LongBinaryOperator storedBytes;
+  private final LongSupplier newestBytes;
   private volatile CompletableFuture<Long> writing = CompletableFuture.completedFuture(0L);
   private long lastSlot; // the slot of the last snapshot, which may still be in progress
   private long bytes; // the log space used since that slot
-  private long dueBytes; // the next snapshot is due when bytes reaches this value
+  private long retryBytes; // after a failure, no snapshot is due before bytes reaches this value
   private long slotBefore; // lastSlot and bytes when the last snapshot was begun
   private long bytesBefore;
   private long sizeCheckSlot; // the slot at which the log was last queried
@@ -51,12 +52,14 @@ final class SnapshotSchedule {
    *     on request
    * @param storedBytes returns the size of a range of slots in the log; see {@link
    *     io.github.multipaxos.spi.DurableLog#storedBytes}
+   * @param newestBytes returns the size of the newest snapshot
    * @param lastSlot the slot of the last snapshot; 0 if there is none
    */
-  SnapshotSchedule(long everyBytes, LongBinaryOperator storedBytes, long lastSlot) {
+  SnapshotSchedule(
+      long everyBytes, LongBinaryOperator storedBytes, LongSupplier newestBytes, long lastSlot) {
     this.everyBytes = everyBytes;
     this.storedBytes = storedBytes;
-    this.dueBytes = everyBytes;
+    this.newestBytes = newestBytes;
     this.lastSlot = lastSlot;
   }
 
@@ -104,11 +107,21 @@ final class SnapshotSchedule {
     writing = CompletableFuture.completedFuture(0L);
     lastSlot = slotBefore;
     bytes += bytesBefore;
-    dueBytes = Math.max(everyBytes, bytes + everyBytes / RETRIES_PER_LIMIT);
+    retryBytes = bytes + interval() / RETRIES_PER_LIMIT;
+  }
+
+  /** Returns the usual log growth between two snapshots. */
+  private long interval() {
+    return Math.max(everyBytes, newestBytes.getAsLong());
+  }
+
+  /** Returns the log growth at which the next snapshot is due. */
+  private long dueBytes() {
+    return Math.max(interval(), retryBytes);
   }
 
   private long sizeCheckInterval() {
-    return Math.max(MIN_SIZE_CHECK_INTERVAL, (dueBytes - bytes) / SLOT_OVERHEAD_BYTES);
+    return Math.max(MIN_SIZE_CHECK_INTERVAL, (dueBytes() - bytes) / SLOT_OVERHEAD_BYTES);
   }
 
   /**
@@ -119,12 +132,13 @@ final class SnapshotSchedule {
     slotBefore = slot;
     bytes = 0;
     bytesBefore = 0;
-    dueBytes = everyBytes;
+    retryBytes = 0;
   }
 
   /** Returns whether a snapshot should be taken now. */
   boolean isDue() {
-    return (requested != null || (everyBytes > 0 && bytes >= dueBytes)) && writing.isDone();
+    // The size of a snapshot is known only when it has been written.
+    return writing.isDone() && (requested != null || (everyBytes > 0 && bytes >= dueBytes()));
   }
 
   /**
@@ -136,7 +150,7 @@ final class SnapshotSchedule {
     bytesBefore = bytes;
     lastSlot = state.slot();
     bytes = 0;
-    dueBytes = everyBytes;
+    retryBytes = 0;
     CompletableFuture<Long> written = take();
     writing = written;
     if (state.isWitness()) {

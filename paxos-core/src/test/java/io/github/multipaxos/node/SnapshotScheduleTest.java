@@ -14,8 +14,10 @@ class SnapshotScheduleTest {
 
   private long bytesOfASlot = BLOCK_BYTES;
   private int questions = 0;
+  private long snapshotBytes = 0;
 
-  private final SnapshotSchedule schedule = new SnapshotSchedule(EVERY_BYTES, this::storedBytes, 0);
+  private final SnapshotSchedule schedule =
+      new SnapshotSchedule(EVERY_BYTES, this::storedBytes, () -> snapshotBytes, 0);
 
   private long storedBytes(long first, long through) {
     questions++;
@@ -49,6 +51,15 @@ class SnapshotScheduleTest {
     long slot = applyUntilDue(100);
 
     assertThat(slot * BLOCK_BYTES).isBetween(EVERY_BYTES, EVERY_BYTES + 16 * BLOCK_BYTES);
+  }
+
+  @Test
+  void waitsForAsMuchLogAsALargeSnapshotHasBytes() {
+    snapshotBytes = 4 * EVERY_BYTES;
+
+    long slot = applyUntilDue(100);
+
+    assertThat(slot * BLOCK_BYTES).isBetween(snapshotBytes, snapshotBytes + 16 * BLOCK_BYTES);
   }
 
   @Test

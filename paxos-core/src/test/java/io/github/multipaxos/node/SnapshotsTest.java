@@ -50,7 +50,8 @@ class SnapshotsTest {
   private final ReplicatedState<String, String> state = Pages.stateOf(pages.settings("1=a:1"));
   private final Map<Long, Long> storedBytes = new HashMap<>(); // by the first slot asked for
   private final SnapshotSchedule schedule =
-      new SnapshotSchedule(100, (first, through) -> storedBytes.getOrDefault(first, 0L), 0);
+      new SnapshotSchedule(
+          100, (first, through) -> storedBytes.getOrDefault(first, 0L), () -> 0, 0);
 
   /** A clock that moves only when the test says so. */
   private static final class HandClock implements TimeSource {
@@ -163,7 +164,8 @@ class SnapshotsTest {
 
   @Test
   void isNeverDueByItselfIfDisabled() {
-    SnapshotSchedule never = new SnapshotSchedule(0, (first, through) -> Long.MAX_VALUE, 0);
+    SnapshotSchedule never =
+        new SnapshotSchedule(0, (first, through) -> Long.MAX_VALUE, () -> 0, 0);
 
     never.onApplied(16, Long.MAX_VALUE);
 

@@ -22,6 +22,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.zip.CRC32C;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 
 /**
@@ -31,6 +32,12 @@ import org.slf4j.Logger;
 public final class FileSnapshotStore implements SnapshotStore {
 
   private static final Logger LOG = AsyncLogger.of(FileSnapshotStore.class);
+
+  /**
+   * A snapshot is synced whenever it has grown by this much. A sync of the log may have to wait for
+   * a sync on the same disk, and one of a whole large snapshot takes seconds.
+   */
+  static final long SYNC_BYTES = 8 << 20;
 
   private final StorageDirectory directory;
   private final ClusterId cluster;
@@ -198,6 +205,8 @@ public final class FileSnapshotStore implements SnapshotStore {
     private final StorageFile file;
     private final CRC32C crc = new CRC32C();
     private long bytes;
+    private long syncedBytes;
+    private @Nullable IOException failedSync;
     private boolean isFinished;
 
     FileDraft(long slot, StorageFile file) {
@@ -210,10 +219,27 @@ public final class FileSnapshotStore implements SnapshotStore {
       file.write(ByteBuffer.wrap(from, offset, count), SnapshotHeader.BYTES + bytes);
       crc.update(from, offset, count);
       bytes += count;
+      if (bytes - syncedBytes >= SYNC_BYTES) {
+        sync();
+      }
+    }
+
+    /** Remembers a failure: a later sync may succeed although the pages were dropped. */
+    private void sync() throws IOException {
+      try {
+        file.force(false);
+        syncedBytes = bytes;
+      } catch (IOException e) {
+        failedSync = e;
+        throw e;
+      }
     }
 
     @Override
     public SnapshotId finish() throws IOException {
+      if (failedSync != null) { // the application may have swallowed it
+        throw new IOException(failedSync.getMessage(), failedSync);
+      }
       SnapshotId snapshot = new SnapshotId(slot, bytes, (int) crc.getValue());
       file.write(new SnapshotHeader(cluster, snapshot).encode(), 0);
       file.force(true);

@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.github.multipaxos.log.fixture.CheckedLog;
 import io.github.multipaxos.log.fixture.TestRecords;
 import io.github.multipaxos.log.fixture.TwoSegmentLog;
+import io.github.multipaxos.log.format.LogFormat;
 import io.github.multipaxos.log.memory.SimulatedDirectory;
 import io.github.multipaxos.model.Bytes;
 import io.github.multipaxos.model.ClusterId;
@@ -60,6 +61,19 @@ class FileSnapshotStoreTest {
     assertThat(found.list()).containsExactly(second, first);
     assertThat(read(found, first)).contains(seven);
     assertThat(read(found, second)).contains(nine);
+  }
+
+  @Test
+  void syncsALargeDraftAsItGrows() throws IOException {
+    byte[] part = new byte[(int) FileSnapshotStore.SYNC_BYTES / 2];
+    try (SnapshotStore.Draft draft = open(directory).begin(7)) {
+      String name = LogFormat.snapshotName(7) + LogFormat.UNFINISHED;
+
+      draft.write(part, 0, part.length);
+      assertThat(directory.unsynced(name)).isNotEmpty();
+      draft.write(part, 0, part.length);
+      assertThat(directory.unsynced(name)).isEmpty();
+    }
   }
 
   @Test
