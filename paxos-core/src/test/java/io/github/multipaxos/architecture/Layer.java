@@ -56,6 +56,11 @@ enum Layer {
     if (outermost.equals(root + "." + DOOR.name)) {
       return Optional.of(DOOR);
     }
+    for (Layer layer : List.of(PROTOCOL, NODE)) { // the layers that have subpackages
+      if (MainClasses.isWithin(type, root, layer.name)) {
+        return Optional.of(layer);
+      }
+    }
     for (Layer layer : values()) {
       String packageName = layer.name.isEmpty() ? root : root + "." + layer.name;
       if (type.getPackageName().equals(packageName)) {

@@ -1,5 +1,6 @@
 package io.github.multipaxos.architecture;
 
+import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import io.github.multipaxos.protocol.ProtocolCore;
@@ -22,6 +23,11 @@ final class MainClasses {
   static final JavaClasses BROKEN = new ClassFileImporter().importPackages(BREAKING);
 
   private MainClasses() {}
+
+  /** Returns whether a class is in the package {@code root.name}, or in a package below it. */
+  static boolean isWithin(JavaClass type, String root, String name) {
+    return (type.getPackageName() + ".").startsWith(root + "." + name + ".");
+  }
 
   /** Returns the classes of {@code src/test}, including those that violate the rules. */
   static JavaClasses tests() {

@@ -59,8 +59,7 @@ class PortabilityTest {
                 "run in browsers",
                 type ->
                     PORTABLE.stream()
-                        .anyMatch(
-                            it -> type.getPackageName().equals(MainClasses.ROOT + "." + it))));
+                        .anyMatch(it -> MainClasses.isWithin(type, MainClasses.ROOT, it))));
 
     assertThat(portable).isNotEmpty();
     assertThat(USES_PORTABLE_COLLECTIONS.evaluate(portable).getFailureReport().getDetails())

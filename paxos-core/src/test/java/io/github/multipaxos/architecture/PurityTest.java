@@ -66,7 +66,7 @@ class PurityTest {
             "are pure",
             type ->
                 packages.stream()
-                    .anyMatch(it -> type.getPackageName().equals(MainClasses.ROOT + "." + it))));
+                    .anyMatch(it -> MainClasses.isWithin(type, MainClasses.ROOT, it))));
   }
 
   @Test
@@ -83,7 +83,9 @@ class PurityTest {
   /** A state machine may read and write only the streams that are passed to it. */
   @Test
   void holdsForSessionsExceptForSnapshotStreams() {
-    JavaClasses sessions = in(List.of("session"));
+    JavaClasses sessions =
+        in(List.of("session"))
+            .that(JavaClass.Predicates.resideOutsideOfPackage("..session.client"));
 
     assertThat(sessions).isNotEmpty();
     for (PurityRule rule : PurityRule.values()) {
@@ -135,6 +137,12 @@ class PurityTest {
     assertThat(broken)
         .containsExactlyInAnyOrderElementsOf(
             Stream.of(PurityRule.values()).map(PurityRule::name).toList());
+  }
+
+  @Test
+  void checksSubpackages() {
+    assertThat(in(List.of("session")).stream().map(JavaClass::getPackageName))
+        .contains(MainClasses.ROOT + ".session.client");
   }
 
   @Test
