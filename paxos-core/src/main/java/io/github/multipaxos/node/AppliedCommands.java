@@ -1,6 +1,6 @@
 package io.github.multipaxos.node;
 
-import io.github.multipaxos.collection.SequenceSet;
+import io.github.multipaxos.collection.RangeSet;
 import io.github.multipaxos.model.CommandId;
 import io.github.multipaxos.model.NodeId;
 import java.io.DataInputStream;
@@ -31,7 +31,7 @@ final class AppliedCommands {
   private final TreeMap<NodeId, BootCommands> byOrigin = new TreeMap<>();
 
   /** The sequence numbers of the applied commands that one node proposed between two restarts. */
-  private record BootCommands(long boot, SequenceSet sequences) {}
+  private record BootCommands(long boot, RangeSet sequences) {}
 
   /**
    * Records a command that is about to be applied. Returns false if it must not be applied, because
@@ -40,7 +40,7 @@ final class AppliedCommands {
   boolean add(CommandId id) {
     BootCommands latest = byOrigin.get(id.origin());
     if (latest == null || latest.boot < id.boot()) {
-      latest = new BootCommands(id.boot(), new SequenceSet());
+      latest = new BootCommands(id.boot(), new RangeSet());
       byOrigin.put(id.origin(), latest);
     }
     if (latest.boot > id.boot() || !latest.sequences.add(id.sequence())) {
@@ -74,7 +74,7 @@ final class AppliedCommands {
     byOrigin.forEach(
         (node, latest) ->
             copy.byOrigin.put(
-                node, new BootCommands(latest.boot, new SequenceSet(latest.sequences.ranges()))));
+                node, new BootCommands(latest.boot, new RangeSet(latest.sequences.ranges()))));
     return copy;
   }
 
@@ -102,7 +102,7 @@ final class AppliedCommands {
         long first = in.readLong();
         ranges.put(first, in.readLong());
       }
-      read.byOrigin.put(node, new BootCommands(boot, new SequenceSet(ranges)));
+      read.byOrigin.put(node, new BootCommands(boot, new RangeSet(ranges)));
     }
     return read;
   }

@@ -1,5 +1,6 @@
 package io.github.multipaxos.protocol;
 
+import io.github.multipaxos.collection.RangeSet;
 import io.github.multipaxos.collection.SortedMaps;
 import io.github.multipaxos.model.Decree;
 import io.github.multipaxos.model.Vote;
@@ -17,14 +18,14 @@ import org.jspecify.annotations.Nullable;
 final class ChosenAhead {
 
   private final TreeMap<Long, Decree> decrees;
-  private final SlotSet inLog;
+  private final RangeSet inLog;
   private long replayedBytes; // since memory last held no decree
 
   ChosenAhead() {
-    this(new TreeMap<>(), new SlotSet());
+    this(new TreeMap<>(), new RangeSet());
   }
 
-  private ChosenAhead(TreeMap<Long, Decree> decrees, SlotSet inLog) {
+  private ChosenAhead(TreeMap<Long, Decree> decrees, RangeSet inLog) {
     this.decrees = decrees;
     this.inLog = inLog;
   }

@@ -1,6 +1,6 @@
 package io.github.multipaxos.protocol;
 
-import io.github.multipaxos.collection.SequenceSet;
+import io.github.multipaxos.collection.RangeSet;
 import io.github.multipaxos.message.Forward;
 import io.github.multipaxos.message.Refused;
 import io.github.multipaxos.model.Ballot;
@@ -33,7 +33,7 @@ final class ForwardedCommands {
   private final Outbox outbox;
   private final long backlogBytes;
   private final Deque<Command> backlog = new ArrayDeque<>();
-  private final TreeMap<Origin, SequenceSet> seen = new TreeMap<>();
+  private final TreeMap<Origin, RangeSet> seen = new TreeMap<>();
   private Ballot ballot = Ballot.NONE;
   private boolean isLeading;
   private long bytes;
@@ -92,7 +92,7 @@ final class ForwardedCommands {
    */
   private boolean isFirstCopy(CommandId id) {
     Origin origin = new Origin(id.origin(), id.boot());
-    return seen.computeIfAbsent(origin, key -> new SequenceSet()).add(id.sequence());
+    return seen.computeIfAbsent(origin, key -> new RangeSet()).add(id.sequence());
   }
 
   private boolean tryEnqueue(Command command) {

@@ -1,5 +1,6 @@
 package io.github.multipaxos.protocol;
 
+import io.github.multipaxos.collection.RangeSet;
 import io.github.multipaxos.message.Message.Accepted;
 import io.github.multipaxos.model.Ballot;
 import io.github.multipaxos.model.ClusterConfiguration;
@@ -21,7 +22,7 @@ final class Learner {
   private final Outbox outbox;
   private final int persistTicks;
   private final ChosenAhead ahead;
-  private final SlotSet gaps;
+  private final RangeSet gaps;
   private final long storedThrough;
   private final ChosenBallots chosenBallots;
   private final StopSigns stopSigns;

@@ -1,5 +1,6 @@
 package io.github.multipaxos.protocol;
 
+import io.github.multipaxos.collection.RangeSet;
 import io.github.multipaxos.model.Ballot;
 import io.github.multipaxos.model.ClusterConfiguration;
 import io.github.multipaxos.model.Decree;
@@ -22,7 +23,7 @@ public final class RecoveredState {
   private final ChosenAhead learnt = new ChosenAhead();
 
   /** The slots (committed or not) whose decrees the log lacks, because of damage or a snapshot. */
-  private final SlotSet gaps = new SlotSet();
+  private final RangeSet gaps = new RangeSet();
 
   /**
    * The ballots in which slots were chosen. Omits slots whose decrees were fetched from a peer,
@@ -289,7 +290,7 @@ public final class RecoveredState {
   }
 
   /** Returns the slots whose decrees the log lacks. */
-  SlotSet gaps() {
+  RangeSet gaps() {
     return gaps.copy();
   }
 

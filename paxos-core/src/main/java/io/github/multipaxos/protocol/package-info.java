@@ -43,7 +43,7 @@
  *   <li>Rolling upgrades: {@code VersionUpgrade}, {@code VersionReports}, {@code UpgradeTerms},
  *       {@code UpgradeDelays}, {@code AwaitsUpgrade}.
  *   <li>Safety checks: {@code Invariants}, {@code DivergenceDetector}, {@code SafetyViolation}.
- *   <li>Collections: {@code SequenceMap}, {@code SlotSet}.
+ *   <li>Collections: {@code SequenceMap}.
  * </ul>
  */
 @NullMarked

@@ -31,7 +31,7 @@ class RolesTest {
   void rolesDoNotKnowEachOther() {
     Map<String, List<String>> connected =
         MainClasses.ALL.stream()
-            .filter(type -> type.getPackageName().endsWith(".protocol"))
+            .filter(type -> MainClasses.isWithin(type, MainClasses.ROOT, "protocol"))
             .filter(type -> !rolesOf(type).isEmpty())
             .collect(
                 Collectors.toMap(JavaClass::getSimpleName, type -> List.copyOf(rolesOf(type))));
