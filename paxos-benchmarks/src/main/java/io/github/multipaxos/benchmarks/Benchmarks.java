@@ -1,6 +1,7 @@
 package io.github.multipaxos.benchmarks;
 
 import io.github.multipaxos.benchmarks.child.ReplicaCommand;
+import io.github.multipaxos.benchmarks.line.Commands;
 import io.github.multipaxos.benchmarks.open.OpenCommand;
 import io.github.multipaxos.benchmarks.open.ReopenCommand;
 import io.github.multipaxos.benchmarks.replicate.ReplicateCommand;
@@ -23,9 +24,6 @@ import picocli.CommandLine.Spec;
         "Measures the throughput and latency of replicated commands, and the time to open a log.")
 public final class Benchmarks implements Runnable {
 
-  private static final int FAILED = 1;
-  private static final int BAD_OPTIONS = 2;
-
   @CommandLine.Option(names = "--help", usageHelp = true, description = "Print this help and exit.")
   private boolean helpRequested;
 
@@ -40,23 +38,7 @@ public final class Benchmarks implements Runnable {
 
   /** Returns the command line parser. Executing it runs a command and returns the exit code. */
   public static CommandLine commandLine() {
-    CommandLine line = new CommandLine(new Benchmarks());
-    line.setParameterExceptionHandler(
-        (e, args) -> printError(e.getCommandLine(), message(e), BAD_OPTIONS));
-    line.setExecutionExceptionHandler((e, at, parsed) -> printError(at, message(e), FAILED));
-    return line;
-  }
-
-  private static int printError(CommandLine at, String message, int exitCode) {
-    String name = at.getCommandSpec().qualifiedName(" ");
-    at.getErr().println(name + ": " + String.join(" ", message.lines().toList()));
-    at.getErr().flush();
-    return exitCode;
-  }
-
-  private static String message(Exception e) {
-    String message = e.getMessage();
-    return message == null ? e.toString() : message;
+    return Commands.parserOf(new Benchmarks());
   }
 
   @Override

@@ -1,5 +1,6 @@
 package io.github.multipaxos.benchmarks.child;
 
+import io.github.multipaxos.benchmarks.line.Commands;
 import io.github.multipaxos.benchmarks.line.Line;
 import io.github.multipaxos.benchmarks.line.TemporaryDirectory;
 import io.github.multipaxos.benchmarks.system.DurabilityMode;
@@ -87,6 +88,11 @@ public final class ReplicaCommand implements Callable<Integer> {
 
   @Option(names = "--help", usageHelp = true, description = "Print this help and exit.")
   private boolean helpRequested;
+
+  /** Runs this command as a child process. */
+  public static void main(String[] args) {
+    System.exit(Commands.parserOf(new ReplicaCommand()).execute(args));
+  }
 
   @Override
   public Integer call() throws Exception {

@@ -1,6 +1,5 @@
 package io.github.multipaxos.benchmarks.open;
 
-import io.github.multipaxos.benchmarks.Benchmarks;
 import io.github.multipaxos.benchmarks.line.Line;
 import io.github.multipaxos.benchmarks.line.TemporaryDirectory;
 import java.io.IOException;
@@ -186,8 +185,7 @@ public final class OpenCommand implements Callable<Integer> {
         List.of(
             "-cp",
             System.getProperty("java.class.path"),
-            Benchmarks.class.getName(),
-            "reopen",
+            ReopenCommand.class.getName(),
             "--log",
             log.toString(),
             "--slots",

@@ -2,6 +2,7 @@ package io.github.multipaxos.benchmarks.open;
 
 import io.github.multipaxos.PaxosConfig;
 import io.github.multipaxos.PaxosNode;
+import io.github.multipaxos.benchmarks.line.Commands;
 import io.github.multipaxos.benchmarks.paxos.CommandCounter;
 import io.github.multipaxos.log.FileLog;
 import io.github.multipaxos.transport.netty.Loopback;
@@ -41,6 +42,11 @@ public final class ReopenCommand implements Callable<Integer> {
   private boolean helpRequested;
 
   @Spec private @Nullable CommandSpec spec;
+
+  /** Runs this command as a child process. */
+  public static void main(String[] args) {
+    System.exit(Commands.parserOf(new ReopenCommand()).execute(args));
+  }
 
   @Override
   public Integer call() throws IOException, InterruptedException {

@@ -1,6 +1,6 @@
 package io.github.multipaxos.benchmarks.replicate;
 
-import io.github.multipaxos.benchmarks.Benchmarks;
+import io.github.multipaxos.benchmarks.child.ReplicaCommand;
 import io.github.multipaxos.benchmarks.line.Line;
 import io.github.multipaxos.benchmarks.line.TemporaryDirectory;
 import io.github.multipaxos.benchmarks.replicate.BenchmarkPlan.Setting;
@@ -78,8 +78,7 @@ final class ProcessCluster implements AutoCloseable {
         List.of(
             "-cp",
             System.getProperty("java.class.path"),
-            Benchmarks.class.getName(),
-            "replica",
+            ReplicaCommand.class.getName(),
             "--system",
             system,
             "--ids",
