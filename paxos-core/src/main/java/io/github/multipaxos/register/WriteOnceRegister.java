@@ -10,6 +10,7 @@ import io.github.multipaxos.RejectedException;
 import io.github.multipaxos.RejectionReason;
 import io.github.multipaxos.model.Bytes;
 import io.github.multipaxos.model.Members;
+import io.github.multipaxos.retry.RetryTimer;
 import io.github.multipaxos.spi.DurableLog;
 import io.github.multipaxos.spi.Transport;
 import java.io.IOException;
@@ -112,9 +113,8 @@ public final class WriteOnceRegister<V> implements AutoCloseable {
     if (claim.value().size() > VALUE_BYTES_LIMIT) {
       return CompletableFuture.failedFuture(tooLarge(claim));
     }
-    return new ClaimRetry<>(
-            left -> claim(claim, left), this::decode, timeout, config, BackoffTimer.REAL)
-        .start();
+    return ClaimPolicy.retry(
+        left -> claim(claim, left), this::decode, timeout, config, RetryTimer.SYSTEM);
   }
 
   /** Returns the key's decided value if this node knows it; otherwise proposes the claim. */

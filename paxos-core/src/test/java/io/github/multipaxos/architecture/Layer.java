@@ -30,8 +30,10 @@ enum Layer {
       ""),
   /** The entry class, the only class of the root package that uses the node layer. */
   DOOR("PaxosNode", "model", "spi", "", "node"),
+  /** Repeats calls of the API. */
+  RETRY("retry", ""),
   /** Built on the API, like any application. */
-  REGISTER("register", "model", "spi", "", "PaxosNode"),
+  REGISTER("register", "model", "spi", "", "PaxosNode", "retry"),
   /**
    * A decorator of the state machine. The node layer does not use it, and it does not use the node
    * layer.
@@ -40,7 +42,7 @@ enum Layer {
   /**
    * The clients of sessions, with the clock and the timer that the replicated sessions do not have.
    */
-  SESSION_CLIENT("session.client", "model", "", "PaxosNode", "session");
+  SESSION_CLIENT("session.client", "model", "", "PaxosNode", "session", "retry");
 
   private final String name;
   private final List<String> visible;

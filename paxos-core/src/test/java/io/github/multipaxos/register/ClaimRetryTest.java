@@ -25,7 +25,7 @@ class ClaimRetryTest {
   private final List<CompletableFuture<String>> attempts = new ArrayList<>();
   private final List<Duration> timeouts = new ArrayList<>();
   private final CompletableFuture<Integer> answer =
-      new ClaimRetry<>(this::attempt, Integer::valueOf, TIMEOUT, CONFIG, clock).start();
+      ClaimPolicy.retry(this::attempt, Integer::valueOf, TIMEOUT, CONFIG, clock);
 
   private CompletableFuture<String> attempt(Duration timeout) {
     CompletableFuture<String> attempt = new CompletableFuture<>();
@@ -193,8 +193,8 @@ class ClaimRetryTest {
   void acceptsInfiniteAndNegativeDeadlines() {
     Duration forever = Duration.ofSeconds(Long.MAX_VALUE);
 
-    new ClaimRetry<>(this::attempt, Integer::valueOf, forever, CONFIG, clock).start();
-    new ClaimRetry<>(this::attempt, Integer::valueOf, forever.negated(), CONFIG, clock).start();
+    ClaimPolicy.retry(this::attempt, Integer::valueOf, forever, CONFIG, clock);
+    ClaimPolicy.retry(this::attempt, Integer::valueOf, forever.negated(), CONFIG, clock);
 
     assertThat(timeouts).containsExactly(TIMEOUT, Duration.ofDays(365), Duration.ZERO);
   }

@@ -1,5 +1,6 @@
 package io.github.multipaxos.register;
 
+import io.github.multipaxos.retry.RetryTimer;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -7,7 +8,7 @@ import java.util.List;
 import java.util.Queue;
 
 /** A clock that the test controls. It starts at a value at which sums overflow. */
-final class ManualClock implements BackoffTimer {
+final class ManualClock implements RetryTimer {
 
   private final Queue<Runnable> tasks = new ArrayDeque<>();
   private final List<Duration> timer = new ArrayList<>();

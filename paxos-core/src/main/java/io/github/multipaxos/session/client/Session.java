@@ -6,6 +6,8 @@ import io.github.multipaxos.PaxosNode;
 import io.github.multipaxos.RejectedException;
 import io.github.multipaxos.RejectionReason;
 import io.github.multipaxos.UnknownOutcomeReason;
+import io.github.multipaxos.retry.Retry;
+import io.github.multipaxos.retry.RetryTimer;
 import io.github.multipaxos.session.SessionCommand;
 import io.github.multipaxos.session.SessionId;
 import io.github.multipaxos.session.SessionReply;
@@ -87,7 +89,7 @@ public final class Session<C, R> {
       ClusterClient<C, R> cluster, RetryTimer timer, Duration ttl, Duration timeout) {
     SessionCommand<C> open = new SessionCommand.Open<>(ttl.toMillis());
     return after(
-        CommandRetry.begin(cluster, timer, () -> open, timeout, false).outcome(),
+        CommandPolicy.retry(cluster, timer, () -> open, timeout, false).outcome(),
         reply -> {
           SessionId id = ((SessionReply.Opened<R>) reply).session();
           return new Session<>(cluster, timer, timeout, id, 1, false);
@@ -137,8 +139,8 @@ public final class Session<C, R> {
    */
   public CompletableFuture<R> exec(C command) {
     long sequence = sequences.take();
-    CommandRetry<C, R> attempts =
-        CommandRetry.begin(
+    Retry<SessionReply<R>> attempts =
+        CommandPolicy.retry(
             cluster,
             timer,
             () -> new SessionCommand.Exec<>(id, sequence, sequences.completedThrough(), command),
@@ -191,7 +193,7 @@ public final class Session<C, R> {
   }
 
   private CompletableFuture<SessionReply<R>> attempt(SessionCommand<C> command) {
-    return CommandRetry.begin(cluster, timer, () -> command, timeout, false).outcome();
+    return CommandPolicy.retry(cluster, timer, () -> command, timeout, false).outcome();
   }
 
   /**

@@ -9,6 +9,7 @@ import io.github.multipaxos.PaxosException;
 import io.github.multipaxos.RejectedException;
 import io.github.multipaxos.RejectionReason;
 import io.github.multipaxos.UnknownOutcomeReason;
+import io.github.multipaxos.retry.RetryTimer;
 import io.github.multipaxos.session.SessionCommand;
 import io.github.multipaxos.session.SessionLimits;
 import io.github.multipaxos.session.SessionMachine;

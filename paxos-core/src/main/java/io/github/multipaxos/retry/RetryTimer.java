@@ -1,10 +1,10 @@
-package io.github.multipaxos.session.client;
+package io.github.multipaxos.retry;
 
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
 /** The clock and timer for retries; replaced in tests. */
-interface RetryTimer {
+public interface RetryTimer {
 
   /** The production implementation, which uses the system clock and the JDK's shared timer. */
   RetryTimer SYSTEM =

@@ -1,0 +1,130 @@
+package io.github.multipaxos.retry;
+
+import io.github.multipaxos.OutcomeUnknownException;
+import io.github.multipaxos.PaxosException;
+import io.github.multipaxos.RejectedException;
+import io.github.multipaxos.UnknownOutcomeReason;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Repeats an idempotent call until it succeeds or its policy gives up. Attempts never overlap.
+ *
+ * <p>If no attempt succeeds and any of them may have been applied, the call fails with an unknown
+ * outcome, even if the last attempt was rejected.
+ *
+ * @param <T> the result type of the call
+ */
+public final class Retry<T> {
+
+  /** Longer timeouts are capped, so that they cannot overflow in nanoseconds. */
+  private static final Duration MAX_TIMEOUT = Duration.ofDays(365);
+
+  private final Function<Duration, CompletableFuture<T>> call;
+  private final RetryPolicy policy;
+  private final RetryTimer timer;
+  private final long deadlineNanos;
+  private final CompletableFuture<T> outcome = new CompletableFuture<>();
+  private volatile boolean mayBeApplied;
+
+  private Retry(
+      Function<Duration, CompletableFuture<T>> call,
+      RetryPolicy policy,
+      RetryTimer timer,
+      Duration timeout) {
+    this.call = call;
+    this.policy = policy;
+    this.timer = timer;
+    this.deadlineNanos =
+        timer.nanos() + (timeout.compareTo(MAX_TIMEOUT) < 0 ? timeout : MAX_TIMEOUT).toNanos();
+  }
+
+  /**
+   * Starts the first attempt.
+   *
+   * @param call makes one attempt with the given timeout
+   * @param mayBeApplied whether the same call may have been made before
+   */
+  public static <T> Retry<T> begin(
+      Function<Duration, CompletableFuture<T>> call,
+      RetryPolicy policy,
+      RetryTimer timer,
+      Duration timeout,
+      boolean mayBeApplied) {
+    Retry<T> retry = new Retry<>(call, policy, timer, timeout);
+    retry.mayBeApplied = mayBeApplied;
+    retry.attempt(retry.leftNanos());
+    return retry;
+  }
+
+  /**
+   * Returns the future of the result. It fails with a {@link PaxosException}, or with the exception
+   * that an attempt threw. Cancelling it ends the attempts.
+   */
+  public CompletableFuture<T> outcome() {
+    return outcome;
+  }
+
+  /** Returns whether an attempt with an unknown outcome may have been applied. */
+  public boolean mayBeApplied() {
+    return mayBeApplied;
+  }
+
+  private void attempt(long leftNanos) {
+    try {
+      var unused =
+          call.apply(Duration.ofNanos(policy.attemptNanos(leftNanos))).whenComplete(this::ended);
+    } catch (RuntimeException e) {
+      outcome.completeExceptionally(e);
+    }
+  }
+
+  private void ended(@Nullable T result, @Nullable Throwable thrown) {
+    Throwable failure =
+        thrown instanceof CompletionException && thrown.getCause() != null
+            ? thrown.getCause()
+            : thrown;
+    if (failure == null) {
+      outcome.complete(result);
+    } else if (failure instanceof PaxosException known) {
+      if (known instanceof OutcomeUnknownException) {
+        mayBeApplied = true;
+      }
+      policy
+          .pauseNanos(known, leftNanos())
+          .ifPresentOrElse(pause -> timer.after(pause, () -> resume(known)), () -> fail(known));
+    } else {
+      outcome.completeExceptionally(failure);
+    }
+  }
+
+  private void resume(PaxosException last) {
+    long leftNanos = leftNanos();
+    if (policy.isTooLate(leftNanos)) {
+      fail(last);
+    } else if (!outcome.isDone()) {
+      attempt(leftNanos);
+    }
+  }
+
+  private void fail(PaxosException last) {
+    outcome.completeExceptionally(
+        mayBeApplied && last instanceof RejectedException rejected ? unknown(rejected) : last);
+  }
+
+  private OutcomeUnknownException unknown(RejectedException last) {
+    return new OutcomeUnknownException(
+        policy.meansStopped(last.reason())
+            ? UnknownOutcomeReason.STOPPED
+            : UnknownOutcomeReason.DEADLINE,
+        "an earlier attempt may have been applied; the last attempt was rejected: "
+            + last.getMessage());
+  }
+
+  private long leftNanos() {
+    return deadlineNanos - timer.nanos();
+  }
+}

@@ -1,0 +1,104 @@
+package io.github.multipaxos.session.client;
+
+import io.github.multipaxos.OutcomeUnknownException;
+import io.github.multipaxos.PaxosException;
+import io.github.multipaxos.RejectedException;
+import io.github.multipaxos.RejectionReason;
+import io.github.multipaxos.UnknownOutcomeReason;
+import io.github.multipaxos.retry.Retry;
+import io.github.multipaxos.retry.RetryPolicy;
+import io.github.multipaxos.retry.RetryTimer;
+import io.github.multipaxos.session.SessionCommand;
+import io.github.multipaxos.session.SessionReply;
+import io.github.multipaxos.session.SessionReply.RejectionCause;
+import java.time.Duration;
+import java.util.OptionalLong;
+import java.util.function.Supplier;
+
+/**
+ * When to repeat a command of a session: after every failure that time or another node may cure.
+ */
+final class CommandPolicy implements RetryPolicy {
+
+  private static final long PAUSE_NANOS = 20_000_000;
+  private static final long MIN_ATTEMPT_NANOS = 50_000_000;
+
+  private final ClusterClient<?, ?> cluster;
+
+  private CommandPolicy(ClusterClient<?, ?> cluster) {
+    this.cluster = cluster;
+  }
+
+  /**
+   * Proposes a command under this policy until it gets a final reply.
+   *
+   * @param command creates the command; called for each attempt
+   * @param mayBeApplied whether the command may have been proposed before
+   */
+  static <C, R> Retry<SessionReply<R>> retry(
+      ClusterClient<C, R> cluster,
+      RetryTimer timer,
+      Supplier<SessionCommand<C>> command,
+      Duration timeout,
+      boolean mayBeApplied) {
+    return Retry.begin(
+        left -> cluster.propose(command.get(), left).thenApply(CommandPolicy::unlessOverloaded),
+        new CommandPolicy(cluster),
+        timer,
+        timeout,
+        mayBeApplied);
+  }
+
+  private static <R> SessionReply<R> unlessOverloaded(SessionReply<R> reply) {
+    if (reply instanceof SessionReply.Rejected<R> refused) {
+      if (refused.reason() == RejectionCause.TOO_MANY_SESSIONS) {
+        throw new RejectedException(
+            RejectionReason.OVERLOADED, "too many sessions: the limit of SessionLimits is reached");
+      } else if (refused.reason() == RejectionCause.TOO_MANY_IN_FLIGHT) {
+        throw new RejectedException(
+            RejectionReason.OVERLOADED, "too many commands of this session are in flight");
+      }
+    }
+    return reply;
+  }
+
+  /** Normally half of the remaining time, which leaves time for a retry if the node is silent. */
+  @Override
+  public long attemptNanos(long leftNanos) {
+    return Math.max(Math.min(leftNanos, MIN_ATTEMPT_NANOS), leftNanos / 2);
+  }
+
+  @Override
+  public OptionalLong pauseNanos(PaxosException failure, long leftNanos) {
+    return isFinal(failure) || leftNanos <= PAUSE_NANOS
+        ? OptionalLong.empty()
+        : OptionalLong.of(PAUSE_NANOS);
+  }
+
+  private boolean isFinal(PaxosException failure) {
+    if (failure instanceof OutcomeUnknownException unknown) {
+      return unknown.reason() == UnknownOutcomeReason.STOPPED && !cluster.hasOtherNodes();
+    }
+    return !(failure instanceof RejectedException rejected) || isFinal(rejected.reason());
+  }
+
+  private boolean isFinal(RejectionReason reason) {
+    return switch (reason) {
+      // A retry runs on the timer's thread, where a call from the state machine is not detected.
+      case TOO_LARGE, INSIDE_STATE_MACHINE -> true;
+      case STOPPED, REMOVED, WITNESS -> !cluster.hasOtherNodes();
+      default -> false;
+    };
+  }
+
+  /** A pause begins only if there is time for the attempt after it. */
+  @Override
+  public boolean isTooLate(long leftNanos) {
+    return false;
+  }
+
+  @Override
+  public boolean meansStopped(RejectionReason reason) {
+    return reason == RejectionReason.STOPPED || reason == RejectionReason.REMOVED;
+  }
+}
