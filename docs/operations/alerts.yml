@@ -1,15 +1,41 @@
-# Alert rules for Prometheus. Each has a section in ../runbook.md.
+# Alert rules for Prometheus. Each has a section in ../runbook.md, and a test in alerts-test.yml.
 groups:
   - name: paxos
     rules:
+      # A node that is gone has no metrics. So the rule remembers each cluster: for a day by its metrics, which also
+      # outlasts a restart of Prometheus, and after that by the alert itself. Replace RETIRED with the clusters to
+      # forget, as in "old|older".
       - alert: PaxosNoNodeReady
-        expr: max by (cluster) (paxos_ready) == 0
+        expr: >-
+          (
+            group by (cluster) (last_over_time(paxos_ready{cluster!~"RETIRED"}[1d]))
+            or group by (cluster) (ALERTS{alertname="PaxosNoNodeReady", cluster!~"RETIRED"})
+          )
+          unless on (cluster) paxos_ready == 1
         for: 30s
         labels:
           severity: critical
         annotations:
           summary: "Cluster {{ $labels.cluster }} answers no commands"
           runbook: docs/runbook.md#paxosnonodeready
+
+      - alert: PaxosNoMetrics
+        expr: absent(paxos_ready)
+        for: 5m
+        labels:
+          severity: critical
+        annotations:
+          summary: "Prometheus has no metrics of any node"
+          runbook: docs/runbook.md#paxosnometrics
+
+      - alert: PaxosMemberUnreachable
+        expr: max by (cluster, peer) (paxos_peer_connected) == 0
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: "No node of cluster {{ $labels.cluster }} has reached node {{ $labels.peer }} for 5 minutes"
+          runbook: docs/runbook.md#paxosmemberunreachable
 
       - alert: PaxosNodeStopped
         expr: paxos_live == 0

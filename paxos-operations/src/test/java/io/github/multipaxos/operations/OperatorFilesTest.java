@@ -56,6 +56,20 @@ class OperatorFilesTest {
     }
   }
 
+  @Test
+  void showsOnlyTheChosenClusterInEachPanel() throws IOException {
+    String dashboard = Files.readString(DOCS.resolve("operations/dashboard.json"));
+    Pattern selector = Pattern.compile(METRIC.pattern() + "(?:\\{[^}]*})?");
+
+    assertThat(namesIn(dashboard, Pattern.compile("\"expr\": (.*)")))
+        .isNotEmpty()
+        .allSatisfy(
+            query ->
+                assertThat(namesIn(query, selector))
+                    .isNotEmpty()
+                    .allMatch(series -> series.contains("cluster=\\\"$cluster\\\"")));
+  }
+
   /** Returns the main sources of the modules in which a node can fail. */
   private static List<String> sources() throws IOException {
     List<String> sources = new ArrayList<>();

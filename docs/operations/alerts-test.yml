@@ -1,0 +1,230 @@
+# Tests of the alert rules: promtool test rules alerts-test.yml
+rule_files: [alerts.yml]
+evaluation_interval: 1m
+tests:
+  - name: one cluster of two loses its quorum, then its last node, and returns
+    interval: 1m
+    input_series:
+      - {series: 'paxos_ready{cluster="a",node="1"}', values: '1x4 0x4 stale _x19 1x5'}
+      - {series: 'paxos_ready{cluster="a",node="2"}', values: '1x4 stale'}
+      - {series: 'paxos_ready{cluster="b",node="1"}', values: '1x40'}
+      - {series: 'paxos_ready{cluster="b",node="2"}', values: '0x40'}
+    alert_rule_test:
+      - {alertname: PaxosNoNodeReady, eval_time: 5m, exp_alerts: []}
+      - alertname: PaxosNoNodeReady
+        eval_time: 7m
+        exp_alerts:
+          - exp_labels: {severity: critical, cluster: "a"}
+            exp_annotations:
+              summary: "Cluster a answers no commands"
+              runbook: docs/runbook.md#paxosnonodeready
+      - alertname: PaxosNoNodeReady
+        eval_time: 10m
+        exp_alerts:
+          - exp_labels: {severity: critical, cluster: "a"}
+            exp_annotations:
+              summary: "Cluster a answers no commands"
+              runbook: docs/runbook.md#paxosnonodeready
+      - alertname: PaxosNoNodeReady
+        eval_time: 29m
+        exp_alerts:
+          - exp_labels: {severity: critical, cluster: "a"}
+            exp_annotations:
+              summary: "Cluster a answers no commands"
+              runbook: docs/runbook.md#paxosnonodeready
+      - {alertname: PaxosNoNodeReady, eval_time: 31m, exp_alerts: []}
+      - {alertname: PaxosNoMetrics, eval_time: 29m, exp_alerts: []}
+
+  - name: all targets vanish at once and stay away for more than a day
+    interval: 1m
+    input_series:
+      - {series: 'paxos_ready{cluster="a",node="1"}', values: '1x4 stale'}
+    alert_rule_test:
+      - {alertname: PaxosNoNodeReady, eval_time: 4m, exp_alerts: []}
+      - alertname: PaxosNoNodeReady
+        eval_time: 7m
+        exp_alerts:
+          - exp_labels: {severity: critical, cluster: "a"}
+            exp_annotations:
+              summary: "Cluster a answers no commands"
+              runbook: docs/runbook.md#paxosnonodeready
+      - alertname: PaxosNoNodeReady
+        eval_time: 25h
+        exp_alerts:
+          - exp_labels: {severity: critical, cluster: "a"}
+            exp_annotations:
+              summary: "Cluster a answers no commands"
+              runbook: docs/runbook.md#paxosnonodeready
+      - alertname: PaxosNoMetrics
+        eval_time: 11m
+        exp_alerts:
+          - exp_labels: {severity: critical}
+            exp_annotations:
+              summary: "Prometheus has no metrics of any node"
+              runbook: docs/runbook.md#paxosnometrics
+
+  - name: a retired cluster
+    interval: 1m
+    input_series:
+      - {series: 'paxos_ready{cluster="RETIRED",node="1"}', values: '1x4 stale'}
+    alert_rule_test:
+      - {alertname: PaxosNoNodeReady, eval_time: 10m, exp_alerts: []}
+
+  - name: a member is gone, and another has lost one connection
+    interval: 1m
+    input_series:
+      - {series: 'paxos_peer_connected{cluster="a",node="1",peer="5"}', values: '1x4 0x10'}
+      - {series: 'paxos_peer_connected{cluster="a",node="2",peer="5"}', values: '1x4 0x10'}
+      - {series: 'paxos_peer_connected{cluster="a",node="1",peer="4"}', values: '0x15'}
+      - {series: 'paxos_peer_connected{cluster="a",node="2",peer="4"}', values: '1x15'}
+    alert_rule_test:
+      - {alertname: PaxosMemberUnreachable, eval_time: 9m, exp_alerts: []}
+      - alertname: PaxosMemberUnreachable
+        eval_time: 11m
+        exp_alerts:
+          - exp_labels: {severity: warning, cluster: "a", peer: "5"}
+            exp_annotations:
+              summary: "No node of cluster a has reached node 5 for 5 minutes"
+              runbook: docs/runbook.md#paxosmemberunreachable
+
+  - name: a node stops
+    interval: 1m
+    input_series:
+      - {series: 'paxos_live{cluster="a",node="1"}', values: '1x4 0x5'}
+    alert_rule_test:
+      - {alertname: PaxosNodeStopped, eval_time: 5m, exp_alerts: []}
+      - alertname: PaxosNodeStopped
+        eval_time: 7m
+        exp_alerts:
+          - exp_labels: {severity: critical, cluster: "a", node: "1"}
+            exp_annotations:
+              summary: "Node 1 of cluster a has stopped or is blocked"
+              runbook: docs/runbook.md#paxosnodestopped
+
+  - name: a disk fills
+    interval: 1m
+    input_series:
+      - {series: 'paxos_storage_short{cluster="a",node="1"}', values: '0x4 1x5'}
+    alert_rule_test:
+      - {alertname: PaxosStorageShort, eval_time: 5m, exp_alerts: []}
+      - alertname: PaxosStorageShort
+        eval_time: 7m
+        exp_alerts:
+          - exp_labels: {severity: critical, cluster: "a", node: "1"}
+            exp_annotations:
+              summary: "Node 1 of cluster a rejects commands for lack of disk space or file descriptors"
+              runbook: docs/runbook.md#paxosstorageshort
+
+  - name: a node stays behind
+    interval: 1m
+    input_series:
+      - {series: 'paxos_ready{cluster="a",node="1"}', values: '1x4 0x10'}
+    alert_rule_test:
+      - {alertname: PaxosNodeNotReady, eval_time: 9m, exp_alerts: []}
+      - alertname: PaxosNodeNotReady
+        eval_time: 11m
+        exp_alerts:
+          - exp_labels: {severity: warning, cluster: "a", node: "1"}
+            exp_annotations:
+              summary: "Node 1 of cluster a has not been ready for 5 minutes"
+              runbook: docs/runbook.md#paxosnodenotready
+
+  - name: a record is damaged
+    interval: 1m
+    input_series:
+      - {series: 'paxos_log_damaged_records_total{cluster="a",node="1"}', values: '0x4 1x5'}
+    alert_rule_test:
+      - {alertname: PaxosLogDamaged, eval_time: 4m, exp_alerts: []}
+      - alertname: PaxosLogDamaged
+        eval_time: 5m
+        exp_alerts:
+          - exp_labels: {severity: warning, cluster: "a", node: "1"}
+            exp_annotations:
+              summary: "Node 1 of cluster a has found damaged records in its log"
+              runbook: docs/runbook.md#paxoslogdamaged
+
+  - name: a certificate gets old
+    interval: 1m
+    input_series:
+      - {series: 'paxos_certificate_valid_seconds{cluster="a",node="1"}', values: '1210200-60x80'}
+    alert_rule_test:
+      - {alertname: PaxosCertificateExpires, eval_time: 70m, exp_alerts: []}
+      - alertname: PaxosCertificateExpires
+        eval_time: 72m
+        exp_alerts:
+          - exp_labels: {severity: warning, cluster: "a", node: "1"}
+            exp_annotations:
+              summary: "The certificate of node 1 of cluster a expires in less than 14 days"
+              runbook: docs/runbook.md#paxoscertificateexpires
+
+  - name: a voter fails in a, a disk fills in b, and c has only one node
+    interval: 1m
+    input_series:
+      - {series: 'paxos_voters_spare{cluster="a",node="1"}', values: '1x4 0x5'}
+      - {series: 'paxos_voters_spare{cluster="a",node="2"}', values: '1x4 0x5'}
+      - {series: 'paxos_voters_spare{cluster="b",node="1"}', values: '1x4 0x5'}
+      - {series: 'paxos_storage_short{cluster="b",node="1"}', values: '0x4 1x5'}
+      - {series: 'paxos_voters_spare{cluster="b",node="2"}', values: '1x10'}
+      - {series: 'paxos_voters_spare{cluster="c",node="1"}', values: '0x10'}
+    alert_rule_test:
+      - {alertname: PaxosNoSpareVoter, eval_time: 6m, exp_alerts: []}
+      - alertname: PaxosNoSpareVoter
+        eval_time: 8m
+        exp_alerts:
+          - exp_labels: {severity: warning, cluster: "a"}
+            exp_annotations:
+              summary: "Cluster a stops if one more voter fails"
+              runbook: docs/runbook.md#paxosnosparevoter
+          - exp_labels: {severity: warning, cluster: "b"}
+            exp_annotations:
+              summary: "Cluster b stops if one more voter fails"
+              runbook: docs/runbook.md#paxosnosparevoter
+
+  - name: the leader changes every minute
+    interval: 1m
+    input_series:
+      - {series: 'paxos_leader_changes_total{cluster="a",node="1"}', values: '0x19 1+1x10'}
+    alert_rule_test:
+      - {alertname: PaxosLeaderChangesOften, eval_time: 22m, exp_alerts: []}
+      - alertname: PaxosLeaderChangesOften
+        eval_time: 26m
+        exp_alerts:
+          - exp_labels: {severity: warning, cluster: "a"}
+            exp_annotations:
+              summary: "Cluster a has changed its leader more than four times in 15 minutes"
+              runbook: docs/runbook.md#paxosleaderchangesoften
+
+  - name: one of two disks is slow
+    interval: 1m
+    input_series:
+      - {series: 'paxos_log_sync_seconds_bucket{cluster="a",node="1",le="0.05"}', values: '0+50x20'}
+      - {series: 'paxos_log_sync_seconds_bucket{cluster="a",node="1",le="0.5"}', values: '0+100x20'}
+      - {series: 'paxos_log_sync_seconds_bucket{cluster="a",node="1",le="+Inf"}', values: '0+100x20'}
+      - {series: 'paxos_log_sync_seconds_bucket{cluster="a",node="2",le="0.05"}', values: '0+100x20'}
+      - {series: 'paxos_log_sync_seconds_bucket{cluster="a",node="2",le="+Inf"}', values: '0+100x20'}
+    alert_rule_test:
+      - {alertname: PaxosSlowDisk, eval_time: 9m, exp_alerts: []}
+      - alertname: PaxosSlowDisk
+        eval_time: 15m
+        exp_alerts:
+          - exp_labels: {severity: warning, cluster: "a", node: "1"}
+            exp_annotations:
+              summary: "Node 1 of cluster a needs more than 0.1 s for a sync"
+              runbook: docs/runbook.md#paxosslowdisk
+
+  - name: many proposals fail in a, and few in b
+    interval: 1m
+    input_series:
+      - {series: 'paxos_proposals_seconds_count{cluster="a",node="1",outcome="success"}', values: '0+1000x10'}
+      - {series: 'paxos_proposals_seconds_count{cluster="a",node="1",outcome="rejected"}', values: '0+20x10'}
+      - {series: 'paxos_proposals_seconds_count{cluster="b",node="1",outcome="success"}', values: '0+1000x10'}
+      - {series: 'paxos_proposals_seconds_count{cluster="b",node="1",outcome="rejected"}', values: '0+5x10'}
+    alert_rule_test:
+      - {alertname: PaxosProposalsFail, eval_time: 4m, exp_alerts: []}
+      - alertname: PaxosProposalsFail
+        eval_time: 8m
+        exp_alerts:
+          - exp_labels: {severity: warning, cluster: "a"}
+            exp_annotations:
+              summary: "More than 1 % of the proposals in cluster a fail"
+              runbook: docs/runbook.md#paxosproposalsfail
