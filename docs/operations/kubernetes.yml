@@ -58,7 +58,12 @@ metadata:
 spec:
   serviceName: kv
   replicas: 3
-  podManagementPolicy: Parallel # the first start needs all nodes at the same time
+  podManagementPolicy: Parallel # no node is ready alone, so the pods must not wait for each other
+  updateStrategy:
+    # A rolling update ignores the disruption budget, and deletes a pod while another one is down.
+    # ../kubernetes.md restarts the pods by eviction, which the budget refuses in that case.
+    type: OnDelete
+    rollingUpdate: null # removes the default from an existing set, which would otherwise refuse the type
   selector:
     matchLabels:
       app: kv
