@@ -5,7 +5,6 @@ import io.github.multipaxos.examples.kv.store.Integers;
 import io.github.multipaxos.examples.kv.store.Replies;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
-import java.util.Locale;
 
 /**
  * The words of a request, with methods to parse them. Word 0 is the name of the command.
@@ -15,6 +14,9 @@ import java.util.Locale;
 record Arguments(List<Blob> words) {
 
   static final String SYNTAX_ERROR = "ERR syntax error";
+
+  /** How much of a request an error message repeats. */
+  static final int EXCERPT_BYTES = 128;
 
   int size() {
     return words.size();
@@ -35,8 +37,23 @@ record Arguments(List<Blob> words) {
 
   /** Returns a case-insensitive word in upper case. */
   String keyword(int index) {
-    String text = new String(words.get(index).shared(), StandardCharsets.ISO_8859_1);
-    return text.toUpperCase(Locale.ROOT);
+    byte[] text = words.get(index).shared().clone();
+    for (int i = 0; i < text.length; i++) {
+      if (text[i] >= 'a' && text[i] <= 'z') { // only ASCII, or a sharp s would become SS
+        text[i] = (byte) (text[i] - 'a' + 'A');
+      }
+    }
+    return new String(text, StandardCharsets.ISO_8859_1);
+  }
+
+  /** Returns a word for an error message: up to the given size, and up to its first zero byte. */
+  String excerpt(int index, int maxBytes) {
+    byte[] text = words.get(index).shared();
+    int end = 0;
+    while (end < Math.min(text.length, maxBytes) && text[end] != 0) {
+      end++;
+    }
+    return new String(text, 0, end, StandardCharsets.UTF_8);
   }
 
   long number(int index) throws BadRequestException {
@@ -46,26 +63,26 @@ record Arguments(List<Blob> words) {
   /**
    * Parses a duration in the given unit and returns milliseconds.
    *
-   * @throws BadRequestException if adding the duration to a timestamp could overflow
+   * @throws BadRequestException if adding the duration to the present time would overflow
    */
   long millis(int index, long unitMillis, String command) throws BadRequestException {
     long count = number(index);
-    long most = (1L << 61) / unitMillis;
-    if (count > most || count < -most) {
+    if (count > (Long.MAX_VALUE - System.currentTimeMillis()) / unitMillis
+        || count < Long.MIN_VALUE / unitMillis) {
       throw invalidTime(command);
     }
     return count * unitMillis;
   }
 
   static BadRequestException invalidTime(String command) {
-    return new BadRequestException("ERR invalid expire time in '" + command + "' command");
+    return BadRequestException.deferred("ERR invalid expire time in '" + command + "' command");
   }
 
   static BadRequestException syntaxError() {
-    return new BadRequestException(SYNTAX_ERROR);
+    return BadRequestException.deferred(SYNTAX_ERROR);
   }
 
   private static BadRequestException notANumber() {
-    return new BadRequestException(Replies.NOT_A_NUMBER.text());
+    return BadRequestException.deferred(Replies.NOT_A_NUMBER.text());
   }
 }

@@ -4,6 +4,7 @@ import io.github.multipaxos.examples.kv.resp.RedisCommand.Effect;
 import io.github.multipaxos.examples.kv.resp.RedisCommand.Keys;
 import io.github.multipaxos.examples.kv.resp.RequestAction.ReplyNow;
 import io.github.multipaxos.examples.kv.store.Blob;
+import io.github.multipaxos.examples.kv.store.Integers;
 import io.github.multipaxos.examples.kv.store.Replies;
 import io.github.multipaxos.examples.kv.store.Reply;
 import io.github.multipaxos.examples.kv.store.Reply.Array.Kind;
@@ -45,8 +46,8 @@ final class ClientCommands {
         pure("select", 2, ClientCommands::select),
         own("hello", -1, ClientCommands::hello),
         own("auth", -2, ClientCommands::auth),
-        own("client", -2, ClientCommands::client),
-        own("config", -2, ClientCommands::config),
+        own("client", -2, clientSubcommands()),
+        own("config", -2, new Subcommands("CONFIG").with("GET", -3, ClientCommands::config)),
         own("info", -1, ClientCommands::info));
   }
 
@@ -72,8 +73,12 @@ final class ClientCommands {
 
   private static RequestAction select(Arguments words, ClientState client)
       throws BadRequestException {
-    if (words.number(1) != 0) {
-      throw new BadRequestException("ERR DB index is out of range");
+    long database = words.number(1);
+    if (database != (int) database) {
+      throw BadRequestException.deferred(
+          "ERR value is out of range, value must between -2147483648 and 2147483647");
+    } else if (database != 0) {
+      throw BadRequestException.deferred("ERR DB index is out of range");
     }
     return answer(Replies.OK);
   }
@@ -81,7 +86,7 @@ final class ClientCommands {
   /** Handles {@code HELLO}. Changes the connection only if all arguments are valid. */
   private static RequestAction hello(Arguments words, ClientState client)
       throws BadRequestException {
-    Protocol protocol = words.size() > 1 ? Protocol.of(words.number(1)) : client.protocol();
+    Protocol protocol = words.size() > 1 ? Protocol.of(version(words.get(1))) : client.protocol();
     Blob name = client.name();
     Blob user = null;
     Blob secret = null;
@@ -94,7 +99,8 @@ final class ClientCommands {
       } else if (option.equals("SETNAME") && i + 1 < words.size()) {
         name = name(words.get(++i));
       } else {
-        throw Arguments.syntaxError();
+        throw new BadRequestException(
+            "ERR Syntax error in HELLO option '" + words.excerpt(i, Arguments.EXCERPT_BYTES) + "'");
       }
     }
     if (user != null && secret != null) {
@@ -120,6 +126,13 @@ final class ClientCommands {
                 Reply.of("modules"), new Reply.Array(List.of()))));
   }
 
+  private static long version(Blob word) throws BadRequestException {
+    return Integers.parse(word)
+        .orElseThrow(
+            () ->
+                new BadRequestException("ERR Protocol version is not an integer or out of range"));
+  }
+
   private static RequestAction auth(Arguments words, ClientState client)
       throws BadRequestException {
     if (words.size() > 3) {
@@ -142,37 +155,38 @@ final class ClientCommands {
     return wanted;
   }
 
-  private static RequestAction client(Arguments words, ClientState client)
-      throws BadRequestException {
-    String sub = words.keyword(1);
-    if (sub.equals("ID") && words.size() == 2) {
-      return answer(Reply.of(client.id()));
-    } else if (sub.equals("GETNAME") && words.size() == 2) {
-      return answer(client.name().size() == 0 ? Replies.NIL : new Reply.Bulk(client.name()));
-    } else if (sub.equals("SETNAME") && words.size() == 3) {
-      client.rename(name(words.get(2)));
-      return answer(Replies.OK);
-    } else if (sub.equals("SETINFO") && words.size() == 4) {
-      return answer(Replies.OK);
-    }
-    throw unknownSubcommand("CLIENT", words);
+  private static Subcommands clientSubcommands() {
+    return new Subcommands("CLIENT")
+        .with("ID", 2, (words, client) -> answer(Reply.of(client.id())))
+        .with("GETNAME", 2, ClientCommands::getName)
+        .with("SETNAME", 3, ClientCommands::setName)
+        .with("SETINFO", 4, (words, client) -> answer(Replies.OK));
   }
 
-  private static RequestAction config(Arguments words, ClientState client)
+  private static RequestAction getName(Arguments words, ClientState client) {
+    return answer(client.name().size() == 0 ? Replies.NIL : new Reply.Bulk(client.name()));
+  }
+
+  private static RequestAction setName(Arguments words, ClientState client)
       throws BadRequestException {
-    if (!words.keyword(1).equals("GET") || words.size() < 3) {
-      throw unknownSubcommand("CONFIG", words);
-    }
-    Set<String> wanted = new LinkedHashSet<>();
-    words.from(2).forEach(word -> wanted.add(word.toString().toLowerCase(Locale.ROOT)));
+    client.rename(name(words.get(2)));
+    return answer(Replies.OK);
+  }
+
+  /** Handles {@code CONFIG GET}. A name that is no pattern is answered as the client spelt it. */
+  private static RequestAction config(Arguments words, ClientState client) {
+    Set<String> found = new LinkedHashSet<>();
     List<Reply> pairs = new ArrayList<>();
-    SETTINGS.forEach(
-        (name, value) -> {
-          if (wanted.contains("*") || wanted.contains(name)) {
-            pairs.add(Reply.of(name));
-            pairs.add(Reply.of(value));
-          }
-        });
+    for (Blob word : words.from(2)) {
+      String pattern = word.toString().toLowerCase(Locale.ROOT);
+      SETTINGS.forEach(
+          (name, value) -> {
+            if (Glob.matches(pattern, name) && found.add(name)) {
+              pairs.add(pattern.equals(name) ? new Reply.Bulk(word) : Reply.of(name));
+              pairs.add(Reply.of(value));
+            }
+          });
+    }
     return answer(new Reply.Array(Kind.MAP, pairs));
   }
 

@@ -8,18 +8,26 @@ import io.github.multipaxos.examples.kv.store.Replies;
 import io.github.multipaxos.examples.kv.store.Reply;
 import io.github.multipaxos.examples.kv.store.Reply.Array.Kind;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
 /** Converts requests into actions. Contains all commands by name. Immutable. */
 final class CommandTable {
 
-  private static final int QUOTED_CHARACTERS = 128;
-  private static final Reply QUEUED = new Reply.Status("QUEUED");
+  static final Reply QUEUED = new Reply.Status("QUEUED");
 
   private final SortedMap<String, RedisCommand> byName = new TreeMap<>();
+  private final Map<String, Reply> described = new HashMap<>();
+  private final Subcommands descriptions =
+      new Subcommands("COMMAND")
+          .with("COUNT", 2, (words, client) -> new ReplyNow(Reply.of(byName.size())))
+          .with("DOCS", -2, (words, client) -> new ReplyNow(new Reply.Array(Kind.MAP, List.of())))
+          .with("INFO", -2, this::info)
+          .with("LIST", -2, this::list);
 
   CommandTable() {
     DataCommands.all().forEach(this::add);
@@ -32,6 +40,7 @@ final class CommandTable {
 
   private void add(RedisCommand command) {
     byName.put(command.name(), command);
+    described.put(command.name(), CommandDescription.of(command));
   }
 
   /** Returns the action for a request. The action for an invalid request is an error reply. */
@@ -53,26 +62,57 @@ final class CommandTable {
   private RequestAction parse(Arguments words, ClientState client) throws BadRequestException {
     RedisCommand command = byName.get(words.keyword(0).toLowerCase(Locale.ROOT));
     if (command == null) {
-      String name = words.get(0).toString();
-      String quoted = name.substring(0, Math.min(name.length(), QUOTED_CHARACTERS));
-      throw new BadRequestException("ERR unknown command '" + quoted + "'");
+      throw unknown(words);
+    }
+    if (!command.accepts(words)) {
+      throw wrongNumber(command, client);
     }
     client.login().check(command);
     boolean isQueued = client.transaction().isOpen() && command.effect() != Effect.CONTROL;
     return isQueued ? queue(command, words, client) : command.parse(words, client);
   }
 
-  /**
-   * Queues a command of an open transaction. Only commands about keys can be applied atomically.
-   */
+  private static BadRequestException unknown(Arguments words) {
+    StringBuilder given = new StringBuilder();
+    for (int i = 1; i < words.size() && given.length() < Arguments.EXCERPT_BYTES; i++) {
+      String word = words.excerpt(i, Arguments.EXCERPT_BYTES - given.length());
+      given.append('\'').append(word).append("' ");
+    }
+    String name = words.excerpt(0, Arguments.EXCERPT_BYTES);
+    return new BadRequestException(
+        "ERR unknown command '" + name + "', with args beginning with: " + given);
+  }
+
+  private static BadRequestException wrongNumber(RedisCommand command, ClientState client) {
+    if (!command.name().equals("exec")) {
+      return RedisCommand.wrongNumber(command.name());
+    }
+    client.transaction().reset();
+    return new BadRequestException(
+        "EXECABORT Transaction discarded because of: wrong number of arguments for 'exec' command");
+  }
+
+  /** Queues a command of an open transaction, unless it concerns the connection or the server. */
   private static RequestAction queue(RedisCommand command, Arguments words, ClientState client)
       throws BadRequestException {
-    if (command.effect() != Effect.READ && command.effect() != Effect.WRITE) {
+    if (command.effect() == Effect.ADMIN) {
       throw notInTransaction(command.name());
     }
-    // The read is applied in the log, so it is linearizable whatever its consistency level.
-    RequestAction.UseStore operation = (RequestAction.UseStore) command.parse(words, client);
-    client.transaction().queue(operation.command(), words.bytes());
+    RequestAction action;
+    try {
+      action = command.parse(words, client);
+    } catch (BadRequestException e) {
+      if (!e.isDeferred()) {
+        throw e;
+      }
+      action = new ReplyNow(new Reply.Error(e.getMessage()));
+    }
+    if (action instanceof RequestAction.UseStore operation) {
+      // A read is applied in the log, so it is linearizable whatever its consistency level.
+      client.transaction().queue(operation.command(), words.bytes());
+    } else {
+      client.transaction().queue(((ReplyNow) action).reply(), words.bytes());
+    }
     return new ReplyNow(QUEUED);
   }
 
@@ -82,17 +122,19 @@ final class CommandTable {
   }
 
   private RequestAction describe(Arguments words, ClientState client) throws BadRequestException {
-    if (words.size() == 1) {
-      return descriptions(byName.keySet());
+    return words.size() == 1 ? descriptions(byName.keySet()) : descriptions.parse(words, client);
+  }
+
+  private RequestAction info(Arguments words, ClientState client) {
+    List<String> names = words.from(2).stream().map(CommandTable::name).toList();
+    return descriptions(names.isEmpty() ? byName.keySet() : names);
+  }
+
+  private RequestAction list(Arguments words, ClientState client) throws BadRequestException {
+    if (words.size() > 2) {
+      throw Arguments.syntaxError();
     }
-    return switch (words.keyword(1)) {
-      case "COUNT" -> new ReplyNow(Reply.of(byName.size()));
-      case "DOCS" -> new ReplyNow(new Reply.Array(Kind.MAP, List.of()));
-      case "INFO" -> descriptions(words.from(2).stream().map(CommandTable::name).toList());
-      case "LIST" ->
-          new ReplyNow(new Reply.Array(byName.keySet().stream().map(Reply::of).toList()));
-      default -> throw ClientCommands.unknownSubcommand("COMMAND", words);
-    };
+    return new ReplyNow(new Reply.Array(byName.keySet().stream().map(Reply::of).toList()));
   }
 
   private static String name(Blob word) {
@@ -103,19 +145,7 @@ final class CommandTable {
     return new ReplyNow(new Reply.Array(names.stream().map(this::description).toList()));
   }
 
-  /** Returns the six fields that {@code COMMAND INFO} reports for a command. */
   private Reply description(String name) {
-    RedisCommand command = byName.get(name);
-    if (command == null) {
-      return Replies.NO_ARRAY;
-    }
-    return new Reply.Array(
-        List.of(
-            Reply.of(command.name()),
-            Reply.of(command.arity()),
-            new Reply.Array(Kind.SET, List.of(new Reply.Status(command.effect().flag()))),
-            Reply.of(command.keys().first()),
-            Reply.of(command.keys().through()),
-            Reply.of(command.keys().step())));
+    return described.getOrDefault(name, Replies.NIL);
   }
 }

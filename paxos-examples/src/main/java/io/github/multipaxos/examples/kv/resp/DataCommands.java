@@ -16,6 +16,10 @@ final class DataCommands {
 
   private static final long SECOND_MILLIS = 1000;
 
+  // Redis would apply a command with one of these options, so a transaction must not go on without.
+  private static final List<String> MISSING_SET_OPTIONS = List.of("GET", "KEEPTTL", "EXAT", "PXAT");
+  private static final List<String> MISSING_EXPIRE_OPTIONS = List.of("NX", "XX", "GT", "LT");
+
   private DataCommands() {}
 
   /** Converts a request into a replicated command. */
@@ -41,7 +45,7 @@ final class DataCommands {
         writes("incrby", 3, Keys.FIRST, w -> new Update.Add(w.get(1), w.number(2))),
         writes("del", -2, Keys.ALL, words -> new Update.Delete(words.from(1))),
         writes("flushall", -1, Keys.NONE, DataCommands::flush),
-        writes("expire", 3, Keys.FIRST, DataCommands::expire),
+        writes("expire", -3, Keys.FIRST, DataCommands::expire),
         writes("persist", 2, Keys.FIRST, words -> new TimeCommand.Persist(words.get(1))),
         reads("ttl", 2, Keys.FIRST, words -> new TimeCommand.TimeToLive(words.get(1), 1000)),
         reads("pttl", 2, Keys.FIRST, words -> new TimeCommand.TimeToLive(words.get(1), 1)));
@@ -71,21 +75,26 @@ final class DataCommands {
 
   private static KvCommand set(Arguments words) throws BadRequestException {
     Condition condition = Condition.NONE;
-    long ttlMillis = 0;
+    String unit = "";
+    int time = 0; // if an option is repeated, only its last time is parsed
     for (int i = 3; i < words.size(); i++) {
       String option = words.keyword(i);
-      if (condition == Condition.NONE && option.equals("NX")) {
+      boolean isUnit = option.equals("EX") || option.equals("PX");
+      if (condition != Condition.IF_PRESENT && option.equals("NX")) {
         condition = Condition.IF_ABSENT;
-      } else if (condition == Condition.NONE && option.equals("XX")) {
+      } else if (condition != Condition.IF_ABSENT && option.equals("XX")) {
         condition = Condition.IF_PRESENT;
-      } else if (ttlMillis == 0 && i + 1 < words.size() && option.equals("EX")) {
-        ttlMillis = ttl(words, ++i, SECOND_MILLIS);
-      } else if (ttlMillis == 0 && i + 1 < words.size() && option.equals("PX")) {
-        ttlMillis = ttl(words, ++i, 1);
+      } else if (isUnit && (time == 0 || unit.equals(option)) && i + 1 < words.size()) {
+        unit = option;
+        time = ++i;
+      } else if (MISSING_SET_OPTIONS.contains(option)) {
+        throw new BadRequestException(
+            Arguments.SYNTAX_ERROR + ": this server has SET with NX, XX, EX and PX, not " + option);
       } else {
         throw Arguments.syntaxError();
       }
     }
+    long ttlMillis = time == 0 ? 0 : ttl(words, time, unit.equals("EX") ? SECOND_MILLIS : 1);
     return new Update.Set(words.get(1), words.get(2), condition, ttlMillis);
   }
 
@@ -106,6 +115,12 @@ final class DataCommands {
   }
 
   private static KvCommand expire(Arguments words) throws BadRequestException {
+    if (words.size() > 3) {
+      String error = "ERR Unsupported option " + words.excerpt(3, Arguments.EXCERPT_BYTES);
+      throw MISSING_EXPIRE_OPTIONS.contains(words.keyword(3))
+          ? new BadRequestException(error)
+          : BadRequestException.deferred(error);
+    }
     return new TimeCommand.Expire(words.get(1), words.millis(2, SECOND_MILLIS, "expire"));
   }
 

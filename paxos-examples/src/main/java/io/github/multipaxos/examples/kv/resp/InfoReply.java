@@ -28,7 +28,7 @@ record InfoReply(int port, long startNanos) {
     Map<String, Map<String, Object>> sections = new LinkedHashMap<>();
     sections.put("Server", server());
     sections.put("Clients", clients);
-    sections.put("Replication", replication(report));
+    sections.put("Replication", replication(report, wanted.equals(Set.of("replication"))));
     sections.put("Keyspace", keyspace(report.summary()));
     StringBuilder text = new StringBuilder();
     sections.forEach(
@@ -48,6 +48,7 @@ record InfoReply(int port, long startNanos) {
   private Map<String, Object> server() {
     Map<String, Object> lines = new LinkedHashMap<>();
     lines.put("redis_version", ClientCommands.REDIS_VERSION);
+    lines.put("redis_mode", "standalone");
     lines.put("server_name", "multipaxos-kv");
     lines.put("process_id", ProcessHandle.current().pid());
     lines.put("tcp_port", port);
@@ -55,12 +56,20 @@ record InfoReply(int port, long startNanos) {
     return lines;
   }
 
-  private static Map<String, Object> replication(KvStore.ReplicaReport report) {
+  /**
+   * Returns the section about replication. To tools for Redis every node is a master, because it
+   * takes writes. Scripts find the leader by the {@code role} of {@code INFO replication}, so the
+   * section has the role in Paxos there if it is requested alone.
+   */
+  private static Map<String, Object> replication(KvStore.ReplicaReport report, boolean isAlone) {
     NodeStatus status = report.status();
     Map<String, Object> lines = new LinkedHashMap<>();
     lines.put("cluster", status.identity().cluster());
     lines.put("node_id", status.identity().node());
-    lines.put("role", status.role().name().toLowerCase(Locale.ROOT));
+    String role = status.role().name().toLowerCase(Locale.ROOT);
+    lines.put("role", isAlone ? role : "master");
+    lines.put("paxos_role", role);
+    lines.put("connected_slaves", 0);
     lines.put("leader_id", status.leader().orElse(NodeId.NOBODY));
     lines.put("ballot", status.ballot());
     lines.put("chosen_slot", status.chosenSlot());

@@ -3,10 +3,12 @@ package io.github.multipaxos.examples.kv.resp;
 import io.github.multipaxos.examples.kv.store.Batch;
 import io.github.multipaxos.examples.kv.store.Blob;
 import io.github.multipaxos.examples.kv.store.KvCommand;
+import io.github.multipaxos.examples.kv.store.Reply;
 import io.github.multipaxos.examples.kv.store.Transaction;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
-import java.util.function.Supplier;
+import java.util.Map;
 
 /**
  * The keys that a connection watches and the commands queued since {@code MULTI}. Queued commands
@@ -17,6 +19,7 @@ final class OpenTransaction {
   private final int maxBytes;
   private List<WatchedKeys> watched = new ArrayList<>();
   private List<KvCommand> queued = new ArrayList<>();
+  private Map<Integer, Reply> known = new HashMap<>();
   private long bytes;
   private boolean isOpen;
   private boolean isFailed;
@@ -40,10 +43,7 @@ final class OpenTransaction {
     return bytes;
   }
 
-  void open() throws BadRequestException {
-    if (isOpen) {
-      throw new BadRequestException("ERR MULTI calls can not be nested");
-    }
+  void open() {
     isOpen = true;
   }
 
@@ -52,11 +52,14 @@ final class OpenTransaction {
     queued.add(command);
   }
 
+  /** Queues a command whose reply does not depend on the store. */
+  void queue(Reply reply, int commandBytes) throws BadRequestException {
+    grow(commandBytes);
+    known.put(queued.size() + known.size(), reply);
+  }
+
   /** Adds watched keys. The caller sets the version of the result when the store returns it. */
   WatchedKeys watch(List<Blob> keys, int keyBytes) throws BadRequestException {
-    if (isOpen) {
-      throw new BadRequestException("ERR WATCH inside MULTI is not allowed");
-    }
     grow(keyBytes);
     WatchedKeys added = new WatchedKeys(keys);
     watched.add(added);
@@ -77,22 +80,24 @@ final class OpenTransaction {
   }
 
   /**
-   * Closes the transaction and returns a supplier of the command that executes it. Call the
-   * supplier only after every earlier request of the connection has its reply, because the command
-   * contains the result of {@code WATCH}.
+   * Closes the transaction and returns the action that executes it. Call its supplier only after
+   * every earlier request of the connection has its reply, because the command contains the result
+   * of {@code WATCH}.
    */
-  Supplier<KvCommand> execute() throws BadRequestException {
+  RequestAction.ExecuteTransaction execute() throws BadRequestException {
     if (!isOpen) {
       throw new BadRequestException("ERR EXEC without MULTI");
     }
     boolean isRefused = isFailed;
     List<WatchedKeys> keys = watched;
     Batch batch = new Batch(queued);
+    KnownReplies replies = new KnownReplies(known);
     reset();
     if (isRefused) {
       throw new BadRequestException("EXECABORT Transaction discarded because of previous errors.");
     }
-    return () -> new Transaction(keys.stream().map(WatchedKeys::watch).toList(), batch);
+    return new RequestAction.ExecuteTransaction(
+        () -> new Transaction(keys.stream().map(WatchedKeys::watch).toList(), batch), replies);
   }
 
   void discard() throws BadRequestException {
@@ -106,6 +111,7 @@ final class OpenTransaction {
   void reset() {
     watched = new ArrayList<>();
     queued = new ArrayList<>();
+    known = new HashMap<>();
     bytes = 0;
     isOpen = false;
     isFailed = false;

@@ -3,6 +3,7 @@ package io.github.multipaxos.examples.kv.resp;
 import io.github.multipaxos.Consistency;
 import io.github.multipaxos.examples.kv.resp.RedisCommand.Effect;
 import io.github.multipaxos.examples.kv.resp.RedisCommand.Keys;
+import io.github.multipaxos.examples.kv.resp.RequestAction.ExecuteTransaction;
 import io.github.multipaxos.examples.kv.resp.RequestAction.UseSession;
 import io.github.multipaxos.examples.kv.resp.RequestAction.UseStore;
 import io.github.multipaxos.examples.kv.store.KvCommand;
@@ -18,7 +19,6 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.function.Supplier;
 
 /**
  * The commands that contain another command: {@code SESSION EXEC id sequence COMMAND …} applies it
@@ -28,6 +28,7 @@ final class PrefixCommands {
 
   private static final long SECOND_MILLIS = 1000;
   private static final long TTL_MILLIS = 600 * SECOND_MILLIS;
+  private static final long MAX_TTL_MILLIS = 1L << 61;
 
   /** The consistency levels by name. */
   private static final SortedMap<String, LevelSyntax> LEVELS =
@@ -109,12 +110,12 @@ final class PrefixCommands {
   }
 
   private static RequestAction once(SessionCommand<KvCommand> command) {
-    return new UseSession(() -> command, false);
+    return new UseSession(() -> command, false, KnownReplies.NONE);
   }
 
   private static SessionCommand<KvCommand> open(Arguments words) throws BadRequestException {
     long ttlMillis = words.size() == 2 ? TTL_MILLIS : words.millis(2, SECOND_MILLIS, "session");
-    if (ttlMillis <= 0) {
+    if (ttlMillis <= 0 || ttlMillis > MAX_TTL_MILLIS) {
       throw Arguments.invalidTime("session");
     }
     return new SessionCommand.Open<>(ttlMillis);
@@ -135,13 +136,15 @@ final class PrefixCommands {
           "ERR invalid sequence: it must be at least 1 and above the ACK sequence, which must be at"
               + " least 0");
     }
-    Supplier<KvCommand> change = change(words, hasAck ? 6 : 4, client);
+    ExecuteTransaction change = change(words, hasAck ? 6 : 4, client);
     return new UseSession(
-        () -> new SessionCommand.Exec<>(session, sequence, acknowledged, change.get()), true);
+        () -> new SessionCommand.Exec<>(session, sequence, acknowledged, change.command().get()),
+        true,
+        change.known());
   }
 
-  /** Returns the command to apply at most once: an update, or the open transaction. */
-  private Supplier<KvCommand> change(Arguments words, int index, ClientState client)
+  /** Returns what to apply at most once: an update, or the open transaction. */
+  private ExecuteTransaction change(Arguments words, int index, ClientState client)
       throws BadRequestException {
     if (words.size() == index + 1 && words.keyword(index).equals("EXEC")) {
       return client.transaction().execute();
@@ -153,7 +156,7 @@ final class PrefixCommands {
     if (!(inner instanceof Update) || inner instanceof TimeCommand.TimeToLive) {
       throw new BadRequestException("ERR SESSION EXEC requires a command that writes, or EXEC");
     }
-    return () -> inner;
+    return new ExecuteTransaction(() -> inner, KnownReplies.NONE);
   }
 
   private static SessionId id(Arguments words) throws BadRequestException {

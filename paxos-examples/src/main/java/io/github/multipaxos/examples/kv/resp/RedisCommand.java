@@ -20,26 +20,15 @@ record RedisCommand(String name, int arity, Keys keys, Effect effect, Parser par
   /** The kind of state that a command reads or changes. */
   enum Effect {
     /** Reads the store. */
-    READ("readonly"),
+    READ,
     /** Changes the store. */
-    WRITE("write"),
+    WRITE,
     /** Neither reads nor changes any state. */
-    NONE("fast"),
+    NONE,
     /** Concerns the connection or the server. */
-    ADMIN("noscript"),
+    ADMIN,
     /** Is executed immediately even between {@code MULTI} and {@code EXEC}. */
-    CONTROL("noscript");
-
-    private final String flag;
-
-    Effect(String flag) {
-      this.flag = flag;
-    }
-
-    /** Returns the flag that Redis uses for commands of this kind. */
-    String flag() {
-      return flag;
-    }
+    CONTROL
   }
 
   /** The positions of the keys in a request, as reported by {@code COMMAND INFO}. */
@@ -76,15 +65,19 @@ record RedisCommand(String name, int arity, Keys keys, Effect effect, Parser par
     }
   }
 
+  /** Returns whether a request has a valid number of words. */
+  boolean accepts(Arguments arguments) {
+    return arity >= 0 ? arguments.size() == arity : arguments.size() >= -arity;
+  }
+
   RequestAction parse(Arguments arguments, ClientState client) throws BadRequestException {
-    boolean fits = arity >= 0 ? arguments.size() == arity : arguments.size() >= -arity;
-    if (!fits) {
+    if (!accepts(arguments)) {
       throw wrongNumber(name);
     }
     return parser.parse(arguments, client);
   }
 
   static BadRequestException wrongNumber(String name) {
-    return new BadRequestException("ERR wrong number of arguments for '" + name + "' command");
+    return BadRequestException.deferred("ERR wrong number of arguments for '" + name + "' command");
   }
 }

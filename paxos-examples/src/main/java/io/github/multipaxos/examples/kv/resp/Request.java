@@ -15,7 +15,7 @@ sealed interface Request {
   record CommandCall(List<Blob> words, int bytes) implements Request {}
 
   /**
-   * A request that is too large or has invalid quotes. The following requests can be parsed.
+   * A request that is too large. The following requests can be parsed.
    *
    * @param text the error message
    */

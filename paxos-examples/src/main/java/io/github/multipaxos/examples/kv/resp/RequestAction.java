@@ -49,16 +49,20 @@ sealed interface RequestAction {
    * Executes a transaction.
    *
    * @param command supplies the transaction; called after all earlier requests have their replies
+   * @param known the replies of its commands that do not reach the store
    */
-  record ExecuteTransaction(Supplier<KvCommand> command) implements RequestAction {}
+  record ExecuteTransaction(Supplier<KvCommand> command, KnownReplies known)
+      implements RequestAction {}
 
   /**
    * Executes a command in a session, or a command that manages a session.
    *
    * @param command supplies the command; called after all earlier requests have their replies
    * @param isRepeatable whether a retry of the same request returns the result of the first one
+   * @param known if the command is a transaction, the replies that do not come from the store
    */
-  record UseSession(Supplier<SessionCommand<KvCommand>> command, boolean isRepeatable)
+  record UseSession(
+      Supplier<SessionCommand<KvCommand>> command, boolean isRepeatable, KnownReplies known)
       implements RequestAction {}
 
   /**

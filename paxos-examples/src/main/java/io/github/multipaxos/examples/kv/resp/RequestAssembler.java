@@ -5,13 +5,7 @@ import io.netty.buffer.ByteBuf;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.SimpleChannelInboundHandler;
 import io.netty.handler.codec.DecoderException;
-import io.netty.handler.codec.redis.ArrayHeaderRedisMessage;
-import io.netty.handler.codec.redis.BulkStringHeaderRedisMessage;
-import io.netty.handler.codec.redis.BulkStringRedisContent;
-import io.netty.handler.codec.redis.FullBulkStringRedisMessage;
-import io.netty.handler.codec.redis.InlineCommandRedisMessage;
-import io.netty.handler.codec.redis.LastBulkStringRedisContent;
-import io.netty.handler.codec.redis.RedisMessage;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -19,29 +13,39 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Assembles requests from the messages of the decoder. Allocates memory only for bytes that have
+ * Assembles requests from the bytes of a connection. Allocates memory only for bytes that have
  * arrived. Skips a request that is too large, so that the client gets an error and the connection
  * stays open. Emits no request after the first {@link Request.Malformed}.
  */
-final class RequestAssembler extends SimpleChannelInboundHandler<RedisMessage> {
+final class RequestAssembler extends SimpleChannelInboundHandler<ByteBuf> {
 
   private static final int FIRST_CHUNK_BYTES = 4096;
+  private static final int LINE_BYTES = 8 << 10;
+
+  /** A longer word is a protocol error in Redis too, and is not skipped. */
+  private static final int MAX_WORD_BYTES = 512 << 20;
+
   private static final byte[] NOTHING = {};
 
   /**
    * The first lines of an HTTP request. A website can have a browser on this machine send one, with
    * commands in its body.
    */
-  private static final Pattern HTTP_REQUEST = Pattern.compile("(?i)\\s*(post|host:)(\\s.*)?");
+  private static final Pattern HTTP_REQUEST = Pattern.compile("(?is)\\s*(post|host:)(\\s.*)?");
 
   private final ConnectionLimits limits;
   private final ClientState client;
   private final List<Blob> words = new ArrayList<>();
+  private final StringBuilder line = new StringBuilder();
   private long missingWords;
   private long bytes;
   private byte[] word = NOTHING;
   private int wordBytes;
   private int wordBytesArrived;
+
+  /** Whether the length of a word has arrived, but not yet the line break after the word. */
+  private boolean isInWord;
+
   private boolean broken;
 
   /** The error message if the arriving request is rejected, or null. */
@@ -53,38 +57,70 @@ final class RequestAssembler extends SimpleChannelInboundHandler<RedisMessage> {
   }
 
   @Override
-  protected void channelRead0(ChannelHandlerContext ctx, RedisMessage piece) {
-    if (broken) {
-      return;
-    }
+  protected void channelRead0(ChannelHandlerContext ctx, ByteBuf in) {
     try {
-      take(ctx, piece);
+      while (!broken && in.isReadable()) {
+        if (!isInWord) {
+          readLine(ctx, in);
+        } else if (wordBytesArrived < wordBytes) {
+          readWord(in);
+        } else {
+          readEndOfWord(ctx, in.readByte());
+        }
+      }
     } catch (BadRequestException e) {
       giveUp(ctx, e.getMessage());
     }
   }
 
-  private void take(ChannelHandlerContext ctx, RedisMessage piece) throws BadRequestException {
-    if (piece instanceof BulkStringRedisContent content
-        && !(piece instanceof FullBulkStringRedisMessage)) {
-      append(ctx, content);
-    } else if (piece instanceof BulkStringHeaderRedisMessage header) {
-      beginWord(header.bulkStringLength());
-    } else if (piece instanceof FullBulkStringRedisMessage whole) {
-      takeWhole(ctx, whole);
-    } else if (piece instanceof ArrayHeaderRedisMessage header) {
-      beginRequest(header.length());
-    } else if (piece instanceof InlineCommandRedisMessage inline) {
-      takeInline(ctx, inline.content());
+  private void readLine(ChannelHandlerContext ctx, ByteBuf in) throws BadRequestException {
+    while (in.isReadable()) {
+      char next = (char) in.readUnsignedByte();
+      if (next == '\n') {
+        takeLine(ctx);
+        line.setLength(0);
+        return;
+      } else if (line.length() > LINE_BYTES) {
+        throw new BadRequestException("Protocol error: too big inline request");
+      }
+      line.append(next);
+    }
+  }
+
+  private void takeLine(ChannelHandlerContext ctx) throws BadRequestException {
+    char type = line.isEmpty() ? '\n' : line.charAt(0);
+    if (missingWords > 0) {
+      if (type != '$') {
+        throw new BadRequestException("Protocol error: expected '$', got '" + type + "'");
+      }
+      beginWord(length("Protocol error: invalid bulk length"));
+    } else if (type == '*') {
+      beginRequest(length("Protocol error: invalid multibulk length"));
     } else {
-      throw new BadRequestException("Protocol error: expected '*' or an inline command");
+      takeInline(ctx, line.toString());
+    }
+  }
+
+  /** Parses the number between the type of the line and its carriage return. */
+  private long length(String error) throws BadRequestException {
+    int end = line.length() - 1;
+    int first = end > 1 && line.charAt(1) == '-' ? 2 : 1;
+    boolean isPlain =
+        end > first
+            && line.charAt(end) == '\r'
+            && line.charAt(first) != '+'
+            && (line.charAt(first) != '0' || end == 2);
+    if (!isPlain) {
+      throw new BadRequestException(error);
+    }
+    try {
+      return Long.parseLong(line, 1, end, 10);
+    } catch (NumberFormatException e) {
+      throw new BadRequestException(error);
     }
   }
 
   private void beginRequest(long size) throws BadRequestException {
-    if (missingWords > 0) {
-      throw new BadRequestException("Protocol error: expected '$', got '*'");
-    }
     if (size > limits.arguments()) {
       throw new BadRequestException(
           "Protocol error: a request may have at most " + limits.arguments() + " arguments");
@@ -92,42 +128,40 @@ final class RequestAssembler extends SimpleChannelInboundHandler<RedisMessage> {
     missingWords = Math.max(size, 0); // an empty request is ignored, as in Redis
   }
 
-  private void beginWord(int size) throws BadRequestException {
-    if (missingWords == 0) {
-      throw new BadRequestException("Protocol error: expected '*', got '$'");
+  private void beginWord(long size) throws BadRequestException {
+    if (size < 0 || size > MAX_WORD_BYTES) {
+      throw new BadRequestException("Protocol error: invalid bulk length");
     }
-    addSize(size);
-    wordBytes = size;
+    wordBytes = (int) size;
     wordBytesArrived = 0;
-    word = refusal == null ? new byte[Math.min(size, FIRST_CHUNK_BYTES)] : NOTHING;
+    isInWord = true;
+    addSize(wordBytes);
+    word = refusal == null ? new byte[Math.min(wordBytes, FIRST_CHUNK_BYTES)] : NOTHING;
   }
 
-  private void append(ChannelHandlerContext ctx, BulkStringRedisContent piece) {
-    if (refusal == null) {
-      keep(piece.content());
+  private void readWord(ByteBuf in) {
+    int arriving = Math.min(in.readableBytes(), wordBytes - wordBytesArrived);
+    if (refusal != null) {
+      in.skipBytes(arriving);
+    } else {
+      if (wordBytesArrived + arriving > word.length) {
+        int room = Math.max(wordBytesArrived + arriving, 2 * word.length);
+        word = Arrays.copyOf(word, Math.min(room, wordBytes));
+      }
+      in.readBytes(word, wordBytesArrived, arriving);
     }
-    if (piece instanceof LastBulkStringRedisContent) {
-      endWord(ctx, word);
-    }
-  }
-
-  private void keep(ByteBuf content) {
-    int arriving = content.readableBytes();
-    if (wordBytesArrived + arriving > word.length) {
-      int room = Math.max(wordBytesArrived + arriving, 2 * word.length);
-      word = Arrays.copyOf(word, Math.min(room, wordBytes));
-    }
-    content.readBytes(word, wordBytesArrived, arriving);
     wordBytesArrived += arriving;
   }
 
-  private void takeWhole(ChannelHandlerContext ctx, FullBulkStringRedisMessage whole)
-      throws BadRequestException {
-    if (whole.isNull()) {
-      throw new BadRequestException("Protocol error: invalid bulk length");
+  private void readEndOfWord(ChannelHandlerContext ctx, byte next) throws BadRequestException {
+    boolean isFirst = wordBytesArrived++ == wordBytes;
+    if (next != (isFirst ? '\r' : '\n')) {
+      throw new BadRequestException("Protocol error: expected a line break after a bulk string");
     }
-    beginWord(whole.content().readableBytes());
-    append(ctx, whole);
+    if (!isFirst) {
+      isInWord = false;
+      endWord(ctx, word);
+    }
   }
 
   private void endWord(ChannelHandlerContext ctx, byte[] finished) {
@@ -142,20 +176,15 @@ final class RequestAssembler extends SimpleChannelInboundHandler<RedisMessage> {
     }
   }
 
-  private void takeInline(ChannelHandlerContext ctx, String line) throws BadRequestException {
-    if (missingWords > 0) {
-      throw new BadRequestException("Protocol error: expected '$'");
-    }
-    if (HTTP_REQUEST.matcher(line).matches()) {
+  private void takeInline(ChannelHandlerContext ctx, String command) throws BadRequestException {
+    if (HTTP_REQUEST.matcher(command).matches()) {
       throw new BadRequestException("Protocol error: an HTTP request on a port for Redis clients");
     }
-    try {
-      InlineCommandParser.split(line).forEach(text -> words.add(Blob.utf8(text)));
-    } catch (BadRequestException e) {
-      refusal = e.getMessage();
+    for (String text : InlineCommandParser.split(command)) {
+      words.add(Blob.wrap(text.getBytes(StandardCharsets.ISO_8859_1)));
     }
     bytes = ConnectionLimits.bytes(words);
-    if (!words.isEmpty() || refusal != null) {
+    if (!words.isEmpty()) {
       endRequest(ctx);
     }
   }

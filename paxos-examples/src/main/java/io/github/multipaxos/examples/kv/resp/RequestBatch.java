@@ -77,9 +77,12 @@ record RequestBatch(List<PendingRequest> requests) {
   private static CompletableFuture<Reply> beginAlone(
       RequestAction action, KvStore store, Duration timeout) {
     if (action instanceof RequestAction.UseSession use) {
-      return store.propose(use.command().get(), timeout).thenApply(SessionReplies::of);
+      return store
+          .propose(use.command().get(), timeout)
+          .thenApply(SessionReplies::of)
+          .thenApply(use.known()::addTo);
     } else if (action instanceof RequestAction.ExecuteTransaction execute) {
-      return store.propose(execute.command().get(), timeout);
+      return store.propose(execute.command().get(), timeout).thenApply(execute.known()::addTo);
     } else if (action instanceof RequestAction.ChangeMembers changing) {
       return store.changeMembers(changing.change(), timeout);
     } else if (action instanceof RequestAction.PreviewMembers preview) {

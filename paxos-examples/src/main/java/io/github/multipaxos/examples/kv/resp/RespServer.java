@@ -14,8 +14,6 @@ import io.netty.channel.group.DefaultChannelGroup;
 import io.netty.channel.nio.NioIoHandler;
 import io.netty.channel.socket.SocketChannel;
 import io.netty.channel.socket.nio.NioServerSocketChannel;
-import io.netty.handler.codec.redis.FixedRedisMessagePool;
-import io.netty.handler.codec.redis.RedisDecoder;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import io.netty.util.concurrent.GlobalEventExecutor;
 import java.io.IOException;
@@ -29,7 +27,6 @@ import org.jspecify.annotations.Nullable;
 public final class RespServer implements AutoCloseable {
 
   private static final int THREADS = 2;
-  private static final int INLINE_BYTES = 8 << 10;
   private static final WriteBufferWaterMark UNSENT_BYTES =
       new WriteBufferWaterMark(256 << 10, 1 << 20);
 
@@ -136,7 +133,6 @@ public final class RespServer implements AutoCloseable {
                 .execute(() -> channel.pipeline().fireUserEventTriggered(ConnectionHandler.EVICT));
     channel
         .pipeline()
-        .addLast(new RedisDecoder(INLINE_BYTES, FixedRedisMessagePool.INSTANCE, true))
         .addLast(new RequestAssembler(service.limits(), client))
         .addLast(new ConnectionHandler(service, client, service.memory().share(eviction)));
   }

@@ -3,6 +3,7 @@ package io.github.multipaxos.examples.kv.resp;
 import io.github.multipaxos.examples.kv.resp.RedisCommand.Effect;
 import io.github.multipaxos.examples.kv.resp.RedisCommand.Keys;
 import io.github.multipaxos.examples.kv.store.Replies;
+import io.github.multipaxos.examples.kv.store.Reply;
 import java.util.List;
 
 /** The commands that start, execute and discard transactions, and that watch keys. */
@@ -23,15 +24,22 @@ final class TransactionCommands {
     return new RedisCommand(name, arity, keys, Effect.CONTROL, parser);
   }
 
-  private static RequestAction multi(Arguments words, ClientState client)
-      throws BadRequestException {
+  /** Returns an error that leaves the open transaction intact. */
+  private static RequestAction misplaced(String error) {
+    return new RequestAction.ReplyNow(new Reply.Error(error));
+  }
+
+  private static RequestAction multi(Arguments words, ClientState client) {
+    if (client.transaction().isOpen()) {
+      return misplaced("ERR MULTI calls can not be nested");
+    }
     client.transaction().open();
     return new RequestAction.ReplyNow(Replies.OK);
   }
 
   private static RequestAction exec(Arguments words, ClientState client)
       throws BadRequestException {
-    return new RequestAction.ExecuteTransaction(client.transaction().execute());
+    return client.transaction().execute();
   }
 
   private static RequestAction discard(Arguments words, ClientState client)
@@ -42,14 +50,17 @@ final class TransactionCommands {
 
   private static RequestAction watch(Arguments words, ClientState client)
       throws BadRequestException {
+    if (client.transaction().isOpen()) {
+      return misplaced("ERR WATCH inside MULTI is not allowed");
+    }
     return new RequestAction.StartWatch(client.transaction().watch(words.from(1), words.bytes()));
   }
 
   private static RequestAction unwatch(Arguments words, ClientState client)
       throws BadRequestException {
     if (client.transaction().isOpen()) {
-      throw new BadRequestException(
-          "ERR UNWATCH inside MULTI is not allowed; EXEC and DISCARD unwatch all keys");
+      client.transaction().queue(Replies.OK, words.bytes()); // EXEC checks the keys first
+      return new RequestAction.ReplyNow(CommandTable.QUEUED);
     }
     client.transaction().reset();
     return new RequestAction.ReplyNow(Replies.OK);

@@ -41,7 +41,9 @@ class HelloTest {
     assertThat(client.ask("MGET", "k", "absent")).isEqualTo("[v, _]");
     assertThat(client.ask("CONFIG", "GET", "save")).isEqualTo("%[save, ]");
     assertThat(client.ask("COMMAND", "INFO", "get", "nope"))
-        .isEqualTo("[[get, :2, ~[+readonly], :1, :1, :1], _]");
+        .isEqualTo(
+            "[[get, :2, ~[+readonly, +fast], :1, :1, :1, ~[+@read, +@string, +@fast],"
+                + " ~[], ~[], ~[]], _]");
     assertThat(client.ask("INFO", "keyspace")).startsWith("=txt:# Keyspace\r\n");
     assertThat(client.ask("HELLO")).startsWith("%[").contains("proto, :3,");
     assertThat(client.ask("HELLO", "2")).startsWith("[").contains("proto, :2,");
@@ -57,7 +59,7 @@ class HelloTest {
       {"HELLO", "3", "SETNAME", "not me"},
       {"HELLO", "3", "SETNAME", "me", "NONSENSE"}
     };
-    String[] errors = {"NOPROTO", "WRONGPASS", "ERR syntax", "ERR Client names", "ERR syntax"};
+    String[] errors = {"NOPROTO", "WRONGPASS", "ERR Syntax", "ERR Client names", "ERR Syntax"};
     for (int i = 0; i < wrong.length; i++) {
       assertThat(client.ask(wrong[i])).startsWith("-" + errors[i]);
     }

@@ -97,11 +97,8 @@ class TransactionCommandsTest {
       strings = {
         "NONSENSE",
         "GET",
-        "SET k v EX 0",
-        "MULTI",
-        "WATCH k",
-        "UNWATCH",
-        "PING",
+        "SET k v KEEPTTL",
+        "EXPIRE k 1 NX",
         "INFO",
         "HELLO 3",
         "CLIENT SETNAME x",
@@ -242,9 +239,10 @@ class TransactionCommandsTest {
     for (int attempt = 0; attempt < 3; attempt++) {
       ask("MULTI");
       ask("INCR n");
+      ask("PING");
       ask("APPEND text x");
 
-      assertThat(ask("SESSION EXEC 1-0 1 EXEC")).isEqualTo("[:1, :1]");
+      assertThat(ask("SESSION EXEC 1-0 1 EXEC")).isEqualTo("[:1, +PONG, :1]");
     }
     assertThat(ask("SESSION EXEC 1-0 2 EXEC")).isEqualTo("-ERR EXEC without MULTI");
   }
