@@ -16,11 +16,26 @@ import java.nio.ByteBuffer;
  * }</pre>
  *
  * <p>The class is a record, an enum, or a sealed interface of these. The components of records may
- * have the same types again, also recursively, and these types: {@code List}, {@code Set}, {@code
- * Map} and {@code Optional} of supported types; {@code byte[]} and {@link
- * io.github.multipaxos.model.Bytes}; {@code String}, {@code UUID}, {@code BigInteger}, {@code
- * BigDecimal}, the primitive types and their wrappers; {@code Instant}, {@code Duration}, {@code
- * LocalDate}, {@code LocalTime} and {@code LocalDateTime}. {@link #of} rejects all other types.
+ * have the same types again, also recursively, and these types:
+ *
+ * <ul>
+ *   <li>the primitive types and their wrappers, {@code String}, {@code BigInteger}, {@code
+ *       BigDecimal}, {@code UUID}, {@code URI}, {@code Locale}, {@code BitSet} and {@link
+ *       io.github.multipaxos.model.Bytes}
+ *   <li>{@code Instant}, {@code Duration}, {@code Period}, {@code LocalDate}, {@code LocalTime},
+ *       {@code LocalDateTime}, {@code OffsetTime}, {@code OffsetDateTime}, {@code ZonedDateTime},
+ *       {@code ZoneId}, {@code ZoneOffset}, {@code Year}, {@code YearMonth}, {@code MonthDay} and
+ *       {@code java.util.Date}
+ *   <li>arrays of supported classes; {@code Optional} and its primitive forms
+ *   <li>{@code List}, {@code Set} and {@code Map}, which are decoded as unmodifiable
+ *   <li>{@code SortedMap}, {@code NavigableMap}, {@code TreeMap} and the corresponding sets, in the
+ *       natural order of their keys; one with a comparator is rejected when it is encoded
+ *   <li>{@code ArrayList}, {@code LinkedList}, {@code Queue}, {@code Deque}, {@code ArrayDeque};
+ *       {@code HashMap}, {@code LinkedHashMap}, {@code EnumMap} and the corresponding sets
+ * </ul>
+ *
+ * <p>{@link #of(Class)} rejects every other type, unless it has a {@link Converter}. {@link
+ * CborSnapshots} stores a state in the same way.
  *
  * <p><b>Changing the classes.</b> Commands in the log must stay readable. The bytes contain the
  * simple names of records, components and enum constants, so these changes are safe:
@@ -28,8 +43,8 @@ import java.nio.ByteBuffer;
  * <ul>
  *   <li>to move classes to another package or another enclosing class, and to reorder anything
  *   <li>to add a command or an enum constant
- *   <li>to add a component with a {@link DefaultValue}, or one that is an {@code Optional}, {@code
- *       List}, {@code Set} or {@code Map}, which is empty in older commands
+ *   <li>to add a component with a {@link DefaultValue}, or one that is an optional, a collection or
+ *       a map, which is empty in older commands
  *   <li>to remove a component and add its name to {@link RemovedComponents}
  *   <li>to rename anything and keep its old name as {@link StoredName}
  *   <li>to replace the type {@code int} by {@code long}, {@code float} by {@code double}, or any
@@ -46,7 +61,13 @@ import java.nio.ByteBuffer;
  * <p><b>Determinism.</b> Equal values have equal bytes, also if they contain sets or maps. Sets and
  * maps that are decoded are iterated in the same order on every node. {@code Set.copyOf} and {@code
  * Map.copyOf} destroy that order: do not use them in the constructor of a record if {@code apply}
- * iterates over the copy.
+ * iterates over the copy. The declared type decides about the order: a {@code LinkedHashMap} or
+ * {@code LinkedHashSet} keeps its present order and is decoded as ordered by insertion, so its
+ * bytes depend on that order. A {@code URI} keeps its spelling.
+ *
+ * <p>A {@code ZonedDateTime} is decoded with its stored time, offset and zone, whatever the time
+ * zone database of the node says. Calculations with it, such as {@code plusDays}, use that
+ * database, so do them before proposing and not in {@code apply}.
  *
  * <p>Decoding takes memory in proportion to the number of bytes, and values can be nested up to
  * {@value #MAX_DEPTH} levels deep. {@link #encode} rejects everything that {@link #decode} could
@@ -68,9 +89,9 @@ public final class CborCodec<T> implements Codec<T> {
   private final Class<T> type;
   private final StoredType stored;
 
-  private CborCodec(Class<T> type) {
+  private CborCodec(Class<T> type, Converter<?>... converters) {
     this.type = type;
-    this.stored = TypeResolver.root(type);
+    this.stored = TypeResolver.root(type, converters);
   }
 
   /**
@@ -84,15 +105,24 @@ public final class CborCodec<T> implements Codec<T> {
   }
 
   /**
+   * Creates a codec as {@link #of(Class)} does, with converters for further types.
+   *
+   * @throws IllegalArgumentException if one of the classes is not supported
+   */
+  public static <T> Codec<T> of(Class<T> type, Converter<?>... converters) {
+    return new CborCodec<>(type, converters);
+  }
+
+  /**
    * Encodes a command.
    *
-   * @throws IllegalArgumentException if the command contains null, half of a surrogate pair, or too
-   *     many levels
+   * @throws IllegalArgumentException if the command contains null, half of a surrogate pair, a
+   *     sorted collection with a comparator, or too many levels
    */
   @Override
   public byte[] encode(T command) {
     CborWriter out = new CborWriter(new ValuePath("encode", type));
-    stored.write(command, out);
+    stored.write(stored.capture(command, out.path()), out);
     return out.toByteArray();
   }
 

@@ -1,24 +1,41 @@
 package io.github.multipaxos.codec;
 
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Reads what {@link CborWriter} writes. Invalid input causes an {@link IllegalArgumentException}
- * and no other exception. Every length is compared with the remaining bytes before memory is
- * allocated for it.
+ * and no other exception. Memory is allocated only in proportion to bytes that exist, whatever a
+ * length claims.
  */
 final class CborReader {
 
   private static final char REPLACEMENT = '\uFFFD';
+  private static final int STREAM_BYTES = 8 << 10;
+
+  /** The length of the largest array that every JVM can create. */
+  private static final int MAX_LENGTH = Integer.MAX_VALUE - 8;
 
   private final ByteBuffer in;
+  private final @Nullable InputStream source;
   private final ValuePath path;
 
   /** Reads the remaining bytes of the buffer, in big-endian order, and moves its position. */
   CborReader(ByteBuffer in, ValuePath path) {
     this.in = in;
+    this.source = null;
+    this.path = path;
+  }
+
+  /** Reads a stream, whose failures become an {@link UncheckedIOException}. */
+  CborReader(InputStream source, ValuePath path) {
+    this.in = ByteBuffer.allocate(STREAM_BYTES).limit(0);
+    this.source = source;
     this.path = path;
   }
 
@@ -72,8 +89,18 @@ final class CborReader {
   }
 
   private byte[] readContent(int major, String expected) {
-    byte[] content = new byte[readLength(major, expected)];
-    in.get(content);
+    int length = readLength(major, expected);
+    byte[] content = new byte[Math.min(length, in.capacity())];
+    int filled = 0;
+    while (filled < length) {
+      need(1);
+      if (filled == content.length) {
+        content = Arrays.copyOf(content, (int) Math.min(length, 2L * filled));
+      }
+      int count = Math.min(in.remaining(), content.length - filled);
+      in.get(content, filled, count);
+      filled += count;
+    }
     return content;
   }
 
@@ -98,10 +125,10 @@ final class CborReader {
 
   /** Skips the next value if it consists of the given bytes. Returns whether it does. */
   boolean skipIf(byte[] encoded) {
-    int start = in.position();
-    if (encoded.length > in.remaining()) {
+    if (!has(encoded.length)) {
       return false;
     }
+    int start = in.position();
     for (int i = 0; i < encoded.length; i++) {
       if (in.get(start + i) != encoded[i]) {
         return false;
@@ -113,13 +140,10 @@ final class CborReader {
 
   /** Skips the next value, of any type. */
   void skip() {
-    int first = in.hasRemaining() ? in.get(in.position()) & 0xFF : 0;
+    int first = has(1) ? in.get(in.position()) & 0xFF : 0;
     switch (first >> MajorType.SHIFT) {
       case MajorType.UNSIGNED, MajorType.NEGATIVE -> readInteger();
-      case MajorType.BYTES, MajorType.TEXT -> {
-        int length = readLength(first >> MajorType.SHIFT, "");
-        in.position(in.position() + length);
-      }
+      case MajorType.BYTES, MajorType.TEXT -> skipBytes(readLength(first >> MajorType.SHIFT, ""));
       case MajorType.ARRAY -> skipAll(startArray());
       case MajorType.MAP -> skipAll(2L * startMap());
       default -> {
@@ -132,6 +156,16 @@ final class CborReader {
     }
   }
 
+  private void skipBytes(int length) {
+    int left = length;
+    while (left > 0) {
+      need(1);
+      int count = Math.min(left, in.remaining());
+      in.position(in.position() + count);
+      left -= count;
+    }
+  }
+
   private void skipAll(long count) {
     for (long i = 0; i < count; i++) {
       skip();
@@ -141,14 +175,16 @@ final class CborReader {
 
   /** Throws an exception if there are bytes after the last value. */
   void finish() {
-    if (in.hasRemaining()) {
-      throw path.error("unexpected bytes follow the value: " + in.remaining());
+    if (has(1)) {
+      String bound = source == null ? "" : "at least ";
+      throw path.error("unexpected bytes follow the value: " + bound + in.remaining());
     }
   }
 
   /**
    * Reads the length of a text or byte string, or the number of elements of an array or map. Each
-   * byte or element takes at least one byte, so it is at most the number of remaining bytes.
+   * byte or element takes at least one byte, so it is at most the number of remaining bytes, if
+   * that is known.
    */
   private int readLength(int major, String expected) {
     int first = readByte();
@@ -156,7 +192,7 @@ final class CborReader {
       throw unexpected(expected, first);
     }
     long length = readArgument(first);
-    if (length < 0 || length > in.remaining()) {
+    if (length < 0 || length > (source == null ? in.remaining() : MAX_LENGTH)) {
       throw truncated();
     }
     return (int) length;
@@ -186,9 +222,23 @@ final class CborReader {
   }
 
   private void need(int count) {
-    if (in.remaining() < count) {
+    if (!has(count)) {
       throw truncated();
     }
+  }
+
+  /** Returns whether the buffer has that many bytes, after it was refilled from the stream. */
+  private boolean has(int count) {
+    if (in.remaining() < count && source != null) {
+      in.compact();
+      try {
+        in.position(in.position() + source.readNBytes(in.array(), in.position(), in.remaining()));
+      } catch (IOException e) {
+        throw new UncheckedIOException(e);
+      }
+      in.flip();
+    }
+    return in.remaining() >= count;
   }
 
   private IllegalArgumentException truncated() {

@@ -1,7 +1,12 @@
 package io.github.multipaxos.codec;
 
+import java.io.IOException;
+import java.io.OutputStream;
+import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Writes the part of CBOR (RFC 8949) that the codec uses: integers, 64-bit floats, booleans, texts,
@@ -11,13 +16,42 @@ import java.util.Arrays;
 final class CborWriter {
 
   private static final int FIRST_BYTES = 128;
+  private static final int STREAM_BYTES = 8 << 10;
 
   private final ValuePath path;
-  private byte[] bytes = new byte[FIRST_BYTES];
+  private final @Nullable OutputStream sink;
+  private byte[] bytes;
   private int size;
 
+  /** Writes to an array that grows. */
   CborWriter(ValuePath path) {
     this.path = path;
+    this.sink = null;
+    this.bytes = new byte[FIRST_BYTES];
+  }
+
+  /**
+   * Writes to a stream, whose failures become an {@link UncheckedIOException}. {@link #flush} must
+   * follow the last value.
+   */
+  CborWriter(ValuePath path, OutputStream sink) {
+    this.path = path;
+    this.sink = sink;
+    this.bytes = new byte[STREAM_BYTES];
+  }
+
+  /** Passes the buffered bytes to the stream. */
+  void flush() {
+    send(bytes, size);
+    size = 0;
+  }
+
+  private void send(byte[] content, int length) {
+    try {
+      Objects.requireNonNull(sink).write(content, 0, length);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
   }
 
   ValuePath path() {
@@ -83,6 +117,11 @@ final class CborWriter {
 
   /** Writes bytes that are CBOR already. */
   void writeEncoded(byte[] encoded) {
+    if (sink != null && encoded.length > bytes.length) {
+      flush();
+      send(encoded, encoded.length);
+      return;
+    }
     reserve(encoded.length);
     System.arraycopy(encoded, 0, bytes, size, encoded.length);
     size += encoded.length;
@@ -107,7 +146,12 @@ final class CborWriter {
   }
 
   private void reserve(int count) {
-    if (count > bytes.length - size) {
+    if (count <= bytes.length - size) {
+      return;
+    }
+    if (sink != null) {
+      flush();
+    } else {
       bytes = Arrays.copyOf(bytes, Math.max(Math.addExact(size, count), bytes.length * 2));
     }
   }

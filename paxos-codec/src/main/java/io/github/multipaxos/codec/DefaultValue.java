@@ -10,9 +10,9 @@ import java.lang.annotation.Target;
  * The value of a record component in commands that were stored before the component was added:
  * {@code record Submit(String job, @DefaultValue("5") int priority)}.
  *
- * <p>For numbers, {@code boolean}, {@code char}, {@code String}, {@code UUID}, enums, and the types
- * of {@code java.time} that {@link CborCodec} supports. Components of the types {@code Optional},
- * {@code List}, {@code Set} and {@code Map} need no default: they are empty.
+ * <p>For numbers, {@code boolean}, {@code char}, {@code String}, {@code UUID}, {@code URI}, enums,
+ * and the types of {@code java.time} that {@link CborCodec} supports. Optionals, collections and
+ * maps need no default: they are empty.
  *
  * <p>The value decides what old commands do, so it must never change.
  */

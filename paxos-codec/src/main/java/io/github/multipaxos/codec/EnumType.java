@@ -28,6 +28,11 @@ final class EnumType implements StoredType {
   }
 
   @Override
+  public Object capture(Object value, ValuePath path) {
+    return value;
+  }
+
+  @Override
   public void write(Object value, CborWriter out) {
     out.writeEncoded(encodedByOrdinal[((Enum<?>) value).ordinal()]);
   }

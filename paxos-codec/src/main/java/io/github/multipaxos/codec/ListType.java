@@ -1,29 +1,55 @@
 package io.github.multipaxos.codec;
 
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
+import java.util.PriorityQueue;
+import java.util.concurrent.PriorityBlockingQueue;
+import java.util.function.Function;
 
 /**
- * A list, stored as an array.
+ * A list or a queue, stored as an array.
  *
  * @param element the type of the elements
+ * @param create returns a value of the declared type with these elements
  */
-record ListType(StoredType element) implements StoredType {
+record ListType(StoredType element, Function<List<Object>, Object> create) implements StoredType {
 
   @Override
-  public void write(Object value, CborWriter out) {
-    Object[] elements = ((List<?>) value).toArray();
+  public Object capture(Object value, ValuePath path) {
+    if (value instanceof PriorityQueue || value instanceof PriorityBlockingQueue) {
+      throw path.error("a priority queue would be read as a plain queue; use a SortedSet");
+    }
+    return captureAll(element, (Collection<?>) value, path);
+  }
+
+  /** Captures the elements in the order of the collection. */
+  static Object[] captureAll(StoredType element, Collection<?> values, ValuePath path) {
+    Object[] elements = values.toArray(new Object[0]);
+    for (int i = 0; i < elements.length; i++) {
+      elements[i] = element.capture(checked(elements[i], path), path);
+    }
+    return elements;
+  }
+
+  @Override
+  public void write(Object captured, CborWriter out) {
+    writeAll(element, (Object[]) captured, out);
+  }
+
+  /** Writes captured elements as an array, in their order. */
+  static void writeAll(StoredType element, Object[] elements, CborWriter out) {
     out.startArray(elements.length);
     for (Object each : elements) {
-      element.write(checked(each, out), out);
+      element.write(each, out);
     }
     out.end();
   }
 
   /** Rejects a null element, because no collection that is read could contain it. */
-  static Object checked(Object element, CborWriter out) {
+  static Object checked(Object element, ValuePath path) {
     if (element == null) {
-      throw out.path().error("the collection contains null; leave out the element");
+      throw path.error("the collection contains null; leave out the element");
     }
     return element;
   }
@@ -40,11 +66,11 @@ record ListType(StoredType element) implements StoredType {
       list.add(element.read(in));
     }
     in.end();
-    return List.copyOf(list);
+    return create.apply(list);
   }
 
   @Override
   public Object empty() {
-    return List.of();
+    return create.apply(new ArrayList<>());
   }
 }

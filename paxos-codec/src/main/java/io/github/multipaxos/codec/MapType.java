@@ -2,29 +2,62 @@ package io.github.multipaxos.codec;
 
 import java.util.Arrays;
 import java.util.Collections;
-import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 
 /**
- * A map, stored in the order of the encoded keys, so that equal maps have equal bytes. A map that
- * is read has the same order on every node.
+ * A map. A map that is read has the same order on every node.
  *
  * @param key the type of the keys
  * @param value the type of the values
+ * @param order the order in which the entries are stored
+ * @param create returns an empty map of the declared type
+ * @param isReadOnly whether a map that is read cannot be changed
  */
-record MapType(StoredType key, StoredType value) implements StoredType {
+record MapType(
+    StoredType key,
+    StoredType value,
+    KeyOrder order,
+    Supplier<Map<Object, Object>> create,
+    boolean isReadOnly)
+    implements StoredType {
+
+  /** Returns an array in which each key is followed by its value. */
+  @Override
+  public Object capture(Object map, ValuePath path) {
+    order.requireRestorable(map, path);
+    Map.Entry<?, ?>[] entries = ((Map<?, ?>) map).entrySet().toArray(new Map.Entry<?, ?>[0]);
+    Object[] pairs = new Object[2 * entries.length];
+    for (int i = 0; i < entries.length; i++) {
+      pairs[2 * i] = key.capture(ListType.checked(entries[i].getKey(), path), path);
+      pairs[2 * i + 1] = value.capture(ListType.checked(entries[i].getValue(), path), path);
+    }
+    return pairs;
+  }
 
   @Override
-  public void write(Object map, CborWriter out) {
-    Map.Entry<?, ?>[] entries = ((Map<?, ?>) map).entrySet().toArray(new Map.Entry<?, ?>[0]);
-    out.startMap(entries.length);
+  public void write(Object captured, CborWriter out) {
+    Object[] pairs = (Object[]) captured;
+    out.startMap(pairs.length / 2);
+    if (order == KeyOrder.ENCODED) {
+      writeSorted(pairs, out);
+    } else {
+      for (int i = 0; i < pairs.length; i += 2) {
+        key.write(pairs[i], out);
+        value.write(pairs[i + 1], out);
+      }
+    }
+    out.end();
+  }
+
+  private void writeSorted(Object[] pairs, CborWriter out) {
     Map<byte[], Object> sorted = new TreeMap<>(Arrays::compareUnsigned);
-    for (Map.Entry<?, ?> each : entries) {
+    for (int i = 0; i < pairs.length; i += 2) {
       CborWriter encoded = new CborWriter(out.path());
-      key.write(ListType.checked(each.getKey(), out), encoded);
-      if (sorted.put(encoded.toByteArray(), ListType.checked(each.getValue(), out)) != null) {
-        throw out.path().error("the map contains two keys with the same content: " + each.getKey());
+      key.write(pairs[i], encoded);
+      if (sorted.put(encoded.toByteArray(), pairs[i + 1]) != null) {
+        throw out.path().error("the map contains two keys with the same content");
       }
     }
     sorted.forEach(
@@ -32,22 +65,23 @@ record MapType(StoredType key, StoredType value) implements StoredType {
           out.writeEncoded(encoded);
           value.write(each, out);
         });
-    out.end();
   }
 
   @Override
   public Object read(CborReader in) {
     int count = in.startMap();
-    Map<Object, Object> map = new LinkedHashMap<>();
+    Map<Object, Object> map = create.get();
     for (int i = 0; i < count; i++) {
-      map.put(key.read(in), value.read(in));
+      Object readKey = key.read(in);
+      Object readValue = value.read(in);
+      order.add(() -> map.put(readKey, readValue) == null, in.path());
     }
     in.end();
-    return Collections.unmodifiableMap(map);
+    return isReadOnly ? Collections.unmodifiableMap(map) : map;
   }
 
   @Override
   public Object empty() {
-    return Map.of();
+    return isReadOnly ? Map.of() : create.get();
   }
 }

@@ -2,7 +2,8 @@ package io.github.multipaxos.codec;
 
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
-import java.util.Optional;
+import java.util.Collection;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -14,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param encodedName the stored name in CBOR
  * @param accessor returns the value
  * @param type the type; of an {@code Optional}, the type of its value
- * @param optional whether the component is an {@code Optional}
+ * @param optional the kind of optional that the component is, or null
  * @param whenMissing the value that is not stored, and that commands without this field have; null
  *     if such commands are refused
  */
@@ -25,11 +26,11 @@ record RecordField(
     byte[] encodedName,
     Method accessor,
     StoredType type,
-    boolean optional,
+    @Nullable OptionalKind optional,
     @Nullable Object whenMissing) {
 
-  /** Returns the value to be stored, or null if it is the one that is not stored. */
-  @Nullable Object valueIn(Object record, ValuePath path) {
+  /** Captures the value to be stored. Returns null if it is the one that is not stored. */
+  @Nullable Object captureIn(Object record, ValuePath path) {
     Object value;
     try {
       value = accessor.invoke(record);
@@ -41,13 +42,25 @@ record RecordField(
     if (value == null) {
       throw path.error(place + " is null; declare it as Optional if it may have no value");
     }
-    if (value.equals(whenMissing)) {
+    // An empty collection is captured too, because it may have a comparator.
+    boolean isCollection =
+        optional == null && (whenMissing instanceof Collection || whenMissing instanceof Map);
+    if (!isCollection && value.equals(whenMissing)) {
       return null;
     }
-    return optional ? ((Optional<?>) value).orElseThrow() : value;
+    String outer = path.moveTo(place);
+    Object captured = type.capture(optional == null ? value : optional.unwrap(value), path);
+    path.moveTo(outer);
+    return isCollection && ((Object[]) captured).length == 0 ? null : captured;
   }
 
-  /** Writes the name and the value. */
+  /** Returns {@link #whenMissing}, but never the same mutable collection twice. */
+  @Nullable Object missing() {
+    Object empty = optional == null ? type.empty() : null;
+    return empty == null ? whenMissing : empty;
+  }
+
+  /** Writes the name and the captured value. */
   void write(Object value, CborWriter out) {
     String outer = out.path().moveTo(place);
     out.writeEncoded(encodedName);
@@ -60,6 +73,6 @@ record RecordField(
     String outer = in.path().moveTo(place);
     Object value = type.read(in);
     in.path().moveTo(outer);
-    return optional ? Optional.of(value) : value;
+    return optional == null ? value : optional.wrap(value);
   }
 }

@@ -41,12 +41,22 @@ final class RecordType implements StoredType {
   }
 
   @Override
-  public void write(Object value, CborWriter out) {
+  public Object capture(Object value, ValuePath path) {
     Object[] values = new Object[fields.length];
-    int count = 0;
+    path.enter();
     for (int i = 0; i < fields.length; i++) {
-      values[i] = fields[i].valueIn(value, out.path());
-      count += values[i] == null ? 0 : 1;
+      values[i] = fields[i].captureIn(value, path);
+    }
+    path.leave();
+    return values;
+  }
+
+  @Override
+  public void write(Object captured, CborWriter out) {
+    Object[] values = (Object[]) captured;
+    int count = 0;
+    for (Object each : values) {
+      count += each == null ? 0 : 1;
     }
     out.startMap(count);
     for (int i = 0; i < fields.length; i++) {
@@ -112,7 +122,7 @@ final class RecordType implements StoredType {
                   + field.place()
                   + "; if the component is new, add @DefaultValue or declare it as Optional");
         }
-        values[field.index()] = field.whenMissing();
+        values[field.index()] = field.missing();
       }
     }
   }

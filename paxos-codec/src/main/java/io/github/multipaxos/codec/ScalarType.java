@@ -3,6 +3,7 @@ package io.github.multipaxos.codec;
 import java.time.DateTimeException;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -13,13 +14,20 @@ import org.jspecify.annotations.Nullable;
  * @param writer writes a value
  * @param reader reads what {@code writer} wrote
  * @param parser parses the text of a {@link DefaultValue}, or null if the type has no text form
+ * @param copy returns a value that does not change with the given one
  */
 record ScalarType<T>(
     Class<T> type,
     BiConsumer<CborWriter, T> writer,
     Function<CborReader, T> reader,
-    @Nullable Function<String, T> parser)
+    @Nullable Function<String, T> parser,
+    UnaryOperator<T> copy)
     implements StoredType {
+
+  @Override
+  public Object capture(Object value, ValuePath path) {
+    return copy.apply(type.cast(value));
+  }
 
   @Override
   public void write(Object value, CborWriter out) {

@@ -4,24 +4,38 @@ import io.github.multipaxos.model.Bytes;
 import java.lang.invoke.MethodType;
 import java.math.BigDecimal;
 import java.math.BigInteger;
+import java.net.URI;
+import java.net.URISyntaxException;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
 import java.time.LocalTime;
+import java.time.MonthDay;
+import java.time.OffsetDateTime;
+import java.time.OffsetTime;
+import java.time.Period;
+import java.time.Year;
+import java.time.YearMonth;
+import java.time.ZoneId;
+import java.time.ZoneOffset;
+import java.time.ZonedDateTime;
+import java.util.BitSet;
+import java.util.Date;
 import java.util.HashMap;
+import java.util.Locale;
 import java.util.Map;
 import java.util.UUID;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.function.LongFunction;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * All scalar types. A type is here only if equal values always have the same bytes, and if reading
- * them depends on nothing else: not on the time zone database, for instance, which a JDK update
- * changes.
+ * All scalar types. A type is here only if a value always has the same bytes, and if reading them
+ * depends on nothing else: not on the time zone database, for instance, which a JDK update changes.
  */
 final class ScalarTypes {
 
@@ -57,7 +71,14 @@ final class ScalarTypes {
         ScalarTypes::readFloat,
         Float::valueOf);
     add(String.class, CborWriter::writeText, CborReader::readText, text -> text);
-    add(byte[].class, CborWriter::writeBytes, CborReader::readBytes, null);
+    addMutable(byte[].class, CborWriter::writeBytes, CborReader::readBytes, byte[]::clone);
+    addMutable(
+        BitSet.class,
+        (out, value) -> out.writeBytes(value.toByteArray()),
+        in -> BitSet.valueOf(in.readBytes()),
+        value -> (BitSet) value.clone());
+    addMutable(
+        Date.class, ScalarTypes::writeDate, ScalarTypes::readDate, value -> (Date) value.clone());
     add(
         Bytes.class,
         (out, value) -> out.writeBytes(value.toArray()),
@@ -83,6 +104,32 @@ final class ScalarTypes {
     addText(LocalDate.class, LocalDate::parse);
     addText(LocalTime.class, LocalTime::parse);
     addText(LocalDateTime.class, LocalDateTime::parse);
+    addText(OffsetDateTime.class, OffsetDateTime::parse);
+    addText(OffsetTime.class, OffsetTime::parse);
+    addText(ZonedDateTime.class, Zones::parseTime);
+    addText(ZoneId.class, Zones::parseZone);
+    addText(ZoneOffset.class, ZoneOffset::of);
+    addText(Period.class, Period::parse);
+    addText(MonthDay.class, MonthDay::parse);
+    // These two cannot parse their own text if the year has five digits.
+    add(
+        Year.class,
+        (out, value) -> out.writeInteger(value.getValue()),
+        in -> Year.of(Math.toIntExact(in.readInteger())),
+        text -> Year.of(Integer.parseInt(text)));
+    add(
+        YearMonth.class,
+        (out, value) -> writePair(out, value.getYear(), value.getMonthValue()),
+        in ->
+            readPair(
+                in, (year, month) -> YearMonth.of(Math.toIntExact(year), Math.toIntExact(month))),
+        YearMonth::parse);
+    add(
+        URI.class,
+        (out, value) -> out.writeText(value.toString()),
+        ScalarTypes::readUri,
+        URI::create);
+    add(Locale.class, ScalarTypes::writeLocale, in -> Locale.forLanguageTag(in.readText()), null);
   }
 
   private ScalarTypes() {}
@@ -97,7 +144,15 @@ final class ScalarTypes {
       BiConsumer<CborWriter, T> writer,
       Function<CborReader, T> reader,
       @Nullable Function<String, T> parser) {
-    ALL.put(type, new ScalarType<>(type, writer, reader, parser));
+    ALL.put(type, new ScalarType<>(type, writer, reader, parser, value -> value));
+  }
+
+  private static <T> void addMutable(
+      Class<T> type,
+      BiConsumer<CborWriter, T> writer,
+      Function<CborReader, T> reader,
+      UnaryOperator<T> copy) {
+    ALL.put(type, new ScalarType<>(type, writer, reader, null, copy));
   }
 
   private static <T extends Number> void addInteger(
@@ -175,7 +230,36 @@ final class ScalarTypes {
     return new UUID(bytes.getLong(), bytes.getLong());
   }
 
-  /** Creates a time from seconds and nanoseconds. */
+  private static URI readUri(CborReader in) {
+    try {
+      return new URI(in.readText());
+    } catch (URISyntaxException e) {
+      throw in.path().error("not a valid URI: " + e.getReason());
+    }
+  }
+
+  private static void writeLocale(CborWriter out, Locale value) {
+    String tag = value.toLanguageTag();
+    if (!Locale.forLanguageTag(tag).equals(value)) {
+      throw out.path()
+          .error("the locale " + value + " has no language tag; use Locale.forLanguageTag");
+    }
+    out.writeText(tag);
+  }
+
+  private static void writeDate(CborWriter out, Date value) {
+    if (value.getClass() != Date.class) {
+      throw out.path()
+          .error("a " + value.getClass().getName() + " would be read as a Date; use Instant");
+    }
+    out.writeInteger(value.getTime());
+  }
+
+  private static Date readDate(CborReader in) {
+    return new Date(in.readInteger());
+  }
+
+  /** Creates a time from two numbers, such as seconds and nanoseconds. */
   private interface FromSeconds<T> {
     T apply(long seconds, long nanos);
   }

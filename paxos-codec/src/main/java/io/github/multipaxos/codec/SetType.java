@@ -2,28 +2,41 @@ package io.github.multipaxos.codec;
 
 import java.util.Arrays;
 import java.util.Collections;
-import java.util.LinkedHashSet;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Supplier;
 
 /**
- * A set, stored as an array in the order of the encoded elements, so that equal sets have equal
- * bytes. A set that is read has the same order on every node.
+ * A set, stored as an array. A set that is read has the same order on every node.
  *
  * @param element the type of the elements
+ * @param order the order in which the elements are stored
+ * @param create returns an empty set of the declared type
+ * @param isReadOnly whether a set that is read cannot be changed
  */
-record SetType(StoredType element) implements StoredType {
+record SetType(StoredType element, KeyOrder order, Supplier<Set<Object>> create, boolean isReadOnly)
+    implements StoredType {
 
   @Override
-  public void write(Object value, CborWriter out) {
-    Object[] elements = ((Set<?>) value).toArray();
+  public Object capture(Object value, ValuePath path) {
+    order.requireRestorable(value, path);
+    return ListType.captureAll(element, (Set<?>) value, path);
+  }
+
+  @Override
+  public void write(Object captured, CborWriter out) {
+    Object[] elements = (Object[]) captured;
+    if (order != KeyOrder.ENCODED) {
+      ListType.writeAll(element, elements, out);
+      return;
+    }
     out.startArray(elements.length);
     Set<byte[]> sorted = new TreeSet<>(Arrays::compareUnsigned);
     for (Object each : elements) {
       CborWriter encoded = new CborWriter(out.path());
-      element.write(ListType.checked(each, out), encoded);
+      element.write(each, encoded);
       if (!sorted.add(encoded.toByteArray())) {
-        throw out.path().error("the set contains two elements with the same content: " + each);
+        throw out.path().error("the set contains two elements with the same content");
       }
     }
     sorted.forEach(out::writeEncoded);
@@ -33,16 +46,17 @@ record SetType(StoredType element) implements StoredType {
   @Override
   public Object read(CborReader in) {
     int count = in.startArray();
-    Set<Object> set = new LinkedHashSet<>();
+    Set<Object> set = create.get();
     for (int i = 0; i < count; i++) {
-      set.add(element.read(in));
+      Object each = element.read(in);
+      order.add(() -> set.add(each), in.path());
     }
     in.end();
-    return Collections.unmodifiableSet(set);
+    return isReadOnly ? Collections.unmodifiableSet(set) : set;
   }
 
   @Override
   public Object empty() {
-    return Set.of();
+    return isReadOnly ? Set.of() : create.get();
   }
 }

@@ -5,8 +5,14 @@ import org.jspecify.annotations.Nullable;
 /** How the values of one Java type are stored. Implementations are immutable. */
 interface StoredType {
 
-  /** Writes a value of this type, which is not null. */
-  void write(Object value, CborWriter out);
+  /**
+   * Returns what {@link #write} needs of a value, which is not null. Later changes of the value do
+   * not affect the result. A collection is captured as an {@code Object[]}.
+   */
+  Object capture(Object value, ValuePath path);
+
+  /** Writes what {@link #capture} has returned. */
+  void write(Object captured, CborWriter out);
 
   /** Reads a value of this type. */
   Object read(CborReader in);

@@ -2,6 +2,7 @@ package io.github.multipaxos.codec;
 
 import java.lang.reflect.AnnotatedElement;
 import java.lang.reflect.Constructor;
+import java.lang.reflect.Modifier;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.RecordComponent;
 import java.lang.reflect.Type;
@@ -10,7 +11,6 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -22,9 +22,9 @@ import org.jspecify.annotations.Nullable;
 final class TypeResolver {
 
   private static final String SUPPORTED =
-      "; supported are records, enums, sealed interfaces of these, List, Set, Map, Optional, byte[],"
-          + " String, primitive types, and the types that the Javadoc of CborCodec lists";
+      "; use one that the Javadoc of CborCodec lists, or pass a Converter for it";
 
+  private final Map<Class<?>, Converter<?>> converters = new HashMap<>();
   private final Map<Class<?>, StoredType> resolved = new HashMap<>();
   private final Set<Class<?>> unfinished = new HashSet<>();
 
@@ -34,6 +34,11 @@ final class TypeResolver {
 
     private StoredType target() {
       return resolved.get(type);
+    }
+
+    @Override
+    public Object capture(Object value, ValuePath path) {
+      return target().capture(value, path);
     }
 
     @Override
@@ -48,9 +53,34 @@ final class TypeResolver {
   }
 
   /** Returns the stored form of the class of a codec. */
-  static StoredType root(Class<?> type) {
+  static StoredType root(Class<?> type, Converter<?>[] converters) {
     TypeResolver resolver = new TypeResolver();
+    for (Converter<?> converter : converters) {
+      if (resolver.converters.put(converter.type(), converter) != null) {
+        throw rejected(converter.type().getName(), "it has two converters; pass only one");
+      }
+    }
+    resolver.converters.values().forEach(resolver::requireNoCycle);
     return resolver.variants(type);
+  }
+
+  private void requireNoCycle(Converter<?> first) {
+    Set<Class<?>> seen = new HashSet<>();
+    for (Converter<?> next = first;
+        next != null;
+        next = converters.get(element(next.storedType()))) {
+      if (!seen.add(next.type())) {
+        throw rejected(
+            next.type().getName(), "its converter leads back to it; convert to another type");
+      }
+    }
+  }
+
+  /** Returns the class of the elements of an array without a converter, or else the class. */
+  private Class<?> element(Class<?> type) {
+    return type.isArray() && !converters.containsKey(type)
+        ? element(type.getComponentType())
+        : type;
   }
 
   /** Returns a text in CBOR. */
@@ -72,32 +102,26 @@ final class TypeResolver {
     if (!(type instanceof ParameterizedType generic)) {
       throw rejected(place, "the type " + type.getTypeName() + " is not a definite class");
     }
-    Type[] arguments = generic.getActualTypeArguments();
     Class<?> raw = (Class<?>) generic.getRawType();
-    if (raw == List.class) {
-      return new ListType(resolve(arguments[0], place));
-    } else if (raw == Set.class) {
-      return new SetType(resolveKey(arguments[0], place));
-    } else if (raw == Map.class) {
-      return new MapType(resolveKey(arguments[0], place), resolve(arguments[1], place));
-    } else if (raw == Optional.class) {
-      throw rejected(place, "an Optional must be a component by itself, not part of another type");
-    }
-    return resolveClass(raw, place);
-  }
-
-  private StoredType resolveKey(Type type, String place) {
-    if (type == byte[].class) {
-      throw rejected(
-          place, "arrays with the same content are not equal, so use Bytes for elements and keys");
-    }
-    return resolve(type, place);
+    StoredType collection =
+        converters.containsKey(raw) ? null : new CollectionTypes(this, generic, place).resolve();
+    return collection == null ? resolveClass(raw, place) : collection;
   }
 
   private StoredType resolveClass(Class<?> type, String place) {
+    Converter<?> converter = converters.get(type);
+    if (converter != null) {
+      return converter.around(resolveClass(converter.storedType(), place));
+    }
     StoredType scalar = ScalarTypes.of(type);
     if (scalar != null) {
       return scalar;
+    }
+    if (type.isArray()) {
+      return new ArrayType(type.getComponentType(), resolveClass(type.getComponentType(), place));
+    }
+    if (OptionalKind.of(type) != null) {
+      throw rejected(place, "an Optional must be a component by itself, not part of another type");
     }
     StoredType known = resolved.get(type);
     if (known != null) {
@@ -128,12 +152,12 @@ final class TypeResolver {
     return new VariantType(type, byName, this);
   }
 
-  private static void addVariants(Class<?> type, Map<String, Class<?>> byName) {
-    if (type.isInterface() && type.isSealed()) {
+  private void addVariants(Class<?> type, Map<String, Class<?>> byName) {
+    if (type.isInterface() && type.isSealed() && !converters.containsKey(type)) {
       for (Class<?> permitted : type.getPermittedSubclasses()) {
         addVariants(permitted, byName);
       }
-    } else if (type.isRecord() || type.isEnum()) {
+    } else if (type.isRecord() || type.isEnum() || isConvertedVariant(type)) {
       Class<?> other = byName.put(storedName(type, type.getSimpleName()), type);
       if (other != null && other != type) {
         throw rejected(
@@ -142,6 +166,11 @@ final class TypeResolver {
     } else {
       throw rejected(type.getName(), "it is not a record, an enum or a sealed interface of these");
     }
+  }
+
+  /** A variant is recognized by the exact class of its values, so it must have no subclasses. */
+  private boolean isConvertedVariant(Class<?> type) {
+    return converters.containsKey(type) && Modifier.isFinal(type.getModifiers());
   }
 
   private StoredType enumType(Class<?> type) {
@@ -191,15 +220,10 @@ final class TypeResolver {
     if (!component.getAccessor().trySetAccessible()) {
       throw closed(component.getDeclaringRecord());
     }
-    boolean optional = component.getType() == Optional.class;
+    OptionalKind optional = OptionalKind.of(component.getType());
     Type declared = component.getGenericType();
-    StoredType type =
-        resolve(
-            optional && declared instanceof ParameterizedType generic
-                ? generic.getActualTypeArguments()[0]
-                : declared,
-            place);
-    Object whenMissing = optional ? Optional.empty() : type.empty();
+    StoredType type = resolve(optional == null ? declared : optional.valueType(declared), place);
+    Object whenMissing = optional == null ? type.empty() : optional.empty();
     DefaultValue value = component.getAnnotation(DefaultValue.class);
     return new RecordField(
         place,
@@ -256,7 +280,7 @@ final class TypeResolver {
     return stored.value();
   }
 
-  private static IllegalArgumentException rejected(String place, String problem) {
+  static IllegalArgumentException rejected(String place, String problem) {
     return new IllegalArgumentException("CborCodec cannot store " + place + ": " + problem);
   }
 }

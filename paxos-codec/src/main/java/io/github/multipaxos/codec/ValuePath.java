@@ -16,7 +16,7 @@ final class ValuePath {
   /**
    * Creates the path of one value.
    *
-   * @param action "encode" or "decode"
+   * @param action what is done, such as "encode"
    * @param type the class of the codec
    */
   ValuePath(String action, Class<?> type) {

@@ -20,6 +20,9 @@ final class VariantType implements StoredType {
   /** A record or enum, and its stored name in CBOR. */
   private record Variant(byte[] encodedName, StoredType type) {}
 
+  /** A captured value of a variant. */
+  private record Captured(Variant variant, Object value) {}
+
   /**
    * Creates the stored form of a sealed interface.
    *
@@ -38,17 +41,23 @@ final class VariantType implements StoredType {
   }
 
   @Override
-  public void write(Object value, CborWriter out) {
+  public Object capture(Object value, ValuePath path) {
     // A constant of an enum may have a class of its own.
     Class<?> actual =
         value instanceof Enum<?> constant ? constant.getDeclaringClass() : value.getClass();
     Variant variant = variantByClass.get(actual);
     if (variant == null) {
-      throw out.path().error(actual.getName() + " is not a " + type.getSimpleName());
+      throw path.error(actual.getName() + " is not a " + type.getSimpleName());
     }
+    return new Captured(variant, variant.type().capture(value, path));
+  }
+
+  @Override
+  public void write(Object captured, CborWriter out) {
+    Variant variant = ((Captured) captured).variant();
     out.startArray(ELEMENTS);
     out.writeEncoded(variant.encodedName());
-    variant.type().write(value, out);
+    variant.type().write(((Captured) captured).value(), out);
     out.end();
   }
 

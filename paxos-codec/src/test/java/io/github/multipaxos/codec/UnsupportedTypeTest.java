@@ -2,10 +2,11 @@ package io.github.multipaxos.codec;
 
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import java.time.ZonedDateTime;
+import java.util.Currency;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedSet;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -13,11 +14,13 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** Checks that classes which cannot be stored are rejected when the codec is created. */
 class UnsupportedTypeTest {
 
-  record Zoned(ZonedDateTime at) {}
+  record Priced(Currency in) {}
 
-  record Outer(List<Zoned> zoned) {}
+  record Outer(List<Priced> prices) {}
 
-  record Ints(int[] values) {}
+  record Ints(Set<int[]> values) {}
+
+  record Unordered(SortedSet<Samples.Point> points) {}
 
   record Anything(Object value) {}
 
@@ -71,9 +74,10 @@ class UnsupportedTypeTest {
 
   static List<Arguments> unsupported() {
     return List.of(
-        Arguments.of(Zoned.class, "Zoned.at: the type java.time.ZonedDateTime is not supported"),
-        Arguments.of(Outer.class, "Zoned.at: the type java.time.ZonedDateTime is not supported"),
-        Arguments.of(Ints.class, "Ints.values: the type int[] is not supported"),
+        Arguments.of(Priced.class, "Priced.in: the type java.util.Currency is not supported"),
+        Arguments.of(Outer.class, "or pass a Converter for it"),
+        Arguments.of(Ints.class, "Ints.values: arrays with the same content are not equal"),
+        Arguments.of(Unordered.class, "Unordered.points: a comparator cannot be stored, so Point"),
         Arguments.of(Anything.class, "Anything.value: the type java.lang.Object is not supported"),
         Arguments.of(Generic.class, "Generic.value: the type T is not a definite class"),
         Arguments.of(Wildcard.class, "Wildcard.values: the type ? extends java.lang.Number is not"),

@@ -1,0 +1,91 @@
+package io.github.multipaxos.codec;
+
+import io.github.multipaxos.Snapshot;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+
+/**
+ * Writes and reads the snapshots of a state machine whose state is a record:
+ *
+ * <pre>{@code
+ * record State(TreeMap<String, Integer> jobs) {}
+ *
+ * static final CborSnapshots<State> SNAPSHOTS = CborSnapshots.of(State.class);
+ *
+ * public Snapshot snapshot() {
+ *   return SNAPSHOTS.capture(state);
+ * }
+ *
+ * public void restore(InputStream in) throws IOException {
+ *   state = SNAPSHOTS.restore(in);
+ * }
+ * }</pre>
+ *
+ * <p>The supported types, the safe changes of the classes and the bytes are those of {@link
+ * CborCodec}. The bytes are streamed, so their number has no limit. Instances are immutable and
+ * thread-safe.
+ *
+ * @param <T> the type of the state
+ */
+public final class CborSnapshots<T> {
+
+  private final Class<T> type;
+  private final StoredType stored;
+
+  private CborSnapshots(Class<T> type, Converter<?>[] converters) {
+    this.type = type;
+    this.stored = TypeResolver.root(type, converters);
+  }
+
+  /**
+   * Creates an instance for a record, an enum, or a sealed interface of these. Examines all classes
+   * that belong to it, so create it once and keep it.
+   *
+   * @throws IllegalArgumentException if one of the classes is not supported
+   */
+  public static <T> CborSnapshots<T> of(Class<T> type, Converter<?>... converters) {
+    return new CborSnapshots<>(type, converters);
+  }
+
+  /**
+   * Returns a snapshot of the state as it is now. Pass the live state: this method copies its
+   * records, collections and arrays, so {@code apply} may change them while the snapshot is
+   * written. Immutable values are shared, so keep large contents in a {@code String} or in {@link
+   * io.github.multipaxos.model.Bytes} instead of a {@code byte[]}.
+   *
+   * @throws IllegalArgumentException if the state contains null, or a sorted collection with a
+   *     comparator
+   */
+  public Snapshot capture(T state) {
+    Object captured = stored.capture(state, new ValuePath("write a snapshot of", type));
+    return out -> {
+      CborWriter writer = new CborWriter(new ValuePath("write a snapshot of", type), out);
+      try {
+        stored.write(captured, writer);
+        writer.flush();
+      } catch (UncheckedIOException e) {
+        throw e.getCause();
+      }
+    };
+  }
+
+  /**
+   * Reads a state, which must be all that is left in the stream. Takes memory in proportion to the
+   * bytes that the stream really has, and does not close it.
+   *
+   * @throws IOException if the stream fails, or its bytes are damaged or do not fit the classes
+   */
+  public T restore(InputStream in) throws IOException {
+    CborReader reader = new CborReader(in, new ValuePath("restore", type));
+    try {
+      Object state = stored.read(reader);
+      reader.finish();
+      return type.cast(state);
+    } catch (UncheckedIOException e) {
+      throw e.getCause();
+    } catch (IllegalArgumentException e) {
+      throw new IOException(e.getMessage(), e);
+    }
+  }
+}

@@ -1,0 +1,132 @@
+package io.github.multipaxos.codec;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.sun.management.ThreadMXBean;
+import io.github.multipaxos.Snapshot;
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.lang.management.ManagementFactory;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+@SuppressWarnings({"ArrayRecordComponent", "NonApiType"}) // a state that apply changes in place
+class CborSnapshotsTest {
+
+  record S(TreeMap<String, List<String>> a, long[] b, byte[] c, StringBuilder d) {}
+
+  record Texts(List<String> texts, String last) {}
+
+  @StoredName("Texts")
+  @RemovedComponents("texts")
+  record Last(String last) {}
+
+  private static final CborSnapshots<Texts> TEXTS = CborSnapshots.of(Texts.class);
+  private static final CborSnapshots<S> STATES =
+      CborSnapshots.of(
+          S.class,
+          Converter.of(
+              StringBuilder.class, String.class, StringBuilder::toString, StringBuilder::new));
+
+  private static byte[] bytes(Snapshot snapshot) throws IOException {
+    ByteArrayOutputStream out = new ByteArrayOutputStream();
+    snapshot.writeTo(out);
+    return out.toByteArray();
+  }
+
+  @Test
+  void holdsTheStateAsItWasCaptured() throws IOException {
+    List<String> inner = new ArrayList<>(List.of("x"));
+    S live =
+        new S(
+            new TreeMap<>(Map.of("k", inner)),
+            new long[] {1},
+            new byte[] {2},
+            new StringBuilder("3"));
+
+    Snapshot snapshot = STATES.capture(live);
+    inner.add("y");
+    live.a().put("l", inner);
+    live.b()[0]++;
+    live.c()[0]++;
+    live.d().append('4');
+
+    S restored = STATES.restore(new ByteArrayInputStream(bytes(snapshot)));
+    assertThat(restored.a()).isEqualTo(Map.of("k", List.of("x")));
+    assertThat(restored.b()).containsExactly(1);
+    assertThat(restored.c()).containsExactly(2);
+    assertThat(restored.d().toString()).isEqualTo("3");
+  }
+
+  @Test
+  void hasTheBytesOfTheCodecWhereverTheBuffersEnd() throws IOException {
+    for (int length = 8150; length < 8200; length++) {
+      Texts texts =
+          new Texts(List.of("a".repeat(length), "b".repeat(40_000), ""), "c".repeat(length));
+
+      byte[] bytes = bytes(TEXTS.capture(texts));
+
+      assertThat(Arrays.equals(bytes, CborCodec.of(Texts.class).encode(texts))).isTrue();
+      assertThat(TEXTS.restore(new ByteArrayInputStream(bytes))).isEqualTo(texts);
+      assertThat(CborSnapshots.of(Last.class).restore(new ByteArrayInputStream(bytes)))
+          .isEqualTo(new Last(texts.last()));
+    }
+  }
+
+  /** The snapshot would have 10 GB. */
+  @Test
+  void writesWhileItEncodesAndPassesOnTheFailureOfTheStream() {
+    IOException full = new IOException("the disk is full");
+    OutputStream failing =
+        new OutputStream() {
+          @Override
+          public void write(int each) throws IOException {
+            throw full;
+          }
+        };
+    Snapshot snapshot =
+        TEXTS.capture(new Texts(Collections.nCopies(10_000, "a".repeat(1 << 20)), ""));
+
+    assertThatThrownBy(() -> snapshot.writeTo(failing)).isSameAs(full);
+  }
+
+  @Test
+  void refusesEveryTruncationAndFurtherBytes() throws IOException {
+    byte[] whole = bytes(TEXTS.capture(new Texts(List.of("a", "bc"), "d")));
+    for (int size = 0; size <= whole.length + 1; size++) {
+      ByteArrayInputStream in = new ByteArrayInputStream(Arrays.copyOf(whole, size));
+      if (size != whole.length) {
+        assertThatThrownBy(() -> TEXTS.restore(in))
+            .isInstanceOf(IOException.class)
+            .hasMessageStartingWith("cannot restore Texts");
+      }
+    }
+  }
+
+  /** A map, an array, a byte string and a text that each claim a length of 2^30. */
+  @ParameterizedTest
+  @ValueSource(strings = {"61ba", "629a", "635a", "647a"})
+  void doesNotBelieveALength(String field) {
+    ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
+    byte[] start = HexFormat.of().parseHex("826153a161" + field + "40000000");
+    ByteArrayInputStream in = new ByteArrayInputStream(Arrays.copyOf(start, 20_000));
+    long before = threads.getCurrentThreadAllocatedBytes();
+
+    assertThatThrownBy(() -> STATES.restore(in))
+        .isInstanceOf(IOException.class)
+        .hasMessageContaining("field S.");
+
+    assertThat(threads.getCurrentThreadAllocatedBytes() - before).isLessThan(64L << 20);
+  }
+}
