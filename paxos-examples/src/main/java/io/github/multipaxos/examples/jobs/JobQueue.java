@@ -5,9 +5,9 @@ import io.github.multipaxos.Moment;
 import io.github.multipaxos.Snapshot;
 import io.github.multipaxos.StateMachine;
 import io.github.multipaxos.codec.CborCodec;
+import io.github.multipaxos.codec.CborSnapshots;
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.ByteBuffer;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -20,9 +20,9 @@ final class JobQueue implements StateMachine<JobCommand, Boolean> {
 
   private record State(Map<String, Integer> jobs) {}
 
-  private static final Codec<State> STATES = CborCodec.of(State.class);
+  private static final CborSnapshots<State> SNAPSHOTS = CborSnapshots.of(State.class);
 
-  private final SortedMap<String, Integer> jobs = new TreeMap<>();
+  private SortedMap<String, Integer> jobs = new TreeMap<>();
 
   @Override
   public Boolean apply(JobCommand command, Moment at) {
@@ -31,15 +31,12 @@ final class JobQueue implements StateMachine<JobCommand, Boolean> {
 
   @Override
   public Snapshot snapshot() {
-    State captured = new State(new TreeMap<>(jobs));
-    return out -> out.write(STATES.encode(captured));
+    return SNAPSHOTS.capture(new State(jobs));
   }
 
   @Override
   public void restore(InputStream in) throws IOException {
-    State restored = STATES.decode(ByteBuffer.wrap(in.readAllBytes()));
-    jobs.clear();
-    jobs.putAll(restored.jobs());
+    jobs = new TreeMap<>(SNAPSHOTS.restore(in).jobs());
   }
 
   Map<String, Integer> jobs() {
