@@ -48,7 +48,7 @@ import picocli.CommandLine.Spec;
       "1:not linearizable; the output names the operation that does not fit",
       "2:unknown: out of time or memory",
       "64:invalid arguments",
-      "65:the file is not a valid history of that model",
+      "65:the file is not a valid history of that model, or has nothing to check",
       "66:the file cannot be read",
       "70:internal error"
     })

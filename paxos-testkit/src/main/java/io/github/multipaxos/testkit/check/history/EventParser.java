@@ -39,7 +39,8 @@ final class EventParser {
     }
   }
 
-  HistoryEvent parse(String text) throws IOException, InvalidEventException {
+  /** Parses a line, and adds the names of its fields to {@code names}. */
+  HistoryEvent parse(String text, List<String> names) throws IOException, InvalidEventException {
     try (JsonParser parser = json.createParser(text)) {
       if (parser.nextToken() != JsonToken.START_OBJECT) {
         throw new InvalidEventException("the line is not a JSON object");
@@ -47,11 +48,16 @@ final class EventParser {
       Fields fields = new Fields();
       while (parser.nextToken() == JsonToken.FIELD_NAME) {
         String name = parser.currentName();
+        names.add(name);
         parser.nextToken();
         fields.take(name, parser);
       }
       if (parser.nextToken() != null) {
         throw new InvalidEventException("unexpected text after the JSON object");
+      }
+      String misspelling = FieldNames.misspellingIn(names);
+      if (misspelling != null) {
+        throw new InvalidEventException(misspelling);
       }
       return fields.event();
     } catch (JsonProcessingException e) {

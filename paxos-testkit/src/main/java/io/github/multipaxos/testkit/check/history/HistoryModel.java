@@ -52,7 +52,7 @@ public enum HistoryModel {
     YES,
     /** The history is not linearizable. */
     NO,
-    /** The check exceeded its budget. */
+    /** The check exceeded its budget, or the history has nothing to check. */
     UNKNOWN
   }
 
@@ -60,7 +60,7 @@ public enum HistoryModel {
    * The result of a check.
    *
    * @param linearizable whether the history is linearizable
-   * @param why the violation, or the exceeded limit; empty if the history is linearizable
+   * @param why the violation, or why the result is unknown; empty if the history is linearizable
    */
   public record Result(Linearizable linearizable, String why) {}
 
@@ -70,16 +70,38 @@ public enum HistoryModel {
   }
 
   /**
-   * Returns the first operation that the model does not support, with the reason; empty if the
-   * history can be checked.
+   * Returns the first operation that the model does not support, with the reason, or why the
+   * history has nothing to check; empty if it can be checked.
    */
   public Optional<String> inputErrorIn(RecordedHistory history) {
-    return inputError.apply(history);
+    return inputError.apply(history).or(() -> nothingToCheckIn(history));
   }
 
   /** Checks a history for which {@link #inputErrorIn} returns empty. */
   public Result check(RecordedHistory history, Budget budget) {
-    return check.check(history, budget);
+    return nothingToCheckIn(history)
+        .map(why -> new Result(Linearizable.UNKNOWN, why))
+        .orElseGet(() -> check.check(history, budget));
+  }
+
+  /** Returns why even a broken system would pass with this history, or empty. */
+  private static Optional<String> nothingToCheckIn(RecordedHistory history) {
+    if (history.operations().stream().noneMatch(Operation::isKnown)) {
+      return Optional.of(
+          "no operation has an ok event, so there is nothing to check; record a run in which operations succeed");
+    }
+    List<Operation<Call, Answer>> all = all(history);
+    if (all.stream().anyMatch(it -> it.input().op().equals("write"))
+        && all.stream().noneMatch(HistoryModel::hasValue)) {
+      return Optional.of(
+          "no event has a value, so there is nothing to check; record what is written and read in the field \"value\"");
+    }
+    return Optional.empty();
+  }
+
+  private static boolean hasValue(Operation<Call, Answer> operation) {
+    Answer answer = operation.output();
+    return operation.input().value() != null || (answer != null && answer.value() != null);
   }
 
   private static Optional<String> inputErrorIn(RecordedHistory history, InputRule inputError) {

@@ -3,11 +3,13 @@ package io.github.multipaxos.testkit.check.history;
 import java.io.IOException;
 import java.io.Reader;
 import java.nio.charset.CharacterCodingException;
+import java.util.ArrayList;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Reads a history file line by line. Keeps only one line in memory. Ignores unknown fields, so that
- * recorders may add their own. Not thread-safe.
+ * recorders may add their own, unless they seem to be misspelt. Not thread-safe.
  */
 public final class HistoryReader {
 
@@ -18,6 +20,7 @@ public final class HistoryReader {
   private static final char BYTE_ORDER_MARK = '\uFEFF';
 
   private final EventParser parser = new EventParser();
+  private final FieldNames fieldNames = new FieldNames();
   private final Reader reader;
   private final String source;
   private final char[] buffer = new char[BUFFER_CHARS];
@@ -54,7 +57,10 @@ public final class HistoryReader {
       return null;
     }
     try {
-      return parser.parse(text);
+      List<String> names = new ArrayList<>();
+      HistoryEvent event = parser.parse(text, names);
+      fieldNames.add(event.type(), event.op(), names, line);
+      return event;
     } catch (EventParser.InvalidEventException e) {
       throw malformed(e.getMessage());
     }
@@ -81,9 +87,12 @@ public final class HistoryReader {
     return text.length() == 0 ? null : withoutMark(text);
   }
 
-  /** Removes the byte order mark that some editors write before the first line. */
+  /**
+   * Removes the byte order mark that some editors write before the first line of a file. Files may
+   * have been joined.
+   */
   private String withoutMark(StringBuilder text) {
-    boolean isMarked = line == 1 && text.length() > 0 && text.charAt(0) == BYTE_ORDER_MARK;
+    boolean isMarked = text.length() > 0 && text.charAt(0) == BYTE_ORDER_MARK;
     return text.substring(isMarked ? 1 : 0);
   }
 
@@ -98,6 +107,11 @@ public final class HistoryReader {
       throw malformed("this line, or one soon after it, is not UTF-8; write the history in UTF-8");
     }
     return limit > 0;
+  }
+
+  /** Refuses a whole input whose values seem to be in a field with another name. */
+  void requireValues() throws MalformedHistoryException {
+    fieldNames.requireValues(source);
   }
 
   MalformedHistoryException malformed(String what) {

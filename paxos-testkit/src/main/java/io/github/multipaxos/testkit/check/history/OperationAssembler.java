@@ -33,9 +33,14 @@ final class OperationAssembler {
         complete(event);
       }
     }
+    reader.requireValues();
     inFlight.values().stream()
         .sorted(Comparator.comparingLong(operation -> operation.input().line()))
         .forEach(operations::add);
+    if (operations.isEmpty() && failed.isEmpty()) {
+      throw reader.malformed(
+          "the history has no events, so there is nothing to check; make sure that the recorder has run and has closed the file");
+    }
     return new RecordedHistory(operations, failed);
   }
 

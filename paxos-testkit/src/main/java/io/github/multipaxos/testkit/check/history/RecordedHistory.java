@@ -17,7 +17,7 @@ public record RecordedHistory(
   /**
    * Reads a whole history. An operation that is never completed has an unknown outcome.
    *
-   * @throws MalformedHistoryException if the input is not a valid history
+   * @throws MalformedHistoryException if the input is not a valid history, or has no events
    */
   public static RecordedHistory read(HistoryReader reader) throws IOException {
     return new OperationAssembler(reader).read();

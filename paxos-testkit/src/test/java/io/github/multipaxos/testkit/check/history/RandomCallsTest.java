@@ -69,6 +69,9 @@ class RandomCallsTest {
     for (long seed = 0; seed < 10_000; seed++) {
       RandomCalls maker = new RandomCalls(kind, seed, 1, 1 + (int) (seed % 2));
       RecordedHistory history = spoil(maker.make(1 + maker.random().nextInt(7)), maker.random());
+      if (history.operations().stream().noneMatch(Operation::isKnown)) {
+        continue; // such a history gets no verdict
+      }
 
       boolean expected = new BruteForce<>(model(kind), history.operations()).isLinearizable();
 
