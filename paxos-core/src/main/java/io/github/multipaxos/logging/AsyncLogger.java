@@ -1,6 +1,8 @@
 package io.github.multipaxos.logging;
 
 import java.time.Duration;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.slf4j.Marker;
@@ -21,6 +23,7 @@ public final class AsyncLogger extends LegacyAbstractLogger {
 
   private static final long serialVersionUID = 1L;
   private static final LogQueue SHARED = new LogQueue("paxos-logging", 1024);
+  private static final ThreadLocal<Consumer<String>> DIVERSION = new ThreadLocal<>();
 
   private final transient Logger target;
   private final transient LogQueue queue;
@@ -49,11 +52,37 @@ public final class AsyncLogger extends LegacyAbstractLogger {
     SHARED.flush(limit);
   }
 
+  /**
+   * Runs a task, during which the calling thread logs nothing: its warnings and errors go to {@code
+   * lines}. Other threads are not affected.
+   */
+  public static <T> T diverted(Consumer<String> lines, Supplier<T> task) {
+    Consumer<String> outer = DIVERSION.get();
+    DIVERSION.set(lines);
+    try {
+      return task.get();
+    } finally {
+      if (outer == null) {
+        DIVERSION.remove();
+      } else {
+        DIVERSION.set(outer);
+      }
+    }
+  }
+
+  private static boolean isDiverted() {
+    return DIVERSION.get() != null;
+  }
+
   @Override
   protected void handleNormalizedLoggingCall(
       Level level, Marker marker, String pattern, Object[] arguments, Throwable cause) {
     String message = MessageFormatter.basicArrayFormat(pattern, arguments);
-    queue.add(() -> write(level, message, cause));
+    if (isDiverted()) {
+      DIVERSION.get().accept(level + " " + message + (cause == null ? "" : ": " + cause));
+    } else {
+      queue.add(() -> write(level, message, cause));
+    }
   }
 
   private void write(Level level, String message, Throwable cause) {
@@ -71,26 +100,26 @@ public final class AsyncLogger extends LegacyAbstractLogger {
 
   @Override
   public boolean isTraceEnabled() {
-    return target.isTraceEnabled();
+    return target.isTraceEnabled() && !isDiverted();
   }
 
   @Override
   public boolean isDebugEnabled() {
-    return target.isDebugEnabled();
+    return target.isDebugEnabled() && !isDiverted();
   }
 
   @Override
   public boolean isInfoEnabled() {
-    return target.isInfoEnabled();
+    return target.isInfoEnabled() && !isDiverted();
   }
 
   @Override
   public boolean isWarnEnabled() {
-    return target.isWarnEnabled();
+    return target.isWarnEnabled() || isDiverted();
   }
 
   @Override
   public boolean isErrorEnabled() {
-    return target.isErrorEnabled();
+    return target.isErrorEnabled() || isDiverted();
   }
 }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import org.junit.jupiter.api.Test;
@@ -76,6 +77,28 @@ class AsyncLoggerTest {
   }
 
   private final Logger logger = new AsyncLogger(new BlockingLogger(), queue);
+
+  @Test
+  void divertsOnlyTheCallingThreadAndOnlyDuringTheTask() {
+    unread.countDown();
+    Logger logger = new AsyncLogger(new BlockingLogger(), queue);
+    List<String> diverted = new CopyOnWriteArrayList<>();
+
+    AsyncLogger.diverted(
+        diverted::add,
+        () -> {
+          logger.info("started");
+          logger.error("disk {} fails", 1);
+          return CompletableFuture.runAsync(
+                  () -> logger.warn("real"), task -> new Thread(task).start())
+              .join();
+        });
+    logger.warn("later");
+
+    assertThat(queue.flush(LIMIT)).isTrue();
+    assertThat(diverted).containsExactly("ERROR disk 1 fails");
+    assertThat(lines).containsExactly("WARN real", "WARN later");
+  }
 
   @Test
   void neverWaitsForTheAppender() {

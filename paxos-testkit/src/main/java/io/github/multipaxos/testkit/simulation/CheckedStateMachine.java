@@ -90,7 +90,7 @@ final class CheckedStateMachine<C, R> implements StateMachine<NumberedCommand<C>
     in.skipNBytes(snapshotPadding);
     machine.restore(in);
     if (places % Reference.DIGEST_PLACES == 0) {
-      compareDigest();
+      world.guard(this::compareDigest);
     }
   }
 
@@ -135,15 +135,24 @@ final class CheckedStateMachine<C, R> implements StateMachine<NumberedCommand<C>
 
   /** Compares the state with that of the reference (invariant I9). */
   private void compareDigest() {
-    Object own = digest.apply(machine);
+    requireDigest(digest.apply(machine), reference.digestAfter(places));
+  }
+
+  /** Compares the state with that of the reference, which must have applied the same commands. */
+  void compareLastState() {
+    requireDigest(digest.apply(machine), digest.apply(reference.machine()));
+    requireDigest(machine.digest(), reference.machine().digest());
+  }
+
+  private void requireDigest(Object own, Object expected) {
     require(
-        Objects.equals(own, reference.digestAfter(places)),
+        Objects.equals(own, expected),
         "I9",
         "after %s commands node %s has digest %s, the reference %s",
         places,
         node,
         own,
-        reference.digestAfter(places));
+        expected);
   }
 
   /**

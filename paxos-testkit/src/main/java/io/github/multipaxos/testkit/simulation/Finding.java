@@ -49,6 +49,7 @@ public record Finding(
   }
 
   static Finding of(Run<?, ?> run, SeedLine line, SimulationFailure failure) {
+    failure.setLogged(run.logged());
     return new Finding(
         line,
         failure,
@@ -77,6 +78,10 @@ public record Finding(
         + replaySuffix
         + "\n  the last commands applied before:\n"
         + String.join("\n", lastCommands)
+        + (failure.logged().isEmpty()
+            ? ""
+            : "\n  the last warnings of the nodes, which injected faults cause too:\n"
+                + failure.logged())
         + "\n  what happened last:\n"
         + String.join("\n", lastLines);
   }

@@ -93,6 +93,8 @@ final class LivenessPhase<C, R> {
         AGREEMENT_TIMEOUT.toNanos() + catchUpNanos,
         this::agrees,
         () -> "no agreement in " + describe());
+    // A short run has too few commands for the periodic comparison.
+    replicas().forEach(node -> node.process().orElseThrow().stateMachine().compareLastState());
     Ballot ballot = leadingBallot();
     long sinceMillis = world.times().latestMillis();
     long sinceNanos = world.timeline().nanos();

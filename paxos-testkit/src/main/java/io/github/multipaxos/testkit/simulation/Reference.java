@@ -5,12 +5,14 @@ import static io.github.multipaxos.testkit.simulation.SimulationFailure.require;
 import io.github.multipaxos.Codec;
 import io.github.multipaxos.Moment;
 import io.github.multipaxos.StateMachine;
+import io.github.multipaxos.model.Bytes;
 import io.github.multipaxos.model.Command;
 import io.github.multipaxos.model.CommandId;
 import io.github.multipaxos.model.Decree;
 import io.github.multipaxos.model.Decree.CommandBatch;
 import io.github.multipaxos.model.Decree.StopSign;
 import io.github.multipaxos.model.NodeId;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -53,8 +55,10 @@ final class Reference<C, R> {
    * @param command the command of the application
    * @param at its slot, and the replicated time there
    * @param result what the state machine returned; may be null
+   * @param encoded the command as the application's codec has encoded it
    */
-  record AppliedCommand<C, R>(long number, C command, Moment at, @Nullable R result) {
+  record AppliedCommand<C, R>(
+      long number, C command, Moment at, @Nullable R result, Bytes encoded) {
     @Override
     public String toString() {
       return "    slot " + at.slot() + "  #" + number + "  " + command + "  ->  " + result;
@@ -90,7 +94,12 @@ final class Reference<C, R> {
         }
         Moment at = new Moment(slot, timeMillis, commandVersion);
         C wanted = proposed.remove(numbered.number());
-        applied.add(apply(numbered.number(), wanted == null ? numbered.command() : wanted, at));
+        applied.add(
+            apply(
+                numbered.number(),
+                wanted == null ? numbered.command() : wanted,
+                at,
+                encoded(command)));
         if (applied.size() % DIGEST_PLACES == 0) {
           digests.add(digest.apply(machine));
         }
@@ -101,10 +110,18 @@ final class Reference<C, R> {
     placeAfterSlot.add(applied.size());
   }
 
+  private static Bytes encoded(Command command) {
+    ByteBuffer payload = command.payload().buffer();
+    NumberedCommand.number(payload);
+    byte[] encoded = new byte[payload.remaining()];
+    payload.get(encoded);
+    return Bytes.wrap(encoded);
+  }
+
   /** Applies a command. Checks invariant U1. */
-  private AppliedCommand<C, R> apply(long number, C command, Moment at) {
+  private AppliedCommand<C, R> apply(long number, C command, Moment at, Bytes encoded) {
     try {
-      return new AppliedCommand<>(number, command, at, machine.apply(command, at));
+      return new AppliedCommand<>(number, command, at, machine.apply(command, at), encoded);
     } catch (RuntimeException | AssertionError e) {
       throw new SimulationFailure(
           "U1",
@@ -167,6 +184,11 @@ final class Reference<C, R> {
     return applied.subList(Math.max(0, applied.size() - commands), applied.size()).stream()
         .map(AppliedCommand::toString)
         .toList();
+  }
+
+  /** Returns the state machine, which has applied {@link #places} commands. */
+  StateMachine<C, R> machine() {
+    return machine;
   }
 
   /** Returns how many commands the chosen prefix contains. */

@@ -9,8 +9,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Executes one run: a phase with faults, a phase in which the cluster must recover, and an audit of
- * the disks.
+ * Executes one run: a phase with faults, a phase in which the cluster must recover, an audit of the
+ * disks, and a check of the snapshots.
  *
  * @param <C> the command type
  * @param <R> the result type
@@ -19,6 +19,7 @@ final class Run<C, R> implements LivenessPhase.Runner {
 
   private final Plan<C, R> plan;
   private final World<C, R> world;
+  private final RunLog log = new RunLog();
   private Phase phase = Phase.FAULTS;
   private @Nullable OtherCluster<C, R> otherCluster;
 
@@ -27,7 +28,8 @@ final class Run<C, R> implements LivenessPhase.Runner {
     FAULTS,
     LIVENESS,
     AUDIT,
-    OTHER_CLUSTER
+    OTHER_CLUSTER,
+    SNAPSHOTS
   }
 
   Run(Plan<C, R> plan) {
@@ -42,7 +44,7 @@ final class Run<C, R> implements LivenessPhase.Runner {
    */
   Report run() {
     try {
-      return runPhases();
+      return log.during(this::runPhases);
     } catch (SimulationFailure e) {
       requireNoFailure(); // the first failure, which may have caused this one
       throw e;
@@ -75,6 +77,8 @@ final class Run<C, R> implements LivenessPhase.Runner {
     new Audit(world).run();
     phase = Phase.OTHER_CLUSTER;
     other.ifPresent(cluster -> cluster.requireUnharmed(this));
+    phase = Phase.SNAPSHOTS;
+    new SnapshotCheck<>(plan.application(), world.reference()).run();
     return report();
   }
 
@@ -137,6 +141,11 @@ final class Run<C, R> implements LivenessPhase.Runner {
 
   Phase phase() {
     return phase;
+  }
+
+  /** Returns the last warnings and errors of the nodes. */
+  String logged() {
+    return log.text();
   }
 
   RunTrace trace() {

@@ -27,8 +27,13 @@ import org.jspecify.annotations.Nullable;
  * }</pre>
  *
  * <p>A simulation finds these defects of a state machine: replicas that give different results or
- * end in different states, and exceptions. Immutable; each method returns a changed copy. A run
- * uses one thread, and several runs may execute at the same time.
+ * end in different states, exceptions, and snapshots that do not restore the state. Every run ends
+ * by restoring snapshots into new and used state machines. These must have the same digests as the
+ * original, give the same results, and, if their own snapshot has other content, have the same
+ * fields apart from {@code transient} ones.
+ *
+ * <p>The simulated nodes log nothing; a failure shows their last warnings. Immutable; each method
+ * returns a changed copy. A run uses one thread, and several runs may execute at the same time.
  *
  * @param <M> the state machine
  * @param <C> the command type

@@ -8,6 +8,7 @@ public final class SimulationFailure extends AssertionError {
   private static final long serialVersionUID = 1L;
 
   private final String invariant;
+  private String logged = "";
 
   /**
    * Creates a failure.
@@ -32,6 +33,15 @@ public final class SimulationFailure extends AssertionError {
   /** Returns the same failure with a longer message. */
   SimulationFailure explained(String text) {
     return new SimulationFailure(this, text);
+  }
+
+  /** Attaches the last warnings and errors of the nodes. */
+  void setLogged(String logged) {
+    this.logged = logged;
+  }
+
+  String logged() {
+    return logged;
   }
 
   /** Returns the number of the violated invariant. */
