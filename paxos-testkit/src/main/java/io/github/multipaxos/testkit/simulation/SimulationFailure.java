@@ -49,7 +49,8 @@ public final class SimulationFailure extends AssertionError {
     return invariant;
   }
 
-  static void require(boolean holds, String invariant, String sentence, Object... values) {
+  static void require(
+      boolean holds, String invariant, String sentence, @Nullable Object... values) {
     if (!holds) {
       throw new SimulationFailure(invariant, String.format(sentence, values));
     }

@@ -53,7 +53,8 @@ final class EventParser {
         fields.take(name, parser);
       }
       if (parser.nextToken() != null) {
-        throw new InvalidEventException("unexpected text after the JSON object");
+        throw new InvalidEventException(
+            "unexpected text after the JSON object; end each event with LF or CRLF");
       }
       String misspelling = FieldNames.misspellingIn(names);
       if (misspelling != null) {

@@ -1,6 +1,5 @@
 package io.github.multipaxos.testkit.check.history;
 
-import io.github.multipaxos.testkit.check.history.HistoryEvent.Type;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -72,8 +71,8 @@ final class FieldNames {
   }
 
   /** Records the fields of a line. */
-  void add(Type type, String op, List<String> names, long line) {
-    String event = type + " " + op;
+  void add(HistoryEvent line, List<String> names, long number) {
+    String event = line.type() + " " + line.op();
     boolean hasValue = names.contains("value");
     if (hasValue && WITH_VALUE.contains(event)) {
       eventsWithValue.add(event);
@@ -84,7 +83,7 @@ final class FieldNames {
       } else if (!hasValue && WITH_VALUE.contains(event) && !KNOWN.contains(name)) {
         Map<String, Long> lines = firstLines.computeIfAbsent(event, any -> new LinkedHashMap<>());
         if (lines.size() < MOST_NAMES) {
-          lines.putIfAbsent(name, line);
+          lines.putIfAbsent(name, number);
         }
       }
     }

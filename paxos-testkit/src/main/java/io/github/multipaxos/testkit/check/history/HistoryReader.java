@@ -59,7 +59,7 @@ public final class HistoryReader {
     try {
       List<String> names = new ArrayList<>();
       HistoryEvent event = parser.parse(text, names);
-      fieldNames.add(event.type(), event.op(), names, line);
+      fieldNames.add(event, names, line);
       return event;
     } catch (EventParser.InvalidEventException e) {
       throw malformed(e.getMessage());
