@@ -71,6 +71,6 @@ record ListType(StoredType element, Function<List<Object>, Object> create) imple
 
   @Override
   public Object empty() {
-    return create.apply(new ArrayList<>());
+    return create.apply(List.of());
   }
 }
