@@ -25,4 +25,5 @@ module io.github.multipaxos.core {
   exports io.github.multipaxos.session;
   exports io.github.multipaxos.session.client;
   exports io.github.multipaxos.spi;
+  exports io.github.multipaxos.text;
 }

@@ -3,7 +3,7 @@ package io.github.multipaxos;
 import io.github.multipaxos.model.ClusterConfiguration;
 import io.github.multipaxos.model.ConfiguredMember;
 import io.github.multipaxos.model.ConfiguredMember.Kind;
-import io.github.multipaxos.model.Members;
+import io.github.multipaxos.model.Member;
 import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.model.Quorums;
 import io.github.multipaxos.model.VoterSettings;
@@ -175,9 +175,9 @@ public final class MembershipEdit {
    * @param address the {@code host:port} at which the other members reach it
    */
   public MembershipEdit addLearner(int id, String address) {
-    requireAddress(id, address);
+    String checked = requireAddress(id, address);
     drop(NodeId.of(id));
-    members.put(NodeId.of(id), new ConfiguredMember(Kind.LEARNER, address, 0));
+    members.put(NodeId.of(id), new ConfiguredMember(Kind.LEARNER, checked, 0));
     return this;
   }
 
@@ -195,16 +195,14 @@ public final class MembershipEdit {
     return vote(id, address, true);
   }
 
-  private static void requireAddress(int id, String address) {
-    if (address.indexOf(':') < 1 || address.contains(",")) {
-      throw new IllegalArgumentException(
-          "'" + address + "' is not an address for node " + id + "; write host:port");
-    }
-    Members.parse(id + "=" + address); // checks the host and the port
+  /** Returns the address without white space around it, which no node could connect to. */
+  private static String requireAddress(int id, String address) {
+    Member.parse(NodeId.of(id), address); // checks the host and the port
+    return address.strip();
   }
 
-  private MembershipEdit vote(int id, String address, boolean isWitness) {
-    requireAddress(id, address);
+  private MembershipEdit vote(int id, String given, boolean isWitness) {
+    String address = requireAddress(id, given);
     NodeId node = NodeId.of(id);
     ConfiguredMember now = members.containsKey(node) ? members.get(node) : leaving.get(node);
     boolean isVoter = now != null && now.kind() == Kind.VOTER;
@@ -253,7 +251,7 @@ public final class MembershipEdit {
               + " cannot be replaced under its own id, because votes under it would be taken for"
               + " those of the old one; start the new node with an id that no member has had");
     }
-    requireAddress(newId, address);
+    String checked = requireAddress(newId, address);
     NodeId from = NodeId.of(oldId);
     NodeId to = NodeId.of(newId);
     ConfiguredMember old = member(from);
@@ -269,10 +267,10 @@ public final class MembershipEdit {
               + oldId);
     }
     if (!isVoter(to)) {
-      members.put(to, new ConfiguredMember(old.kind(), address, 0, old.settings()));
+      members.put(to, new ConfiguredMember(old.kind(), checked, 0, old.settings()));
     } else if (isLeaving(oldId)
         && (joining.contains(to) || !voting.contains(predecessors.getOrDefault(to, to)))) {
-      members.put(to, member(to).at(address)); // repeats or names a replacement
+      members.put(to, member(to).at(checked)); // repeats or names a replacement
     } else {
       throw new IllegalArgumentException(
           "node " + newId + " is joining already; name the id of another new node");

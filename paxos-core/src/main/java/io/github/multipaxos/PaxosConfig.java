@@ -1,5 +1,7 @@
 package io.github.multipaxos;
 
+import io.github.multipaxos.text.Settings;
+import io.github.multipaxos.text.Values;
 import java.time.Duration;
 
 /**
@@ -191,6 +193,36 @@ public record PaxosConfig(
   /** Returns the default configuration. */
   public static PaxosConfig defaults() {
     return builder().build();
+  }
+
+  /**
+   * Returns a copy in which the given settings replace the present ones. The key of a setting is
+   * its name.
+   *
+   * @throws IllegalArgumentException if a value is invalid
+   */
+  public PaxosConfig with(Settings settings) {
+    return new PaxosConfig(
+        settings.get("tick", Values::duration).orElse(tick),
+        settings.get("heartbeat", Values::duration).orElse(heartbeat),
+        settings.get("election-timeout", Values::duration).orElse(electionTimeout),
+        settings.get("retransmit", Values::duration).orElse(retransmit),
+        settings.get("operation-timeout", Values::duration).orElse(operationTimeout),
+        settings.get("close-timeout", Values::duration).orElse(closeTimeout),
+        settings.get("window-slots", Values::integer).orElse(windowSlots),
+        settings.get("window-bytes", Values::size).orElse(windowBytes),
+        settings.get("batch-bytes", Values::intSize).orElse(batchBytes),
+        settings.get("max-command-bytes", Values::intSize).orElse(maxCommandBytes),
+        settings.get("max-pending-operations", Values::integer).orElse(maxPendingOperations),
+        settings.get("max-pending-bytes", Values::size).orElse(maxPendingBytes),
+        settings.get("inbox-bytes", Values::size).orElse(inboxBytes),
+        settings.get("apply-queue-bytes", Values::size).orElse(applyQueueBytes),
+        settings.get("apply-apart", Values::bool).orElse(applyApart),
+        settings.get("snapshot-bytes", Values::size).orElse(snapshotBytes),
+        settings.get("transfer-bytes-per-second", Values::size).orElse(transferBytesPerSecond),
+        settings.get("lease-duration", Values::duration).orElse(leaseDuration),
+        settings.get("clock-drift", Values::decimal).orElse(clockDrift),
+        settings.get("upgrade-delay", Values::duration).orElse(upgradeDelay));
   }
 
   /** Returns a builder that starts with the defaults. */

@@ -4,6 +4,7 @@ import static io.github.multipaxos.node.NodeSettings.required;
 
 import io.github.multipaxos.model.ClusterConfiguration;
 import io.github.multipaxos.model.ClusterId;
+import io.github.multipaxos.model.Member;
 import io.github.multipaxos.model.Members;
 import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.node.NoStateMachine;
@@ -12,6 +13,8 @@ import io.github.multipaxos.node.ThreadedNode;
 import io.github.multipaxos.node.TimeSource;
 import io.github.multipaxos.spi.DurableLog;
 import io.github.multipaxos.spi.Transport;
+import io.github.multipaxos.text.Settings;
+import io.github.multipaxos.text.Values;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Path;
@@ -346,7 +349,8 @@ public final class PaxosNode<C, R> implements AutoCloseable {
      * and address ({@code host:port}). Use the same call on every restart of the node.
      */
     public Builder<C, R> joinsAs(int id, String address) {
-      return self(id).members(id + "=" + required(address, "an address")).joins();
+      Member member = Member.parse(NodeId.of(id), required(address, "an address"));
+      return self(id).members(Members.of(List.of(member))).joins();
     }
 
     /**
@@ -394,6 +398,33 @@ public final class PaxosNode<C, R> implements AutoCloseable {
     public Builder<C, R> config(PaxosConfig config) {
       this.config = required(config, "config(…)");
       return this;
+    }
+
+    /**
+     * Applies the settings {@code id}, {@code cluster}, {@code members}, {@code join}, {@code
+     * join-as} and {@code existing}, and {@linkplain PaxosConfig#with those of the configuration}.
+     * What they leave out stays as it is.
+     *
+     * @throws IllegalArgumentException if a value is invalid
+     */
+    public Builder<C, R> settings(Settings settings) {
+      settings.get("id", it -> (int) Values.number(it, 1, Integer.MAX_VALUE)).ifPresent(this::self);
+      cluster = settings.get("cluster", ClusterId::new).orElse(cluster);
+      isJoining = settings.get("join", Values::bool).orElse(isJoining);
+      isExisting = settings.get("existing", Values::bool).orElse(isExisting);
+      config = config.with(settings);
+      Optional<Members> listed = settings.get("members", Members::parse);
+      listed.ifPresent(this::members);
+      return settings
+          .get(
+              "join-as",
+              address -> {
+                if (self == null || listed.isPresent()) {
+                  throw new IllegalArgumentException("set id too, and leave out members");
+                }
+                return joinsAs(self.value(), address);
+              })
+          .orElse(this);
     }
 
     /**

@@ -39,6 +39,25 @@ public record Member(NodeId id, String host, int port) {
     }
   }
 
+  /**
+   * Returns the member with an address such as {@code host:7001} or {@code [fd00::1]:7001}.
+   *
+   * @throws IllegalArgumentException if the address is malformed
+   */
+  public static Member parse(NodeId id, String address) {
+    String text = address.strip();
+    int colon = text.lastIndexOf(':');
+    String port = text.substring(colon + 1);
+    if (colon < 1 || !port.matches("\\+?0*[0-9]{1,9}")) {
+      throw new IllegalArgumentException(
+          "'" + text + "' is not an address for node " + id + "; write host:port");
+    }
+    String host = text.substring(0, colon);
+    boolean hasBrackets = host.startsWith("[") && host.endsWith("]");
+    return new Member(
+        id, hasBrackets ? host.substring(1, colon - 1) : host, Integer.parseInt(port));
+  }
+
   /** Returns whether both members have the same port and the same host name, ignoring case. */
   boolean hasAddressOf(Member other) {
     return port == other.port && host.equalsIgnoreCase(other.host);

@@ -48,32 +48,34 @@ public final class Members {
 
   /**
    * Parses a list such as {@code 1=host:port,2=host:port,…}. Write an IPv6 address in brackets:
-   * {@code 1=[::1]:7001}.
+   * {@code 1=[::1]:7001}. Commas, spaces or line breaks separate the members, and {@code #} begins
+   * a comment.
    *
    * @throws IllegalArgumentException if the text is malformed; the message quotes the malformed
    *     entry
    */
   public static Members parse(String text) {
+    String list =
+        text.replaceAll("#[^\r\n]*", "")
+            .replaceAll("[ \t\u00A0\u200B\uFEFF]+", " ")
+            .replaceAll(" ?= ?", "=");
     List<Member> members = new ArrayList<>();
-    for (String part : text.split(",", -1)) {
-      members.add(parseMember(part.strip()));
+    for (String part : list.split("[, \r\n]", -1)) {
+      if (!part.isBlank()) {
+        members.add(parseMember(part.strip()));
+      }
     }
     return of(members);
   }
 
   private static Member parseMember(String part) {
     int equals = part.indexOf('=');
-    int colon = part.lastIndexOf(':');
-    if (equals < 1 || colon < equals + 2 || part.indexOf('=', equals + 1) >= 0) {
+    if (equals < 1 || part.lastIndexOf(':') < equals + 2 || part.indexOf('=', equals + 1) >= 0) {
       throw unreadable(part);
-    }
-    String host = part.substring(equals + 1, colon);
-    if (host.startsWith("[") && host.endsWith("]")) {
-      host = host.substring(1, host.length() - 1);
     }
     try {
       NodeId id = NodeId.of(Integer.parseInt(part.substring(0, equals)));
-      return new Member(id, host, Integer.parseInt(part.substring(colon + 1)));
+      return Member.parse(id, part.substring(equals + 1));
     } catch (NumberFormatException e) {
       throw unreadable(part);
     }

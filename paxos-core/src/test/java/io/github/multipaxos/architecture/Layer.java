@@ -14,8 +14,9 @@ enum Layer {
   SPI("spi", "model", "message", "record"),
   LOGGING("logging"),
   CONCURRENT("concurrent"),
+  TEXT("text"),
   /** The API for applications: the root package, except for the entry class. */
-  API("", "model", "spi"),
+  API("", "model", "spi", "text"),
   /** The only layer with threads. */
   NODE(
       "node",
@@ -29,7 +30,7 @@ enum Layer {
       "concurrent",
       ""),
   /** The entry class, the only class of the root package that uses the node layer. */
-  DOOR("PaxosNode", "model", "spi", "", "node"),
+  DOOR("PaxosNode", "model", "spi", "", "node", "text"),
   /** Repeats calls of the API. */
   RETRY("retry", ""),
   /** Built on the API, like any application. */

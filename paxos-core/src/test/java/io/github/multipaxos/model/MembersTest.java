@@ -26,13 +26,27 @@ class MembersTest {
   }
 
   @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "1=a:7001,2=b:7001,",
+        "1=a:7001 2=b:7001",
+        " 1 = a:7001 ,\u00A02\t=\tb:7001 ",
+        "1=a:7001\n2=b:7001",
+        "\uFEFF# members\r\n1=a:7001, # first\r\n\r\n2=b:7001\r\n"
+      })
+  void readsOrdinaryForms(String text) {
+    assertThat(Members.parse(text)).hasToString("1=a:7001,2=b:7001");
+  }
+
+  @ParameterizedTest
   @CsvSource(
       delimiter = '|',
       textBlock =
           """
           1=a:7001;2=b:7001        | 1=a:7001;2=b:7001
-          1=a:7001 2=b:7001        | 1=a:7001 2=b:7001
-          1=a:7001,                | cannot parse member
+          1=a:7001 b:7001          | cannot parse member 'b:7001'
+          ,                        | at least one member
+          1=a:port                 | write host:port
           1=a;b:7001               | a;b
           1=http://a:7001          | http://a
           1=a:70:01                | a:70

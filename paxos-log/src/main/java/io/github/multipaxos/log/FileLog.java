@@ -12,6 +12,7 @@ import io.github.multipaxos.record.LogRecord;
 import io.github.multipaxos.spi.DurableLog;
 import io.github.multipaxos.spi.PeerMemory;
 import io.github.multipaxos.spi.SnapshotStore;
+import io.github.multipaxos.text.Settings;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -55,6 +56,23 @@ public final class FileLog implements DurableLog {
   /** Returns a log in {@code directory}. Opening it creates the directory if necessary. */
   public static FileLog in(Path directory, FileLogOptions options) {
     return new FileLog(OpenLog.Setup.onDisk(directory, options));
+  }
+
+  /**
+   * Returns a log in the directory of the setting {@code data}, with {@linkplain
+   * FileLogOptions#with the options of the settings}.
+   *
+   * @throws IllegalArgumentException if {@code data} is missing, or a value is invalid
+   */
+  public static FileLog from(Settings settings) {
+    Path directory =
+        settings
+            .path("data")
+            .orElseThrow(
+                () ->
+                    new IllegalArgumentException(
+                        "the setting data is missing; set it to the data directory of this node"));
+    return in(directory, FileLogOptions.DEFAULT.with(settings));
   }
 
   @Override

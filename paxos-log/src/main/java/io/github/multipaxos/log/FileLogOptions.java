@@ -1,6 +1,8 @@
 package io.github.multipaxos.log;
 
 import io.github.multipaxos.log.format.LogFormat;
+import io.github.multipaxos.text.Settings;
+import io.github.multipaxos.text.Values;
 
 /**
  * The settings of a {@link FileLog}. Immutable; the {@code with…} methods return changed copies.
@@ -54,6 +56,20 @@ public record FileLogOptions(
     if (!isValid) {
       throw new IllegalArgumentException(message);
     }
+  }
+
+  /**
+   * Returns a copy in which the given settings replace the present ones. The key of a setting is
+   * its name.
+   *
+   * @throws IllegalArgumentException if a value is invalid
+   */
+  public FileLogOptions with(Settings settings) {
+    return new FileLogOptions(
+        settings.get("segment-bytes", Values::size).orElse(segmentBytes),
+        settings.get("block-bytes", Values::intSize).orElse(blockBytes),
+        settings.get("durability", it -> Values.word(it, Durability.class)).orElse(durability),
+        settings.get("unwritten-bytes", Values::size).orElse(unwrittenBytes));
   }
 
   /** Returns a copy with the given segment size. */

@@ -1,5 +1,7 @@
 package io.github.multipaxos.transport.netty;
 
+import io.github.multipaxos.text.Settings;
+import io.github.multipaxos.text.Values;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.Collections;
@@ -128,6 +130,32 @@ public record NettyOptions(
   @Deprecated
   public Optional<InetSocketAddress> bind() {
     return listen();
+  }
+
+  /**
+   * Returns a copy in which the given settings replace the present ones. The key of a setting is
+   * its name; TLS has the keys {@code tls.cert-file}, {@code tls.key-file}, {@code
+   * tls.ca-cert-file} and {@code tls.reload}.
+   *
+   * @throws IllegalArgumentException if a value is invalid
+   */
+  public NettyOptions with(Settings settings) {
+    Duration least = settings.get("min-reconnect", Values::duration).orElse(minReconnect);
+    return new NettyOptions(
+        settings.get("max-frame-bytes", Values::intSize).orElse(maxFrameBytes),
+        settings.get("outbound-bytes", Values::size).orElse(outboundBytes),
+        settings.get("connect-timeout", Values::duration).orElse(connectTimeout),
+        settings.get("handshake-timeout", Values::duration).orElse(handshakeTimeout),
+        least,
+        settings
+            .get("max-reconnect", Values::duration)
+            .orElse(Collections.max(List.of(maxReconnect, least))),
+        settings.get("keep-alive", Values::duration).orElse(keepAlive),
+        settings.get("silence-timeout", Values::duration).orElse(silenceTimeout),
+        settings.get("spin", Values::duration).orElse(spin),
+        settings.get("listen", Values::address).or(this::listen),
+        TlsSettings.apply(settings, tls),
+        settings.get("trusted-network", Values::bool).orElse(trustedNetwork));
   }
 
   /** Returns a copy of these settings that uses mutual TLS for all connections. */

@@ -1,0 +1,116 @@
+package io.github.multipaxos.text;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+import static org.assertj.core.api.Assertions.catchThrowable;
+
+import io.github.multipaxos.model.Members;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Properties;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class SettingsTest {
+
+  @TempDir private Path scratch;
+
+  private Settings read(String text, String prefix) throws IOException {
+    return Settings.read(Files.writeString(scratch.resolve("node.properties"), text), prefix);
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "my-app.election-timeout",
+        "myApp.electionTimeout",
+        "myAppElectionTimeout",
+        "MY_APP_ELECTION_TIMEOUT",
+        "MYAPP_ELECTIONTIMEOUT",
+        "my.app.election.timeout"
+      })
+  void readsEverySpellingOfAKey(String key) {
+    Settings settings = Settings.of(Map.of(key, " \"2 s\" ", "my-apple.x", "1"), "my-app.");
+
+    assertThat(settings.get("election-timeout", Values::duration)).contains(Duration.ofSeconds(2));
+  }
+
+  @Test
+  void readsTheObjectsOfYaml() {
+    Map<String, Object> node = Map.of("members", List.of("1=a:1", "2=b:1"), "id", 2);
+    Settings settings = Settings.of(Map.of("paxos", node), "paxos");
+
+    assertThat(settings.get("members", Members::parse)).contains(Members.parse("1=a:1,2=b:1"));
+    assertThat(settings.get("id", Values::integer)).contains(2);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"\uFEFFid=1", "\uFEFF# a comment\r\nid=1", "\uFEFF\r\nid=1"})
+  void readsPropertiesWithDefaultsAndAByteOrderMark(String text) throws IOException {
+    Properties defaults = new Properties();
+    defaults.putAll(Map.of("ID", "7", "window-slots", "8"));
+    Properties properties = new Properties(defaults);
+    properties.load(new ByteArrayInputStream(text.getBytes(StandardCharsets.UTF_8)));
+
+    assertThat(Settings.of(properties).get("id", Values::integer)).contains(1);
+    assertThat(Settings.of(properties).get("window-slots", Values::integer)).contains(8);
+    assertThat(read(text, "").get("id", Values::integer)).contains(1);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '"',
+      textBlock =
+          """
+          p.electon-timeout=1s         | 'p.electon-timeout'; the nearest known key is 'election-timeout'
+          P_LOG_SEGMENT_BYTES=1m       | the nearest known key is 'segment-bytes'
+          p.lease=1s                   | the nearest known key is 'lease-duration'
+          p.id=                        | p.id has no value
+          p.id=1;P_ID=2                | p.id and P_ID give one setting two values
+          p.id=1;p.id=2                | two values
+          p.members=1=a:7001,;2=b:7001 | member 2 is on a line of its own
+          p.data=C:\\data              | p.data: the path has lost a backslash
+          p.data=~/data                | write the path in full
+          p.data=/data # the volume    | write the path in full
+          """)
+  void namesTheCauseOfARefusal(String lines, String message) {
+    assertThatIllegalArgumentException()
+        .isThrownBy(() -> read(lines.replace(';', '\n'), "p").path("data"))
+        .withMessageContaining(message);
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "status.password=hunter2",
+        "status.pasword=hunter2",
+        "status.password=hunter2\nSTATUS_PASSWORD=hunter22",
+        "status.password=correct\nhunter2",
+        "tls.key-file=-----BEGIN PRIVATE KEY-----hunter2"
+      })
+  void neverShowsASecret(String text) {
+    Throwable refusal =
+        catchThrowable(
+            () -> {
+              Settings settings = read(text, "");
+              assertThat(settings.toString()).doesNotContain("hunter2");
+              settings.path("tls.key-file");
+              settings.get("status.password", Values::duration);
+            });
+
+    assertThat(refusal).isInstanceOf(IllegalArgumentException.class);
+    for (Throwable cause = refusal; cause != null; cause = cause.getCause()) {
+      assertThat(cause).hasMessageNotContaining("hunter2");
+    }
+  }
+}
