@@ -86,24 +86,31 @@ record NewCluster(ClusterId cluster, NodeId node, Path target) {
    */
   void write(HistorySource history, String origin, Consumer<String> warnings) throws IOException {
     try (StagedDirectory staged = StagedDirectory.begin(target, warnings)) {
-      writeFiles(staged.path(), history, origin, warnings);
+      writeFiles(staged, history, origin, warnings);
       staged.publish();
     }
   }
 
   private void writeFiles(
-      Path unfinished, HistorySource history, String origin, Consumer<String> warnings)
+      StagedDirectory staged, HistorySource history, String origin, Consumer<String> warnings)
       throws IOException {
     CompletableFuture<Void> durable = new CompletableFuture<>();
     try (OpenLog log =
-        OpenLog.Setup.onDisk(unfinished, FileLogOptions.DEFAULT)
-            .open(cluster, node, Set.of(node), record -> {}, new Failures(durable, warnings))) {
+        staged.open(
+            unfinished ->
+                OpenLog.Setup.onDisk(unfinished, FileLogOptions.DEFAULT)
+                    .open(
+                        cluster,
+                        node,
+                        Set.of(node),
+                        record -> {},
+                        new Failures(durable, warnings)))) {
       HistoryEnd end = history.writeTo(log);
       log.append(beginning(end, log.identity().incarnation()), () -> durable.complete(null));
       await(durable);
     }
     Files.writeString(
-        unfinished.resolve(ORIGIN),
+        staged.path().resolve(ORIGIN),
         author() + origin,
         StandardOpenOption.CREATE_NEW,
         StandardOpenOption.SYNC);

@@ -1,7 +1,9 @@
 package io.github.multipaxos.log.tool;
 
+import java.io.FilterInputStream;
 import java.io.FilterOutputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.OutputStream;
 import java.util.Locale;
 import java.util.concurrent.TimeUnit;
@@ -49,6 +51,25 @@ public final class Progress {
       long percent = Math.min(100, (long) (100.0 * bytes / totalBytes));
       out.accept(String.format(Locale.ROOT, "%d %% of %d MiB %s", percent, totalBytes >> 20, done));
     }
+  }
+
+  /** Wraps a stream so that the bytes read from it count as progress. */
+  public InputStream count(InputStream from) {
+    return new FilterInputStream(from) {
+      @Override
+      public int read() throws IOException {
+        int next = in.read();
+        add(next < 0 ? 0 : 1);
+        return next;
+      }
+
+      @Override
+      public int read(byte[] into, int offset, int length) throws IOException {
+        int count = in.read(into, offset, length);
+        add(Math.max(0, count));
+        return count;
+      }
+    };
   }
 
   /** Wraps a stream so that the bytes written to it count as progress. */

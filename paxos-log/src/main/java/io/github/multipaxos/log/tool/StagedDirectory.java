@@ -60,8 +60,12 @@ final class StagedDirectory implements Closeable {
     StagedDirectory staged = new StagedDirectory(target, warnings);
     Survivor.requireUnused(staged.path);
     staged.deleteFiles();
-    new DiskDirectory(staged.path).create();
-    Runtime.getRuntime().addShutdownHook(staged.onTermination);
+    try {
+      Runtime.getRuntime().addShutdownHook(staged.onTermination);
+    } catch (IllegalStateException e) {
+      throw staged.interrupted();
+    }
+    staged.open(directory -> directory);
     return staged;
   }
 
@@ -105,10 +109,31 @@ final class StagedDirectory implements Closeable {
     return path;
   }
 
+  /** Opens something in a directory. */
+  interface Opener<T> {
+    T open(Path directory) throws IOException;
+  }
+
+  /**
+   * Opens something in the temporary directory, which it creates if necessary. Termination waits
+   * for this, because a log that is being opened would create the directory again.
+   */
+  synchronized <T> T open(Opener<T> opener) throws IOException {
+    if (isDiscarded) {
+      throw interrupted();
+    }
+    new DiskDirectory(path).create();
+    return opener.open(path);
+  }
+
+  private IOException interrupted() {
+    return new IOException("interrupted; " + target + " was not written");
+  }
+
   /** Makes the files appear in the target, durably. They must be closed and synced. */
   synchronized void publish() throws IOException {
     if (isDiscarded) {
-      throw new IOException("interrupted; " + target + " was not written");
+      throw interrupted();
     }
     new DiskDirectory(path).force();
     if (path.startsWith(target)) {

@@ -2,7 +2,9 @@ package io.github.multipaxos.log.tool;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.OutputStream;
 import java.util.ArrayList;
 import java.util.List;
@@ -29,6 +31,16 @@ class ProgressTest {
     }
 
     assertThat(lines).containsExactly("20 % of 10 MiB read", "40 % of 10 MiB read");
+  }
+
+  @Test
+  void countsWhatIsRead() throws IOException {
+    InputStream from = begin(4L * MIB).count(new ByteArrayInputStream(new byte[MIB]));
+    from.readNBytes(MIB);
+    seconds = 2;
+
+    assertThat(from.read()).isEqualTo(-1);
+    assertThat(lines).containsExactly("25 % of 4 MiB read");
   }
 
   @Test

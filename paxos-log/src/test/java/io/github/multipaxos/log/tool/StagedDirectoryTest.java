@@ -60,6 +60,16 @@ class StagedDirectoryTest {
   }
 
   @Test
+  void isNotCreatedAgainOnceItIsDiscarded() throws IOException {
+    StagedDirectory staged = StagedDirectory.begin(volume, warning -> {});
+    staged.close();
+
+    assertThatThrownBy(() -> staged.open(Files::createDirectories))
+        .hasMessageStartingWith("interrupted");
+    assertThat(volume).isEmptyDirectory();
+  }
+
+  @Test
   void deletesNoFileThatItHasNotWritten() throws IOException {
     Path segment = Files.writeString(volume.resolve(SEGMENT), "of a log that lost its identity");
     Path notes = Files.createDirectory(volume.resolve("new.unfinished")).resolve("notes.txt");

@@ -3,6 +3,7 @@ package io.github.multipaxos.operations.command;
 import io.github.multipaxos.Backup;
 import io.github.multipaxos.log.tool.FileCommands;
 import io.github.multipaxos.log.tool.FileCommands.Failure;
+import io.github.multipaxos.log.tool.Progress;
 import io.github.multipaxos.operations.json.Json;
 import java.io.IOException;
 import java.io.InputStream;
@@ -10,7 +11,7 @@ import java.io.PrintWriter;
 import java.net.http.HttpResponse;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
@@ -46,20 +47,20 @@ final class BackupCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws Exception {
-    if (Files.exists(file)) { // before the node does the work
-      throw new FileAlreadyExistsException(file + " exists already; choose another name");
+    if (Files.exists(file, LinkOption.NOFOLLOW_LINKS)) { // before the node does the work
+      throw new FileAlreadyExistsException(file.toString());
     }
     Path directory = file.toAbsolutePath().getParent();
-    if (directory == null || !Files.isWritable(directory)) {
-      throw new NoSuchFileException(
+    if (directory == null || !Files.isDirectory(directory) || !Files.isWritable(directory)) {
+      throw new IOException(
           directory + " does not exist or cannot be written; choose another directory");
     }
     PrintWriter err = spec.commandLine().getErr();
     HttpResponse<InputStream> answer = node.download("/backup", () -> node.get("/live"));
     long bytes = answer.headers().firstValueAsLong("Content-Length").orElse(0);
     Backup saved;
-    try (InputStream in = new DownloadProgress(answer.body(), bytes, err::println, READ_TIMEOUT)) {
-      saved = save(in);
+    try (InputStream in = new Download(answer.body(), READ_TIMEOUT)) {
+      saved = save(new Progress("received", bytes, err::println).count(in));
     }
     spec.commandLine()
         .getOut()

@@ -2,8 +2,10 @@ package io.github.multipaxos.operations.command;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import com.sun.net.httpserver.HttpServer;
+import io.github.multipaxos.Backup;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.InetAddress;
@@ -12,13 +14,16 @@ import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse.BodyHandlers;
+import java.nio.file.Path;
 import java.time.Duration;
+import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
 
-class DownloadProgressTest {
+class DownloadTest {
 
   private HttpServer node;
 
@@ -41,16 +46,37 @@ class DownloadProgressTest {
     node.stop(0);
   }
 
+  private InputStream body() throws IOException, InterruptedException {
+    URI page = URI.create("http://127.0.0.1:" + node.getAddress().getPort());
+    return HttpClient.newHttpClient()
+        .send(HttpRequest.newBuilder(page).build(), BodyHandlers.ofInputStream())
+        .body();
+  }
+
+  @Test
+  @Timeout(60)
+  void terminationWaitsUntilTheFileIsDeleted(@TempDir Path scratch) throws Exception {
+    Download download = new Download(body(), Duration.ofMinutes(5));
+    FutureTask<Backup> saving =
+        new FutureTask<>(
+            () -> {
+              try (download) {
+                return Backup.save(download, scratch.resolve("backup"));
+              }
+            });
+    new Thread(saving).start();
+    await().untilAsserted(() -> assertThat(scratch).isNotEmptyDirectory());
+
+    download.terminate();
+
+    assertThat(scratch).isEmptyDirectory();
+    assertThatThrownBy(saving::get).hasMessageContaining("interrupted");
+  }
+
   @Test
   @Timeout(60)
   void endsWhenNothingArrivesAnyMore() throws Exception {
-    URI page = URI.create("http://127.0.0.1:" + node.getAddress().getPort());
-    InputStream body =
-        HttpClient.newHttpClient()
-            .send(HttpRequest.newBuilder(page).build(), BodyHandlers.ofInputStream())
-            .body();
-
-    try (InputStream in = new DownloadProgress(body, 9, line -> {}, Duration.ofSeconds(1))) {
+    try (InputStream in = new Download(body(), Duration.ofSeconds(1))) {
       assertThat(in.read()).isEqualTo(1);
       assertThat(in.read()).isEqualTo(254);
       assertThat(in.read()).isEqualTo(3);
