@@ -1,7 +1,9 @@
 package io.github.multipaxos.operations;
 
 import io.github.multipaxos.MembershipEdit;
-import io.github.multipaxos.model.Members;
+import io.github.multipaxos.model.Member;
+import io.github.multipaxos.model.NodeId;
+import io.github.multipaxos.text.Values;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Locale;
@@ -17,6 +19,8 @@ public final class MembershipWords {
       "add ID HOST:PORT, learner ID HOST:PORT, witness ID HOST:PORT, replace OLD-ID NEW-ID"
           + " HOST:PORT, remove ID, votes ID NUMBER, priority ID NUMBER, quorums PREPARE ACCEPT, or"
           + " upgrade";
+
+  private static final int MAX_NUMBER = 999_999_999;
 
   private final Iterator<String> words;
 
@@ -92,10 +96,12 @@ public final class MembershipWords {
 
   private int number(String what, int least) {
     String word = word(what);
-    if (!word.matches("\\d{1,9}")) {
-      throw new IllegalArgumentException("'" + word + "' is not " + what + "; use " + EDITS);
+    int number;
+    try {
+      number = (int) Values.number(word, 0, MAX_NUMBER);
+    } catch (IllegalArgumentException e) {
+      throw new IllegalArgumentException("'" + word + "' is not " + what + "; use " + EDITS, e);
     }
-    int number = Integer.parseInt(word);
     if (number < least) {
       throw new IllegalArgumentException(what + " must be at least " + least + ", was " + number);
     }
@@ -105,7 +111,7 @@ public final class MembershipWords {
   private String address() {
     String word = word("HOST:PORT");
     try {
-      return Members.parse("1=" + word).all().iterator().next().address();
+      return Member.parse(NodeId.of(1), word).address();
     } catch (IllegalArgumentException e) {
       throw new IllegalArgumentException(
           "'" + word + "' is no address; write HOST:PORT, for instance 10.0.0.4:7001", e);

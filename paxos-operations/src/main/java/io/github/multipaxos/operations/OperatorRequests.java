@@ -6,8 +6,9 @@ import io.github.multipaxos.OutcomeUnknownException;
 import io.github.multipaxos.PaxosNode;
 import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.operations.json.Json;
+import io.github.multipaxos.text.TextFile;
+import io.github.multipaxos.text.Values;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -53,8 +54,12 @@ final class OperatorRequests {
       answer(exchange, refusal.get());
       return;
     }
-    byte[] body = exchange.getRequestBody().readNBytes(MAX_BYTES);
-    String text = new String(body, StandardCharsets.UTF_8).strip();
+    byte[] body = exchange.getRequestBody().readNBytes(MAX_BYTES + 1);
+    if (body.length > MAX_BYTES) { // a part of it would be another change
+      answer(exchange, text(400, "a request may have at most " + MAX_BYTES + " bytes"));
+      return;
+    }
+    String text = TextFile.decode(body).replaceAll("\\h", " ").strip();
     List<String> words = text.isEmpty() ? List.of() : List.of(text.split("\\s+"));
     String path = exchange.getRequestURI().getPath();
     if (path.equals("/backup")) {
@@ -128,10 +133,14 @@ final class OperatorRequests {
   }
 
   private CompletableFuture<String> transfer(List<String> words) {
-    if (words.size() != 1 || !words.get(0).matches("[1-9][0-9]{0,8}")) {
-      throw new IllegalArgumentException("name the node that is to lead, for instance 2");
+    NodeId target;
+    try {
+      target =
+          NodeId.of(
+              (int) Values.number(words.size() == 1 ? words.get(0) : "", 1, Integer.MAX_VALUE));
+    } catch (IllegalArgumentException e) {
+      throw new IllegalArgumentException("name the node that is to lead, for instance 2", e);
     }
-    NodeId target = NodeId.of(Integer.parseInt(words.get(0)));
     return node.transferLeadership(target).thenApply(done -> "node " + target + " leads");
   }
 

@@ -5,19 +5,30 @@ import io.github.multipaxos.examples.kv.resp.ClientOptions;
 import io.github.multipaxos.log.Durability;
 import io.github.multipaxos.log.FileLogOptions;
 import io.github.multipaxos.model.ClusterId;
+import io.github.multipaxos.model.Member;
 import io.github.multipaxos.model.Members;
 import io.github.multipaxos.model.NodeId;
+import io.github.multipaxos.text.OptionFiles;
+import io.github.multipaxos.text.Values;
 import io.github.multipaxos.transport.netty.NettyOptions;
+import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
+import java.util.Stack;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.IParameterPreprocessor;
 import picocli.CommandLine.ITypeConverter;
+import picocli.CommandLine.Model.ArgSpec;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Spec;
 import picocli.CommandLine.TypeConversionException;
 
 /** The command line options of the server. picocli sets the fields. */
@@ -33,6 +44,7 @@ final class Options {
       names = "--members",
       paramLabel = "MEMBERS",
       converter = MembersConverter.class,
+      preprocessor = SeveralWords.class,
       description =
           "All members and their peer addresses: id=host:port,id=host:port,…"
               + " Required, except with --join-as.")
@@ -95,6 +107,7 @@ final class Options {
   @Option(
       names = "--max-clients",
       paramLabel = "COUNT",
+      converter = CountConverter.class,
       description =
           "The maximum number of connected clients; further clients are refused. Default: 10000, or"
               + " fewer if the open file limit of the process is too low.")
@@ -104,6 +117,7 @@ final class Options {
       names = "--client-memory",
       paramLabel = "SIZE",
       converter = SizeConverter.class,
+      preprocessor = SeveralWords.class,
       description =
           "The maximum memory for requests and unread replies of all clients, for example 64MiB; at"
               + " least 8MiB. Above the limit the server closes the clients that have been idle"
@@ -145,6 +159,7 @@ final class Options {
       defaultValue = "5s",
       paramLabel = "TIME",
       converter = DurationConverter.class,
+      preprocessor = SeveralWords.class,
       description = "The timeout of a request, for example 5s or 800ms. Default: ${DEFAULT-VALUE}.")
   private Duration timeout = Duration.ZERO;
 
@@ -153,6 +168,7 @@ final class Options {
       defaultValue = "256MiB",
       paramLabel = "SIZE",
       converter = SizeConverter.class,
+      preprocessor = SeveralWords.class,
       description =
           "The log size after which the node takes a snapshot and deletes older log segments, for"
               + " example 256MiB. Default: ${DEFAULT-VALUE}.")
@@ -162,6 +178,7 @@ final class Options {
       names = "--segment-size",
       paramLabel = "SIZE",
       converter = SizeConverter.class,
+      preprocessor = SeveralWords.class,
       description =
           "The size of a log segment file, at most 1GiB. Default: 64MiB, or half of"
               + " --snapshot-every if that is less.")
@@ -172,6 +189,7 @@ final class Options {
       defaultValue = "0s",
       paramLabel = "TIME",
       converter = DurationConverter.class,
+      preprocessor = SeveralWords.class,
       description =
           "The duration of the leader lease that READ LEASE uses, for example 500ms. Must be the"
               + " same on every node; 0s disables leases. Default: ${DEFAULT-VALUE}.")
@@ -182,6 +200,7 @@ final class Options {
       defaultValue = "300s",
       paramLabel = "TIME",
       converter = DurationConverter.class,
+      preprocessor = SeveralWords.class,
       description =
           "For how long all members must have run a newer release before the cluster uses what it"
               + " adds, after which none can go back; 0s waits for MEMBER UPGRADE. Default:"
@@ -200,6 +219,12 @@ final class Options {
     if (port < 0 || port > 65_535) {
       throw new IllegalArgumentException("--port must be 0 to 65535, was " + port);
     }
+    if (snapshotBytes < 1 << 10) {
+      throw new IllegalArgumentException(
+          "--snapshot-every must be at least 1KiB, was "
+              + snapshotBytes
+              + " bytes; add a unit, as in 256MiB");
+    }
     PaxosConfig config =
         PaxosConfig.builder()
             .operationTimeout(timeout)
@@ -214,20 +239,23 @@ final class Options {
   }
 
   private static boolean mayBootstrap(Map<String, String> environment) {
-    String value = environment.getOrDefault("KV_BOOTSTRAP", "true").strip();
-    if (!value.equalsIgnoreCase("true") && !value.equalsIgnoreCase("false")) {
+    try {
+      return Values.bool(environment.getOrDefault("KV_BOOTSTRAP", "true"));
+    } catch (IllegalArgumentException e) {
       throw new IllegalArgumentException(
-          "the environment variable KV_BOOTSTRAP must be true or false, was '" + value + "'");
+          "the environment variable KV_BOOTSTRAP: " + e.getMessage(), e);
     }
-    return value.equalsIgnoreCase("true");
   }
 
   private Members members() {
-    if ((members == null) == (joinAddress == null)) {
+    if (members != null && joinAddress == null) {
+      return members;
+    }
+    if (members != null || joinAddress == null) {
       throw new IllegalArgumentException(
           "give either --members, or --join-as with the address of this node if it is a new member");
     }
-    return members != null ? members : Members.parse(id + "=" + joinAddress);
+    return Members.of(List.of(Member.parse(NodeId.of(id), joinAddress)));
   }
 
   private KvNode.Start start() {
@@ -264,6 +292,9 @@ final class Options {
               + (heapBytes >> 20)
               + " MiB; set it lower, or raise java -Xmx");
     }
+    if (new InetSocketAddress(bind, port).isUnresolved()) { // not an invalid option: it may resolve later
+      throw new IllegalStateException("cannot listen for clients on '" + bind + "': unknown host; check --bind");
+    }
     int most = descriptors.maxClients(maxClients == null ? 0 : maxClients);
     return new ClientOptions(bind, port, most, memoryBytes);
   }
@@ -287,95 +318,97 @@ final class Options {
     return Math.max(1 << 20, Math.min(options.segmentBytes(), snapshotBytes / 2));
   }
 
-  /** Parses a member list with {@link Members#parse}. */
-  static final class MembersConverter implements ITypeConverter<Members> {
+  /** Has the server read its option files with {@link OptionFiles}. */
+  @Spec(Spec.Target.MIXEE)
+  void readOptionFiles(CommandSpec server) {
+    server.parser().expandAtFiles(false);
+    server.preprocessor(
+        (stack, command, option, info) -> {
+          List<String> words = new ArrayList<>(stack);
+          Collections.reverse(words);
+          try {
+            words = new ArrayList<>(OptionFiles.expand(words));
+          } catch (IOException e) {
+            throw new ParameterException(command.commandLine(), e.getMessage(), e);
+          }
+          Collections.reverse(words);
+          stack.clear();
+          stack.addAll(words);
+          return false;
+        });
+  }
+
+  /** Joins the words up to the next option, so that {@code 64 MiB} or a list needs no quotes. */
+  static final class SeveralWords implements IParameterPreprocessor {
     @Override
-    public Members convert(String text) {
+    public boolean preprocess(
+        Stack<String> words, CommandSpec command, ArgSpec option, Map<String, Object> info) {
+      while (words.size() > 1
+          && !words.peek().startsWith("-")
+          && !words.get(words.size() - 2).startsWith("-")) {
+        words.push(words.pop() + " " + words.pop());
+      }
+      return false;
+    }
+  }
+
+  /** Reports what a parser refuses without the name of the exception. */
+  private abstract static class Converter<T> implements ITypeConverter<T> {
+    private final Function<String, T> parser;
+
+    Converter(Function<String, T> parser) {
+      this.parser = parser;
+    }
+
+    @Override
+    public T convert(String text) {
       try {
-        return Members.parse(text);
+        return parser.apply(text);
       } catch (IllegalArgumentException e) {
         throw new TypeConversionException(e.getMessage());
       }
     }
   }
 
-  /** Parses a host with an optional port. An IPv6 address must be in brackets. */
-  static final class AddressConverter implements ITypeConverter<InetSocketAddress> {
-    private static final Pattern FORM =
-        Pattern.compile("(?:\\[([^\\]]+)\\]|([^:\\[\\]]+))(?::([0-9]{1,5}))?");
-
-    @Override
-    public InetSocketAddress convert(String text) {
-      Matcher matcher = FORM.matcher(text);
-      boolean matches = matcher.matches();
-      String digits = matches ? matcher.group(3) : null;
-      int port = digits == null ? 0 : Integer.parseInt(digits);
-      if (!matches || port > 65_535) {
-        throw new TypeConversionException(
-            "expected an address such as 10.0.0.1, 10.0.0.1:7001 or [fd00::1]:7001, was '"
-                + text
-                + "'");
-      }
-      String host = matcher.group(1) == null ? matcher.group(2) : matcher.group(1);
-      return new InetSocketAddress(host, port);
+  static final class MembersConverter extends Converter<Members> {
+    MembersConverter() {
+      super(Members::parse);
     }
   }
 
-  /** Parses the name of a cluster. */
-  static final class ClusterConverter implements ITypeConverter<ClusterId> {
-    @Override
-    public ClusterId convert(String text) {
-      try {
-        return new ClusterId(text);
-      } catch (IllegalArgumentException e) {
-        throw new TypeConversionException(e.getMessage());
-      }
+  static final class AddressConverter extends Converter<InetSocketAddress> {
+    AddressConverter() {
+      super(Values::address);
     }
   }
 
-  /** Parses the values of {@code --durability}. */
-  static final class DurabilityOption implements ITypeConverter<Durability> {
-    @Override
-    public Durability convert(String text) {
-      return switch (text) {
-        case "fsync" -> Durability.FSYNC;
-        case "unsafe-no-sync" -> Durability.UNSAFE_NO_SYNC;
-        default ->
-            throw new TypeConversionException(
-                "expected fsync or unsafe-no-sync, was '" + text + "'");
-      };
+  static final class ClusterConverter extends Converter<ClusterId> {
+    ClusterConverter() {
+      super(text -> new ClusterId(text.strip()));
     }
   }
 
-  /** Parses a size with a binary unit and returns the number of bytes. */
-  static final class SizeConverter implements ITypeConverter<Long> {
-    private static final Pattern FORM = Pattern.compile("([0-9]{1,9})(KiB|MiB|GiB)");
-
-    @Override
-    public Long convert(String text) {
-      Matcher matcher = FORM.matcher(text);
-      if (!matcher.matches() || matcher.group(1).matches("0*")) {
-        throw new TypeConversionException(
-            "expected a size such as 64KiB or 256MiB, was '" + text + "'");
-      }
-      int shift = 10 * (1 + List.of("KiB", "MiB", "GiB").indexOf(matcher.group(2)));
-      return Long.parseLong(matcher.group(1)) << shift;
+  static final class DurabilityOption extends Converter<Durability> {
+    DurabilityOption() {
+      super(text -> Values.word(text, Durability.class));
     }
   }
 
-  /** Parses a duration in seconds or milliseconds. */
-  static final class DurationConverter implements ITypeConverter<Duration> {
-    private static final Pattern FORM = Pattern.compile("([0-9]{1,9})(ms|s)");
+  static final class SizeConverter extends Converter<Long> {
+    SizeConverter() {
+      super(Values::size);
+    }
+  }
 
-    @Override
-    public Duration convert(String text) {
-      Matcher matcher = FORM.matcher(text);
-      if (!matcher.matches()) {
-        throw new TypeConversionException(
-            "expected a duration such as 5s or 800ms, was '" + text + "'");
-      }
-      long count = Long.parseLong(matcher.group(1));
-      return matcher.group(2).equals("s") ? Duration.ofSeconds(count) : Duration.ofMillis(count);
+  static final class DurationConverter extends Converter<Duration> {
+    DurationConverter() {
+      super(Values::duration);
+    }
+  }
+
+  static final class CountConverter extends Converter<Integer> {
+    CountConverter() {
+      super(Values::integer);
     }
   }
 }

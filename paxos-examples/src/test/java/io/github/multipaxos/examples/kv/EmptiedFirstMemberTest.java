@@ -176,7 +176,7 @@ class EmptiedFirstMemberTest {
     assertThat(parse(never, "--id 2 --join-as 127.0.0.1:7002").isExisting()).isFalse();
     assertThat(parse(Map.of("KV_BOOTSTRAP", "true"), founding).isExisting()).isFalse();
     assertThatIllegalArgumentException()
-        .isThrownBy(() -> parse(Map.of("KV_BOOTSTRAP", "no"), founding))
+        .isThrownBy(() -> parse(Map.of("KV_BOOTSTRAP", "maybe"), founding))
         .withMessageContaining("true or false");
   }
 }

@@ -8,17 +8,20 @@ import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.net.InetAddress;
 import java.net.ServerSocket;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import picocli.CommandLine;
+import picocli.CommandLine.ParseResult;
 
 /** Tests the command line of the server and its error messages. */
 class KvServerTest {
@@ -64,6 +67,9 @@ class KvServerTest {
         "--cluster    | a b          | cluster name must have 1 to 64 letters",
         "--durability | maybe        | expected fsync or unsafe-no-sync, was 'maybe'",
         "--timeout    | soon         | expected a duration such as 5s or 800ms, was 'soon'",
+        "--timeout    | 500          | add a unit",
+        "--timeout    | 0.001 s      | --timeout must be at least one tick of 0.02s, was 0.001s",
+        "--snapshot-every | 256      | --snapshot-every must be at least 1KiB, was 256 bytes",
         "--segment-size | 2GiB       | --segment-size must be a multiple of blockBytes, from 8"
             + " blocks to",
         "--lease      | 10s          | --lease must be zero (leases disabled)",
@@ -85,6 +91,35 @@ class KvServerTest {
     assertThat(exitCode).isEqualTo(2);
     assertThat(err.toString().lines()).singleElement().asString().contains(message);
     assertThat(out.toString()).isEmpty();
+  }
+
+  @Test
+  void readsAnOptionFileAsWindowsSavesIt() throws IOException {
+    Path file = scratch.resolve("options");
+    Files.writeString(
+        file,
+        "\uFEFF--id 1\r\n--data d\r\n--members\r\n  1 = a:1,\r\n  2=b:1\r\n--snapshot-every=64 MB"
+            + " --upgrade-delay 5m --durability UNSAFE_NO_SYNC",
+        StandardCharsets.UTF_16LE);
+
+    ParseResult parsed = KvServer.commandLine().parseArgs("@" + file);
+
+    assertThat(Stream.of("--members", "--snapshot-every", "--upgrade-delay", "--durability"))
+        .map(option -> parsed.matchedOption(option).<Object>getValue().toString())
+        .containsExactly("1=a:1,2=b:1", "67108864", "PT5M", "UNSAFE_NO_SYNC");
+  }
+
+  @Test
+  void rejectsADirectoryAsAnOptionFile() {
+    assertThat(run("@" + scratch)).isEqualTo(2);
+    assertThat(err.toString().lines())
+        .containsExactly("kv-server: " + scratch + " is a directory; name a file");
+  }
+
+  @Test
+  void callsAnUnknownHostThat() throws IOException {
+    assertThat(runWith("--bind", "[")).isEqualTo(1);
+    assertThat(err.toString()).contains("'[': unknown host; check --bind");
   }
 
   @Test

@@ -1,10 +1,19 @@
 package io.github.multipaxos.log.tool;
 
+import io.github.multipaxos.text.OptionFiles;
+import io.github.multipaxos.text.Values;
 import java.io.IOException;
 import java.io.PrintWriter;
+import java.io.UncheckedIOException;
 import java.nio.file.AccessDeniedException;
+import java.nio.file.FileAlreadyExistsException;
+import java.nio.file.FileSystemException;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.NotDirectoryException;
+import java.util.List;
 import java.util.function.Function;
 import picocli.CommandLine;
+import picocli.CommandLine.TypeConversionException;
 
 /**
  * The subcommands of {@code paxos} that work on files. Also defines the exit codes and the error
@@ -60,6 +69,7 @@ public final class FileCommands {
         .addSubcommand(new MigrateCommand(new JsonOption(json)))
         .addSubcommand(new RestoreCommand(new JsonOption(json)))
         .addSubcommand(LogCommand.commandLine(json))
+        .registerConverter(Long.class, FileCommands::number)
         .setExecutionExceptionHandler((error, command, result) -> report(command, error))
         .setParameterExceptionHandler(
             (error, arguments) -> {
@@ -69,17 +79,22 @@ public final class FileCommands {
             });
   }
 
+  private static long number(String text) {
+    try {
+      return Values.number(text);
+    } catch (IllegalArgumentException e) {
+      throw new TypeConversionException(e.getMessage());
+    }
+  }
+
   private static int report(CommandLine command, Throwable error) {
     if (error instanceof Failure failure) {
       command.getErr().println(failure.getMessage());
       return failure.exitCode();
     }
-    if (error instanceof AccessDeniedException denied) { // its message is nothing but the path
-      command.getErr().println(denied.getFile() + ": permission denied");
-      return NO_FILE;
-    }
-    if (error instanceof IOException) {
-      command.getErr().println(error.getMessage());
+    if ((error instanceof UncheckedIOException ? error.getCause() : error)
+        instanceof IOException io) {
+      command.getErr().println(describe(io));
       return NO_FILE;
     }
     command.getErr().println("internal error, please report it:");
@@ -87,10 +102,32 @@ public final class FileCommands {
     return INTERNAL_ERROR;
   }
 
+  /** Adds the cause to those messages of the JDK that are nothing but a path. */
+  private static String describe(IOException error) {
+    if (!(error instanceof FileSystemException failed) || failed.getReason() != null) {
+      return error.getMessage() == null ? error.toString() : error.getMessage();
+    }
+    if (error instanceof AccessDeniedException) {
+      return failed.getFile() + ": permission denied";
+    }
+    if (error instanceof NoSuchFileException) {
+      return failed.getFile() + " does not exist";
+    }
+    if (error instanceof FileAlreadyExistsException) {
+      return failed.getFile() + " exists already; choose another name";
+    }
+    return error instanceof NotDirectoryException
+        ? failed.getFile() + " is not a directory"
+        : error.toString();
+  }
+
   /** Runs the command and returns its exit code. */
   public static int execute(CommandLine command, String... arguments) {
     try {
-      return command.execute(arguments);
+      List<String> words = OptionFiles.expand(List.of(arguments));
+      return command.setExpandAtFiles(false).execute(words.toArray(String[]::new));
+    } catch (IOException e) {
+      return report(command, e);
     } catch (Throwable internalError) {
       return report(command, new IllegalStateException(internalError));
     } finally {

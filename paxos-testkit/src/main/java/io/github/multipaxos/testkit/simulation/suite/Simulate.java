@@ -4,14 +4,17 @@ import io.github.multipaxos.testkit.simulation.Finding;
 import io.github.multipaxos.testkit.simulation.SeedLine;
 import io.github.multipaxos.testkit.simulation.Simulation;
 import io.github.multipaxos.testkit.simulation.identity.IdentitySearch;
+import io.github.multipaxos.text.Values;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Function;
 import java.util.function.LongFunction;
 
 /**
@@ -48,12 +51,12 @@ public final class Simulate {
 
   /** Runs as the system properties say. */
   public static void main(String[] arguments) throws InterruptedException {
-    double minutes = Double.parseDouble(setting("minutes", "1"));
+    double minutes = setting("minutes", "1", Values::decimal);
     String cores = String.valueOf(Runtime.getRuntime().availableProcessors());
-    int threads = Integer.parseInt(setting("threads", cores));
+    int threads = setting("threads", cores, it -> (int) Values.number(it, 1, 4096));
     String clock = String.valueOf(System.currentTimeMillis() / 1000 * 100_000);
-    long first = Long.parseLong(setting("first", clock));
-    String name = setting("profile", "busy");
+    long first = setting("first", clock, Values::number);
+    String name = setting("profile", "busy").strip().toLowerCase(Locale.ROOT).replace('_', '-');
     System.out.printf(
         "profile %s, %s minutes, %s threads, first seed %s%n", name, minutes, threads, first);
     Simulate simulate = new Simulate(first, profile(name), minutes);
@@ -64,6 +67,17 @@ public final class Simulate {
   private static String setting(String name, String otherwise) {
     String value = System.getProperty(name, "");
     return value.isEmpty() ? otherwise : value;
+  }
+
+  /** Returns a parsed system property, or ends the process if it is invalid. */
+  private static <T> T setting(String name, String otherwise, Function<String, T> parser) {
+    try {
+      return parser.apply(setting(name, otherwise));
+    } catch (IllegalArgumentException e) {
+      System.err.println("-D" + name + ": " + e.getMessage());
+      System.exit(64);
+      throw e;
+    }
   }
 
   private static Profile profile(String name) {
@@ -122,7 +136,7 @@ public final class Simulate {
   }
 
   private void work() {
-    while (System.nanoTime() < endNanos && totals.findings() < MOST_FINDINGS) {
+    while (System.nanoTime() - endNanos < 0 && totals.findings() < MOST_FINDINGS) {
       profile.run(nextSeed.getAndIncrement(), totals);
     }
   }
