@@ -202,7 +202,9 @@ public final class Settings {
     try {
       return Path.of(text);
     } catch (InvalidPathException e) {
-      throw new IllegalArgumentException("not a path: " + e.getReason(), e);
+      throw new IllegalArgumentException(
+          "the path has characters that this system or its locale does not allow; try LC_ALL=C.UTF-8",
+          e);
     }
   }
 

@@ -10,7 +10,7 @@ import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.util.List;
+import java.util.Optional;
 
 /** Reads a small text file, whichever editor or shell has saved it. */
 public final class TextFile {
@@ -66,13 +66,16 @@ public final class TextFile {
         return new String(bytes, StandardCharsets.UTF_16BE);
       }
     }
-    for (Charset charset : List.of(StandardCharsets.UTF_8, Charset.defaultCharset())) {
-      try {
-        return charset.newDecoder().decode(ByteBuffer.wrap(bytes)).toString();
-      } catch (CharacterCodingException e) {
-        continue;
-      }
+    return strictly(bytes, StandardCharsets.UTF_8)
+        .or(() -> strictly(bytes, Charset.defaultCharset()))
+        .orElseGet(() -> new String(bytes, Charset.forName("windows-1252")));
+  }
+
+  private static Optional<String> strictly(byte[] bytes, Charset charset) {
+    try {
+      return Optional.of(charset.newDecoder().decode(ByteBuffer.wrap(bytes)).toString());
+    } catch (CharacterCodingException e) {
+      return Optional.empty();
     }
-    return new String(bytes, Charset.forName("windows-1252"));
   }
 }

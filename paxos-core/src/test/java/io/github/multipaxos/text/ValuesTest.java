@@ -105,7 +105,7 @@ class ValuesTest {
       random.ints(random.nextInt(5), 0, parts.length).forEach(it -> text.append(parts[it]));
       for (String kind : new String[] {"duration", "size", "integer", "decimal"}) {
         try {
-          parser(kind).apply(text.toString());
+          assertThat(parser(kind).apply(text.toString())).isNotNull();
         } catch (IllegalArgumentException e) {
           assertThat(e.getMessage()).startsWith("expected ").doesNotContain("\n", "\0");
         }

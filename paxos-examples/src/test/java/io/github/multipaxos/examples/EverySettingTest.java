@@ -22,6 +22,7 @@ import io.github.multipaxos.transport.netty.tls.PemFiles;
 import java.io.IOException;
 import java.lang.reflect.Method;
 import java.lang.reflect.RecordComponent;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -121,7 +122,8 @@ class EverySettingTest {
 
     NettyOptions transport = NettyOptions.defaults().with(settings);
 
-    assertThat(transport.listen()).contains(new InetSocketAddress("127.0.0.1", 7001));
+    assertThat(transport.listen())
+        .contains(new InetSocketAddress(InetAddress.getLoopbackAddress(), 7001));
     assertThat(transport.maxReconnect()).hasSeconds(1);
     assertThat(transport.tls().map(Tls::reload)).contains(Duration.ofMinutes(1));
     assertThat(transport.tls().map(Tls::files))
@@ -129,7 +131,8 @@ class EverySettingTest {
     assertThat(OperationsSettings.from(settings))
         .contains(
             new OperationsOptions(
-                    new InetSocketAddress("127.0.0.1", 8081), Optional.of("correct horse battery"))
+                    new InetSocketAddress(InetAddress.getLoopbackAddress(), 8081),
+                    Optional.of("correct horse battery"))
                 .withData(Path.of("d"))
                 .withChanges());
   }

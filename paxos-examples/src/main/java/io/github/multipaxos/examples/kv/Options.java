@@ -292,8 +292,10 @@ final class Options {
               + (heapBytes >> 20)
               + " MiB; set it lower, or raise java -Xmx");
     }
-    if (new InetSocketAddress(bind, port).isUnresolved()) { // not an invalid option: it may resolve later
-      throw new IllegalStateException("cannot listen for clients on '" + bind + "': unknown host; check --bind");
+    if (new InetSocketAddress(bind, port)
+        .isUnresolved()) { // not an invalid option: it may resolve later
+      throw new IllegalStateException(
+          "cannot listen for clients on '" + bind + "': unknown host; check --bind");
     }
     int most = descriptors.maxClients(maxClients == null ? 0 : maxClients);
     return new ClientOptions(bind, port, most, memoryBytes);
