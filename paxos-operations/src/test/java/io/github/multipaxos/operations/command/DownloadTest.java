@@ -16,7 +16,6 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -56,21 +55,17 @@ class DownloadTest {
   @Test
   @Timeout(60)
   void terminationWaitsUntilTheFileIsDeleted(@TempDir Path scratch) throws Exception {
-    Download download = new Download(body(), Duration.ofMinutes(5));
-    FutureTask<Backup> saving =
-        new FutureTask<>(
-            () -> {
-              try (download) {
-                return Backup.save(download, scratch.resolve("backup"));
-              }
-            });
-    new Thread(saving).start();
-    await().untilAsserted(() -> assertThat(scratch).isNotEmptyDirectory());
+    Thread hook;
+    try (Download download = new Download(body(), Duration.ofMinutes(5))) {
+      hook = new Thread(download::terminate);
+      hook.start();
 
-    download.terminate();
-
-    assertThat(scratch).isEmptyDirectory();
-    assertThatThrownBy(saving::get).hasMessageContaining("interrupted");
+      assertThatThrownBy(() -> Backup.save(download, scratch.resolve("backup")))
+          .hasMessageContaining("interrupted");
+      assertThat(scratch).isEmptyDirectory();
+      await().until(() -> hook.getState() == Thread.State.TIMED_WAITING);
+    }
+    hook.join();
   }
 
   @Test
