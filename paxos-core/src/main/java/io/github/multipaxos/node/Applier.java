@@ -2,8 +2,6 @@ package io.github.multipaxos.node;
 
 import io.github.multipaxos.OutcomeUnknownException;
 import io.github.multipaxos.PaxosException;
-import io.github.multipaxos.RejectedException;
-import io.github.multipaxos.RejectionReason;
 import io.github.multipaxos.UnknownOutcomeReason;
 import io.github.multipaxos.logging.AsyncLogger;
 import io.github.multipaxos.model.Command;
@@ -19,7 +17,6 @@ import io.github.multipaxos.spi.ShortageException;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
 
@@ -54,7 +51,7 @@ final class Applier<C, R> implements ReplicatedState.Outcomes<R> {
   private final Consumer<Event> inbox;
   private final SnapshotSchedule schedule;
   private final ApplyQueue queue;
-  private final Parker parker = new Parker();
+  private final Scheduler scheduler;
   private volatile SnapshotId toInstall = SnapshotId.NONE;
   private volatile long chosenThrough;
   private volatile boolean isClosed;
@@ -62,32 +59,32 @@ final class Applier<C, R> implements ReplicatedState.Outcomes<R> {
 
   /** Creates an applier that first replays the committed entries that {@code state} lacks. */
   Applier(
-      NodeSettings<C, R> settings,
       Identity self,
+      DurableLog log,
+      ApplyQueue queue,
       ClientOperations<C, R> clientOperations,
+      Activity callbacks,
       ReplicatedState<C, R> state,
       HistoryCheck history,
       ReadablePrefix readable,
       Snapshots snapshots,
-      Consumer<Event> inbox) {
+      SnapshotSchedule schedule,
+      Consumer<Event> inbox,
+      Scheduler scheduler) {
+    this.scheduler = scheduler;
     this.inbox = inbox;
     this.state = state;
     this.history = history;
-    this.log = settings.log();
+    this.log = log;
     this.self = self;
     this.proposals = clientOperations.proposals();
     this.reads = clientOperations.reads();
     this.clientOperations = clientOperations;
-    this.callbacks = clientOperations.userCode().callbacks();
-    this.queue = new ApplyQueue(settings.config().applyQueueBytes());
+    this.callbacks = callbacks;
+    this.queue = queue;
     this.readable = readable;
     this.snapshots = snapshots;
-    this.schedule =
-        new SnapshotSchedule(
-            settings.config().snapshotBytes(),
-            log::storedBytes,
-            () -> snapshots.newest().bytes(),
-            state.slot());
+    this.schedule = schedule;
     this.chosenThrough = readable.throughSlot();
   }
 
@@ -106,11 +103,6 @@ final class Applier<C, R> implements ReplicatedState.Outcomes<R> {
     for (LeasedRead read : leasedReads) {
       queue.add(read, chosenThrough);
     }
-  }
-
-  /** Wakes the apply thread. */
-  void wake() {
-    parker.wake();
   }
 
   /**
@@ -133,12 +125,7 @@ final class Applier<C, R> implements ReplicatedState.Outcomes<R> {
   void install(SnapshotId snapshot) {
     toInstall = snapshot;
     chosenThrough = Math.max(chosenThrough, snapshot.slot());
-    parker.wake();
-  }
-
-  /** Compacts the log of a witness, using a snapshot downloaded from a peer (rule L14). */
-  void adopt(SnapshotId snapshot) {
-    snapshots.adopt(snapshot, history, state::slot);
+    scheduler.applyReady();
   }
 
   /**
@@ -147,22 +134,7 @@ final class Applier<C, R> implements ReplicatedState.Outcomes<R> {
    */
   void resume(long throughSlot) {
     chosenThrough = Math.max(chosenThrough, throughSlot);
-    parker.wake();
-  }
-
-  /**
-   * Requests a snapshot as soon as possible. Once the snapshot is written, the returned future
-   * completes with the last slot that it covers. Called by any thread.
-   */
-  CompletableFuture<Long> takeSnapshot() {
-    CompletableFuture<Long> requested = schedule.request();
-    parker.wake();
-    return requested;
-  }
-
-  /** Fails pending snapshot requests and all later ones, because the node is closing. */
-  void failSnapshot(String why) {
-    schedule.close(new RejectedException(RejectionReason.STOPPED, why));
+    scheduler.applyReady();
   }
 
   /**
@@ -171,22 +143,12 @@ final class Applier<C, R> implements ReplicatedState.Outcomes<R> {
    */
   void submitLocal(long read) {
     queue.add(read, 0);
-    parker.wake();
+    scheduler.applyReady();
   }
 
   /** Stops reading from the log on shutdown. Decrees already queued may still be applied. */
   void close() {
     isClosed = true;
-    parker.wake();
-  }
-
-  boolean isClosed() {
-    return isClosed;
-  }
-
-  /** Waits until there may be work to do, for at most {@code nanos}. */
-  void await(long nanos) {
-    parker.sleep(nanos, () -> isUpToDate() && !isClosed);
   }
 
   /** Returns whether all chosen decrees are applied, no read is queued and no snapshot is due. */

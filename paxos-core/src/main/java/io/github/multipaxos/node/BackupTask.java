@@ -10,6 +10,7 @@ import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.SequenceInputStream;
+import java.nio.file.Path;
 import java.time.Instant;
 import java.util.concurrent.CompletableFuture;
 
@@ -26,6 +27,7 @@ import java.util.concurrent.CompletableFuture;
 record BackupTask<T>(
     SnapshotStore store,
     Identity self,
+    TimeSource time,
     long slot,
     BackupConsumer<T> receiver,
     CompletableFuture<T> result)
@@ -34,6 +36,15 @@ record BackupTask<T>(
   /** Consumes the stream of a backup, and is responsible for closing it. */
   interface BackupConsumer<T> {
     T receive(InputStream backup) throws IOException;
+  }
+
+  /** Returns a receiver that writes the backup to a file, and returns its slot. */
+  static BackupConsumer<Long> savingTo(Path file) {
+    return in -> {
+      try (in) {
+        return Backup.save(in, file).slot();
+      }
+    };
   }
 
   @Override
@@ -60,7 +71,7 @@ record BackupTask<T>(
             self.cluster(),
             self.node(),
             slot,
-            Instant.now(),
+            Instant.ofEpochMilli(time.wallMillis()),
             snapshot.bytes(),
             snapshot.checksum());
     return new SequenceInputStream(new ByteArrayInputStream(header.header()), content);

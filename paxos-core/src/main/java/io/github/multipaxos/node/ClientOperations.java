@@ -58,7 +58,6 @@ final class ClientOperations<C, R> {
   private final Inbox inbox;
   private final Supplier<SortedSet<NodeId>> awaited;
   private final UserCode userCode;
-  private final Stopwatch stopwatch;
   private final EndListener proposalEnds;
   private final EndListener readEnds;
   private final OperationLimiter limiter;
@@ -77,21 +76,21 @@ final class ClientOperations<C, R> {
       Identity self,
       Ticks ticks,
       Inbox inbox,
+      OperationLimiter limiter,
+      UserCode userCode,
+      Stopwatch stopwatch,
       Supplier<SortedSet<NodeId>> awaited) {
     this.codec = settings.codec();
     this.isWitness = settings.isWitness();
     this.self = self;
     this.config = settings.config();
     this.awaited = awaited;
-    this.userCode = new UserCode(settings);
-    this.stopwatch = new Stopwatch(settings.time(), new FlightRecording(settings));
+    this.userCode = userCode;
     this.proposalEnds = stopwatch::proposalEnds;
     this.readEnds = stopwatch::readEnds;
     this.ticks = ticks;
     this.inbox = inbox;
-    this.limiter =
-        new OperationLimiter(
-            config.maxPendingOperations(), config.maxPendingBytes(), config.heartbeat());
+    this.limiter = limiter;
     this.proposals = new PendingOperations<>(limiter);
     this.reads = new PendingOperations<>(limiter);
   }
@@ -102,18 +101,6 @@ final class ClientOperations<C, R> {
    */
   void onMembers(ClusterConfiguration members) {
     memberStatus = MembershipStatus.of(self.node(), members);
-  }
-
-  OperationLimiter limiter() {
-    return limiter;
-  }
-
-  Stopwatch stopwatch() {
-    return stopwatch;
-  }
-
-  UserCode userCode() {
-    return userCode;
   }
 
   PendingOperations<PendingOperation<R>> proposals() {

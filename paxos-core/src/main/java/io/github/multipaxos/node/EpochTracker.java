@@ -71,30 +71,24 @@ final class EpochTracker {
 
   EpochTracker(
       NodeSettings<?, ?> settings,
-      Identity self,
-      NamedDirectories named,
-      KnownCluster cluster,
-      RelayTransport relays,
+      HostResources host,
       StatusView statusView,
-      VotingAdmission admission,
-      FailStop failStop,
       ProtocolTiming timing,
-      Consumer<ClusterConfiguration> operations,
-      Consumer<Event> inbox) {
-    this.self = self;
+      Consumer<ClusterConfiguration> operations) {
+    this.self = host.identity();
     this.isWitness = settings.isWitness();
     this.supported = settings.supported();
     this.local = settings.members();
-    this.firstMembers = settings.log().firstEpoch().voters();
-    this.peers = settings.log().peers();
-    this.named = named;
-    this.cluster = cluster;
-    this.relays = relays;
+    this.firstMembers = host.log().firstEpoch().voters();
+    this.peers = host.log().peers();
+    this.named = host.links().directories();
+    this.cluster = host.links().cluster();
+    this.relays = host.links().relays();
     this.statusView = statusView;
-    this.admission = admission;
+    this.admission = host.links().admission();
     this.operations = operations;
-    this.failStop = failStop;
-    this.inbox = inbox;
+    this.failStop = host.failStop();
+    this.inbox = host.links().founding()::put;
     this.pending =
         new PendingMembershipChange(
             timing.retransmitTicks(), timing.electionTicks(), statusView::absent, inbox);

@@ -147,12 +147,25 @@ final class FoundingGuard {
     ticksToListen = left;
   }
 
+  /**
+   * Returns whether the start of the node should go on waiting, so that the time in which it
+   * listens does not count against the timeouts of the first operations. It hardly waits if other
+   * first members are missing: the caller may be about to start them. The wait is limited, because
+   * a node whose log is stalled counts no ticks.
+   */
+  boolean delaysStart(long waitedNanos) {
+    long redial = redialTime.toNanos();
+    return (listensAlone() || onlyListens() || (isListening() && waitedNanos < redial / 5))
+        && !failStop.hasFailed()
+        && waitedNanos < 4 * redial;
+  }
+
   /** Returns whether the node listens, and has been confirmed by all other first members. */
-  synchronized boolean onlyListens() {
+  private synchronized boolean onlyListens() {
     return isListening() && isAdmissionDue;
   }
 
-  boolean isListening() {
+  private boolean isListening() {
     return ticksToListen > 0;
   }
 

@@ -27,7 +27,7 @@ final class Inbox {
   private final AtomicLong peerBytes = new AtomicLong();
   private final long maxPeerBytes;
   private final Runnable resumePeers;
-  private Runnable wakeup = () -> {};
+  private final Runnable wakeup;
   private volatile boolean isPaused;
 
   /**
@@ -49,17 +49,11 @@ final class Inbox {
    *
    * @param maxPeerBytes the limit for messages from peers, in bytes
    * @param resumePeers called by the consumer thread when the transport may resume reading
+   * @param wakeup called after each added event, on the thread that adds it
    */
-  Inbox(long maxPeerBytes, Runnable resumePeers) {
+  Inbox(long maxPeerBytes, Runnable resumePeers, Runnable wakeup) {
     this.maxPeerBytes = maxPeerBytes;
     this.resumePeers = resumePeers;
-  }
-
-  /**
-   * Sets the callback that runs after each added event, on the thread that adds it. This method
-   * must be called before any event is added.
-   */
-  void setWakeup(Runnable wakeup) {
     this.wakeup = wakeup;
   }
 

@@ -1,6 +1,7 @@
 package io.github.multipaxos.node;
 
 import io.github.multipaxos.concurrent.InlineBudget;
+import java.io.IOException;
 import java.util.concurrent.locks.ReentrantLock;
 
 /**
@@ -19,6 +20,7 @@ final class InlineApply {
   private static final long LIMIT_NANOS = 2_000_000;
 
   private final Applier<?, ?> applier;
+  private final Scheduler scheduler;
   private final FailStop failStop;
   private final boolean isApart;
   private final InlineBudget budget;
@@ -30,8 +32,13 @@ final class InlineApply {
    * applied on the apply thread.
    */
   InlineApply(
-      Applier<?, ?> applier, FailStop failStop, NodeSettings<?, ?> settings, Stopwatch stopwatch) {
+      Applier<?, ?> applier,
+      Scheduler scheduler,
+      FailStop failStop,
+      NodeSettings<?, ?> settings,
+      Stopwatch stopwatch) {
     this.applier = applier;
+    this.scheduler = scheduler;
     this.isApart = settings.config().applyApart();
     this.failStop = failStop;
     this.budget = new InlineBudget(LIMIT_NANOS, settings.time()::nanos);
@@ -68,8 +75,12 @@ final class InlineApply {
       failStop.fail(e.getMessage(), e.getCause());
     } catch (Error e) {
       failStop.onError(thread, e);
+      scheduler.onUnexpected(e);
     } catch (Throwable e) {
       failStop.fail("cannot apply commands after slot " + applier.appliedThrough() + ": " + e, e);
+      if (!(e instanceof IOException)) {
+        scheduler.onUnexpected(e);
+      }
     }
     return false;
   }
@@ -80,7 +91,7 @@ final class InlineApply {
    */
   void applyOrWake() {
     boolean isDone = false;
-    if (!isApart && budget.isAvailable() && applyLock.tryLock()) {
+    if (scheduler.appliesInline() && !isApart && budget.isAvailable() && applyLock.tryLock()) {
       try {
         isDone = apply();
       } finally {
@@ -88,7 +99,7 @@ final class InlineApply {
       }
     }
     if (!isDone) {
-      applier.wake();
+      scheduler.applyReady();
     }
   }
 

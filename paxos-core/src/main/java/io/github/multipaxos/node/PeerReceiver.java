@@ -7,15 +7,13 @@ import io.github.multipaxos.model.Versions;
 import io.github.multipaxos.model.VoterDirectories;
 import io.github.multipaxos.protocol.Event;
 import io.github.multipaxos.spi.Transport;
-import java.util.Optional;
 import java.util.SortedSet;
 
 /** Handles the peer messages and connection events that the transport delivers. */
 final class PeerReceiver implements Transport.Receiver {
 
-  private final Inbox inbox;
+  private final Group<?, ?> group;
   private final KnownCluster cluster;
-  private final StateSources sources;
   private final DurablePosition position;
   private final StatusView statusView;
   private final VotingAdmission votingAdmission;
@@ -24,27 +22,16 @@ final class PeerReceiver implements Transport.Receiver {
   private final EpochTracker epochs;
   private final FailStop failStop;
 
-  PeerReceiver(
-      Inbox inbox,
-      KnownCluster cluster,
-      StateSources sources,
-      DurablePosition position,
-      StatusView statusView,
-      VotingAdmission votingAdmission,
-      FoundingGuard founding,
-      NamedDirectories directories,
-      EpochTracker epochs,
-      FailStop failStop) {
-    this.directories = directories;
-    this.epochs = epochs;
-    this.inbox = inbox;
-    this.cluster = cluster;
-    this.sources = sources;
-    this.position = position;
-    this.statusView = statusView;
-    this.votingAdmission = votingAdmission;
-    this.founding = founding;
-    this.failStop = failStop;
+  PeerReceiver(HostResources host, Group<?, ?> group) {
+    this.group = group;
+    this.cluster = host.links().cluster();
+    this.position = host.found().position();
+    this.statusView = group.statusView();
+    this.votingAdmission = host.links().admission();
+    this.founding = host.links().founding();
+    this.directories = host.links().directories();
+    this.epochs = group.epochs();
+    this.failStop = host.failStop();
   }
 
   @Override
@@ -52,14 +39,7 @@ final class PeerReceiver implements Transport.Receiver {
     if (directories.isContradicted(from)) {
       return true; // rule N10
     }
-    if (message instanceof Message.Heartbeat heartbeat) {
-      Optional<String> problem = epochs.missingStateMachine(heartbeat.ballot().epoch());
-      if (problem.isPresent()) {
-        failStop.fail(problem.get());
-        return true; // without an acknowledgement, so that this node is not promoted
-      }
-    }
-    return !sources.admits(from, message) || inbox.putReceived(from, message);
+    return group.receive(from, message);
   }
 
   @Override

@@ -12,19 +12,24 @@ import org.jspecify.annotations.Nullable;
 /** Tracks a leadership transfer requested on this node until it completes or fails. */
 final class PendingLeadershipTransfer {
 
+  private static final long NEVER = Long.MAX_VALUE;
+
   private @Nullable NodeId target;
+  private volatile long deadlineTick = NEVER;
   private Ballot since = Ballot.NONE;
   private CompletableFuture<Void> future = CompletableFuture.completedFuture(null);
 
   /**
    * Returns a future that completes when {@code target} becomes the leader with a ballot above
-   * {@code since}. Supersedes any pending transfer, whose future fails.
+   * {@code since}, and fails at {@code deadlineTick}. Supersedes any pending transfer, whose future
+   * fails.
    */
-  synchronized CompletableFuture<Void> await(NodeId target, Ballot since) {
+  synchronized CompletableFuture<Void> await(NodeId target, Ballot since, long deadlineTick) {
     CompletableFuture<Void> superseded = future;
     CompletableFuture<Void> next = new CompletableFuture<>();
     this.target = target;
     this.since = since;
+    this.deadlineTick = deadlineTick;
     future = next;
     superseded.completeExceptionally(
         new RejectedException(
@@ -46,6 +51,7 @@ final class PendingLeadershipTransfer {
       NodeId leader = changed.leader().get();
       if (leader.equals(target)) {
         target = null;
+        deadlineTick = NEVER;
         future.complete(null);
       } else {
         fail(
@@ -83,9 +89,23 @@ final class PendingLeadershipTransfer {
     }
   }
 
+  /** Fails the pending transfer if its time is over. Takes the lock only then. */
+  void failIfOverdue(long tick) {
+    if (tick >= deadlineTick) {
+      synchronized (this) {
+        if (tick >= deadlineTick) {
+          fail(
+              RejectionReason.DEADLINE,
+              "node " + target + " did not become leader in time; check that it is running");
+        }
+      }
+    }
+  }
+
   /** Fails the future of the pending leadership transfer, if there is one. */
   synchronized void fail(RejectionReason reason, String why) {
     target = null; // first, because a callback may request the next transfer
+    deadlineTick = NEVER;
     future.completeExceptionally(new RejectedException(reason, why));
   }
 }

@@ -7,8 +7,8 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReferenceArray;
-import java.util.function.Consumer;
 import java.util.function.LongPredicate;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -16,25 +16,31 @@ import org.jspecify.annotations.Nullable;
  * Holds the pending proposals or the pending reads, by operation number. The thread that removes an
  * operation completes it. Each operation is therefore completed once, even if several threads try.
  *
- * <p>An operation is stored in an array, at its number modulo the length of the array, without a
- * lock or an allocation. If an older operation still occupies the array element that a new
- * operation needs, the new operation is stored in an overflow map.
+ * <p>An operation is stored in a table, at its number modulo the length of the table, without a
+ * lock or an allocation. If an older operation still occupies that place, a larger table is put in
+ * front. Operations never move, so the smaller tables stay. What finds no place in the largest
+ * table is stored in an overflow map.
  *
  * @param <O> the type of the operations
  */
 final class PendingOperations<O extends PendingOperation<?>> {
 
-  /**
-   * The size of the array; a power of two. An operation whose array index is occupied goes into the
-   * overflow map.
-   */
-  private static final int TABLE_SIZE = 1 << 13;
+  // All three are powers of two.
+  private static final int FIRST_LENGTH = 16;
+  private static final int GROWTH = 8;
+  private static final int MAX_LENGTH = 1 << 13;
 
   private final OperationLimiter limiter;
   private final AtomicLong lastNumber = new AtomicLong();
-  private final AtomicReferenceArray<@Nullable O> table = new AtomicReferenceArray<>(TABLE_SIZE);
+  private volatile Table<O> largest = new Table<>(new AtomicReferenceArray<>(FIRST_LENGTH), null);
   private final Map<Long, O> overflow = new ConcurrentHashMap<>();
   private volatile @Nullable Supplier<PaxosException> failure;
+
+  private record Table<O>(AtomicReferenceArray<@Nullable O> places, @Nullable Table<O> smaller) {
+    int indexOf(long number) {
+      return (int) number & places.length() - 1;
+    }
+  }
 
   PendingOperations(OperationLimiter limiter) {
     this.limiter = limiter;
@@ -47,9 +53,7 @@ final class PendingOperations<O extends PendingOperation<?>> {
   long add(O operation) {
     long number = lastNumber.incrementAndGet();
     operation.setNumber(number);
-    if (!table.compareAndSet(indexOf(number), null, operation)) {
-      overflow.put(number, operation);
-    }
+    store(number, operation);
     Supplier<PaxosException> why = failure;
     if (why != null) { // failAll may have missed this operation
       fail(number, why);
@@ -57,14 +61,38 @@ final class PendingOperations<O extends PendingOperation<?>> {
     return number;
   }
 
-  private static int indexOf(long number) {
-    return (int) number & TABLE_SIZE - 1;
+  private void store(long number, O operation) {
+    Table<O> table = largest;
+    while (!table.places.compareAndSet(table.indexOf(number), null, operation)) {
+      if (table.places.length() >= MAX_LENGTH) {
+        overflow.put(number, operation);
+        return;
+      }
+      table = largerThan(table);
+    }
+  }
+
+  private synchronized Table<O> largerThan(Table<O> full) {
+    if (largest == full) {
+      largest = new Table<>(new AtomicReferenceArray<>(full.places.length() * GROWTH), full);
+    }
+    return largest;
+  }
+
+  /** Returns the length of the largest table. */
+  int capacity() {
+    return largest.places.length();
   }
 
   /** Returns an operation without removing it, or null if it is completed already. */
   @Nullable O get(long number) {
-    O operation = table.get(indexOf(number));
-    return operation != null && operation.number() == number ? operation : overflow.get(number);
+    for (Table<O> table = largest; table != null; table = table.smaller) {
+      O operation = table.places.get(table.indexOf(number));
+      if (operation != null && operation.number() == number) {
+        return operation;
+      }
+    }
+    return overflow.get(number);
   }
 
   /** Removes and returns an operation, or returns null if it is completed already. */
@@ -83,8 +111,12 @@ final class PendingOperations<O extends PendingOperation<?>> {
    */
   private boolean tryRemove(O operation) {
     long number = operation.number();
-    return table.compareAndSet(indexOf(number), operation, null)
-        || overflow.remove(number, operation);
+    for (Table<O> table = largest; table != null; table = table.smaller) {
+      if (table.places.compareAndSet(table.indexOf(number), operation, null)) {
+        return true;
+      }
+    }
+    return overflow.remove(number, operation);
   }
 
   /** Fails an operation unless it is completed already. */
@@ -100,50 +132,47 @@ final class PendingOperations<O extends PendingOperation<?>> {
    * becomes overdue only if the thread that should have completed it is blocked or slow.
    */
   void failOverdue(long nowNanos, long graceNanos, Supplier<PaxosException> why) {
-    forEach(
-        operation -> {
-          if (operation.isOverdue(nowNanos, graceNanos)) {
-            fail(operation.number(), why);
-          }
-        });
+    failWhere(operation -> operation.isOverdue(nowNanos, graceNanos), why);
   }
 
   /** Fails the operations whose numbers satisfy {@code which}, and returns those numbers. */
   List<Long> failIf(LongPredicate which, Supplier<PaxosException> why) {
-    List<Long> failed = new ArrayList<>();
-    forEach(
-        operation -> {
-          if (which.test(operation.number())) {
-            fail(operation.number(), why);
-            failed.add(operation.number());
-          }
-        });
-    return failed;
+    return failWhere(operation -> which.test(operation.number()), why);
   }
 
   /** Fails all operations, including those that are added later. */
   void failAll(Supplier<PaxosException> why) {
     failure = why;
-    forEach(operation -> fail(operation.number(), why));
+    failWhere(operation -> true, why);
+  }
+
+  /** Fails operations from the oldest on, wherever they are stored, and returns their numbers. */
+  private List<Long> failWhere(Predicate<O> which, Supplier<PaxosException> why) {
+    List<Long> numbers = numbersWhere(which);
+    numbers.sort(null);
+    numbers.forEach(number -> fail(number, why));
+    return numbers;
   }
 
   boolean isEmpty() {
-    for (int index = 0; index < TABLE_SIZE; index++) {
-      if (table.get(index) != null) {
-        return false;
-      }
-    }
-    return overflow.isEmpty();
+    return numbersWhere(operation -> true).isEmpty();
   }
 
-  private void forEach(Consumer<O> visitor) {
-    long used = Math.min(TABLE_SIZE, lastNumber.get() + 1);
-    for (int index = 0; index < used; index++) {
-      O operation = table.get(index);
-      if (operation != null) {
-        visitor.accept(operation);
+  private List<Long> numbersWhere(Predicate<O> which) {
+    List<Long> numbers = new ArrayList<>();
+    for (Table<O> table = largest; table != null; table = table.smaller) {
+      for (int index = 0; index < table.places.length(); index++) {
+        O operation = table.places.get(index);
+        if (operation != null && which.test(operation)) {
+          numbers.add(operation.number());
+        }
       }
     }
-    overflow.values().forEach(visitor);
+    for (O operation : overflow.values()) {
+      if (which.test(operation)) {
+        numbers.add(operation.number());
+      }
+    }
+    return numbers;
   }
 }

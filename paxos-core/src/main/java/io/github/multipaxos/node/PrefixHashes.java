@@ -12,7 +12,7 @@ import java.util.concurrent.atomic.AtomicLongArray;
  * Stores past values of the {@link RollingHash}, more sparsely for older slots (rule L13). Keeps
  * the hashes of the latest 127 slots, the latest 127 even slots, the latest 127 multiples of four,
  * and so on. A node can therefore compare the hash of its log with that of any peer, however far
- * behind the peer is, and needs only 32 KiB of memory.
+ * behind the peer is, and needs 1 KiB of memory for each doubling of its log, at most 32 KiB.
  *
  * <p>Written by one thread at a time, and read by any.
  */
@@ -23,9 +23,9 @@ final class PrefixHashes {
 
   /**
    * One ring buffer per level: level <i>n</i> stores the hashes of the latest slots that are
-   * multiples of 2<sup>n</sup>.
+   * multiples of 2<sup>n</sup>. A level is added with its first slot.
    */
-  private final AtomicLongArray hashes = new AtomicLongArray(LEVELS * KEPT);
+  private volatile AtomicLongArray hashes = new AtomicLongArray(0);
 
   private volatile long newest;
 
@@ -48,10 +48,29 @@ final class PrefixHashes {
 
   /** Stores the hash of the log up to and including {@code slot}, which becomes the newest slot. */
   void add(long slot, long hash) {
+    AtomicLongArray rings = hashes;
+    int needed = (levelOf(slot) + 1) * KEPT;
+    if (rings.length() < needed) {
+      rings = copyOf(rings, needed);
+      hashes = rings;
+    }
     for (int level = levelOf(slot); level >= 0; level--) {
-      hashes.lazySet(index(level, slot), hash);
+      rings.lazySet(index(level, slot), hash);
     }
     newest = slot;
+  }
+
+  private static AtomicLongArray copyOf(AtomicLongArray rings, int length) {
+    AtomicLongArray copy = new AtomicLongArray(length);
+    for (int i = 0; i < rings.length(); i++) {
+      copy.setPlain(i, rings.getPlain(i));
+    }
+    return copy;
+  }
+
+  /** Returns the number of hashes for which memory is allocated. */
+  int capacity() {
+    return hashes.length();
   }
 
   /** Returns the hash of the log up to and including {@code slot}; 0 if that hash is not stored. */
@@ -60,7 +79,9 @@ final class PrefixHashes {
       return 0;
     }
     int level = levelOf(slot);
-    long hash = hashes.get(index(level, slot));
+    int index = index(level, slot);
+    AtomicLongArray rings = hashes; // read after newest, so that it has the level of an added slot
+    long hash = index < rings.length() ? rings.get(index) : 0;
     // Calculated after the hash was read, because another thread may have overwritten the hash.
     long distance = (newest >> level) - (slot >> level);
     return distance < KEPT - 1 ? hash : 0;
@@ -84,9 +105,7 @@ final class PrefixHashes {
   /** Returns an independent copy. Must be called by the thread that calls {@link #add}. */
   PrefixHashes copy() {
     PrefixHashes copy = new PrefixHashes();
-    for (int i = 0; i < LEVELS * KEPT; i++) {
-      copy.hashes.setPlain(i, hashes.getPlain(i));
-    }
+    copy.hashes = copyOf(hashes, hashes.length());
     copy.newest = newest;
     return copy;
   }

@@ -27,6 +27,7 @@ import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.LongSupplier;
 
 /**
  * Makes the status of peer connections and the latest state of the protocol core readable by any
@@ -147,7 +148,11 @@ final class StatusView {
    *     tolerated, which leaves a read the time to be answered
    */
   void updateProgress(
-      ProtocolCore core, long tick, int electionTicks, int operationTicks, long appliedThrough) {
+      ProtocolCore core,
+      long tick,
+      int electionTicks,
+      int operationTicks,
+      LongSupplier appliedThrough) {
     if (tick >= progressTick) {
       progressTick = tick + PROGRESS_TICKS;
       progress = core.progress();
@@ -160,7 +165,7 @@ final class StatusView {
           tick,
           !core.leader().equals(Ballot.NONE),
           Math.max(progress.knownThrough(), core.chosenThrough()),
-          appliedThrough,
+          appliedThrough.getAsLong(),
           Math.max(operationTicks / 4, 4 * PROGRESS_TICKS));
     }
   }

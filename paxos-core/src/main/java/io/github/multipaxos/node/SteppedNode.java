@@ -9,6 +9,7 @@ import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.model.WantedMembers;
 import io.github.multipaxos.protocol.Event;
 import java.io.IOException;
+import java.io.InputStream;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -17,9 +18,9 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 
 /**
- * A node without threads, for simulators. It has the same components as a {@link ThreadedNode}, but
- * each of them runs only when the simulator calls the corresponding method. All methods are called
- * by one thread.
+ * A node without threads, for simulators. It runs the same {@link Host} as a {@link ThreadedNode},
+ * but each piece of work runs only when the simulator calls the corresponding method. All methods
+ * are called by one thread.
  *
  * <p>Unexpected exceptions (those caused by neither the disk nor the state machine) propagate to
  * the caller, so that the simulator detects the bug. A {@link ThreadedNode} would stop instead.
@@ -29,10 +30,39 @@ import java.util.function.Function;
  */
 public final class SteppedNode<C, R> {
 
-  private final NodeParts<C, R> parts;
+  private final Host<C, R> host;
+  private final Group<C, R> group;
 
-  private SteppedNode(NodeParts<C, R> parts) {
-    this.parts = parts;
+  private SteppedNode(Host<C, R> host) {
+    this.host = host;
+    this.group = host.group();
+  }
+
+  /** Wakes nobody: the simulator asks {@link #hasEvents} and {@link #isUpToDate}. */
+  private record SteppedScheduler(Executor executor, BooleanSupplier inline) implements Scheduler {
+    @Override
+    public void stepReady() {}
+
+    @Override
+    public void applyReady() {}
+
+    @Override
+    public Executor background(Lane lane) {
+      return executor;
+    }
+
+    @Override
+    public boolean appliesInline() {
+      return inline.getAsBoolean();
+    }
+
+    @Override
+    public void onUnexpected(Throwable thrown) {
+      if (thrown instanceof Error error) {
+        throw error;
+      }
+      throw thrown instanceof RuntimeException e ? e : new IllegalStateException(thrown);
+    }
   }
 
   /**
@@ -52,100 +82,91 @@ public final class SteppedNode<C, R> {
       StepObserver observer,
       BooleanSupplier appliesInline)
       throws IOException {
-    NodeParts<C, R> parts =
-        NodeParts.open(
-            settings,
-            new Environment(
-                new FailStop(),
-                reader,
-                reader,
-                settings.listener()::onEvent,
-                observer,
-                appliesInline));
-    parts.ticks().start();
-    return new SteppedNode<>(parts);
+    Scheduler scheduler = new SteppedScheduler(reader, appliesInline);
+    return new SteppedNode<>(
+        Host.open(settings, new FailStop(), scheduler, settings.listener()::onEvent, observer));
   }
 
   /** Proposes a command, as {@code PaxosNode} does. */
   public CompletableFuture<R> propose(C command, Duration timeout) {
-    return parts.clientOperations().propose(command, timeout);
+    return group.propose(command, timeout);
   }
 
   /** Runs a query, as {@code PaxosNode} does. */
   public <T> CompletableFuture<T> read(
       Consistency consistency, Function<Moment, T> query, Duration timeout) {
-    return parts.clientOperations().read(consistency, query, timeout, parts.applier()::submitLocal);
+    return group.read(consistency, query, timeout);
   }
 
-  /**
-   * Starts a leadership transfer if this node leads. If {@code target} is {@link NodeId#NOBODY},
-   * this node selects the new leader.
-   */
-  public void transferLeadership(NodeId target) {
-    parts.inbox().put(new Event.TransferLeadership(target, parts.statusView().absent()));
+  /** Transfers leadership, as {@code PaxosNode} does. */
+  public CompletableFuture<Void> transferLeadership(NodeId target) {
+    return group.transferLeadership(target);
+  }
+
+  /** Transfers leadership, if this node leads, to a member that this node selects. */
+  public void handOverLeadership() {
+    group.handOverLeadership();
   }
 
   /** Changes the members, as {@code PaxosNode} does. */
   public CompletableFuture<ClusterConfiguration> changeMembers(
       Function<ClusterConfiguration, WantedMembers> change) {
-    return parts.epochs().change(change);
+    return group.changeMembers(change);
   }
 
   /** Takes a snapshot, as {@code PaxosNode} does. */
   public CompletableFuture<Long> snapshot() {
-    return parts.applier().takeSnapshot();
+    return group.snapshot();
+  }
+
+  /** Takes a backup, as {@code PaxosNode} does. The caller must close the stream. */
+  public CompletableFuture<InputStream> backup() {
+    return group.backup(in -> in);
   }
 
   /** Returns whether events are waiting for the next call of {@link #runOnce}. */
   public boolean hasEvents() {
-    return parts.protocol().hasEvents();
+    return host.hasEvents();
   }
 
   /** Runs one iteration of the protocol with the current tick and the events in the inbox. */
   public void runOnce() {
-    parts.protocol().runOnce();
+    host.step();
   }
 
   /** Runs the applier once. Returns false if the applier had no work that was ready to run. */
   public boolean apply() {
-    try {
-      return parts.applier().runOnce();
-    } catch (StateMachineFailure e) {
-      parts.failStop().fail(e.getMessage(), e.getCause());
-    } catch (IOException e) {
-      parts.failStop().fail("cannot apply from the log: " + e.getMessage(), e);
-    }
-    return false;
+    return group.apply();
   }
 
   /** Returns whether this node has applied everything that it knows to be chosen. */
   public boolean isUpToDate() {
-    return parts.applier().isUpToDate();
+    return group.isUpToDate();
   }
 
   /** Fails the operations whose deadline has passed, as the watchdog thread does. */
   public void failOverdue() {
-    parts.clientOperations().failOverdue();
+    group.failOverdue();
   }
 
   /** Returns the time until the next tick, in nanoseconds of the node's own clock. */
   public long nanosUntilNextTick() {
-    return parts.ticks().nanosUntilNext();
+    return host.resources().ticks().nanosUntilNext();
   }
 
   /** Returns the time until the given tick begins, in nanoseconds of the node's own clock. */
   public long nanosUntil(long tick) {
-    return parts.ticks().nanosUntil(tick);
+    return host.resources().ticks().nanosUntil(tick);
   }
 
   /** Returns the identity of the node, including its boot count. */
   public Identity identity() {
-    return parts.identity();
+    return host.resources().identity();
   }
 
   /** Returns the current status of the node. */
   public NodeStatus status() {
-    return parts.status();
+    return group.status();
   }
 
   /**
@@ -153,7 +174,7 @@ public final class SteppedNode<C, R> {
    * failed node.
    */
   public Optional<String> failure() {
-    return parts.failStop().reason();
+    return host.resources().failStop().reason();
   }
 
   /**
@@ -161,8 +182,8 @@ public final class SteppedNode<C, R> {
    * leadership.
    */
   public void beginClose() {
-    parts.clientOperations().limiter().close("the node is closing");
-    transferLeadership(NodeId.NOBODY);
+    group.refuseOperations("the node is closing");
+    group.handOverLeadership();
   }
 
   /**
@@ -170,7 +191,7 @@ public final class SteppedNode<C, R> {
    * that call must be the last one.
    */
   public void endClose() {
-    parts.inbox().put(new Event.Closing());
+    group.put(new Event.Closing());
   }
 
   /**
@@ -178,7 +199,6 @@ public final class SteppedNode<C, R> {
    * the transport.
    */
   public void crash(String why) {
-    parts.clientOperations().failAll(why);
-    parts.epochs().close(why);
+    group.failAll(why);
   }
 }

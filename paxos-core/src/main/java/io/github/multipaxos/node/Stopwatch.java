@@ -119,22 +119,22 @@ final class Stopwatch implements DurableLog.SyncListener {
     }
   }
 
-  /** Appends to the log, and measures how long the records wait until the log writes them. */
-  void append(LogWrite write, DurableLog log) {
+  /**
+   * Returns the callback with which {@code write} must be appended now. It also measures how long
+   * the records wait until the log writes them.
+   */
+  Runnable timed(LogWrite write) {
     long began = began();
     if (began == OFF || write.records().isEmpty()) {
-      log.appendNow(write.records(), write);
-    } else {
-      log.appendNow(
-          write.records(),
-          () -> { // on the thread that has just synced them
-            if (syncBegan != OFF) {
-              long nanos = Math.max(0, syncBegan - began);
-              report(it -> it.waitedForLog(nanos));
-            }
-            write.run();
-          });
+      return write;
     }
+    return () -> { // on the thread that has just synced them
+      if (syncBegan != OFF) {
+        long nanos = Math.max(0, syncBegan - began);
+        report(it -> it.waitedForLog(nanos));
+      }
+      write.run();
+    };
   }
 
   @Override

@@ -1,19 +1,16 @@
 package io.github.multipaxos.node;
 
-import io.github.multipaxos.Backup;
 import io.github.multipaxos.Consistency;
 import io.github.multipaxos.Moment;
+import io.github.multipaxos.NodeEvent;
 import io.github.multipaxos.NodeListener;
 import io.github.multipaxos.NodeStatus;
 import io.github.multipaxos.NodeTimings;
-import io.github.multipaxos.RejectedException;
-import io.github.multipaxos.RejectionReason;
 import io.github.multipaxos.logging.AsyncLogger;
 import io.github.multipaxos.model.ClusterConfiguration;
 import io.github.multipaxos.model.NodeId;
-import io.github.multipaxos.model.Role;
 import io.github.multipaxos.model.WantedMembers;
-import io.github.multipaxos.protocol.Event;
+import io.github.multipaxos.protocol.Notice;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Path;
@@ -21,25 +18,22 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Consumer;
 import java.util.function.Function;
-import org.jspecify.annotations.Nullable;
 
 /**
- * A running node: its components and their threads.
+ * A running node: a {@link Host} with one {@link Group}, and the threads that execute it.
  *
  * @param <C> the command type
  * @param <R> the result type
  */
 public final class ThreadedNode<C, R> implements AutoCloseable {
 
-  private final NodeParts<C, R> parts;
-  private final PendingLeadershipTransfer transfer;
-  private final NodeThreads threads;
+  private final Host<C, R> host;
+  private final Group<C, R> group;
+  private final FailStop failStop;
+  private final HostThreads threads;
   private final EventPublisher publisher;
 
   /**
@@ -50,234 +44,103 @@ public final class ThreadedNode<C, R> implements AutoCloseable {
    */
   public static <C, R> ThreadedNode<C, R> start(NodeSettings<C, R> settings) throws IOException {
     FailStop failStop = new FailStop();
-    ExecutorService reader =
-        Executors.newSingleThreadExecutor(
-            task -> NodeThreads.thread(settings, failStop, "reader", task));
-    ExecutorService writer =
-        Executors.newSingleThreadExecutor(
-            task -> NodeThreads.thread(settings, failStop, "snapshots", task));
+    ThreadScheduler scheduler = new ThreadScheduler(settings, failStop);
     EventPublisher publisher = new EventPublisher(settings.listener(), failStop);
-    PendingLeadershipTransfer transfer = new PendingLeadershipTransfer();
     FlightJournal journal = new FlightJournal(new FlightRecording(settings));
-    Environment environment =
-        new Environment(
-            failStop,
-            reader,
-            writer,
-            event -> { // on the protocol thread or a thread of the transport
-              NodeLog.write(event);
-              publisher.publish(event);
-              transfer.observe(event);
-              journal.observe(event);
-            },
-            (core, inputs, effects) ->
-                effects
-                    .notices()
-                    .forEach(
-                        notice -> {
-                          NodeLog.write(notice);
-                          transfer.observe(notice);
-                          journal.observe(notice);
-                        }),
-            () -> true);
-    NodeParts<C, R> parts = open(settings, environment);
-    NodeThreads threads =
-        new NodeThreads(new NodeThreads.Parts(parts, transfer, publisher, reader, writer));
-    parts.ticks().start();
-    threads.start();
-    ThreadedNode<C, R> node = new ThreadedNode<>(parts, transfer, threads, publisher);
+    Consumer<NodeEvent> events =
+        event -> { // on the protocol thread or a thread of the transport
+          EventLogger.write(event);
+          publisher.publish(event);
+          journal.observe(event);
+        };
+    Consumer<Notice> notices =
+        notice -> {
+          EventLogger.write(notice);
+          journal.observe(notice);
+        };
+    StepObserver observer = (core, inputs, effects) -> effects.notices().forEach(notices);
+    Host<C, R> host;
+    try {
+      host = Host.open(settings, failStop, scheduler, events, observer);
+    } catch (IOException | RuntimeException e) {
+      AsyncLogger.flush(HostThreads.LOG_FLUSH_TIMEOUT);
+      throw e;
+    }
+    ThreadedNode<C, R> node = new ThreadedNode<>(host, scheduler, publisher);
+    node.threads.start();
     node.awaitListening();
     return node;
   }
 
-  /**
-   * Waits while a first member listens before it votes (rule N13), so that this time does not count
-   * against the timeouts of the first operations. It does not wait if other first members are
-   * missing: the caller may be about to start them. The wait is limited, because a node whose log
-   * is stalled counts no ticks.
-   */
+  private ThreadedNode(Host<C, R> host, ThreadScheduler scheduler, EventPublisher publisher) {
+    this.host = host;
+    this.group = host.group();
+    this.failStop = host.resources().failStop();
+    this.threads = new HostThreads(host, scheduler, publisher);
+    this.publisher = publisher;
+  }
+
+  /** Waits as long as {@link FoundingGuard#delaysStart} says. Throws if a lone member stops. */
   private void awaitListening() throws IOException {
-    FoundingGuard founding = parts.founding();
+    FoundingGuard founding = host.resources().links().founding();
     boolean isAlone = founding.listensAlone();
     long begun = System.nanoTime();
-    long redial = parts.settings().transport().redialTime().toNanos();
-    long limit = 4 * redial;
-    while ((founding.listensAlone()
-            || founding.onlyListens()
-            || (founding.isListening() && System.nanoTime() - begun < redial / 5))
-        && !parts.failStop().hasFailed()
-        && !Thread.currentThread().isInterrupted()
-        && System.nanoTime() - begun < limit) {
+    while (founding.delaysStart(System.nanoTime() - begun)
+        && !Thread.currentThread().isInterrupted()) {
       LockSupport.parkNanos(this, 2_000_000);
     }
-    Optional<String> failure = parts.failStop().reason();
+    Optional<String> failure = failStop.reason();
     if (isAlone && failure.isPresent()) {
       close();
       throw new IOException(failure.get());
     }
   }
 
-  private static <C, R> NodeParts<C, R> open(NodeSettings<C, R> settings, Environment environment)
-      throws IOException {
-    try {
-      return NodeParts.open(settings, environment);
-    } catch (IOException | RuntimeException e) {
-      AsyncLogger.flush(NodeThreads.LOG_FLUSH_TIMEOUT);
-      throw e;
-    }
-  }
-
-  private ThreadedNode(
-      NodeParts<C, R> parts,
-      PendingLeadershipTransfer transfer,
-      NodeThreads threads,
-      EventPublisher publisher) {
-    this.publisher = publisher;
-    this.parts = parts;
-    this.transfer = transfer;
-    this.threads = threads;
-  }
-
   /** Proposes a command; see {@code PaxosNode}. */
   public CompletableFuture<R> propose(C command, Duration timeout) {
-    ClientOperations<C, R> operations = parts.clientOperations();
-    FlightEvents.OperationEvent event = operations.stopwatch().recording().proposal();
-    return recorded(event, operations.propose(command, timeout));
+    return group.propose(command, timeout);
   }
 
   /** Runs a query; see {@code PaxosNode}. */
   public <T> CompletableFuture<T> read(
       Consistency consistency, Function<Moment, T> query, Duration timeout) {
-    ClientOperations<C, R> operations = parts.clientOperations();
-    FlightEvents.OperationEvent event = operations.stopwatch().recording().read();
-    return recorded(
-        event, operations.read(consistency, query, timeout, parts.applier()::submitLocal));
-  }
-
-  private static <T> CompletableFuture<T> recorded(
-      FlightEvents.@Nullable OperationEvent event, CompletableFuture<T> future) {
-    if (event != null) {
-      event.endWith(future);
-    }
-    return future;
+    return group.read(consistency, query, timeout);
   }
 
   /** Transfers leadership; see {@code PaxosNode}. */
   public CompletableFuture<Void> transferLeadership(NodeId target) {
-    RejectedException refusal = parts.clientOperations().limiter().refusal();
-    if (refusal != null) {
-      return CompletableFuture.failedFuture(refusal);
-    }
-    ClusterConfiguration members = parts.epochs().configuration();
-    MembershipStatus memberStatus = MembershipStatus.of(parts.identity().node(), members);
-    if (memberStatus.isRemoved()) {
-      return CompletableFuture.failedFuture(memberStatus.removed());
-    }
-    StatusView.View view = parts.statusView().view();
-    if (view.role() != Role.LEADER) {
-      return CompletableFuture.failedFuture(notLeading(view));
-    }
-    if (!members.membership().mayLead(target)) {
-      return CompletableFuture.failedFuture(
-          new IllegalArgumentException(
-              "node "
-                  + target
-                  + " is not among the members that may lead, "
-                  + members.membership().leaders()));
-    }
-    if (target.equals(parts.identity().node())) {
-      return CompletableFuture.completedFuture(null);
-    }
-    CompletableFuture<Void> future = transfer.await(target, view.ballot());
-    parts.inbox().put(new Event.TransferLeadership(target));
-    return NodeFuture.of(future, parts.clientOperations().userCode())
-        .orTimeout(parts.settings().config().operationTimeout().toNanos(), TimeUnit.NANOSECONDS)
-        .exceptionallyCompose(e -> CompletableFuture.failedFuture(transferFailure(target, e)));
-  }
-
-  private RejectedException notLeading(StatusView.View view) {
-    String leader =
-        view.leaderNode().map(it -> "; node " + it + " does").orElse(", and knows no leader");
-    return new RejectedException(
-        RejectionReason.NOT_LEADING,
-        "node "
-            + parts.identity().node()
-            + " does not lead"
-            + leader
-            + ". Request the transfer on the leader");
-  }
-
-  private static Throwable transferFailure(NodeId target, Throwable cause) {
-    return cause instanceof TimeoutException
-        ? new RejectedException(
-            RejectionReason.DEADLINE,
-            "node " + target + " did not become leader in time; check that it is running")
-        : cause;
+    return group.transferLeadership(target);
   }
 
   /** Returns the latest committed cluster configuration on this node. */
   public ClusterConfiguration members() {
-    return parts.epochs().configuration();
+    return group.epochs().configuration();
   }
 
   /** Changes the members; see {@code PaxosNode}. */
   public CompletableFuture<ClusterConfiguration> changeMembers(
       Function<ClusterConfiguration, WantedMembers> change) {
-    RejectedException refusal = parts.clientOperations().limiter().refusal();
-    return refusal == null
-        ? NodeFuture.of(parts.epochs().change(change), parts.clientOperations().userCode())
-        : CompletableFuture.failedFuture(refusal);
+    return group.changeMembers(change);
   }
 
   /** Takes a snapshot; see {@code PaxosNode}. */
   public CompletableFuture<Long> snapshot() {
-    if (parts.settings().isWitness()) {
-      return CompletableFuture.failedFuture(parts.clientOperations().noStateMachine());
-    }
-    RejectedException refusal = parts.clientOperations().limiter().refusal();
-    return refusal == null
-        ? NodeFuture.of(parts.applier().takeSnapshot(), parts.clientOperations().userCode())
-        : CompletableFuture.failedFuture(refusal);
+    return group.snapshot();
   }
 
   /** Writes a backup to a file; see {@code PaxosNode}. */
   public CompletableFuture<Long> backup(Path file) {
-    return backup(
-        in -> {
-          try (in) {
-            return Backup.save(in, file).slot();
-          }
-        });
+    return group.backup(BackupTask.savingTo(file));
   }
 
   /** Takes a backup of the replicated state. The caller must close the stream. */
   public CompletableFuture<InputStream> backup() {
-    return backup(in -> in);
-  }
-
-  /**
-   * Performs a linearizable read and then takes a snapshot, so that the backup contains every
-   * command whose result was returned before this call.
-   */
-  private <T> CompletableFuture<T> backup(BackupTask.BackupConsumer<T> receiver) {
-    return read(Consistency.LINEARIZABLE, at -> at, parts.settings().config().operationTimeout())
-        .thenCompose(at -> snapshot())
-        .thenCompose(slot -> startBackupTask(slot, receiver));
-  }
-
-  private <T> CompletableFuture<T> startBackupTask(
-      long slot, BackupTask.BackupConsumer<T> receiver) {
-    CompletableFuture<T> result = new CompletableFuture<>();
-    BackupTask<T> task =
-        new BackupTask<>(
-            parts.settings().log().snapshots(), parts.identity(), slot, receiver, result);
-    NodeThreads.thread(parts.settings(), parts.failStop(), "backup", task).start();
-    return result;
+    return group.backup(in -> in);
   }
 
   /** Returns a future that completes once the node is ready; see {@code PaxosNode}. */
   public CompletableFuture<Void> whenReady() {
-    return threads.ready().add(new NodeFuture<>(parts.clientOperations().userCode()));
+    return group.whenReady();
   }
 
   /** Adds a listener; see {@code PaxosNode}. */
@@ -287,17 +150,17 @@ public final class ThreadedNode<C, R> implements AutoCloseable {
 
   /** Registers a callback for latency measurements; see {@code PaxosNode}. */
   public void addTimings(NodeTimings timings) {
-    parts.clientOperations().stopwatch().add(timings);
+    host.resources().stopwatch().add(timings);
   }
 
   /** Returns what an operator should change in the options of the node; see {@code PaxosNode}. */
   public List<String> warnings() {
-    return FoundingOptions.warnings(parts.settings(), members());
+    return host.warnings();
   }
 
   /** Returns the current status of the node. */
   public NodeStatus status() {
-    return parts.status();
+    return group.status();
   }
 
   /**
@@ -308,13 +171,13 @@ public final class ThreadedNode<C, R> implements AutoCloseable {
    */
   @Override
   public void close() {
-    parts.clientOperations().limiter().close("node " + parts.identity().node() + " is closing");
-    if (threads.isOwn(Thread.currentThread())) {
+    group.refuseOperations("node " + host.settings().self() + " is closing");
+    if (threads.isCurrent()) {
       threads.close();
       return;
     }
-    parts.inbox().put(new Event.TransferLeadership(NodeId.NOBODY, parts.statusView().absent()));
-    long endNanos = System.nanoTime() + parts.settings().config().closeTimeout().toNanos();
+    group.handOverLeadership();
+    long endNanos = System.nanoTime() + host.settings().config().closeTimeout().toNanos();
     while (!isDone() && System.nanoTime() < endNanos) {
       LockSupport.parkNanos(this, 2_000_000);
     }
@@ -325,21 +188,10 @@ public final class ThreadedNode<C, R> implements AutoCloseable {
   /** Waits until the node has stopped; see {@code PaxosNode}. */
   public Optional<String> awaitStop() throws InterruptedException {
     threads.awaitEnd();
-    return parts.failStop().reason();
+    return failStop.reason();
   }
 
   private boolean isDone() {
-    return parts.failStop().hasFailed()
-        || threads.hasEnded()
-        || (needsNoTransfer() && parts.clientOperations().isIdle());
-  }
-
-  /**
-   * Returns whether the shutdown can proceed without a leadership transfer, because this node is
-   * not the leader or no other node can lead.
-   */
-  private boolean needsNoTransfer() {
-    return parts.statusView().view().role() != Role.LEADER
-        || parts.epochs().configuration().membership().leaders().size() == 1;
+    return failStop.hasFailed() || threads.hasEnded() || group.isReadyToStop();
   }
 }

@@ -2,6 +2,7 @@ package io.github.multipaxos.node;
 
 import io.github.multipaxos.protocol.Event;
 import java.time.Duration;
+import java.util.concurrent.TimeUnit;
 
 /** Converts monotonic clock readings and durations to ticks. */
 final class Ticks {
@@ -67,7 +68,7 @@ final class Ticks {
 
   /** Returns a duration in ticks, rounded up, at least one. */
   int of(Duration duration) {
-    long ticks = (duration.toNanos() + tickNanos - 1) / tickNanos;
+    long ticks = (TimeUnit.NANOSECONDS.convert(duration) - 1) / tickNanos + 1; // saturates
     return Math.toIntExact(Math.max(1, Math.min(ticks, Integer.MAX_VALUE / 4)));
   }
 }

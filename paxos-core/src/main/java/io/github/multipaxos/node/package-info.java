@@ -17,16 +17,16 @@
  *       was stuck, reports application code that blocks another thread, and shuts the node down.
  * </ul>
  *
- * <p>The node's components do not start these threads, and also work without them. {@link
- * io.github.multipaxos.node.ThreadedNode} runs each component on its thread. {@link
- * io.github.multipaxos.node.SteppedNode} has no threads: a simulator drives each component step by
- * step.
+ * <p>A {@link io.github.multipaxos.node.Group} starts none of these threads. Its {@link
+ * io.github.multipaxos.node.Host} owns the log and the transport, and is executed either by the
+ * threads of a {@link io.github.multipaxos.node.ThreadedNode}, or step by step by a simulator
+ * through a {@link io.github.multipaxos.node.SteppedNode}.
  *
  * <p>The log and the transport have threads of their own. The transport's threads put messages into
  * the inbox. The log's thread sends the messages that must wait for a sync (vows), such as promises
  * and accepted messages.
  *
- * <p>Read {@link io.github.multipaxos.node.NodeLoop} first, and then {@link
+ * <p>Read {@link io.github.multipaxos.node.Stepper} first, and then {@link
  * io.github.multipaxos.protocol.EffectDispatcher}, which defines the order of effects and ensures
  * that no promise or vote is confirmed before it is durable.
  */

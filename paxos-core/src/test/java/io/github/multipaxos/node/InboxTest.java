@@ -17,7 +17,13 @@ class InboxTest {
   private static final Message MESSAGE = new Fetch(1, 1);
 
   private final List<String> happened = new ArrayList<>();
-  private final Inbox inbox = new Inbox(3 * MESSAGE.bytes(), () -> happened.add("resume"));
+  private final Inbox inbox =
+      new Inbox(3 * MESSAGE.bytes(), () -> happened.add("resume"), this::wake);
+  private Runnable wakeup = () -> {};
+
+  private void wake() {
+    wakeup.run();
+  }
 
   private List<Event> take() {
     List<Event> events = new ArrayList<>();
@@ -27,7 +33,7 @@ class InboxTest {
 
   @Test
   void wakesTheTakerWhenThereIsSomethingToTake() {
-    inbox.setWakeup(() -> happened.add(inbox.isEmpty() ? "for nothing" : "wake"));
+    wakeup = () -> happened.add(inbox.isEmpty() ? "for nothing" : "wake");
 
     inbox.put(new Event.Admitted());
 

@@ -15,10 +15,11 @@ import org.junit.jupiter.api.Test;
 class PendingLeadershipTransferTest {
 
   private static final NodeId TARGET = NodeId.of(2);
+  private static final long DEADLINE = 100;
   private static final Ballot BALLOT = new Ballot(1, NodeId.of(1));
 
   private final PendingLeadershipTransfer transfer = new PendingLeadershipTransfer();
-  private final CompletableFuture<Void> future = transfer.await(TARGET, BALLOT);
+  private final CompletableFuture<Void> future = transfer.await(TARGET, BALLOT, DEADLINE);
 
   private RejectedException rejection() {
     assertThat(future).isCompletedExceptionally();
@@ -42,6 +43,26 @@ class PendingLeadershipTransferTest {
   }
 
   @Test
+  void failsAtItsDeadline() {
+    transfer.failIfOverdue(DEADLINE - 1);
+    assertThat(future).isNotDone();
+
+    transfer.failIfOverdue(DEADLINE);
+
+    assertThat(rejection().reason()).isEqualTo(RejectionReason.DEADLINE);
+    assertThat(rejection()).hasMessageContaining("node 2 did not become leader in time");
+  }
+
+  @Test
+  void doesNotFailARequestAtTheDeadlineOfAnEarlierOne() {
+    CompletableFuture<Void> later = transfer.await(TARGET, BALLOT, DEADLINE + 1);
+
+    transfer.failIfOverdue(DEADLINE);
+
+    assertThat(later).isNotDone();
+  }
+
+  @Test
   void ignoresWhatHappensToTransfersToOthers() {
     transfer.observe(new Notice.KeepsLeading(BALLOT, NodeId.of(3)));
     transfer.observe(new Notice.CannotBeReplaced(BALLOT, NodeId.of(3)));
@@ -52,7 +73,7 @@ class PendingLeadershipTransferTest {
   @Test
   void tracksATransferThatACallbackRequests() {
     CompletableFuture<Void> retried =
-        future.exceptionallyCompose(e -> transfer.await(TARGET, BALLOT));
+        future.exceptionallyCompose(e -> transfer.await(TARGET, BALLOT, DEADLINE));
 
     transfer.observe(new Notice.KeepsLeading(BALLOT, TARGET));
     transfer.observe(new NodeEvent.LeaderChanged(Optional.of(TARGET), new Ballot(2, TARGET)));

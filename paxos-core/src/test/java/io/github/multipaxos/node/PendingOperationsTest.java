@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
 class PendingOperationsTest {
@@ -55,6 +56,36 @@ class PendingOperationsTest {
     assertThat(pending.isEmpty()).isTrue();
     assertThat(limiter.operations()).isZero();
     assertThat(limiter.bytes()).isZero();
+  }
+
+  @Test
+  void growsWithTheOperationsInFlightAndNotWithTheirNumbers() {
+    for (int i = 0; i < 1000; i++) {
+      assertThat(pending.take(pending.add(acquired()))).isNotNull();
+    }
+    assertThat(pending.capacity()).isEqualTo(16);
+
+    for (int i = 0; i < 100; i++) {
+      pending.add(acquired());
+    }
+    assertThat(pending.capacity()).isEqualTo(128);
+
+    for (int i = 0; i < MANY / 2; i++) {
+      pending.add(acquired());
+    }
+    assertThat(pending.capacity()).isEqualTo(8192);
+  }
+
+  @Test
+  void losesNoOperationWhileSeveralThreadsMakeItGrow() {
+    for (int round = 0; round < 20; round++) {
+      PendingOperations<PendingOperation<String>> growing = new PendingOperations<>(limiter);
+      IntStream.range(0, 1200).parallel().forEach(i -> growing.add(acquired()));
+
+      assertThat(growing.failIf(number -> true, PendingOperationsTest::stopped))
+          .isEqualTo(LongStream.rangeClosed(1, 1200).boxed().toList());
+      assertThat(limiter.operations()).isZero();
+    }
   }
 
   @Test

@@ -38,6 +38,27 @@ class PrefixHashesTest {
   }
 
   @Test
+  void growsByOneRingWithEachDoublingOfTheLog() {
+    assertThat(hashes.capacity()).isZero();
+
+    addThrough(1023, hashes);
+    assertThat(hashes.capacity()).isEqualTo(10 * 128);
+
+    addThrough(1024, hashes);
+    assertThat(hashes.capacity()).isEqualTo(11 * 128);
+    assertThat(hashes.copy().capacity()).isEqualTo(11 * 128);
+    assertThat(hashes.after(512)).isEqualTo(-512);
+  }
+
+  @Test
+  void knowsNothingBeforeTheFirstSlotThatWasAdded() {
+    hashes.add(1001, 7);
+
+    assertThat(hashes.after(1001)).isEqualTo(7);
+    assertThat(hashes.upTo(1000)).isEqualTo(PrefixHash.NONE);
+  }
+
+  @Test
   void knowsEachOfTheLatestSlots() {
     addThrough(FAR, hashes);
 

@@ -39,6 +39,7 @@ final class SimulatedProcess<C, R> {
   private final CheckedStateMachine<C, R> stateMachine;
   private final SteppedNode<NumberedCommand<C>, PlacedResult<R>> node;
   private final DelayCheck delays;
+  private final TransferCheck transfers;
   private final Deque<Runnable> deferred = new ArrayDeque<>();
   private final Deque<Runnable> pendingCallbacks = new ArrayDeque<>();
   private boolean isOver;
@@ -60,6 +61,7 @@ final class SimulatedProcess<C, R> {
     this.machine = machine;
     this.stateMachine = new CheckedStateMachine<>(world, machine.id());
     this.delays = new DelayCheck(machine.id(), world.config());
+    this.transfers = new TransferCheck(machine.id(), world.config(), machine.clock());
     this.node = SteppedNode.start(settings(), this::read, this::observe, machine::appliesInline);
     tick();
     watch();
@@ -115,9 +117,13 @@ final class SimulatedProcess<C, R> {
     return isOver;
   }
 
-  /** Asks the node to transfer leadership, if it leads. */
+  /** Asks the node to transfer leadership; to {@link NodeId#NOBODY} for a member of its choice. */
   void transferLeadership(NodeId target) {
-    node.transferLeadership(target);
+    if (target.equals(NodeId.NOBODY)) {
+      node.handOverLeadership();
+    } else {
+      transfers.request(node, target, world.coverage()::mark);
+    }
     wake();
   }
 
@@ -276,6 +282,7 @@ final class SimulatedProcess<C, R> {
         WATCHDOG_NANOS,
         () -> {
           check(node::failOverdue);
+          transfers.check();
           machine.requireBoundedDisk();
           watch();
         });

@@ -237,6 +237,11 @@ final class SteppedCluster {
     }
   }
 
+  /** Lets time pass in which no node runs. */
+  void passWithoutSteps(Duration duration) {
+    time.millis += duration.toMillis();
+  }
+
   private void work() {
     boolean isBusy = true;
     while (isBusy) {

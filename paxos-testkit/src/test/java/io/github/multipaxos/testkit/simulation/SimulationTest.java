@@ -87,6 +87,15 @@ class SimulationTest {
             "applied after the iteration");
   }
 
+  @Test
+  void requestsTransfersAsAnApplicationDoes() {
+    Faults faults = Faults.none().with(Fault.LEADERSHIP_TRANSFER, 1);
+
+    Report report = counters(3).seed(1).duration(Duration.ofSeconds(15)).faults(faults).run();
+
+    assertThat(report.coverage().counts()).containsKey("transfer completed");
+  }
+
   /** A run fails if either of the two clusters does not pass all its checks at the end. */
   @Test
   void harmsNeitherOfTwoClustersWhoseAddressesAreMixedUp() {

@@ -14,11 +14,11 @@ import org.slf4j.event.Level;
  * operator's attention are logged at WARN. Elections and lost connections are part of every
  * restart, so they are logged at INFO.
  */
-final class NodeLog {
+final class EventLogger {
 
   private static final Logger LOG = AsyncLogger.of("io.github.multipaxos.node");
 
-  private NodeLog() {}
+  private EventLogger() {}
 
   static void write(Notice notice) {
     LOG.atLevel(levelOf(notice)).log("{}", notice);

@@ -14,35 +14,37 @@ import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.slf4j.event.Level;
 
-class NodeLogTest {
+class EventLoggerTest {
 
   private static final NodeId NODE = NodeId.of(1);
   private static final Ballot BALLOT = new Ballot(1, NODE);
 
   @Test
   void logsNormalEventsOfARestartAsInfo() {
-    assertThat(NodeLog.levelOf(new Notice.LosesLeader(BALLOT))).isEqualTo(Level.INFO);
-    assertThat(NodeLog.levelOf(new Notice.StepsDown(BALLOT, 0, "follows"))).isEqualTo(Level.INFO);
-    assertThat(NodeLog.levelOf(new Notice.KeepsLeading(BALLOT, NodeId.NOBODY)))
+    assertThat(EventLogger.levelOf(new Notice.LosesLeader(BALLOT))).isEqualTo(Level.INFO);
+    assertThat(EventLogger.levelOf(new Notice.StepsDown(BALLOT, 0, "follows")))
         .isEqualTo(Level.INFO);
-    assertThat(NodeLog.levelOf(new Notice.Campaigns(BALLOT))).isEqualTo(Level.DEBUG);
+    assertThat(EventLogger.levelOf(new Notice.KeepsLeading(BALLOT, NodeId.NOBODY)))
+        .isEqualTo(Level.INFO);
+    assertThat(EventLogger.levelOf(new Notice.Campaigns(BALLOT))).isEqualTo(Level.DEBUG);
   }
 
   /** {@link PauseAlarm} and {@link UserCodeWatch} know the cause. */
   @Test
   void leavesTheWarningOfAPauseToOthers() {
-    assertThat(NodeLog.levelOf(new MachineNotice.Paused(100))).isEqualTo(Level.DEBUG);
+    assertThat(EventLogger.levelOf(new MachineNotice.Paused(100))).isEqualTo(Level.DEBUG);
   }
 
   @Test
   void logsProblemsAsWarnings() {
-    assertThat(NodeLog.levelOf(new MachineNotice.FindsItsDiskSlow(BALLOT))).isEqualTo(Level.WARN);
-    assertThat(NodeLog.levelOf(new Notice.KeepsLeading(BALLOT, NODE))).isEqualTo(Level.WARN);
+    assertThat(EventLogger.levelOf(new MachineNotice.FindsItsDiskSlow(BALLOT)))
+        .isEqualTo(Level.WARN);
+    assertThat(EventLogger.levelOf(new Notice.KeepsLeading(BALLOT, NODE))).isEqualTo(Level.WARN);
   }
 
   @Test
   void logsReplicasThatDifferAsAnError() {
-    assertThat(NodeLog.levelOf(new MachineNotice.StatesDiffer(new TreeMap<>())))
+    assertThat(EventLogger.levelOf(new MachineNotice.StatesDiffer(new TreeMap<>())))
         .isEqualTo(Level.ERROR);
   }
 

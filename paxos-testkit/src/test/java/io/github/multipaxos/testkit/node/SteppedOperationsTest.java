@@ -1,0 +1,120 @@
+package io.github.multipaxos.testkit.node;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.github.multipaxos.Backup;
+import io.github.multipaxos.PaxosConfig;
+import io.github.multipaxos.RejectedException;
+import io.github.multipaxos.RejectionReason;
+import io.github.multipaxos.model.NodeId;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Leadership transfers and backups need no thread and no timer but those of a simulator. */
+class SteppedOperationsTest {
+
+  private static final Duration SECOND = Duration.ofSeconds(1);
+
+  /** Shorter than the two election timeouts after which a leader gives a transfer up. */
+  private static final Duration TIMEOUT = Duration.ofMillis(500);
+
+  private SteppedCluster cluster;
+  private int leader;
+  private int follower;
+
+  @BeforeEach
+  void elect() throws IOException {
+    PaxosConfig config =
+        PaxosConfig.builder().tick(Duration.ofMillis(50)).operationTimeout(TIMEOUT).build();
+    cluster = new SteppedCluster(3, config, Sum::new);
+    cluster.pass(Duration.ofSeconds(5));
+    leader = cluster.leader();
+    follower = leader % 3 + 1;
+  }
+
+  private CompletableFuture<Void> transfer() {
+    return cluster.node(leader).transferLeadership(NodeId.of(follower));
+  }
+
+  private static RejectionReason rejectionOf(CompletableFuture<?> future) {
+    assertThat(future).isCompletedExceptionally();
+    Throwable failure = future.handle((result, e) -> e).join();
+    return ((RejectedException) (failure instanceof CompletionException e ? e.getCause() : failure))
+        .reason();
+  }
+
+  @Test
+  void completesATransferWhenTheTargetLeads() {
+    CompletableFuture<Void> transfer = transfer();
+    cluster.pass(TIMEOUT);
+
+    assertThat(transfer).isCompleted();
+    assertThat(cluster.leader()).isEqualTo(follower);
+    assertThat(rejectionOf(transfer())).isEqualTo(RejectionReason.NOT_LEADING);
+  }
+
+  @Test
+  void failsATransferByTheClockOfTheNode() {
+    cluster.kill(follower);
+
+    CompletableFuture<Void> transfer = transfer();
+    cluster.pass(TIMEOUT);
+    assertThat(transfer).isNotDone();
+    cluster.pass(Duration.ofMillis(50));
+
+    assertThat(rejectionOf(transfer)).isEqualTo(RejectionReason.DEADLINE);
+    assertThat(transfer.handle((nothing, e) -> e).join()).isInstanceOf(CompletionException.class);
+  }
+
+  @Test
+  void failsATransferInTimeWhileTheNodeTakesNoSteps() {
+    CompletableFuture<Void> transfer = transfer();
+
+    cluster.passWithoutSteps(SECOND);
+    cluster.node(leader).failOverdue();
+
+    assertThat(rejectionOf(transfer)).isEqualTo(RejectionReason.DEADLINE);
+  }
+
+  @Test
+  void failsWhatIsPendingWhenTheNodeStops() {
+    CompletableFuture<Void> transfer = transfer();
+    CompletableFuture<Long> snapshot = cluster.node(leader).snapshot();
+    CompletableFuture<InputStream> backup = cluster.node(leader).backup();
+
+    cluster.kill(leader);
+
+    assertThat(rejectionOf(transfer)).isEqualTo(RejectionReason.STOPPED);
+    assertThat(rejectionOf(snapshot)).isEqualTo(RejectionReason.STOPPED);
+    assertThat(rejectionOf(backup)).isEqualTo(RejectionReason.STOPPED);
+  }
+
+  @Test
+  void backsUpWhatWasAcknowledgedOnANodeThatHasNotAppliedIt(@TempDir Path directory)
+      throws IOException {
+    cluster.holdStateMachine(follower, true);
+    CompletableFuture<Long> acknowledged = cluster.propose(leader, 42, SECOND);
+    cluster.pass(SECOND);
+    assertThat(acknowledged).isCompleted();
+
+    CompletableFuture<InputStream> backup = cluster.node(follower).backup();
+    cluster.holdStateMachine(follower, false);
+    cluster.pass(TIMEOUT);
+
+    assertThat(backup).isCompleted();
+    try (InputStream in = backup.join()) {
+      Backup saved = Backup.save(in, directory.resolve("backup"));
+      assertThat(saved.node()).isEqualTo(NodeId.of(follower));
+      assertThat(saved.slot()).isEqualTo(cluster.node(leader).status().appliedSlot());
+      assertThat(saved.taken()).isEqualTo(Instant.ofEpochMilli(6_050));
+    }
+  }
+}
