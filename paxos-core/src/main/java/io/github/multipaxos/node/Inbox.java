@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * Queues events for the protocol thread. The queue supports multiple producers and a single
  * consumer. If the total size of the queued messages from peers reaches a limit, the transport is
  * asked to pause reading (back-pressure). The node's own proposals do not count towards this limit,
- * because {@link OperationLimiter} limits them.
+ * because {@code OperationLimiter} limits them.
  */
 final class Inbox {
 
