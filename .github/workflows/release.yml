@@ -1,7 +1,8 @@
 name: release
 
 # A tag such as v0.1.0 uploads that version to Maven Central, where a maintainer checks and publishes
-# it. Started by hand, it rehearses with a key of its own and uploads nothing. See docs/releasing.md.
+# it. Started by hand, it rehearses with a key of its own and uploads nothing.
+# See docs/contributing.md.
 on:
   push:
     tags: ['v*']
