@@ -148,6 +148,7 @@ class LostDirectoryTest {
    */
   @Test
   void aLostMemberCannotBeReplacedByAnotherInTheMemberList() throws Exception {
+    sites.forEach(Site::neverUpgrade); // later epochs take their members from the log
     startAll();
     one.close();
     two.write("without the first");

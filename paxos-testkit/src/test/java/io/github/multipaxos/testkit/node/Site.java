@@ -42,6 +42,7 @@ final class Site implements AutoCloseable {
   private final NodeId id;
   private final Path directory;
   private final Observations<NodeEvent> events = new Observations<>();
+  private PaxosConfig config = CONFIG;
   private @Nullable Journal journal;
   private @Nullable PaxosNode<String, String> node;
 
@@ -56,6 +57,11 @@ final class Site implements AutoCloseable {
     return new Site(others, id.value(), directory);
   }
 
+  /** Keeps the cluster in its first epoch, which the upgrade of a new cluster would end. */
+  void neverUpgrade() {
+    config = CONFIG.toBuilder().upgradeDelay(Duration.ZERO).build();
+  }
+
   /** Starts a node. It gets a new state machine and an empty list of events. */
   Site start() throws IOException {
     Journal fresh = new Journal(id);
@@ -67,7 +73,7 @@ final class Site implements AutoCloseable {
             .members(members)
             .log(FileLog.in(directory, LOG))
             .transport(NettyTransport.create(NETWORK))
-            .config(CONFIG)
+            .config(config)
             .listener(events::add)
             .start();
     return this;
