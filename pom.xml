@@ -65,6 +65,8 @@
 
     <slf4j.version>2.0.20</slf4j.version>
     <netty.version>4.2.18.Final</netty.version>
+    <!-- Frameworks choose the version of Netty. The transport is also tested with this one. -->
+    <netty.oldest>4.1.112.Final</netty.oldest>
     <protobuf.version>4.36.2</protobuf.version>
     <logback.version>1.6.6</logback.version>
     <micrometer.version>1.18.0</micrometer.version>

@@ -14,6 +14,11 @@
   <name>Multi-Paxos Netty transport</name>
   <description>A Transport over Netty.</description>
 
+  <properties>
+    <!-- The tests that run once more with the oldest Netty. -->
+    <netty.oldest.tests>OlderNettyTest</netty.oldest.tests>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.github.multipaxos</groupId>
@@ -29,6 +34,7 @@
       <!-- The library uses only constants of the generated classes, and the tests compare with them. -->
       <scope>provided</scope>
     </dependency>
+    <!-- Name only artifacts that Netty 4.1 has too. Its BOM would leave any other at 4.2. -->
     <dependency>
       <groupId>io.netty</groupId>
       <artifactId>netty-transport</artifactId>
@@ -69,6 +75,11 @@
       <artifactId>logback-classic</artifactId>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <groupId>org.ow2.asm</groupId>
+      <artifactId>asm</artifactId>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 
   <build>
@@ -81,6 +92,47 @@
             <arg>-Xdoclint/package:-io.github.multipaxos.transport.netty.proto</arg>
           </compilerArgs>
         </configuration>
+      </plugin>
+      <plugin>
+        <artifactId>maven-surefire-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>oldest-netty</id>
+            <goals>
+              <goal>test</goal>
+            </goals>
+            <configuration>
+              <includes>
+                <include>${netty.oldest.tests}</include>
+              </includes>
+              <reportNameSuffix>oldest-netty</reportNameSuffix>
+              <systemPropertyVariables>
+                <netty.oldest>${netty.oldest}</netty.oldest>
+              </systemPropertyVariables>
+              <classpathDependencyExcludes>
+                <exclude>io.netty:netty-buffer</exclude>
+                <exclude>io.netty:netty-codec-base</exclude>
+                <exclude>io.netty:netty-common</exclude>
+                <exclude>io.netty:netty-handler</exclude>
+                <exclude>io.netty:netty-resolver</exclude>
+                <exclude>io.netty:netty-transport*</exclude>
+              </classpathDependencyExcludes>
+              <additionalClasspathDependencies>
+                <dependency>
+                  <groupId>io.netty</groupId>
+                  <artifactId>netty-handler</artifactId>
+                  <version>${netty.oldest}</version>
+                </dependency>
+                <dependency>
+                  <groupId>io.netty</groupId>
+                  <artifactId>netty-transport-native-epoll</artifactId>
+                  <version>${netty.oldest}</version>
+                  <classifier>linux-x86_64</classifier>
+                </dependency>
+              </additionalClasspathDependencies>
+            </configuration>
+          </execution>
+        </executions>
       </plugin>
       <plugin>
         <artifactId>maven-jar-plugin</artifactId>

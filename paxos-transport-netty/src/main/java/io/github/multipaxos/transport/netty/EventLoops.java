@@ -3,21 +3,16 @@ package io.github.multipaxos.transport.netty;
 import io.github.multipaxos.logging.AsyncLogger;
 import io.netty.channel.Channel;
 import io.netty.channel.DefaultSelectStrategyFactory;
-import io.netty.channel.IoEventLoop;
-import io.netty.channel.IoHandlerFactory;
+import io.netty.channel.EventLoop;
 import io.netty.channel.SelectStrategyFactory;
 import io.netty.channel.ServerChannel;
-import io.netty.channel.SingleThreadIoEventLoop;
 import io.netty.channel.epoll.Epoll;
-import io.netty.channel.epoll.EpollIoHandler;
 import io.netty.channel.epoll.EpollServerSocketChannel;
 import io.netty.channel.epoll.EpollSocketChannel;
-import io.netty.channel.nio.NioIoHandler;
 import io.netty.channel.socket.nio.NioServerSocketChannel;
 import io.netty.channel.socket.nio.NioSocketChannel;
 import io.netty.util.concurrent.FastThreadLocalThread;
 import io.netty.util.concurrent.Future;
-import java.nio.channels.spi.SelectorProvider;
 import java.time.Duration;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ThreadFactory;
@@ -39,7 +34,7 @@ import org.slf4j.Logger;
  */
 record EventLoops(
     String threadName,
-    IoEventLoop loop,
+    EventLoop loop,
     Class<? extends ServerChannel> server,
     Class<? extends Channel> client,
     Consumer<Throwable> onError) {
@@ -58,11 +53,13 @@ record EventLoops(
         spin.isZero()
             ? DefaultSelectStrategyFactory.INSTANCE
             : () -> new SpinStrategy(spin, System::nanoTime);
+    ThreadFactory threads = task -> thread(threadName, task);
+    LoopFactory loops = LoopFactory.forThisNetty();
     if (Epoll.isAvailable()) {
       LOG.debug("uses native epoll thread={}", threadName);
       return new EventLoops(
           threadName,
-          loop(threadName, EpollIoHandler.newFactory(0, strategy)),
+          loops.epoll(threads, strategy),
           EpollServerSocketChannel.class,
           EpollSocketChannel.class,
           onError);
@@ -73,15 +70,10 @@ record EventLoops(
         Epoll.unavailabilityCause());
     return new EventLoops(
         threadName,
-        loop(threadName, NioIoHandler.newFactory(SelectorProvider.provider(), strategy)),
+        loops.nio(threads, strategy),
         NioServerSocketChannel.class,
         NioSocketChannel.class,
         onError);
-  }
-
-  private static IoEventLoop loop(String threadName, IoHandlerFactory factory) {
-    ThreadFactory threads = task -> thread(threadName, task);
-    return new SingleThreadIoEventLoop(null, threads, factory);
   }
 
   private static Thread thread(String name, Runnable task) {
