@@ -49,6 +49,7 @@ public final class KvServer implements Callable<Integer> {
 
   /** Runs a node until the process receives a signal or the node fails. */
   public static void main(String[] args) {
+    NameCache.disable();
     KvServer server = new KvServer();
     Runtime.getRuntime().addShutdownHook(new Thread(server::stop, "kv-shutdown"));
     System.exit(server.commandLine.execute(args));

@@ -12,10 +12,14 @@ import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelInitializer;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.ChannelPipeline;
+import io.netty.channel.ChannelPromise;
 import io.netty.channel.WriteBufferWaterMark;
 import io.netty.util.concurrent.Future;
+import java.net.ConnectException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.util.Arrays;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -24,6 +28,7 @@ import org.jspecify.annotations.Nullable;
 final class Connections {
 
   private static final int BACKLOG = 128;
+  private static final long LOOKUP_MILLIS = 500;
 
   /**
    * A channel becomes unwritable above 512 KiB of unsent data, and writable again below 256 KiB.
@@ -85,11 +90,48 @@ final class Connections {
                         whenFailed.accept(failure);
                       } else {
                         InetAddress address = addresses[attempt % addresses.length];
-                        connect(new InetSocketAddress(address, member.port()), connection)
-                            .addListener(done -> report(done, whenFailed));
+                        ChannelFuture socket =
+                            connect(new InetSocketAddress(address, member.port()), connection);
+                        socket.addListener(done -> report(done, whenFailed));
+                        abandonIfMoved(member.host(), address, socket, connection);
                       }
                     }));
     return connection;
+  }
+
+  /**
+   * Looks the name up again and again while an attempt gets no answer, and ends the attempt once
+   * the name has lost the address. An address that was given up is often silent, so the attempt
+   * would otherwise last until its timeout.
+   */
+  private void abandonIfMoved(
+      String host, InetAddress address, ChannelFuture socket, Connection connection) {
+    BooleanSupplier isPending = () -> socket.channel().isOpen() && connection.peer() == null;
+    Consumer<InetAddress @Nullable []> compare =
+        addresses -> {
+          if (!isPending.getAsBoolean()) {
+            return;
+          }
+          if (addresses == null || Arrays.asList(addresses).contains(address)) {
+            abandonIfMoved(host, address, socket, connection);
+            return;
+          }
+          String reason = "the name has lost the address " + address.getHostAddress();
+          connection.close(CloseReason.Kind.FAILED, reason);
+          if (socket instanceof ChannelPromise connecting) {
+            connecting.tryFailure(new ConnectException(reason));
+          }
+          socket.channel().close();
+        };
+    loops.schedule(
+        LOOKUP_MILLIS,
+        () -> {
+          if (isPending.getAsBoolean()) {
+            resolver
+                .resolve(host)
+                .whenComplete((found, failure) -> loops.execute(() -> compare.accept(found)));
+          }
+        });
   }
 
   private static void report(Future<?> done, Consumer<Throwable> whenFailed) {

@@ -9,6 +9,7 @@ import io.github.multipaxos.spi.PeerMemory;
 import io.github.multipaxos.spi.Traffic;
 import io.github.multipaxos.spi.Transport;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.ScheduledExecutorService;
@@ -28,6 +29,11 @@ import org.jspecify.annotations.Nullable;
  * Without TLS, anyone who can reach the port can act as a member, so the transport refuses to
  * listen on a non-loopback address unless {@link NettyOptions#onTrustedNetwork} declares the
  * network trusted.
+ *
+ * <p>Each attempt to connect asks the JVM for the address of the peer's name. If addresses change,
+ * as those of pods do, set the security properties {@code networkaddress.cache.ttl} and {@code
+ * networkaddress.cache.negative.ttl} to 0 before the JVM's first lookup. Otherwise a peer that has
+ * moved is unreachable for up to 30 seconds.
  */
 public final class NettyTransport implements Transport {
 
@@ -60,7 +66,8 @@ public final class NettyTransport implements Transport {
     if (closed.get() || !starts.compareAndSet(false, true)) {
       throw new IllegalStateException("a transport can be started only once; create another one");
     }
-    Network starting = new Network(options, self, members, peers, receiver);
+    Network starting =
+        new Network(options, self, members, peers, receiver, InetAddress::getAllByName);
     try {
       starting.listen();
     } catch (IOException | RuntimeException e) {

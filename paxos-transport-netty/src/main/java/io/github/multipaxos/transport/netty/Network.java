@@ -16,7 +16,6 @@ import io.github.multipaxos.transport.netty.tls.ClaimedNode;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
 import java.io.IOException;
-import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
@@ -64,7 +63,8 @@ final class Network {
       Identity self,
       Members members,
       PeerMemory memory,
-      Transport.Receiver receiver) {
+      Transport.Receiver receiver,
+      Resolver.Lookup names) {
     String threads = "paxos-" + self.cluster() + "-" + self.node() + "-net-";
     this.options = options;
     this.cluster = self.cluster();
@@ -76,7 +76,7 @@ final class Network {
                     new IllegalArgumentException(
                         "node " + self.node() + " is not among the members " + members));
     this.loops = EventLoops.open(threads + "loop", options.spin(), receiver::failed);
-    this.resolver = new Resolver(threads + "resolve", InetAddress::getAllByName);
+    this.resolver = new Resolver(threads + "resolve", names);
     this.log = new RateLimitedLog(LOG, LOG_INTERVAL, System::nanoTime);
     Local local =
         new Local(
@@ -269,8 +269,8 @@ final class Network {
         await(closed, self.id());
       }
     }
-    resolver.close();
     loops.close();
+    resolver.close();
     if (tls != null) {
       tls.close();
     }

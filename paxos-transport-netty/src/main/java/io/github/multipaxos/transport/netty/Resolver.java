@@ -10,8 +10,9 @@ import java.util.concurrent.TimeUnit;
 
 /**
  * Resolves host names on separate threads. A name server may take seconds to answer, and neither
- * the event loop nor the lookup of another name may wait for that. Nothing is cached, because
- * addresses change: each attempt to connect resolves the name again.
+ * the event loop nor the lookup of another name may wait for that. This class keeps no answer, but
+ * the JVM does: by default an address for 30 seconds and a failure for 10. That setting belongs to
+ * the application; see {@link NettyTransport}.
  */
 final class Resolver implements AutoCloseable {
 
