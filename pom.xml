@@ -873,6 +873,9 @@
     <profile>
       <!-- mvn verify -Pfull: also the tests with the tag "full", and the searches at their full size. -->
       <id>full</id>
+      <modules>
+        <module>paxos-frameworks</module>
+      </modules>
       <properties>
         <excludedGroups>spec</excludedGroups>
         <forkCount>2</forkCount>

@@ -8,7 +8,6 @@ import java.io.DataOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 
-// tag::quickstart
 /** A running total that is replicated to every node. */
 final class Counter implements StateMachine<Long, Long> {
   private long total;
@@ -38,4 +37,3 @@ final class Counter implements StateMachine<Long, Long> {
     return total;
   }
 }
-// end::quickstart

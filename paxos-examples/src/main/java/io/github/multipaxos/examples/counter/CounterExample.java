@@ -56,7 +56,6 @@ public final class CounterExample implements AutoCloseable {
   }
 
   private void start(int id, String members, Path data) throws IOException {
-    // tag::quickstart
     Counter counter = new Counter();
     PaxosNode<Long, Long> node =
         PaxosNode.builder(counter, Codec.longs())
@@ -65,7 +64,6 @@ public final class CounterExample implements AutoCloseable {
             .log(FileLog.in(data)) // this node's own data directory
             .transport(NettyTransport.create())
             .start();
-    // end::quickstart
     nodes.add(new CountingNode(id, counter, node));
     out.println("node " + id + " of " + members + " has started");
   }
@@ -99,10 +97,8 @@ public final class CounterExample implements AutoCloseable {
   }
 
   private long count(int id, Counter counter, PaxosNode<Long, Long> node) {
-    // tag::quickstart
     long sum = node.propose(5L).join(); // from any node; applied once, on every replica
     long now = node.read(Consistency.LINEARIZABLE, counter::total).join(); // from any node
-    // end::quickstart
     out.println("node " + id + " adds 5, gets " + sum + " and reads " + now);
     return now;
   }

@@ -1,8 +1,7 @@
 /**
  * A minimal replicated application: a running total on three nodes.
  *
- * <p>The README shows the code between the comments {@code tag::quickstart} and {@code
- * end::quickstart}. A test checks that both are the same.
+ * <p>The README shows {@code Counter} with a main method. A test checks that the rest is the same.
  */
 @NullMarked
 package io.github.multipaxos.examples.counter;

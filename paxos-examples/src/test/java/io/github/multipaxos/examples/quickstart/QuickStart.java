@@ -1,0 +1,115 @@
+package io.github.multipaxos.examples.quickstart;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.github.multipaxos.transport.netty.Loopback;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import javax.tools.ToolProvider;
+
+/** The class that the README shows, with free ports in place of its own, and its processes. */
+final class QuickStart implements AutoCloseable {
+
+  private static final String MEMBERS = "1=127.0.0.1:7001,2=127.0.0.1:7002,3=127.0.0.1:7003";
+  private static final Duration PATIENCE = Duration.ofSeconds(90);
+
+  private final Path directory;
+  private final List<Process> processes = new ArrayList<>();
+
+  /** Saves the class as {@code Counter.java} in the directory where the processes will run. */
+  QuickStart(Path directory) throws IOException {
+    this.directory = directory;
+    String source = block("java");
+    assertThat(source).contains(MEMBERS);
+    Files.writeString(
+        directory.resolve("Counter.java"), source.replace(MEMBERS, Loopback.members(3).toString()));
+  }
+
+  static Path root() {
+    Path root = Path.of("").toAbsolutePath();
+    while (!Files.exists(root.resolve("mvnw"))) {
+      root = root.getParent();
+    }
+    return root;
+  }
+
+  /** Returns the first block of the quick start in this language, which may be empty. */
+  static String block(String language) throws IOException {
+    String readme = Files.readString(root().resolve("README.md"));
+    Matcher blocks =
+        Pattern.compile("```(\\w*)\\n(.*?)```", Pattern.DOTALL)
+            .matcher(readme.substring(readme.indexOf("## Quick start")));
+    return blocks.results().filter(it -> it.group(1).equals(language)).toList().get(0).group(2);
+  }
+
+  /** Compiles the class into its directory, with the class path of the test. */
+  void compile() {
+    ByteArrayOutputStream errors = new ByteArrayOutputStream();
+    String source = directory.resolve("Counter.java").toString();
+    String classPath = System.getProperty("java.class.path");
+    int failed =
+        ToolProvider.getSystemJavaCompiler()
+            .run(null, null, errors, "-proc:none", "-cp", classPath, source);
+    assertThat(failed).as(errors.toString(StandardCharsets.UTF_8)).isZero();
+  }
+
+  /** Starts the next node: runs {@code java} with these arguments and the node's id. */
+  void start(String... arguments) throws IOException {
+    int id = processes.size() + 1;
+    List<String> command = new ArrayList<>();
+    command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
+    command.addAll(List.of("-Xmx256m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1"));
+    command.add("-Djava.io.tmpdir=" + directory);
+    command.addAll(List.of(arguments));
+    command.add(String.valueOf(id));
+    processes.add(
+        new ProcessBuilder(command)
+            .directory(directory.toFile())
+            .redirectErrorStream(true)
+            .redirectOutput(directory.resolve(id + ".txt").toFile())
+            .start());
+  }
+
+  String output(int id) throws IOException {
+    return new String(Files.readAllBytes(directory.resolve(id + ".txt")), StandardCharsets.UTF_8);
+  }
+
+  boolean isRunning(int id) {
+    return processes.get(id - 1).isAlive();
+  }
+
+  void awaitOutput(int id, String text) throws IOException {
+    await().atMost(PATIENCE).until(() -> !isRunning(id) || output(id).contains(text));
+    assertThat(output(id)).contains(text);
+  }
+
+  /** Waits until each of the three nodes has added to the same total. */
+  void awaitSums() throws IOException {
+    await()
+        .atMost(PATIENCE)
+        .until(
+            () ->
+                outputs().split("added 5", -1).length > 3
+                    || !processes.stream().allMatch(Process::isAlive));
+    assertThat(outputs()).contains("got 5,", "got 10,", "got 15, read 15");
+    assertThat(processes).allMatch(Process::isAlive);
+  }
+
+  private String outputs() throws IOException {
+    return output(1) + output(2) + output(3);
+  }
+
+  @Override
+  public void close() {
+    processes.forEach(process -> process.destroyForcibly().onExit().join());
+  }
+}
