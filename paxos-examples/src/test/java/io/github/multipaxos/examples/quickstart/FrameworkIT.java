@@ -56,6 +56,7 @@ class FrameworkIT {
     String modules = "io.github.multipaxos.log,io.github.multipaxos.transport.netty";
 
     try (QuickStart nodes = new QuickStart(directory)) {
+      nodes.makePatient();
       nodes.compile();
       nodes.start(LOG_SOCKETS, "-cp", classPath, "Counter");
       nodes.start(LOG_SOCKETS, "-Dio.netty.transport.noNative=true", "-cp", classPath, "Counter");

@@ -51,6 +51,14 @@ final class QuickStart implements AutoCloseable {
     return blocks.results().filter(it -> it.group(1).equals(language)).toList().get(0).group(2);
   }
 
+  /** Lengthens the timeout of operations, so that the speed of the machine does not matter. */
+  void makePatient() throws IOException {
+    Path file = directory.resolve("Counter.java");
+    String config =
+        ".config(PaxosConfig.builder().operationTimeout(java.time.Duration.ofMinutes(1)).build())";
+    Files.writeString(file, Files.readString(file).replace(".start()", config + ".start()"));
+  }
+
   /** Compiles the class into its directory, with the class path of the test. */
   void compile() {
     ByteArrayOutputStream errors = new ByteArrayOutputStream();

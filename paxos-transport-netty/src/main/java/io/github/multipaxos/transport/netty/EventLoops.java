@@ -67,7 +67,7 @@ record EventLoops(
     LOG.debug(
         "uses NIO, because native epoll is not available thread={} reason=\"{}\"",
         threadName,
-        Epoll.unavailabilityCause());
+        String.valueOf(Epoll.unavailabilityCause()));
     return new EventLoops(
         threadName,
         loops.nio(threads, strategy),
