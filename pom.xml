@@ -606,6 +606,7 @@
                 <include>io.github.multipaxos.testkit.conformance</include>
                 <include>io.github.multipaxos.testkit.memory</include>
                 <include>io.github.multipaxos.testkit.simulation</include>
+                <include>io.github.multipaxos.text</include>
                 <include>io.github.multipaxos.transport.netty</include>
                 <include>io.github.multipaxos.transport.netty.tls</include>
               </includes>
@@ -823,7 +824,7 @@
 
     <profile>
       <!-- mvn -Prelease deploy: signs what is published, and writes it to target/central. Uploads and
-           installs nothing: see .ci/release and docs/releasing.md. -->
+           installs nothing: see .ci/release and docs/contributing.md. -->
       <id>release</id>
       <properties>
         <maven.install.skip>true</maven.install.skip>
