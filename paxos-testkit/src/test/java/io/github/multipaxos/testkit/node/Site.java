@@ -30,19 +30,17 @@ final class Site implements AutoCloseable {
           .minReconnect(Duration.ofMillis(10))
           .maxReconnect(Duration.ofMillis(100))
           .build();
-  private static final PaxosConfig CONFIG =
-      PaxosConfig.builder()
-          .tick(Duration.ofMillis(10))
-          .heartbeat(Duration.ofMillis(50))
-          .electionTimeout(Duration.ofMillis(300))
-          .closeTimeout(Duration.ZERO)
-          .build();
 
   private final Members members;
   private final NodeId id;
   private final Path directory;
   private final Observations<NodeEvent> events = new Observations<>();
-  private PaxosConfig config = CONFIG;
+  private final PaxosConfig.Builder config =
+      PaxosConfig.builder()
+          .tick(Duration.ofMillis(10))
+          .heartbeat(Duration.ofMillis(50))
+          .electionTimeout(Duration.ofMillis(300))
+          .closeTimeout(Duration.ZERO);
   private @Nullable Journal journal;
   private @Nullable PaxosNode<String, String> node;
 
@@ -59,7 +57,7 @@ final class Site implements AutoCloseable {
 
   /** Keeps the cluster in its first epoch, which the upgrade of a new cluster would end. */
   void neverUpgrade() {
-    config = CONFIG.toBuilder().upgradeDelay(Duration.ZERO).build();
+    config.upgradeDelay(Duration.ZERO);
   }
 
   /** Starts a node. It gets a new state machine and an empty list of events. */
@@ -73,7 +71,7 @@ final class Site implements AutoCloseable {
             .members(members)
             .log(FileLog.in(directory, LOG))
             .transport(NettyTransport.create(NETWORK))
-            .config(config)
+            .config(config.build())
             .listener(events::add)
             .start();
     return this;
