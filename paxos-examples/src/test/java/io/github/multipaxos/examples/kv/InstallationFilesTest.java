@@ -100,7 +100,7 @@ class InstallationFilesTest {
 
   @Test
   void startAPodWithAnEmptyVolumeUnderANewId() {
-    ParseResult parsed = parsePod(find(POD, read("kubernetes.md")).get("kv-2"));
+    ParseResult parsed = parsePod(find(POD, read("deploying.md")).get("kv-2"));
 
     assertThat(parsed.hasMatchedOption("--join")).isTrue();
     assertThat(parsed.<Integer>matchedOptionValue("--id", 0)).isEqualTo(4);
