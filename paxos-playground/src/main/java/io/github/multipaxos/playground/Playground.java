@@ -31,7 +31,7 @@ public final class Playground {
   public static String perform(String directive) {
     try {
       List<String> output = player.perform(directive);
-      return ViewJson.of(output, player.view());
+      return ViewJson.of(output, player.view(), player.members());
     } catch (ScenarioException | ScenarioFailure e) {
       return ViewJson.ofError(String.valueOf(e.getMessage()));
     }

@@ -6,6 +6,7 @@ import static io.github.multipaxos.playground.JsonText.object;
 import static io.github.multipaxos.playground.JsonText.text;
 
 import io.github.multipaxos.testkit.scenario.ClusterView;
+import io.github.multipaxos.testkit.scenario.MembersView;
 import java.util.List;
 
 /** Writes the state of a cluster as JSON. */
@@ -13,11 +14,13 @@ final class ViewJson {
 
   private ViewJson() {}
 
-  static String of(List<String> output, ClusterView view) {
+  static String of(List<String> output, ClusterView view, MembersView members) {
     return object(
         member("output", array(output, JsonText::text)),
         member("nodes", array(view.nodes(), ViewJson::node)),
         member("messages", array(view.messages(), ViewJson::packet)),
+        member("members", array(members.nodes(), ViewJson::standing)),
+        member("quorums", array(members.quorums(), ViewJson::quorum)),
         member("cuts", array(view.cuts(), JsonText::text)));
   }
 
@@ -35,6 +38,21 @@ final class ViewJson {
         member("chosenThrough", node.chosenThrough()),
         member("isStalled", node.isStalled()),
         member("entries", array(node.entries(), ViewJson::entry)));
+  }
+
+  private static String standing(MembersView.Standing standing) {
+    return object(
+        member("id", standing.id()),
+        member("epoch", standing.epoch()),
+        member("kind", text(standing.kind())),
+        member("isSettled", standing.isSettled()));
+  }
+
+  private static String quorum(MembersView.Quorum quorum) {
+    return object(
+        member("epoch", quorum.epoch()),
+        member("votes", array(quorum.votes(), String::valueOf)),
+        member("size", quorum.size()));
   }
 
   private static String entry(ClusterView.SlotView entry) {

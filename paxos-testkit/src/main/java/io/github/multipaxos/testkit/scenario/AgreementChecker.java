@@ -23,7 +23,7 @@ import java.util.TreeSet;
  */
 class AgreementChecker {
 
-  private final Membership membership;
+  private final ChosenEpochs epochs;
   private final Map<SlotInBallot, Tally> tallies = new HashMap<>();
   private final Map<Long, Decree> chosen = new TreeMap<>();
   private final Set<CommandId> chosenCommands = new HashSet<>();
@@ -36,7 +36,11 @@ class AgreementChecker {
   private record Tally(Decree decree, Set<NodeId> voters) {}
 
   AgreementChecker(Membership membership) {
-    this.membership = membership;
+    this.epochs = new ChosenEpochs(membership);
+  }
+
+  ChosenEpochs epochs() {
+    return epochs;
   }
 
   /** Records a vote that has become durable, and checks rules A3 and P7. */
@@ -53,8 +57,9 @@ class AgreementChecker {
           voted.slot(),
           vote.ballot());
       tally.voters.add(node);
-      if (membership.isAcceptQuorum(tally.voters)) {
+      if (epochs.of(vote.ballot()).isAcceptQuorum(tally.voters)) {
         choose(voted.slot(), vote.decree());
+        epochs.onChosen(voted.slot(), vote.ballot(), vote.decree());
       }
     }
   }

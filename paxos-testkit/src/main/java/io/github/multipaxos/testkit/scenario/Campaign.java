@@ -68,7 +68,7 @@ final class Campaign {
       PreVoteRequest preVote, ScriptedCluster cluster, ScriptedNode node) {
     List<Event> answers = new ArrayList<>();
     for (ScriptedNode other : cluster.nodes()) {
-      if (other != node) {
+      if (other != node && node.core().configuration().isVoter(other.id())) {
         Message yes = new PreVoteResponse(preVote.ballot(), preVote.attempt(), true, Ballot.NONE);
         answers.add(new Event.Received(other.id(), yes));
       }

@@ -3,10 +3,12 @@ package io.github.multipaxos.testkit.scenario;
 import io.github.multipaxos.model.Membership;
 import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.model.Quorums;
+import io.github.multipaxos.model.Versions;
 import io.github.multipaxos.protocol.LeaseTerms;
 import io.github.multipaxos.protocol.ProtocolConfig;
 import io.github.multipaxos.protocol.ProtocolLimits;
 import io.github.multipaxos.protocol.ProtocolTiming;
+import io.github.multipaxos.protocol.UpgradeTerms;
 import java.util.TreeSet;
 
 /**
@@ -15,6 +17,8 @@ import java.util.TreeSet;
  * @param fetchSlots the maximum number of decrees in one answer to a fetch
  * @param snapshotParts the number of parts in which a snapshot is sent
  * @param broken the rule that no node obeys
+ * @param supported what the release of a node supports, unless it is started with another
+ * @param upgradeTicks the delay of an upgrade; 0 for no upgrades
  */
 record ClusterSettings(
     Membership membership,
@@ -22,13 +26,19 @@ record ClusterSettings(
     ProtocolLimits limits,
     int fetchSlots,
     int snapshotParts,
-    BrokenRule broken) {
+    BrokenRule broken,
+    Versions supported,
+    long upgradeTicks) {
+
+  /** The words that say what the release of a node supports. */
+  static final String RELEASE = "[level=L] [commands=VERSION|none]";
 
   static final String USAGE =
       "nodes=1,2,3 [leader=N] [election=TICKS] [heartbeat=TICKS] [retransmit=TICKS]"
           + " [window=SLOTS] [window_bytes=N] [batch_bytes=N] [backlog_bytes=N] [fetch=SLOTS]"
           + " [parts=N] [prepare=QUORUM] [accept=QUORUM] [lease=MILLIS]"
-          + " [broken=RULE]";
+          + " [broken=RULE] [upgrade=TICKS] "
+          + RELEASE;
 
   /**
    * The length of a tick. It matters only for leases, and so does {@link #DRIFT}, the largest clock
@@ -65,13 +75,31 @@ record ClusterSettings(
               1 << 20),
           (int) words.option("fetch", 100),
           (int) words.option("parts", 1),
-          words.option("broken").map(BrokenRule::of).orElse(BrokenRule.NONE));
+          words.option("broken").map(BrokenRule::of).orElse(BrokenRule.NONE),
+          release(words, Versions.FIRST),
+          words.option("upgrade", 0));
     } catch (IllegalArgumentException e) {
       throw new UsageException(e.getMessage());
     }
   }
 
-  ProtocolConfig of(NodeId self, long boot) {
-    return new ProtocolConfig(self, boot, membership, timing, limits, self.value() * 31L + boot);
+  /** Reads the words of {@link #RELEASE}. What they do not name is as in {@code otherwise}. */
+  static Versions release(Words words, Versions otherwise) {
+    int level = (int) words.option("level", otherwise.level());
+    long commands =
+        words.take("commands=none")
+            ? Versions.ANY_COMMANDS
+            : words.option("commands", otherwise.commands());
+    try {
+      return new Versions(level, (int) commands);
+    } catch (IllegalArgumentException e) {
+      throw new UsageException(e.getMessage());
+    }
+  }
+
+  ProtocolConfig of(NodeId self, long boot, Versions release) {
+    UpgradeTerms upgrades = new UpgradeTerms(release, upgradeTicks, upgradeTicks > 0);
+    return new ProtocolConfig(
+        self, boot, membership, timing, limits, self.value() * 31L + boot, upgrades);
   }
 }

@@ -19,6 +19,7 @@ record Directive(String usage, DirectiveHandler action) {
     ClusterDirectives.ALL.forEach(Directive::register);
     ElectionDirectives.ALL.forEach(Directive::register);
     ClientDirectives.ALL.forEach(Directive::register);
+    MembershipDirectives.ALL.forEach(Directive::register);
     NetworkDirectives.ALL.forEach(Directive::register);
     NodeDirectives.ALL.forEach(Directive::register);
     TimeDirectives.ALL.forEach(Directive::register);

@@ -27,6 +27,7 @@ final class DisagreementFinder extends AgreementChecker {
 
   @Override
   void onLearnt(NodeId node, long slot, Decree decree) {
+    epochs().add(slot, decree);
     AppliedDecree first = bySlot.putIfAbsent(slot, new AppliedDecree(node, decree));
     if (first != null) {
       require(

@@ -3,6 +3,8 @@ package io.github.multipaxos.testkit.scenario;
 import io.github.multipaxos.message.Decrees;
 import io.github.multipaxos.message.Fetch;
 import io.github.multipaxos.message.Forward;
+import io.github.multipaxos.message.MembershipRefused;
+import io.github.multipaxos.message.MembershipRequest;
 import io.github.multipaxos.message.Message;
 import io.github.multipaxos.message.Message.Accept;
 import io.github.multipaxos.message.Message.Accepted;
@@ -20,6 +22,7 @@ import io.github.multipaxos.message.ReadIndexResponse;
 import io.github.multipaxos.message.Refused;
 import io.github.multipaxos.message.SnapshotPart;
 import io.github.multipaxos.message.SnapshotRequest;
+import io.github.multipaxos.message.SupportedVersions;
 import io.github.multipaxos.model.Ballot;
 import io.github.multipaxos.testkit.network.Packet;
 import java.util.stream.Collectors;
@@ -108,6 +111,17 @@ final class MessageFormatter {
       return "slot=" + request.slot() + " offset=" + request.offset();
     } else if (message instanceof SnapshotPart part) {
       return of(part);
+    }
+    return ofMembership(message);
+  }
+
+  private static String ofMembership(Message message) {
+    if (message instanceof MembershipRequest request) {
+      return "ballot=" + request.leader() + " " + ConfigurationFormatter.of(request.next());
+    } else if (message instanceof MembershipRefused refused) {
+      return "request=" + refused.request();
+    } else if (message instanceof SupportedVersions report) {
+      return "ballot=" + report.ballot() + " " + ConfigurationFormatter.of(report.versions());
     }
     return message.toString();
   }

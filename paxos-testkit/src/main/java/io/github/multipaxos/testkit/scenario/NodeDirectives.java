@@ -1,5 +1,6 @@
 package io.github.multipaxos.testkit.scenario;
 
+import io.github.multipaxos.model.Versions;
 import io.github.multipaxos.protocol.RecoveredState;
 import java.util.List;
 
@@ -9,7 +10,7 @@ final class NodeDirectives {
   static final List<Directive> ALL =
       List.of(
           new Directive("crash N [unsynced=lost|kept|RECORDS]", NodeDirectives::crash),
-          new Directive("restart N", NodeDirectives::restart),
+          new Directive("restart N " + ClusterSettings.RELEASE, NodeDirectives::restart),
           new Directive("rot N RECORDS", NodeDirectives::rot),
           new Directive("sync N [WRITES]", NodeDirectives::sync),
           new Directive("nosync N", NodeDirectives::stall),
@@ -48,11 +49,12 @@ final class NodeDirectives {
 
   private static void restart(ScenarioRun run, Words words) {
     ScriptedNode node = run.cluster().node(words.nextNode());
+    Versions release = ClusterSettings.release(words, node.supported());
     words.end();
     if (node.isUp()) {
       throw new UsageException("node " + node.id() + " is up; crash it first");
     }
-    node.restart();
+    node.restart(release);
     RecoveredState memory = node.disk().rememberAll();
     run.transcript()
         .event(

@@ -1,7 +1,9 @@
 package io.github.multipaxos.testkit.scenario;
 
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 
 /**
  * A part of a scenario's text. The parts contain the whole text, so it can be written back
@@ -35,6 +37,18 @@ sealed interface Part {
       return line + directives.size() + 1;
     }
 
+    /** Returns the expected lines, each spaced like an actual line that has the same words. */
+    List<String> expectedSpacedLike(List<String> actual) {
+      if (expected.equals(actual)) {
+        return expected;
+      }
+      Map<String, String> byWords = new HashMap<>();
+      actual.forEach(it -> byWords.put(it.replaceAll("\\s+", " "), it));
+      return expected.stream()
+          .map(it -> byWords.getOrDefault(it.replaceAll("\\s+", " "), it))
+          .toList();
+    }
+
     Block with(List<String> actual) {
       return new Block(line, directives, actual);
     }
@@ -63,13 +77,17 @@ sealed interface Part {
     return parts;
   }
 
-  /** Returns the lines, as {@code String.lines}, which browsers lack. */
+  /**
+   * Returns the lines, without byte order marks and the white space around them. Browsers lack
+   * {@code String.lines}.
+   */
   private static List<String> split(String text) {
-    List<String> lines = new ArrayList<>(List.of(text.split("\r?\n", -1)));
+    String plain = text.replace("\uFEFF", "").replace('\u00A0', ' ');
+    List<String> lines = new ArrayList<>(List.of(plain.split("\r*\n|\r", -1)));
     if (lines.get(lines.size() - 1).isEmpty()) {
       lines.remove(lines.size() - 1);
     }
-    lines.replaceAll(String::stripTrailing);
+    lines.replaceAll(String::strip);
     return lines;
   }
 

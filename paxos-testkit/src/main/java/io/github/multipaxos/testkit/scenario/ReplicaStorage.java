@@ -1,6 +1,7 @@
 package io.github.multipaxos.testkit.scenario;
 
 import io.github.multipaxos.message.Decrees;
+import io.github.multipaxos.model.ClusterConfiguration;
 import io.github.multipaxos.model.Decree;
 import io.github.multipaxos.protocol.Effects;
 import io.github.multipaxos.protocol.LogWrite;
@@ -10,6 +11,7 @@ import io.github.multipaxos.testkit.records.RecordDisk;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
+import java.util.function.LongFunction;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -22,9 +24,19 @@ public final class ReplicaStorage {
 
   private final RecordDisk disk = new RecordDisk();
   private final Deque<LogWrite> writes = new ArrayDeque<>();
-  private final ScriptedSnapshots snapshots = new ScriptedSnapshots();
+  private final ScriptedSnapshots snapshots;
   private long readableThrough;
   private boolean isStalled;
+
+  /** Creates an empty disk whose snapshots contain no configuration. */
+  public ReplicaStorage() {
+    this(slot -> ClusterConfiguration.UNKNOWN);
+  }
+
+  /** Creates an empty disk. The function returns the configuration in the snapshot of a slot. */
+  ReplicaStorage(LongFunction<ClusterConfiguration> configurations) {
+    this.snapshots = new ScriptedSnapshots(configurations);
+  }
 
   ScriptedSnapshots snapshots() {
     return snapshots;
@@ -125,7 +137,7 @@ public final class ReplicaStorage {
   private RecoveredState remember(Stream<LogRecord> records) {
     RecoveredState recovered = new RecoveredState();
     records.forEach(recovered::add);
-    recovered.restored(snapshots.newestSlot());
+    recovered.restored(snapshots.newestSlot(), snapshots.newestConfiguration());
     return recovered;
   }
 

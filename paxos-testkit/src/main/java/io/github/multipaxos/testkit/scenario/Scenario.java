@@ -64,7 +64,7 @@ public final class Scenario {
     for (Part part : parts) {
       if (part instanceof Part.Block block) {
         List<String> actual = perform(run, block);
-        if (!actual.equals(block.expected())) {
+        if (!actual.equals(block.expectedSpacedLike(actual))) {
           throw new ScenarioFailure(difference(block, actual));
         }
       }
@@ -92,7 +92,7 @@ public final class Scenario {
   }
 
   private String difference(Part.Block block, List<String> actual) {
-    Diff diff = Diff.of(block.expected(), actual);
+    Diff diff = Diff.of(block.expectedSpacedLike(actual), actual);
     return name
         + ":"
         + (block.expectedLine() + diff.firstDifference())

@@ -1,6 +1,10 @@
 package io.github.multipaxos.testkit.scenario;
 
 import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.charset.CharacterCodingException;
+import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -58,7 +62,7 @@ public final class ScenarioFiles {
    */
   public void run(Path file) throws IOException {
     Path path = directory.resolve(file);
-    String text = Files.readString(path);
+    String text = read(path);
     Scenario scenario = Scenario.parse(path.toString(), text);
     if (!isRewriting) {
       scenario.check();
@@ -67,6 +71,20 @@ public final class ScenarioFiles {
     String played = scenario.play();
     if (!played.equals(text)) {
       Files.writeString(path, played);
+    }
+  }
+
+  /** Reads UTF-8, or UTF-16 with a byte order mark. The text is returned without the mark. */
+  static String read(Path path) throws IOException {
+    byte[] bytes = Files.readAllBytes(path);
+    int mark = bytes.length < 2 ? 0 : ByteBuffer.wrap(bytes).getChar();
+    Charset charset =
+        mark == 0xFEFF || mark == 0xFFFE ? StandardCharsets.UTF_16 : StandardCharsets.UTF_8;
+    try {
+      String text = charset.newDecoder().decode(ByteBuffer.wrap(bytes)).toString();
+      return text.startsWith("\uFEFF") ? text.substring(1) : text;
+    } catch (CharacterCodingException e) {
+      throw new ScenarioException(path + ": the text is not " + charset + "; save it as UTF-8", e);
     }
   }
 }

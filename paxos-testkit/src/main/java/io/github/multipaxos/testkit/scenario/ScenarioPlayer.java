@@ -35,4 +35,10 @@ public final class ScenarioPlayer {
     ScriptedCluster cluster = run.latest();
     return cluster == null ? ClusterView.NONE : new ClusterViewer(cluster).view();
   }
+
+  /** Returns the members of the cluster; none before the first directive. */
+  public MembersView members() {
+    ScriptedCluster cluster = run.latest();
+    return cluster == null ? MembersView.NONE : MembersView.of(cluster);
+  }
 }

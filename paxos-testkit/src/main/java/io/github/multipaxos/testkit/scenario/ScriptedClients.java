@@ -1,7 +1,11 @@
 package io.github.multipaxos.testkit.scenario;
 
+import io.github.multipaxos.message.MembershipRequest;
+import io.github.multipaxos.model.Ballot;
+import io.github.multipaxos.model.ClusterConfiguration;
 import io.github.multipaxos.model.Command;
 import io.github.multipaxos.model.CommandId;
+import io.github.multipaxos.model.WantedMembers;
 import io.github.multipaxos.protocol.Effects;
 import io.github.multipaxos.protocol.Event;
 import io.github.multipaxos.protocol.Outcome;
@@ -15,6 +19,7 @@ final class ScriptedClients {
   private final ScriptedCluster cluster;
   private final Map<Long, Long> floorByRead = new TreeMap<>();
   private long sequence;
+  private long changes;
 
   ScriptedClients(ScriptedNode node, ScriptedCluster cluster) {
     this.node = node;
@@ -25,12 +30,24 @@ final class ScriptedClients {
   void restart() {
     floorByRead.clear();
     sequence = 0;
+    changes = 0;
   }
 
   Event propose(String text, long bytes, long withinTicks) {
     sequence++;
     Command command = cluster.names().make(id(sequence), text, bytes);
     return new Event.Proposed(command, node.tick() + withinTicks);
+  }
+
+  /** Asks the leader that the node knows for other members, once. */
+  Event change(WantedMembers wanted) {
+    Ballot leader = node.core().leader();
+    if (leader.equals(Ballot.NONE)) {
+      throw new UsageException("node " + node.id() + " knows no leader to ask; elect one first");
+    }
+    ClusterConfiguration next = node.core().configuration().towards(wanted, id(changes + 1));
+    changes++;
+    return new Event.MembershipRequested(new MembershipRequest(leader, next));
   }
 
   Event read(long withinTicks) {

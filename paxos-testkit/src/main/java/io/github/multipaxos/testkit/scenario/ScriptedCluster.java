@@ -2,6 +2,7 @@ package io.github.multipaxos.testkit.scenario;
 
 import io.github.multipaxos.message.Message;
 import io.github.multipaxos.model.NodeId;
+import io.github.multipaxos.model.Versions;
 import io.github.multipaxos.protocol.Event;
 import io.github.multipaxos.testkit.network.MessageNetwork;
 import io.github.multipaxos.testkit.network.Packet;
@@ -36,8 +37,16 @@ final class ScriptedCluster {
             ? new AgreementChecker(settings.membership())
             : new DisagreementFinder(settings.membership());
     for (NodeId id : settings.membership().voters()) {
-      nodes.put(id, new ScriptedNode(id, this));
+      start(id, settings.supported());
     }
+  }
+
+  /** Starts a node with an empty disk. It knows the first members, and need not be one of them. */
+  void start(NodeId id, Versions supported) {
+    if (nodes.containsKey(id)) {
+      throw new UsageException("node " + id + " exists already; a new node needs a new id");
+    }
+    nodes.put(id, new ScriptedNode(id, this, supported));
   }
 
   ClusterSettings settings() {

@@ -5,6 +5,7 @@ import io.github.multipaxos.message.Message;
 import io.github.multipaxos.model.Decree;
 import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.model.Role;
+import io.github.multipaxos.model.Versions;
 import io.github.multipaxos.protocol.EffectDispatcher;
 import io.github.multipaxos.protocol.EffectHandler;
 import io.github.multipaxos.protocol.Effects;
@@ -27,25 +28,28 @@ final class ScriptedNode implements EffectHandler {
 
   private final NodeId id;
   private final ScriptedCluster cluster;
-  private final ReplicaStorage disk = new ReplicaStorage();
+  private final ReplicaStorage disk;
   private final ScriptedClients clients;
   private final List<Event> inbox = new ArrayList<>();
   private final List<Message> unsent = new ArrayList<>();
   private Predicate<Message> isSent = message -> true;
   private ProtocolCore core;
   private EffectDispatcher dispatcher;
+  private Versions supported;
   private boolean isUp = true;
   private long boot = 1;
   private long tick;
   private long handedThrough;
   private long resumesThrough;
 
-  ScriptedNode(NodeId id, ScriptedCluster cluster) {
+  ScriptedNode(NodeId id, ScriptedCluster cluster, Versions supported) {
     this.id = id;
     this.cluster = cluster;
+    this.supported = supported;
+    this.disk = new ReplicaStorage(cluster.agreement().epochs()::after);
     this.clients = new ScriptedClients(this, cluster);
     RecoveredState recovered = disk.recover();
-    this.core = new ProtocolCore(cluster.settings().of(id, boot), recovered);
+    this.core = new ProtocolCore(cluster.settings().of(id, boot, supported), recovered);
     this.dispatcher = new EffectDispatcher(id, core, recovered, this);
   }
 
@@ -63,6 +67,10 @@ final class ScriptedNode implements EffectHandler {
 
   ProtocolCore core() {
     return core;
+  }
+
+  Versions supported() {
+    return supported;
   }
 
   boolean isUp() {
@@ -266,15 +274,16 @@ final class ScriptedNode implements EffectHandler {
     return lost;
   }
 
-  /** Starts the node with the state on its disk. */
-  void restart() {
+  /** Starts the node with the state on its disk, and a release that supports these versions. */
+  void restart(Versions release) {
+    supported = release;
     isUp = true;
     boot++;
     tick = 0;
     clients.restart();
     disk.stall(false);
     RecoveredState recovered = disk.recover();
-    core = new ProtocolCore(cluster.settings().of(id, boot), recovered);
+    core = new ProtocolCore(cluster.settings().of(id, boot, supported), recovered);
     dispatcher = new EffectDispatcher(id, core, recovered, this);
     handedThrough = recovered.chosenThrough();
     resumesThrough = 0;

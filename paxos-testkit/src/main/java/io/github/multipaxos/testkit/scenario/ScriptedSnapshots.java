@@ -2,10 +2,12 @@ package io.github.multipaxos.testkit.scenario;
 
 import io.github.multipaxos.message.SnapshotPart;
 import io.github.multipaxos.model.Bytes;
+import io.github.multipaxos.model.ClusterConfiguration;
 import io.github.multipaxos.model.SnapshotId;
 import io.github.multipaxos.protocol.Event;
 import io.github.multipaxos.protocol.StorageTask;
 import java.util.TreeMap;
+import java.util.function.LongFunction;
 
 /** The snapshots of one node. Their content does not matter here: each has ten bytes per slot. */
 final class ScriptedSnapshots {
@@ -13,6 +15,11 @@ final class ScriptedSnapshots {
   private static final int SLOT_BYTES = 10;
 
   private final TreeMap<Long, SnapshotId> bySlot = new TreeMap<>();
+  private final LongFunction<ClusterConfiguration> configurations;
+
+  ScriptedSnapshots(LongFunction<ClusterConfiguration> configurations) {
+    this.configurations = configurations;
+  }
 
   /**
    * Adds a snapshot and keeps the newest two. Returns the slot through which the log may be
@@ -29,6 +36,10 @@ final class ScriptedSnapshots {
   /** Returns the slot of the newest snapshot, or 0 if there is none. */
   long newestSlot() {
     return bySlot.isEmpty() ? 0 : bySlot.lastKey();
+  }
+
+  ClusterConfiguration newestConfiguration() {
+    return configurations.apply(newestSlot());
   }
 
   /** Makes the newest snapshot unreadable. Returns false if there is none. */
@@ -60,6 +71,7 @@ final class ScriptedSnapshots {
       bySlot.headMap(keep.snapshot().slot()).clear(); // the log after them has a gap now
       bySlot.put(keep.snapshot().slot(), keep.snapshot());
     }
-    return new Event.PartStored(keep.snapshot(), bytes, false);
+    return new Event.PartStored(
+        keep.snapshot(), bytes, false, configurations.apply(keep.snapshot().slot()));
   }
 }

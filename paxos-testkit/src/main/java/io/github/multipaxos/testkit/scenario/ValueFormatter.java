@@ -17,7 +17,7 @@ final class ValueFormatter {
 
   static String of(Decree decree) {
     if (decree instanceof Decree.StopSign sign) {
-      return "[stop epoch=" + sign.next().epoch() + " " + sign.next().membership().voters() + "]";
+      return "[stop " + ConfigurationFormatter.of(sign.next()) + "]";
     }
     return decree instanceof Decree.CommandBatch batch ? of(batch.commands()) : "[noop]";
   }

@@ -155,7 +155,7 @@ class ScenarioTest {
   @CsvSource(
       delimiter = '|',
       value = {
-        "dance 1                       | unknown directive `dance`; there are campaign, close, ",
+        "dance 1                       | unknown directive `dance`; there are campaign, change, ",
         "propose 1                     | a command is missing; usage: propose N x=red ",
         "propose x=red                 | `x=red` is not a number; usage: propose ",
         "propose 1 x=red within        | something is missing after `within`; usage: propose ",
