@@ -7,8 +7,11 @@ let selected = "";
 let lesson = null; // the index of the lesson that the run began as
 let leftLessonAt = null; // the step of that lesson at which the visitor took over
 
+const playback = new Playback(at("play"), playNext);
+
 const isInLesson = () => lesson !== null && leftLessonAt === null;
 const offersNextLesson = () => isInLesson() && run.isAtEnd && lesson + 1 < lessons.length;
+const isValuesOnly = () => isInLesson() && run.isValuesOnly;
 const runHash = () => (isInLesson() ? "#lesson=" + (lesson + 1) : Scenario.toHash(run.steps));
 
 function openRun(scenario, position = 1, lessonIndex = null) {
@@ -42,6 +45,7 @@ function openLink() {
 
 /** Performs a directive of the visitor, who leaves the lesson with it. Returns whether it succeeded. */
 function perform(line, errorElement = at("action-error")) {
+  playback.pause();
   const position = run.at;
   const error = run.perform(line);
   if (!error) {
@@ -56,6 +60,7 @@ function perform(line, errorElement = at("action-error")) {
 
 /** Selects a node or a message, and moves the focus to its actions. A second call deselects it. */
 function select(what) {
+  playback.pause();
   selected = selected === what ? "" : what;
   show();
   if (selected) {
@@ -64,12 +69,37 @@ function select(what) {
 }
 
 function goTo(position) {
+  playback.pause();
   const isNext = position === run.at + 1;
   const error = run.goTo(Math.max(1, position));
   selected = "";
   show(isNext);
   if (error) {
     at("problem").textContent = `Step ${run.at + 1} cannot run: ${error}`;
+  }
+}
+
+/** Shows the next step. Returns its text, or null if no step follows it. */
+function playNext() {
+  if (offersNextLesson()) {
+    openLesson(lesson + 1);
+  } else {
+    goTo(run.isAtEnd ? 1 : run.at + 1);
+  }
+  return run.isAtEnd || at("problem").textContent ? null : at("narration").textContent;
+}
+
+/** Opens a pasted scenario, or performs pasted directives if they begin no cluster. */
+function paste(text) {
+  const scenario = Scenario.parse(text);
+  if (scenario.steps[0]?.line.startsWith("cluster")) {
+    const intro = [scenario.title, ...scenario.intro].filter(Boolean);
+    openRun({ ...scenario, title: "A pasted scenario", intro });
+    at("title").focus();
+  } else if (scenario.steps.length === 0) {
+    setText("error", "The pasted text has no directive. A scenario begins with “cluster nodes=1,2,3”.");
+  } else {
+    scenario.steps.every((step) => perform(step.line, at("error")));
   }
 }
 
@@ -87,12 +117,13 @@ function show(isAnimated = false) {
   ["problem", "action-error", "error", "copied"].forEach((id) => setText(id, ""));
   Ballots.assignColours(run.results);
   showStory();
-  update(at("slots"), [Stage.slots(view, run.quorum)]);
+  const messages = Traffic.of(run, isValuesOnly());
+  Slots.draw(at("slots"), view, run.before, isValuesOnly());
   update(at("actions"), actions(view));
   at("actions").setAttribute("aria-label", selected.startsWith("node") ? "Actions of " + selected : "Actions");
-  update(at("flight"), flight(view));
+  update(at("flight"), flight(messages.filter((message) => message.fate === "flying")));
   update(at("script"), script());
-  Stage.draw(at("stage"), view, isAnimated ? run.before : view, selected, select);
+  Stage.draw(at("stage"), { view, messages, requests: Client.requests(run), isValuesOnly: isValuesOnly(), isAnimated, selected }, select);
   at("script").scrollTop = (at("script").querySelector(".current")?.offsetTop || 0) - 60;
   restoreFocus();
   requestAnimationFrame(() => setTimeout(() => run.prepareNext()));
@@ -116,6 +147,8 @@ function showStory() {
   at("intro").replaceChildren(...(run.at <= 1 ? run.intro.map((text) => make("p", {}, text)) : []));
   setText("note", current ? current.note || describe(current.line, run.shown) : "");
   setText("count", `step ${run.at} of ${run.steps.length}`);
+  at("omitted").hidden = !isValuesOnly();
+  at("title").classList.toggle("in-menu", isInLesson());
   setText("next", offersNextLesson() ? "Next lesson" : "Next step");
   // A button with the attribute "disabled" would lose the focus.
   at("first").setAttribute("aria-disabled", run.at <= 1);
@@ -209,13 +242,13 @@ function nextCommand() {
   }
 }
 
-function flight(view) {
-  if (view.messages.length === 0) {
+function flight(messages) {
+  if (messages.length === 0) {
     return [make("li", { class: "quiet" }, "None.")];
   }
-  return view.messages.map((message, index) => make("li", {},
+  return messages.map((message) => make("li", {},
     make("button", {
-      class: "line", "aria-pressed": String(selected === "message " + index), onclick: () => select("message " + index),
+      class: "line", "aria-pressed": String(selected === "message " + message.index), onclick: () => select("message " + message.index),
     }, make("span", { class: "badge " + Ballots.colour(Stage.ballot(message)) }, `${message.from} → ${message.to}`),
     ` ${message.kind} `, make("span", { class: "quiet" }, message.text + (message.isHeld ? " (delayed)" : ""))),
     message.isHeld ? button("Release", "release " + message.selection) : button("Deliver", "deliver " + message.selection)));
@@ -244,6 +277,7 @@ async function copy(text, what) {
   at("copied").textContent = isCopied ? what + " copied" : "The browser denied access to the clipboard.";
 }
 
+at("play").onclick = () => (playback.isPlaying ? playback.pause() : playback.step());
 at("first").onclick = () => goTo(1);
 at("back").onclick = () => goTo(run.at - 1);
 at("next").onclick = () => {
@@ -265,6 +299,13 @@ at("write").onsubmit = (event) => {
   event.preventDefault();
   if (perform(Scenario.normalize(at("line").value), at("error"))) {
     at("line").value = "";
+  }
+};
+at("line").onpaste = (event) => {
+  const text = event.clipboardData.getData("text");
+  if (/[\r\n]/.test(text.trim())) { // the field would join the lines
+    event.preventDefault();
+    paste(text);
   }
 };
 at("begin").onsubmit = (event) => {
@@ -292,7 +333,7 @@ document.addEventListener("keydown", (event) => {
   if (event.target.closest("input, select, .scroll") || event.altKey || event.ctrlKey || event.metaKey) {
     return;
   }
-  const move = { ArrowRight: "next", ArrowLeft: "back", Home: "first", Escape: "deselect" }[event.key];
+  const move = { ArrowRight: "next", ArrowLeft: "back", Home: "first", p: "play", Escape: "deselect" }[event.key];
   if (move && at(move)) {
     event.preventDefault();
     at(move).click();
@@ -303,4 +344,9 @@ lessons.forEach((text, index) => at("lesson").append(make("option", { value: ind
 at("lesson").append(make("option", { value: "", disabled: true, hidden: true }, "Your own run"));
 window.addEventListener("hashchange", openLink);
 window.addEventListener("resize", () => Stage.arrange(at("stage")));
+document.addEventListener("visibilitychange", () => document.hidden && playback.pause());
+const isFirstVisit = location.hash === "";
 openLink();
+if (isFirstVisit && !document.hidden && !matchMedia("(prefers-reduced-motion: reduce)").matches) {
+  playback.playAfter(at("intro").textContent);
+}

@@ -8,6 +8,7 @@ class Run {
   constructor(scenario) {
     this.title = scenario.title;
     this.intro = scenario.intro;
+    this.isValuesOnly = Boolean(scenario.isValuesOnly);
     this.steps = scenario.steps.slice();
     this.results = [];
     this.at = 0; // the number of steps that are shown as done
@@ -30,17 +31,6 @@ class Run {
   /** Returns the invariant that the shown step violates, with details, or undefined. */
   get violation() {
     return this.shown.output.find((line) => line.startsWith("violated "))?.slice("violated ".length);
-  }
-
-  /** Returns the number of votes that choose a value in the shown cluster. */
-  get quorum() {
-    const settings = this.steps.slice(0, this.at).filter((step) => step.line.startsWith("cluster")).pop()?.line || "";
-    const configured = /accept=(\d+)/.exec(settings);
-    if (configured) {
-      return Number(configured[1]);
-    }
-    const half = this.shown.nodes.length / 2;
-    return settings.includes("broken=majority") ? Math.ceil(half) : Math.floor(half) + 1;
   }
 
   /** Computes the next step without showing it, while the visitor reads. Returns an error message, or null. */
@@ -114,4 +104,4 @@ class Run {
 }
 
 Run.MAX_TICKS = 1000; // the page does not respond while a step runs
-Run.NOTHING = { output: [], nodes: [], messages: [], cuts: [] };
+Run.NOTHING = { output: [], nodes: [], messages: [], members: [], quorums: [], cuts: [] };

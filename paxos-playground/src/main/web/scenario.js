@@ -4,26 +4,28 @@
 const Scenario = {
   /**
    * Splits a text into a title, an introduction, and steps with one directive each. A comment
-   * becomes the note of the step below it.
+   * becomes the note of the step below it, unless it is one of the options "show:" and "highlight:".
    */
   parse(text) {
-    const scenario = { title: "", intro: [], steps: [] };
-    const blocks = text.trim().split(/\n\s*\n/);
+    const scenario = { title: "", intro: [], steps: [], isValuesOnly: false };
+    const blocks = text.split(/\r*\n|\r/).map(Scenario.normalize).join("\n").trim().split(/\n\n+/);
     let note = "";
     blocks.forEach((block, index) => {
-      const lines = block.split("\n");
-      const comments = lines.filter((line) => line.startsWith("#"));
-      const paragraphs = comments.map((line) => line.slice(1).trim()).join("\n").split(/\n\n+/);
+      const lines = block.split("\n").filter(Boolean);
+      const comments = lines.filter((line) => line.startsWith("#")).map((line) => line.slice(1).trim());
+      const option = (name) => comments.find((line) => line.startsWith(name + ": "))?.slice(name.length + 2);
+      const paragraphs = comments.filter((line) => !/^(show|highlight): /.test(line)).join("\n").trim()
+        .split(/\n\n+/).map((it) => it.replace(/\n/g, " "));
       const directives = lines.filter((line) => !line.startsWith("#"));
       const end = directives.indexOf("----");
-      if (index === 0 && end < 0) {
-        scenario.title = paragraphs[0].replace(/\n/g, " ");
-        scenario.intro = paragraphs.slice(1).map((it) => it.replace(/\n/g, " "));
+      if (index === 0 && directives.length === 0) {
+        [scenario.title, ...scenario.intro] = paragraphs;
+        scenario.isValuesOnly = option("show") === "values only";
         return;
       }
-      note = comments.length > 0 ? paragraphs.join(" ").replace(/\n/g, " ") : note;
+      note = comments.length > 0 ? paragraphs.join(" ") : note;
       for (const line of directives.slice(0, end < 0 ? directives.length : end)) {
-        scenario.steps.push({ line, note });
+        scenario.steps.push({ line, note, highlight: option("highlight") });
         note = "";
       }
     });
@@ -72,6 +74,7 @@ const Scenario = {
     return lines.length === 0 ? null : { title: "A run from a link", intro: [], steps: lines.map((line) => ({ line, note: "" })) };
   },
 
+  /** Returns a line with single spaces. To JavaScript a byte order mark is white space too. */
   normalize(line) {
     return line.trim().replace(/\s+/g, " ");
   },

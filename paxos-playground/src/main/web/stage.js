@@ -1,4 +1,4 @@
-// Draws the cluster: nodes, links, messages, and slots with their votes.
+// Draws the cluster: the client, nodes, links and messages.
 "use strict";
 
 /** Creates an element. Attributes that start with "on" are listeners. */
@@ -39,12 +39,15 @@ const Ballots = {
     Ballots.seen = [...promised].filter((ballot) => !Ballots.isNone(ballot));
   },
   compare(a, b) {
-    const [ra, na] = a.split(".").map(Number);
-    const [rb, nb] = b.split(".").map(Number);
-    return ra - rb || na - nb;
+    const [x, y] = [a, b].map(Ballots.parts);
+    return x[0] - y[0] || x[1] - y[1] || x[2] - y[2];
+  },
+  /** Returns the epoch, the attempt and the node of a ballot such as 2.3 or 1:2.3. */
+  parts(ballot) {
+    return [0, ...ballot.split(/[:.]/).map(Number)].slice(-3);
   },
   isNone(ballot) {
-    return !ballot || Ballots.compare(ballot, "0.0") <= 0;
+    return !ballot || Ballots.parts(ballot)[1] === 0;
   },
   /** Returns the CSS class of a ballot's colour, which is the same for the whole run. */
   colour(ballot) {
@@ -53,37 +56,42 @@ const Ballots = {
   },
 };
 
+/** Returns the short name of a decree such as [x=red]. */
+function valueName(decree) {
+  return decree.slice(1, -1).replace(/^stop epoch=(\d+).*/, "stop #$1");
+}
+
 const Stage = {
   maxMessages: 20,
+  clientPlace: { x: 16, y: 14 },
 
-  /** Returns the place of each node in percent of the stage. */
+  /** Returns the place of each node in percent of the stage: a ring that touches its edges. */
   places(nodes) {
-    const places = {};
-    const turn = nodes.length === 4 ? -Math.PI / 4 : 0;
-    nodes.forEach((node, index) => {
-      const angle = (2 * Math.PI * index) / nodes.length - Math.PI / 2 + turn;
-      const isAlone = nodes.length === 1;
-      places[node.id] = {
-        x: 50 + (isAlone ? 0 : 36 * Math.cos(angle)),
-        y: (nodes.length === 3 ? 58 : 50) + (isAlone ? 0 : (nodes.length === 3 ? 42 : 37) * Math.sin(angle)),
-      };
-    });
-    return places;
+    const angles = nodes.map((node, index) => (2 * Math.PI * index) / nodes.length);
+    const halfWidth = Math.max(0.5, ...angles.map(Math.sin));
+    const height = Math.max(1, ...angles.map((angle) => 1 - Math.cos(angle)));
+    return Object.fromEntries(nodes.map((node, index) => [node.id, {
+      x: 50 + (34 * Math.sin(angles[index])) / halfWidth,
+      y: 14 + (72 * (1 - Math.cos(angles[index]))) / height,
+    }]));
   },
 
-  /** Draws the view. Messages that were not there before leave their sender. */
-  draw(stage, view, before, selected, select) {
-    const name = (message) => [message.from, message.to, message.kind, message.text].join();
-    const known = new Set(before.messages.map(name));
+  /**
+   * Draws a scene: the "view" of the cluster, the "messages" of Traffic, the "requests" of Client,
+   * whether it "isValuesOnly" and "isAnimated", and what is "selected".
+   */
+  draw(stage, scene, select) {
+    const { view, messages } = scene;
     const places = Stage.places(view.nodes);
+    const byImportance = [...messages].sort((a, b) => b.isAbout - a.isAbout);
     update(stage, [
-      Stage.links(view, places),
-      ...view.nodes.map((node) => Stage.node(view, node, places[node.id], selected, select)),
-      ...view.messages.slice(0, Stage.maxMessages).map((message, index) =>
-        Stage.message(message, index, selected, select, !known.has(name(message)))),
-      make("p", { class: "more", "data-total": view.messages.length }),
+      Stage.links(view, places, scene.requests),
+      Stage.client(scene.requests),
+      ...view.nodes.map((node) => Stage.node(scene, node, places[node.id], select)),
+      ...byImportance.slice(0, Stage.maxMessages).map((message) => Stage.message(scene, message, select)),
+      make("p", { class: "more", "data-total": messages.filter((it) => it.fate === "flying").length }),
     ]);
-    stage.classList.toggle("crowded", view.nodes.length > 3);
+    stage.classList.toggle("crowded", view.nodes.length > 5);
     Stage.arrange(stage);
   },
 
@@ -96,11 +104,13 @@ const Stage = {
     const bounds = box(stage);
     const nodes = new Map([...stage.querySelectorAll(".node")].map((node) => [node.dataset.node, box(node)]));
     const sizes = messages.map(box);
-    const taken = [...nodes.values()];
+    const taken = [...nodes.values(), box(stage.querySelector(".client"))];
     messages.forEach((message, index) => {
       const from = nodes.get(message.dataset.from);
       const to = nodes.get(message.dataset.to);
-      const place = Stage.freePlace({ ...sizes[index], x: (from.x + to.x) / 2, y: (from.y + to.y) / 2 }, taken, bounds);
+      const way = message.classList.contains("arrived") ? 0.7 : 0.5;
+      const wanted = { ...sizes[index], x: from.x + way * (to.x - from.x), y: from.y + way * (to.y - from.y) };
+      const place = Stage.freePlace(wanted, taken, bounds);
       message.hidden = !place;
       if (place) {
         taken.push(place);
@@ -108,7 +118,7 @@ const Stage = {
       }
     });
     const more = stage.querySelector(".more");
-    const omitted = more.dataset.total - (taken.length - nodes.size);
+    const omitted = more.dataset.total - messages.filter((it) => it.matches(".flying:not([hidden])")).length;
     more.textContent = omitted > 0 ? `${omitted} more in the list of messages below` : "";
   },
 
@@ -119,8 +129,8 @@ const Stage = {
     const isFree = (x, y) => x >= width / 2 && x <= bounds.width - width / 2 && y >= height / 2 && y <= bounds.height - height / 2
         && taken.every((it) => Math.abs(it.x - x) >= (it.width + width) / 2 + gap || Math.abs(it.y - y) >= (it.height + height) / 2 + gap);
     let best = null;
-    for (let row = -8; row <= 8; row++) {
-      for (let column = -8; column <= 8; column++) {
+    for (let row = -12; row <= 12; row++) {
+      for (let column = -12; column <= 12; column++) {
         const x = wanted.x + column * 16;
         const y = wanted.y + (row * (height + gap)) / 2;
         const distance = row * row + column * column;
@@ -132,43 +142,66 @@ const Stage = {
     return best;
   },
 
-  links(view, places) {
+  links(view, places, requests) {
     const svg = document.createElementNS("http://www.w3.org/2000/svg", "svg");
     svg.setAttribute("aria-hidden", "true");
     svg.setAttribute("viewBox", "0 0 100 100");
     svg.setAttribute("preserveAspectRatio", "none");
+    const draw = (from, to, className) => {
+      const line = document.createElementNS("http://www.w3.org/2000/svg", "line");
+      Object.entries({ x1: from.x, y1: from.y, x2: to.x, y2: to.y, class: className }).forEach((it) => line.setAttribute(...it));
+      svg.append(line);
+    };
     view.nodes.forEach((from) => {
       view.nodes.filter((to) => to.id > from.id).forEach((to) => {
         const cuts = [from.id + "->" + to.id, to.id + "->" + from.id].filter((it) => view.cuts.includes(it));
-        const line = document.createElementNS("http://www.w3.org/2000/svg", "line");
-        line.setAttribute("x1", places[from.id].x);
-        line.setAttribute("y1", places[from.id].y);
-        line.setAttribute("x2", places[to.id].x);
-        line.setAttribute("y2", places[to.id].y);
-        line.setAttribute("class", ["link", "half-cut", "cut"][cuts.length]);
-        svg.append(line);
+        draw(places[from.id], places[to.id], ["link", "half-cut", "cut"][cuts.length]);
       });
     });
+    requests.filter((it) => it.state === "waiting").forEach((it) => draw(Stage.clientPlace, places[it.node], "request"));
     return svg;
+  },
+
+  client(requests) {
+    const titles = {
+      waiting: "has not answered yet",
+      done: "has answered that the request took effect",
+      refused: "has answered that the request will never take effect",
+      unsure: "cannot answer any more; the request may still take effect",
+    };
+    return make("div", { class: "client", style: `left:${Stage.clientPlace.x}%;top:${Stage.clientPlace.y}%` },
+      make("span", { class: "name" }, new Set(requests.map((it) => it.node)).size > 1 ? "Clients" : "Client"),
+      requests.length === 0 ? make("span", { class: "fact" }, "no request yet") : null,
+      ...requests.slice(-3).map((it) => make("span", { class: "fact " + it.state, title: `Node ${it.node} ${titles[it.state]}` },
+        make("b", {}, it.text), " ", make("span", {}, it.state, it.state === "waiting" ? make("span", { class: "wide" }, " for node " + it.node) : null))));
   },
 
   /** Says who leads, and who only believes to. */
   role(view, node) {
     if (node.role !== "leader") {
-      return node.role === "down" ? "crashed" : node.role;
+      const kind = view.members.find((it) => it.id === node.id).kind;
+      return node.role === "down" ? "crashed" : { voter: node.role, outside: "no member" }[kind] || kind;
     }
-    const isDeposed = view.nodes.some((other) => !Ballots.isNone(other.promised)
-        && Ballots.compare(other.promised, node.leader) > 0);
+    const isDeposed = view.nodes.some((other) => other.promised && Ballots.compare(other.promised, node.leader) > 0);
     return isDeposed ? "thinks it leads" : "leader";
   },
 
-  node(view, node, place, selected, select) {
+  /** Returns the entry that a card shows of these: that of the last slot, and a no-op only if there is nothing else. */
+  latest(entries, isValuesOnly) {
+    const bySlot = [...new Map(entries.map((entry) => [entry.slot, entry])).values()].sort((a, b) => b.slot - a.slot);
+    return bySlot.find((entry) => entry.decree !== "[noop]") || (isValuesOnly ? undefined : bySlot[0]);
+  },
+
+  node({ view, isValuesOnly, selected }, node, place, select) {
     const isUp = node.role !== "down";
     const role = Stage.role(view, node);
     const unsynced = node.entries.filter((entry) => !entry.isDurable).length;
     const unreachable = view.nodes.map((other) => other.id).filter((id) => view.cuts.includes(node.id + "->" + id));
-    const promise = (name, ballot, title) => make("span", { class: "promise", title },
-        make("span", {}, name), make("b", { class: Ballots.colour(ballot) }, Ballots.isNone(ballot) ? "–" : ballot));
+    const promised = isUp ? node.promised : node.promisedOnDisk;
+    const accepted = Stage.latest(node.entries.filter((entry) => entry.ballot), isValuesOnly);
+    const applied = Stage.latest(node.entries.filter((entry) => isUp && entry.slot <= node.chosenThrough), isValuesOnly);
+    const fact = (name, title, className, ...value) => make("span", { class: "fact", title },
+        make("span", {}, name), " ", make("b", { class: className }, ...value));
     return make("button", {
       class: "node " + node.role + (role.startsWith("thinks") ? " deposed" : ""),
       style: `left:${place.x}%;top:${place.y}%`,
@@ -177,79 +210,52 @@ const Stage = {
       onclick: () => select("node " + node.id),
     },
     make("span", { class: "name" }, make("i", {}, String(node.id)), " ", role),
-    isUp ? promise("promised", node.promised, "The highest ballot that this node has promised") : null,
-    promise("on disk", node.promisedOnDisk, "The promise that the node would find after a crash"),
-    make("span", { class: "promise", title: "The last slot that this node has applied" },
-        make("span", {}, "applied"), make("b", {}, !isUp || node.chosenThrough === 0 ? "–" : "slot " + node.chosenThrough)),
+    fact("promised", "This node ignores all lower ballots", Ballots.colour(promised),
+        ...(Ballots.isNone(promised) ? ["–"] : [make("span", { class: "wide" }, "ballot "), promised])),
+    fact("accepted", "The latest value that this node has voted for", Ballots.colour(accepted?.ballot), accepted ? valueName(accepted.decree) : "–"),
+    make("span", { class: "where wide" }, accepted ? `in ballot ${accepted.ballot}${isValuesOnly ? "" : ", slot " + accepted.slot}` : ""),
+    fact("applied", "The latest value that this node knows to be chosen, and has executed", applied ? "value" : "", applied ? valueName(applied.decree) : "–"),
     unreachable.length > 0 ? make("span", { class: "spoken" }, "links cut to " + unreachable.join(", ")) : null,
-    node.isStalled ? make("span", { class: "stalled" }, `disk stalls, ${unsynced} unsynced`) : null);
+    isUp && node.isStalled ? make("span", { class: "warning" }, unsynced > 0 ? "vote not on disk" : "disk stalls") : null,
+    isUp && Ballots.compare(promised, node.promisedOnDisk) > 0 && !Ballots.isNone(promised) && unsynced === 0
+      ? make("span", { class: "warning" }, "promise not saved") : null);
   },
 
   /** Returns what fits on a small label. */
-  label(message) {
+  label(message, isValuesOnly = false) {
     const kind = message.kind.replace("PreVote", "Pre-vote ").replace(/([a-z])([A-Z])/g, "$1 $2").trim();
-    const values = [...message.text.matchAll(/\[(.*?)\]/g)].map((match) => match[1]).join(", ");
+    const values = (message.text.match(/\[.*?\]/g) || []).map(valueName).filter((it) => !isValuesOnly || it !== "noop").join(", ");
     if (message.kind === "Prepare") {
       return `${kind} ${Stage.ballot(message)}`;
     }
     if (message.kind === "Promise" && values) {
       return `${kind}, voted ${values}`;
     }
-    return message.kind === "Accept" ? `${kind} ${values}` : kind;
+    return ["Accept", "Forward", "Decrees"].includes(message.kind) ? `${kind} ${values}` : kind;
   },
 
   ballot(message) {
-    const ballot = /ballot=([\d.]+)/.exec(message.text);
+    const ballot = /ballot=([\d.:]+)/.exec(message.text);
     return ballot ? ballot[1] : "";
   },
 
-  message(message, index, selected, select, isNew) {
-    return make("button", {
-      class: "message " + Ballots.colour(Stage.ballot(message)) + (message.isHeld ? " held" : "") + (isNew ? " new" : ""),
+  /** Draws a message. Only one that is still on its way can be selected. */
+  message({ isValuesOnly, isAnimated, selected }, message, select) {
+    const isFlying = message.fate === "flying";
+    const classes = {
+      held: isFlying && message.isHeld,
+      about: message.isAbout,
+      moving: isAnimated && (message.isNew || !isFlying),
+    };
+    return make(isFlying ? "button" : "span", {
+      class: ["message", message.fate, Ballots.colour(Stage.ballot(message)), ...Object.keys(classes).filter((it) => classes[it])].join(" "),
       "data-from": message.from,
       "data-to": message.to,
-      title: `${message.from} to ${message.to}: ${message.kind} ${message.text}`,
-      "aria-pressed": String(selected === "message " + index),
-      onclick: () => select("message " + index),
-    }, make("span", { class: "route" }, `${message.from}→${message.to}`), " ", Stage.label(message));
-  },
-
-  /** Draws slots as columns, and the votes of each ballot as a row. */
-  slots(view, quorum) {
-    const votes = [];
-    view.nodes.forEach((node) => node.entries.forEach((entry) => votes.push({ ...entry, node: node.id })));
-    const slots = [...new Set(votes.map((vote) => vote.slot))].sort((a, b) => a - b).slice(-12);
-    const ballots = [...new Set(votes.map((vote) => vote.ballot))].filter(Boolean).sort(Ballots.compare).reverse();
-    if (slots.length === 0) {
-      return make("p", { class: "quiet" }, "No acceptor has voted yet.");
-    }
-    const row = (name, className, cell) => make("tr", {},
-        make("th", { scope: "row" }, make("span", { class: className }, name)), ...slots.map((slot) => make("td", {}, ...cell(slot))));
-    const head = make("tr", {}, make("td", {}), ...slots.map((slot) => make("th", { scope: "col" }, "slot " + slot)));
-    const rows = ballots.map((ballot) => row("ballot " + ballot, "badge " + Ballots.colour(ballot), (slot) =>
-      Stage.votes(votes.filter((vote) => vote.slot === slot && vote.ballot === ballot), quorum)));
-    const applied = row("applied by", "quiet", (slot) => {
-      const by = view.nodes.filter((node) => node.role !== "down" && node.chosenThrough >= slot);
-      return [make("span", { class: by.length ? "applied" : "quiet" }, by.map((node) => node.id).join(" ") || "–")];
-    });
-    return make("table", {}, make("thead", {}, head), make("tbody", {}, ...rows, applied));
-  },
-
-  votes(votes, quorum) {
-    if (votes.length === 0) {
-      return [];
-    }
-    const byNode = new Map(votes.map((vote) => [vote.node, vote]));
-    const decree = votes[votes.length - 1].decree.slice(1, -1);
-    const dots = [...byNode.values()].map((vote) => make("i", {
-      class: "dot " + Ballots.colour(vote.ballot) + (vote.isDurable ? "" : " volatile"),
-      role: "img",
-      title: `node ${vote.node}, ${vote.isDurable ? "on disk" : "only in memory"}`,
-    }, String(vote.node)));
-    const isChosen = new Set(votes.filter((vote) => vote.isDurable).map((vote) => vote.node)).size >= quorum;
-    return [
-      make("span", { class: "decree" + (decree === "noop" ? " quiet" : "") }, decree),
-      make("span", { class: "dots" }, ...dots, isChosen ? make("b", { class: "chosen" }, "chosen") : null),
-    ];
+      "data-index": message.index,
+      title: `${message.from} to ${message.to}${isFlying ? "" : ", " + message.fate}: ${message.kind} ${message.text}`,
+      "aria-pressed": isFlying ? String(selected === "message " + message.index) : null,
+      onclick: () => isFlying && select("message " + message.index),
+    }, make("span", { class: "label" }, make("b", {}, `${message.from}→${message.to}`), " ", Stage.label(message, isValuesOnly)),
+    { lost: " lost", arrived: " ✓" }[message.fate]);
   },
 };

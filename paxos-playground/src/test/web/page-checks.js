@@ -31,17 +31,128 @@ function expectText(id, text) {
   expect(at(id).textContent.includes(text), `#${id} lacks "${text}": ${at(id).textContent}`);
 }
 
+function visitLessons(check) {
+  visit("#lesson=1");
+  check();
+  for (let i = 0; i < 500 && at("next").getAttribute("aria-disabled") !== "true"; i++) {
+    press("#next");
+    document.getAnimations().forEach((animation) => animation.finish());
+    check();
+  }
+  expect(location.hash === "#lesson=" + lessons.length && run.isAtEnd, "stopped in " + location.hash);
+}
+
+/** Returns the problems of the shown step: what overlaps, and what it is about but cannot be seen. */
+function layoutProblems() {
+  const box = (element) => element.getBoundingClientRect();
+  const overlap = (a, b) => a.left < b.right && b.left < a.right && a.top < b.bottom && b.top < a.bottom;
+  const controls = all(".controls")[0];
+  const screen = { top: 0, left: 0, right: innerWidth, bottom: getComputedStyle(controls).position === "fixed" ? box(controls).top : innerHeight };
+  const isIn = (a, b) => a.width > 0 && a.left >= b.left - 1 && a.right <= b.right + 1 && a.top >= b.top - 1 && a.bottom <= b.bottom + 1;
+  const columns = { ...screen, left: all("tbody th").map(box)[0]?.right, right: box(at("slots")).right };
+  const boxes = all(".client, .node, .message:not([hidden])").map(box);
+  const highlight = run.steps[run.at - 1].highlight;
+  return [
+    ...all("#note, #violation:not(:empty), .client, .node, .message.about, #slots").filter((it) => !isIn(box(it), screen)),
+    ...all("td.changed").filter((it) => !isIn(box(it), columns)),
+  ].map((it) => `not on the screen: ${it.id || it.className}`).concat(
+    boxes.some((a) => boxes.some((b) => a !== b && overlap(a, b))) ? ["overlap"] : [],
+    highlight && all(".message.about").length === 0 ? [`no message matches "${highlight}"`] : [],
+    all(".fact b, .name").some((it) => it.scrollWidth > it.clientWidth + 1) ? ["a card is too narrow"] : []);
+}
+
+function pasteText(text) {
+  const clipboardData = new DataTransfer();
+  clipboardData.setData("text", text);
+  at("line").dispatchEvent(new ClipboardEvent("paste", { clipboardData, cancelable: true }));
+}
+
+const texts = (selector) => all(selector).map((element) => element.textContent).join("; ");
+
+function expectTexts(selector, expected) {
+  expect(texts(selector) === expected, `${selector} is "${texts(selector)}", not "${expected}"`);
+}
+
 const checks = {
-  oneButtonLeadsThroughAllLessonsAndNothingOverlaps() {
-    const overlap = (a, b) => a.left < b.right && b.left < a.right && a.top < b.bottom && b.top < a.bottom;
-    visit("#lesson=1");
-    for (let i = 0; i < 500 && at("next").getAttribute("aria-disabled") !== "true"; i++) {
-      press("#next");
-      document.getAnimations().forEach((animation) => animation.finish());
-      const boxes = all(".node, .message:not([hidden])").map((element) => element.getBoundingClientRect());
-      expect(boxes.every((a) => boxes.every((b) => a === b || !overlap(a, b))), `overlap in ${location.hash}, step ${run.at}`);
+  playsByItselfUntilItIsPaused() {
+    expectText("play", "Pause");
+    const timers = new Map();
+    const { setTimeout, clearTimeout } = window;
+    playback.pause();
+    window.setTimeout = (action, millis) => timers.set(millis, action) && millis;
+    window.clearTimeout = (millis) => timers.delete(millis);
+    const wait = () => [...timers.values()].forEach((action) => action());
+    try {
+      press("#play");
+      wait();
+      expectText("count", "step 3 of");
+      press("#play");
+      wait();
+      expectText("count", "step 3 of");
+      press("#play");
+      press("#back");
+      expectText("play", "Play");
+      press("#play");
+      run.steps.forEach(wait);
+      expect(location.hash === "#lesson=1" && run.isAtEnd && !playback.isPlaying, "did not stop at the end of the lesson");
+    } finally {
+      Object.assign(window, { setTimeout, clearTimeout });
     }
-    expect(location.hash === "#lesson=" + lessons.length && run.isAtEnd, "stopped in " + location.hash);
+  },
+
+  oneButtonLeadsThroughAllLessonsAndEachStepIsOnTheScreen() {
+    const problems = [];
+    visitLessons(() => problems.push(...layoutProblems().map((it) => `${location.hash}&step=${run.at}: ${it}`)));
+    expect(problems.length === 0, problems.join("\n"));
+  },
+
+  firstLessonShowsOneValueAndHighlightsItsMessages() {
+    visit("#lesson=1&step=5");
+    expectTexts(".message.about", "1→2 Accept x=red; 1→3 Accept x=red");
+    expectTexts(".message:not(.about)", "1→3 Prepare 1.1");
+    expectTexts(".decree", "x=red");
+    type("show 1");
+    expectText("flight", "Heartbeat");
+  },
+
+  cardsSayWhatWasPromisedAcceptedAndApplied() {
+    visit("#lesson=2&step=9");
+    expectTexts("[data-node='1'] .fact", "promised ballot 1.1; accepted x=red; applied –");
+    expectTexts("[data-node='2'] .fact", "promised ballot 1.2; accepted x=blue; applied –");
+    visit("#lesson=11&step=7");
+    expectTexts("[data-node='2'] .warning", "promise not saved");
+  },
+
+  clientHearsFromItsNodeOnly() {
+    visit(CLUSTER + ";propose+2+x=red;deliver+1;deliver+3;deliver+1;propose+3+x=blue+within+1");
+    expectTexts(".client .fact", "x=red waiting for node 2; x=blue waiting for node 3");
+    type("crash 3");
+    type("stabilize ticks=1");
+    expectTexts(".client .fact", "x=red done; x=blue unsure");
+  },
+
+  countsVotesByTheMembersOfTheirEpoch() {
+    visit(CLUSTER + ";change+1+voters=1,2,3+weights=1:3");
+    expectTexts(".client .fact", "1,2,3 waiting for node 1");
+    type("stabilize ticks=4");
+    type("propose 1 x=red");
+    expectTexts(".client .fact", "1,2,3 done; x=red done");
+    expectTexts(".changed .decree", "x=red✓ chosen");
+  },
+
+  changesTheMembersAsOnTheJvm() {
+    const text = lessons.find((it) => it.includes("\nchange "));
+    expect(paxos.play(text) === text, "the lesson has a different output");
+  },
+
+  readsPastedTextLikeCleanText() {
+    const odd = "\uFEFF" + lessons[2].replace(/ +/g, "\t").replace(/^/gm, "\t").replace(/\n/g, "\r\n");
+    pasteText(odd);
+    expect(JSON.stringify(run.steps) === JSON.stringify(Scenario.parse(lessons[2]).steps), "the steps differ");
+    pasteText("\uFEFFpropose\t1 a=1\r\nstabilize\r\n");
+    expectTexts(".client .fact", "a=1 done");
+    pasteText("# a\r\n# b");
+    expectText("error", "no directive");
   },
 
   returnsToTheLesson() {
@@ -86,7 +197,7 @@ const checks = {
 
   keepsTheFocus() {
     visit(CLUSTER + ";propose+1+x=red");
-    for (const selector of [".message", "#actions button", ".node", "#deselect", "#flight button + button", "#script button"]) {
+    for (const selector of ["button.message", "#actions button", ".node", "#deselect", "#flight button + button", "#script button"]) {
       press(selector);
       expect(document.activeElement.matches("button"), "no focus after " + selector);
     }
