@@ -18,7 +18,7 @@ const Client = {
     const request = { node: Number(id), state: "waiting" };
     if (directive === "change") {
       const node = Number(/ (\d+)(?: |$)/.exec(line)[1]);
-      return [{ ...request, node, text: /voters=(\S+)/.exec(line)[1], epoch: before.members.find((it) => it.id === node).epoch }];
+      return [{ ...request, node, text: "voters " + /voters=(\S+)/.exec(line)[1], epoch: before.members.find((it) => it.id === node).epoch }];
     }
     return directive === "propose" ? words.map((text) => ({ ...request, text })) : [];
   },

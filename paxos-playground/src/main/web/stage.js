@@ -198,6 +198,7 @@ const Stage = {
     const unsynced = node.entries.filter((entry) => !entry.isDurable).length;
     const unreachable = view.nodes.map((other) => other.id).filter((id) => view.cuts.includes(node.id + "->" + id));
     const promised = isUp ? node.promised : node.promisedOnDisk;
+    const [epoch] = Ballots.parts(promised);
     const accepted = Stage.latest(node.entries.filter((entry) => entry.ballot), isValuesOnly);
     const applied = Stage.latest(node.entries.filter((entry) => isUp && entry.slot <= node.chosenThrough), isValuesOnly);
     const fact = (name, title, className, ...value) => make("span", { class: "fact", title },
@@ -211,7 +212,7 @@ const Stage = {
     },
     make("span", { class: "name" }, make("i", {}, String(node.id)), " ", role),
     fact("promised", "This node ignores all lower ballots", Ballots.colour(promised),
-        ...(Ballots.isNone(promised) ? ["–"] : [make("span", { class: "wide" }, "ballot "), promised])),
+        ...(Ballots.isNone(promised) ? [epoch > 0 ? "epoch " + epoch : "–"] : [make("span", { class: "wide" }, "ballot "), promised])),
     fact("accepted", "The latest value that this node has voted for", Ballots.colour(accepted?.ballot), accepted ? valueName(accepted.decree) : "–"),
     make("span", { class: "where wide" }, accepted ? `in ballot ${accepted.ballot}${isValuesOnly ? "" : ", slot " + accepted.slot}` : ""),
     fact("applied", "The latest value that this node knows to be chosen, and has executed", applied ? "value" : "", applied ? valueName(applied.decree) : "–"),

@@ -11,7 +11,9 @@ const Traffic = {
     const step = run.steps[run.at - 1];
     const all = Traffic.all(view, step?.line.startsWith("cluster") ? Run.NOTHING : run.before);
     const isShown = (message) => !isValuesOnly || !Traffic.isRoutine(message, view);
-    const about = new Set(step?.highlight ? Traffic.named(all, step.highlight) : Traffic.caused(all.filter(isShown), step, view));
+    const shown = all.filter(isShown);
+    const named = () => [shown, all].map((among) => Traffic.named(among, step.highlight)).find((it) => it.length > 0);
+    const about = new Set(step?.highlight ? named() : Traffic.caused(shown, step, view));
     const isFirstCopy = (message) => all.find((it) => it.key === message.key && it.fate === message.fate) === message;
     return all
       .filter((message) => about.has(message) || (message.fate === "flying" && isShown(message)))

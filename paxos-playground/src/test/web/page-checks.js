@@ -111,6 +111,9 @@ const checks = {
     expectTexts(".message.about", "1→2 Accept x=red; 1→3 Accept x=red");
     expectTexts(".message:not(.about)", "1→3 Prepare 1.1");
     expectTexts(".decree", "x=red");
+    visit("#lesson=1&step=8");
+    expectTexts(".message", "1→3 Accept x=red ✓");
+    visit("#lesson=1&step=5");
     type("show 1");
     expectText("flight", "Heartbeat");
   },
@@ -133,10 +136,10 @@ const checks = {
 
   countsVotesByTheMembersOfTheirEpoch() {
     visit(CLUSTER + ";change+1+voters=1,2,3+weights=1:3");
-    expectTexts(".client .fact", "1,2,3 waiting for node 1");
+    expectTexts(".client .fact", "voters 1,2,3 waiting for node 1");
     type("stabilize ticks=4");
     type("propose 1 x=red");
-    expectTexts(".client .fact", "1,2,3 done; x=red done");
+    expectTexts(".client .fact", "voters 1,2,3 done; x=red done");
     expectTexts(".changed .decree", "x=red✓ chosen");
   },
 
@@ -153,6 +156,11 @@ const checks = {
     expectTexts(".client .fact", "a=1 done");
     pasteText("# a\r\n# b");
     expectText("error", "no directive");
+  },
+
+  linksTheLibrary() {
+    const link = all("header a")[0];
+    expect(link.offsetWidth > 0 && link.textContent === "Multi-Paxos for the JVM", "the library is not named");
   },
 
   returnsToTheLesson() {

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Opens the page in Chromium, without a server. Skipped on machines that do not have it. */
 @Tag("full")
@@ -35,11 +35,11 @@ class PlaygroundPageIT {
   }
 
   private String open(String hash) throws IOException, InterruptedException {
-    return open(PAGE, hash, 1366);
+    return open(PAGE, hash);
   }
 
   /** Returns the document after its scripts have run. */
-  private String open(Path page, String hash, int width) throws IOException, InterruptedException {
+  private String open(Path page, String hash) throws IOException, InterruptedException {
     Optional<Path> browser = chromium();
     assumeTrue(browser.isPresent(), "there is no chromium in the PATH");
     Path document = directory.resolve("document.html");
@@ -49,12 +49,15 @@ class PlaygroundPageIT {
                 browser.get().toString(),
                 "--headless",
                 "--disable-gpu",
+                "--hide-scrollbars", // as on phones
                 "--disable-background-networking",
                 "--disable-component-update",
+                "--disable-quic",
                 "--disable-sync",
                 "--no-first-run",
                 "--user-data-dir=" + directory.resolve("profile"),
-                "--window-size=" + width + ",800",
+                "--window-size=1400,900",
+                "--allow-file-access-from-files", // a page reads the result in its frame
                 "--dump-dom",
                 page.toAbsolutePath().toUri() + hash));
     if (System.getProperty("user.name").equals("root")) {
@@ -73,10 +76,13 @@ class PlaygroundPageIT {
     return Files.readString(document);
   }
 
-  /** Runs {@code page-checks.js} in a copy of the page, in the narrow and in the wide layout. */
+  /**
+   * Runs {@code page-checks.js} in a copy of the page, on the screen of a phone and of a laptop. A
+   * frame has the exact size; a window cannot be that narrow.
+   */
   @ParameterizedTest
-  @ValueSource(ints = {500, 1366})
-  void respondsToItsControls(int width) throws Exception {
+  @CsvSource({"390, 750", "1366, 768"})
+  void respondsToItsControls(int width, int height) throws Exception {
     try (Stream<Path> files = Files.list(PAGE.resolveSibling("."))) {
       for (Path file : files.toList()) {
         Files.copy(file, directory.resolve(file.getFileName()));
@@ -86,8 +92,15 @@ class PlaygroundPageIT {
     Path page = directory.resolve("index.html");
     String script = "<script src=\"page-checks.js\"></script>";
     Files.writeString(page, Files.readString(page).replace("</body>", script + "</body>"));
+    String frame =
+        """
+        <iframe src="index.html" width="%s" height="%s"
+          onload="document.body.textContent = this.contentDocument.body.textContent"></iframe>
+        """
+            .formatted(width, height);
 
-    assertThat(open(page, "", width)).contains("All checks passed.");
+    assertThat(open(Files.writeString(directory.resolve("frame.html"), frame), ""))
+        .contains("All checks passed.");
   }
 
   @Test
@@ -96,7 +109,7 @@ class PlaygroundPageIT {
 
     assertThat(document)
         .contains("step 3 of 3")
-        .contains("<span class=\"decree\">x=red</span>")
+        .contains("title=\"x=red\">x=red<b class=\"chosen\">")
         .containsPattern("applied by.*1 2 3.*1 2 3");
   }
 

@@ -6,11 +6,13 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.github.multipaxos.model.Ballot;
 import io.github.multipaxos.model.Bytes;
+import io.github.multipaxos.model.ClusterConfiguration;
 import io.github.multipaxos.model.Command;
 import io.github.multipaxos.model.CommandId;
 import io.github.multipaxos.model.Decree;
 import io.github.multipaxos.model.Membership;
 import io.github.multipaxos.model.NodeId;
+import io.github.multipaxos.model.Versions;
 import io.github.multipaxos.model.Vote;
 import io.github.multipaxos.protocol.EffectDispatcher;
 import io.github.multipaxos.protocol.Effects;
@@ -20,11 +22,17 @@ import io.github.multipaxos.record.LogRecord;
 import java.util.List;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class AgreementCheckerTest {
 
   private static final Decree RED = command("x=red", 1);
   private static final Decree BLUE = command("x=blue", 2);
+  private static final Decree STOP =
+      new Decree.StopSign(
+          ClusterConfiguration.first(nodes(1, 4, 5)).upgraded(Versions.FIRST), NodeId.of(1));
+  private static final String NEXT_EPOCH = (Ballot.lowestOf(1).counter() + 1) + ".1";
 
   private final AgreementChecker agreement =
       new AgreementChecker(Membership.majorityOf(nodes(1, 2, 3)));
@@ -42,6 +50,40 @@ class AgreementCheckerTest {
             })
         .doesNotThrowAnyException();
     assertThat(agreement.handedThrough()).isEqualTo(5);
+  }
+
+  @Test
+  void countsVotesByTheMembersOfTheirEpoch() {
+    vote(1, "1.1", 5, STOP);
+    vote(2, "1.1", 5, STOP);
+    vote(1, NEXT_EPOCH, 6, RED);
+    vote(2, NEXT_EPOCH, 6, RED);
+
+    assertThatThrownBy(() -> agreement.onLearnt(NodeId.of(1), 6, RED))
+        .hasMessageContaining("no quorum of disks");
+    vote(4, NEXT_EPOCH, 6, RED);
+    assertThatCode(() -> agreement.onLearnt(NodeId.of(1), 6, RED)).doesNotThrowAnyException();
+  }
+
+  @Test
+  void noticesAVoteInAnEpochThatHasNotBegun() {
+    vote(1, "1.1", 5, STOP);
+
+    assertThatThrownBy(() -> vote(1, NEXT_EPOCH, 6, RED))
+        .isInstanceOf(SafetyViolation.class)
+        .hasMessage("ballot 1:1.1 has a vote before its epoch has begun");
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void noticesADecreeAboveTheStopSignOfItsEpoch(boolean isSignFirst) {
+    vote(1, "1.1", 5, STOP);
+    vote(1, "1.1", 6, RED);
+    vote(2, "1.1", isSignFirst ? 5 : 6, isSignFirst ? STOP : RED);
+
+    assertThatThrownBy(() -> vote(2, "1.1", isSignFirst ? 6 : 5, isSignFirst ? RED : STOP))
+        .isInstanceOf(SafetyViolation.class)
+        .hasMessage("slot 6 is chosen in epoch 0, above the stop sign of that epoch");
   }
 
   @Test

@@ -4,9 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 class ScenarioTest {
 
@@ -144,6 +146,34 @@ class ScenarioTest {
                 + " usage: crash N [unsynced=lost|kept|RECORDS]");
   }
 
+  static Stream<String> otherSpellings() {
+    return Stream.of(
+        "\uFEFF" + PROPOSAL,
+        PROPOSAL.replace("\n", "\r\n"),
+        PROPOSAL.replace("\n", "\r"),
+        PROPOSAL.replaceAll(" +", "\t"),
+        PROPOSAL.replace(' ', '\u00A0'),
+        PROPOSAL.replaceAll("(?m)^", "\t"));
+  }
+
+  @ParameterizedTest
+  @MethodSource("otherSpellings")
+  void readsOtherWhiteSpaceLikeCleanText(String text) {
+    assertThatCode(Scenario.parse("a.txt", text)::check).doesNotThrowAnyException();
+    assertThatThrownBy(Scenario.parse("a.txt", text.replace("1->3", "1->4"))::check)
+        .isInstanceOf(ScenarioFailure.class)
+        .hasMessageStartingWith("a.txt:10: ");
+  }
+
+  @Test
+  void asksForALeaderBeforeAChange() {
+    String text = "cluster nodes=1,2\nchange 1 voters=1\n----\n";
+
+    assertThatThrownBy(Scenario.parse("a.txt", text)::check)
+        .isInstanceOf(ScenarioException.class)
+        .hasMessageStartingWith("a.txt:2: node 1 knows no leader to ask; elect one first");
+  }
+
   @Test
   void asksForAClusterFirst() {
     assertThatThrownBy(Scenario.parse("a.txt", "tick 1\n----\n")::check)
@@ -167,6 +197,14 @@ class ScenarioTest {
         "campaign 1                    | node 1 leads already; usage: campaign N",
         "cut 1                         | the other end is missing; usage: cut A->B ",
         "cluster nodes=1,2 election=1  | electionTicks must exceed heartbeatTicks, was 1; usage: ",
+        "start 2                       | node 2 exists already; a new node needs a new id; usage: ",
+        "start 4 commands=2            | level 1 has only command version 1; usage: start N ",
+        "change 1                      | voters= is missing; usage: change N voters=",
+        "change 1 voters=1,2,4         | there is no node 4; write `start 4` first; usage: ",
+        "change 1 voters=1 learners=1  | node 1 is in two lists; name it in learners= only; ",
+        "change 1 voters=1 weights=2:2 | `2:2` is not a member and its votes, such as 1:2; ",
+        "change 1 voters=1 weights=1:0 | a member has 1 to 100 votes, was 0; usage: change ",
+        "change 1 voters=1,2,3 accept=1 | quorums must intersect: prepare=2 plus accept=1 ",
         "cluster                       | nodes= is missing; usage: cluster nodes=1,2,3 ",
         "cluster nodes=1,2,3 accept=1  | quorums must intersect: prepare=2 plus accept=1 ",
       })

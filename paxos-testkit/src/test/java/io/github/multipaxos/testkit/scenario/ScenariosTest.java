@@ -7,6 +7,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Test;
@@ -36,12 +38,35 @@ class ScenariosTest {
     List<Path> silent = new ArrayList<>();
 
     for (Path file : files.list()) {
-      if (!Files.readString(DIRECTORY.resolve(file)).startsWith("# ")) {
+      if (!ScenarioFiles.read(DIRECTORY.resolve(file)).startsWith("# ")) {
         silent.add(file);
       }
     }
 
     assertThat(silent).isEmpty();
+  }
+
+  @Test
+  void eachMembershipRuleHasAFileThatIsNamedAfterItAndCitesIt() throws IOException {
+    List<String> rules =
+        Pattern.compile("(?m)^\\*\\*(M\\d+)\\*\\*")
+            .matcher(Files.readString(Path.of("../docs/protocol.md")))
+            .results()
+            .map(heading -> heading.group(1))
+            .toList();
+    List<String> shown = new ArrayList<>();
+
+    for (Path file : new ScenarioFiles(DIRECTORY.resolve("membership")).list()) {
+      String rule = file.toString().split("-", 2)[0].toUpperCase(Locale.ROOT);
+      String text = ScenarioFiles.read(DIRECTORY.resolve("membership").resolve(file));
+      assertThat(text).as("%s", file).contains("(rule " + rule + ")");
+      shown.add(rule);
+    }
+
+    assertThat(shown)
+        .as("rules with a file in scenarios/membership")
+        .isNotEmpty()
+        .hasSameElementsAs(rules);
   }
 
   @Test
@@ -62,6 +87,7 @@ class ScenariosTest {
             "healing",
             "learning",
             "lessons",
+            "membership",
             "proposal",
             "reads",
             "recovery",
