@@ -257,6 +257,6 @@ const Stage = {
       "aria-pressed": isFlying ? String(selected === "message " + message.index) : null,
       onclick: () => isFlying && select("message " + message.index),
     }, make("span", { class: "label" }, make("b", {}, `${message.from}→${message.to}`), " ", Stage.label(message, isValuesOnly)),
-    { lost: " lost", arrived: " ✓" }[message.fate]);
+    isFlying ? null : make("i", {}, " " + message.fate));
   },
 };

@@ -78,7 +78,7 @@ const checks = {
     expectText("play", "Pause");
     const timers = new Map();
     const { setTimeout, clearTimeout } = window;
-    playback.pause();
+    visit("#lesson=1");
     window.setTimeout = (action, millis) => timers.set(millis, action) && millis;
     window.clearTimeout = (millis) => timers.delete(millis);
     const wait = () => [...timers.values()].forEach((action) => action());
@@ -112,7 +112,7 @@ const checks = {
     expectTexts(".message:not(.about)", "1→3 Prepare 1.1");
     expectTexts(".decree", "x=red");
     visit("#lesson=1&step=8");
-    expectTexts(".message", "1→3 Accept x=red ✓");
+    expectTexts(".message", "1→3 Accept x=red arrived");
     visit("#lesson=1&step=5");
     type("show 1");
     expectText("flight", "Heartbeat");
