@@ -24,7 +24,6 @@ public final class ClassicStories {
 
       Without the -D option the nodes also write their log to stderr.
       Exit codes: 0 all stories passed, 1 a story failed, 2 invalid options.
-      docs/register.md explains the stories with diagrams.
       """;
 
   private ClassicStories() {}
