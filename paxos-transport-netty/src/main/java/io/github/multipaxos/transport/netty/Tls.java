@@ -1,20 +1,30 @@
 package io.github.multipaxos.transport.netty;
 
+import io.github.multipaxos.Secret;
 import io.github.multipaxos.transport.netty.tls.CertificateNames;
 import io.github.multipaxos.transport.netty.tls.ClaimedNode;
+import io.github.multipaxos.transport.netty.tls.KeyFiles;
 import io.github.multipaxos.transport.netty.tls.PemFiles;
 import java.nio.file.Path;
+import java.security.GeneralSecurityException;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
+import java.util.Objects;
 import java.util.function.BiPredicate;
+import java.util.function.Supplier;
+import javax.net.ssl.KeyManager;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.TrustManager;
 
 /**
  * Encrypts the connections between members with TLS 1.3, and authenticates both ends by their
  * certificates. All members must use TLS, or none. Immutable.
  *
- * @param files the certificate, its private key, and the trusted CA certificates
+ * @param files the certificate, its private key, and the trusted CA certificates; empty paths if
+ *     the application supplies a context
  * @param names decides whether a certificate belongs to the node that a peer claims to be. Called
- *     by the event loop, so it must not block
+ *     by the event loop, so it must not block. It also carries a password or a context, so change
+ *     it only with {@link #withNames}
  * @param reload how often the files are reloaded
  */
 public record Tls(
@@ -34,10 +44,11 @@ public record Tls(
    * every 10 seconds after that. Changed files take effect for new connections once they are
    * consistent: the key matches the certificate, and a trusted CA has issued the certificate.
    *
-   * @param certificateChain the certificate of this node, followed by intermediate certificates.
-   *     Its subject alternative names must include the URI {@code paxos://CLUSTER/NODE}, or the
-   *     host of this node in the member list
-   * @param privateKey the key of the certificate, in PKCS #8 format without a password
+   * @param certificateChain the certificate of this node and intermediate certificates, in any
+   *     order. Its subject alternative names must include the URI {@code paxos://CLUSTER/NODE}, or
+   *     the host of this node in the member list
+   * @param privateKey the key of the certificate, not encrypted: PKCS #8, PKCS #1 or SEC 1. It may
+   *     be in the same file
    * @param authorities the certificates of the CAs that issue member certificates
    */
   public static Tls fromPem(Path certificateChain, Path privateKey, Path authorities) {
@@ -46,11 +57,91 @@ public record Tls(
   }
 
   /**
+   * Returns settings for a PKCS #12 key store with one private key, which is reloaded as in {@link
+   * #fromPem}.
+   *
+   * @param authorities the certificates of the CAs: a PEM file, or a key store with the same
+   *     password, which may be {@code store}
+   */
+  public static Tls fromKeyStore(Path store, Secret password, Path authorities) {
+    return fromFiles(KeyFiles.of(store, store, authorities, password));
+  }
+
+  /** Returns settings for files of any format, which are reloaded as in {@link #fromPem}. */
+  public static Tls fromFiles(KeyFiles files) {
+    return from(
+        new PemFiles(files.certificateChain(), files.privateKey(), files.authorities()),
+        isOwn -> TlsEngines.ofFiles(files, isOwn));
+  }
+
+  /**
+   * Returns settings for a context of the application, which must support TLS 1.3. Its trust
+   * managers decide which certificates are valid; each peer must still present one that names it.
+   * The reported validity is that of the chain in this node's latest handshake, and empty before.
+   *
+   * @param context is called when the node starts, and every 10 seconds after that. New connections
+   *     use its latest result, unchecked
+   */
+  public static Tls fromContext(Supplier<SSLContext> context) {
+    Objects.requireNonNull(context, "context");
+    Path none = Path.of("");
+    return from(new PemFiles(none, none, none), isOwn -> TlsEngines.ofContext(context));
+  }
+
+  /** Like {@link #fromContext(Supplier)}, with a context that is never replaced. */
+  public static Tls fromContext(SSLContext context) {
+    Objects.requireNonNull(context, "context");
+    return fromContext(() -> context);
+  }
+
+  /**
+   * Like {@link #fromContext(Supplier)}, with managers of the application. They are asked in each
+   * handshake, so they rotate certificates by giving new answers.
+   */
+  public static Tls fromManagers(KeyManager[] keys, TrustManager[] trust) {
+    try {
+      SSLContext context = SSLContext.getInstance("TLSv1.3");
+      // Given null, the JDK would trust every public authority.
+      context.init(
+          Objects.requireNonNull(keys, "keys"), Objects.requireNonNull(trust, "trust"), null);
+      return fromContext(context);
+    } catch (GeneralSecurityException e) {
+      throw new IllegalArgumentException("cannot use these managers: " + e.getMessage(), e);
+    }
+  }
+
+  private static Tls from(PemFiles files, TlsEngines.Source source) {
+    return new Tls(files, new NamesAndSource(CertificateNames::match, source), RELOAD);
+  }
+
+  /** Carries a source of credentials in a component, because exported records must not grow. */
+  private record NamesAndSource(
+      BiPredicate<X509Certificate, ClaimedNode> names, TlsEngines.Source source)
+      implements BiPredicate<X509Certificate, ClaimedNode> {
+
+    @Override
+    public boolean test(X509Certificate certificate, ClaimedNode claimed) {
+      return names.test(certificate, claimed);
+    }
+  }
+
+  TlsEngines.Source source() {
+    return names instanceof NamesAndSource both
+        ? both.source()
+        : isOwn -> TlsEngines.ofFiles(files, isOwn);
+  }
+
+  /**
    * Returns a copy of these settings with a custom predicate that decides whether a certificate
    * belongs to a node.
    */
   public Tls withNames(BiPredicate<X509Certificate, ClaimedNode> names) {
-    return new Tls(files, names, reload);
+    return new Tls(
+        files,
+        this.names instanceof NamesAndSource both
+            ? new NamesAndSource(names, both.source())
+            : names,
+        reload);
   }
 
   /** Returns a copy of these settings with the given reload interval. */

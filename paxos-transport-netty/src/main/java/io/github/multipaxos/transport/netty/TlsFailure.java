@@ -46,11 +46,17 @@ final class TlsFailure {
       return "the peer has no certificate that an authority of this node has issued; check the"
           + " certificate of the peer and the authorities of this node";
     }
-    if (cause(failure, CertificateExpiredException.class) != null) {
-      return "the certificate of the peer has expired; replace it, or check the clock of this node";
+    Throwable expired = cause(failure, CertificateExpiredException.class);
+    if (expired != null) {
+      return "the certificate of the peer has expired; replace it, or check the clock of this node ("
+          + expired.getMessage()
+          + ")";
     }
-    if (cause(failure, CertificateNotYetValidException.class) != null) {
-      return "the certificate of the peer is not valid yet; check the clocks of both nodes";
+    Throwable early = cause(failure, CertificateNotYetValidException.class);
+    if (early != null) {
+      return "the certificate of the peer is not valid yet; check the clocks of both nodes ("
+          + early.getMessage()
+          + ")";
     }
     if (cause(failure, CertificateException.class) != null) {
       return "no authority of this node has issued the certificate of the peer, or it must not be"

@@ -6,33 +6,55 @@ import java.security.cert.Certificate;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.stream.Stream;
 import javax.net.ssl.SSLPeerUnverifiedException;
 import javax.net.ssl.SSLSession;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The certificates of an encrypted connection.
  *
- * @param peer the certificate of the peer
- * @param own the certificate of this node
+ * @param peerChain the certificate of the peer, followed by its issuers
+ * @param ownChain the same for this node; empty if its key manager chose no certificate
  */
-record TlsSession(X509Certificate peer, X509Certificate own) {
+record TlsSession(List<X509Certificate> peerChain, List<X509Certificate> ownChain) {
 
   /** Returns the session of a channel whose TLS handshake has succeeded. */
   static TlsSession of(Channel channel) {
     SSLSession session = channel.pipeline().get(SslHandler.class).engine().getSession();
     try {
       return new TlsSession(
-          first(session.getPeerCertificates()), first(session.getLocalCertificates()));
+          relevant(session.getPeerCertificates()), relevant(session.getLocalCertificates()));
     } catch (SSLPeerUnverifiedException e) {
       throw new IllegalStateException("a TLS handshake without a certificate of the peer", e);
     }
   }
 
-  private static X509Certificate first(Certificate[] chain) {
-    return (X509Certificate) chain[0];
+  /**
+   * Returns a chain that was just accepted, without the issuers that have expired: trust cannot
+   * have depended on them.
+   */
+  static List<X509Certificate> relevant(Certificate @Nullable [] chain) {
+    List<X509Certificate> relevant = new ArrayList<>();
+    Instant now = Instant.now();
+    for (Certificate each : chain == null ? new Certificate[0] : chain) {
+      X509Certificate certificate = (X509Certificate) each;
+      if (relevant.isEmpty() || certificate.getNotAfter().toInstant().isAfter(now)) {
+        relevant.add(certificate);
+      }
+    }
+    return List.copyOf(relevant);
   }
 
-  /** Returns the earlier of the two certificates' expiry times. */
+  /** Returns the certificate of the peer. */
+  X509Certificate peer() {
+    return peerChain.get(0);
+  }
+
+  /** Returns the earliest expiry time in the two chains. */
   Instant expires() {
     return firstToExpire().getNotAfter().toInstant();
   }
@@ -44,6 +66,8 @@ record TlsSession(X509Certificate peer, X509Certificate own) {
   }
 
   private X509Certificate firstToExpire() {
-    return own.getNotAfter().before(peer.getNotAfter()) ? own : peer;
+    return Stream.concat(peerChain.stream(), ownChain.stream())
+        .min(Comparator.comparing(X509Certificate::getNotAfter))
+        .orElseThrow();
   }
 }

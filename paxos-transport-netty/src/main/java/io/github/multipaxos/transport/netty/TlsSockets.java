@@ -2,11 +2,7 @@ package io.github.multipaxos.transport.netty;
 
 import io.github.multipaxos.logging.AsyncLogger;
 import io.github.multipaxos.transport.netty.tls.BoundedSslHandler;
-import io.github.multipaxos.transport.netty.tls.Credentials;
-import io.github.multipaxos.transport.netty.tls.RotatingCredentials;
 import io.netty.channel.Channel;
-import io.netty.handler.ssl.ClientAuth;
-import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.SslHandler;
 import java.io.IOException;
 import java.security.cert.X509Certificate;
@@ -14,7 +10,8 @@ import java.time.Duration;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
-import javax.net.ssl.SSLException;
+import javax.net.ssl.SSLEngine;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 
 /**
@@ -27,7 +24,6 @@ import org.slf4j.Logger;
 final class TlsSockets implements AutoCloseable {
 
   private static final Logger LOG = AsyncLogger.of(TlsSockets.class);
-  private static final String PROTOCOL = "TLSv1.3";
 
   /**
    * The number of threads: one may be blocked reading a certificate file, while the other runs
@@ -35,20 +31,8 @@ final class TlsSockets implements AutoCloseable {
    */
   private static final int THREADS = 2;
 
-  private final RotatingCredentials credentials;
+  private final TlsEngines engines;
   private final ScheduledThreadPoolExecutor threads;
-  private volatile Contexts contexts;
-
-  /** The client and server TLS contexts for one set of credentials. */
-  private record Contexts(Credentials credentials, SslContext client, SslContext server) {
-
-    static Contexts of(Credentials credentials) throws SSLException {
-      return new Contexts(
-          credentials,
-          credentials.client().protocols(PROTOCOL).build(),
-          credentials.server().protocols(PROTOCOL).clientAuth(ClientAuth.REQUIRE).build());
-    }
-  }
 
   /**
    * Reads the certificate files, and schedules their periodic reload.
@@ -56,8 +40,7 @@ final class TlsSockets implements AutoCloseable {
    * @param isOwn returns whether a certificate belongs to this node
    */
   TlsSockets(String threadName, Tls tls, Predicate<X509Certificate> isOwn) throws IOException {
-    credentials = RotatingCredentials.read(tls.files(), isOwn);
-    contexts = Contexts.of(credentials.current());
+    engines = tls.source().open(isOwn);
     threads =
         new ScheduledThreadPoolExecutor(
             THREADS,
@@ -72,29 +55,25 @@ final class TlsSockets implements AutoCloseable {
 
   private void reload() {
     try {
-      credentials.reload();
-      Credentials current = credentials.current();
-      if (current != contexts.credentials()) {
-        contexts = Contexts.of(current);
-      }
-    } catch (SSLException | RuntimeException e) {
+      engines.reload();
+    } catch (IOException | RuntimeException e) {
       LOG.error("cannot use the new certificate; report it with the stack trace", e);
     }
   }
 
-  /** Returns the time until this node's certificate expires. */
-  Duration validity() {
-    return credentials.validity();
+  /** Returns the time until this node's certificate chain expires; null if it is not known. */
+  @Nullable Duration validity() {
+    return engines.validity();
   }
 
   /** Returns the TLS handler for an outbound connection. */
   SslHandler dialled(Channel channel) {
-    return handler(contexts.client(), channel);
+    return handler(true, channel);
   }
 
   /** Returns the TLS handler for an inbound connection. */
   SslHandler accepted(Channel channel) {
-    return handler(contexts.server(), channel);
+    return handler(false, channel);
   }
 
   /**
@@ -102,8 +81,17 @@ final class TlsSockets implements AutoCloseable {
    * resume an earlier TLS session as a client. Session resumption is unwanted, because it would
    * skip certificate validation.
    */
-  private SslHandler handler(SslContext context, Channel channel) {
-    SslHandler handler = new BoundedSslHandler(context, channel, threads);
+  private SslHandler handler(boolean isClient, Channel channel) {
+    SSLEngine engine = engines.create(isClient, channel.alloc());
+    SslHandler handler = new BoundedSslHandler(engine, channel, threads);
+    handler
+        .handshakeFuture()
+        .addListener(
+            done -> {
+              if (done.isSuccess()) {
+                engines.presented(engine.getSession());
+              }
+            });
     handler.setHandshakeTimeoutMillis(0); // Connection has a deadline for both handshakes
     return handler;
   }

@@ -7,6 +7,7 @@ import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class RenewalTimerTest {
@@ -15,7 +16,8 @@ class RenewalTimerTest {
   private static final Instant START = Instant.now().truncatedTo(ChronoUnit.SECONDS);
 
   /** Certificates for 90 and 120 days: the last third of the shorter life begins on day 60. */
-  private static final TlsSession SESSION = new TlsSession(validFor(120), validFor(90));
+  private static final TlsSession SESSION =
+      new TlsSession(List.of(validFor(120)), List.of(validFor(90)));
 
   /** Random numbers that are always the lowest, so that a renewal is due as early as possible. */
   private final RenewalTimer timer = new RenewalTimer(() -> 0);
@@ -60,7 +62,7 @@ class RenewalTimerTest {
   @Test
   void renewsAConnectionWithNewCertificatesAgain() {
     timer.opened(SESSION, false, START);
-    timer.opened(new TlsSession(validFor(120), validFor(120)), true, day(70));
+    timer.opened(new TlsSession(List.of(validFor(120)), List.of(validFor(120))), true, day(70));
     isDueFrom(day(90));
   }
 

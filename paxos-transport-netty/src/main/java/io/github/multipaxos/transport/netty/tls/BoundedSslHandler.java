@@ -8,6 +8,7 @@ import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.SslHandler;
 import io.netty.util.ReferenceCountUtil;
 import java.util.concurrent.Executor;
+import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLException;
 
 /**
@@ -33,7 +34,16 @@ public final class BoundedSslHandler extends SslHandler {
    * @param threads the executor for the expensive steps of the handshake
    */
   public BoundedSslHandler(SslContext context, Channel channel, Executor threads) {
-    super(context.newEngine(channel.alloc()), step -> threads.execute(() -> run(step, channel)));
+    this(context.newEngine(channel.alloc()), channel, threads);
+  }
+
+  /**
+   * Creates the handler of one connection with an engine that is configured already.
+   *
+   * @param threads the executor for the expensive steps of the handshake
+   */
+  public BoundedSslHandler(SSLEngine engine, Channel channel, Executor threads) {
+    super(engine, step -> threads.execute(() -> run(step, channel)));
   }
 
   private static void run(Runnable step, Channel channel) {

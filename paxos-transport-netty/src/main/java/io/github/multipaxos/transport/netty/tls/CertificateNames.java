@@ -41,8 +41,10 @@ public final class CertificateNames {
 
   private static boolean containsHost(X509Certificate certificate, String host) {
     byte[] address = NetUtil.createByteArrayFromIpAddressString(host);
+    String relative = host.endsWith(".") ? host.substring(0, host.length() - 1) : host;
     return address == null
-        ? names(certificate, DNS).anyMatch(host::equalsIgnoreCase)
+        ? names(certificate, DNS)
+            .anyMatch(it -> it.equalsIgnoreCase(host) || it.equalsIgnoreCase(relative))
         : names(certificate, IP)
             .map(NetUtil::createByteArrayFromIpAddressString)
             .anyMatch(name -> Arrays.equals(name, address));

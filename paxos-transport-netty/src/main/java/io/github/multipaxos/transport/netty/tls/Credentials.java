@@ -4,21 +4,19 @@ import io.netty.handler.ssl.SslContextBuilder;
 import io.netty.handler.ssl.SslProvider;
 import java.io.IOException;
 import java.security.GeneralSecurityException;
-import java.security.InvalidKeyException;
 import java.security.KeyStore;
 import java.security.PrivateKey;
-import java.security.Signature;
+import java.security.cert.CertificateException;
 import java.security.cert.CertificateExpiredException;
 import java.security.cert.CertificateNotYetValidException;
 import java.security.cert.X509Certificate;
 import java.time.Instant;
-import java.util.Date;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManager;
-import javax.net.ssl.TrustManagerFactory;
-import javax.net.ssl.X509TrustManager;
 
 /**
  * A private key, its certificate, and the trusted certificate authorities (CAs). {@link #parse}
@@ -29,45 +27,59 @@ public final class Credentials {
 
   private final PrivateKey key;
   private final List<X509Certificate> chain;
-  private final TrustManagerFactory trust;
+  private final X509Certificate firstToExpire;
+  private final TrustManager trust;
 
-  private Credentials(PrivateKey key, List<X509Certificate> chain, TrustManagerFactory trust) {
+  /** The ends of a connection at which a certificate must be valid. */
+  enum Use {
+    BOTH,
+    CLIENT,
+    EITHER
+  }
+
+  /** The contents of the files. */
+  record Contents(KeyFile certificateChain, KeyFile privateKey, KeyFile authorities) {
+
+    static Contents read(KeyFiles files) throws IOException {
+      return new Contents(
+          KeyFile.read(files.certificateChain()),
+          KeyFile.read(files.privateKey()),
+          KeyFile.read(files.authorities()));
+    }
+  }
+
+  private Credentials(
+      PrivateKey key,
+      List<X509Certificate> chain,
+      X509Certificate firstToExpire,
+      TrustManager trust) {
     this.key = key;
     this.chain = chain;
+    this.firstToExpire = firstToExpire;
     this.trust = trust;
   }
 
   /**
-   * Parses the contents of the PEM files.
+   * Parses the contents of the files.
    *
    * @throws InvalidCredentialsException if a file is damaged, if the key does not match the
    *     certificate, if no trusted CA has issued the certificate, or if it is not valid at {@code
    *     now}
    */
-  static Credentials parse(PemFiles files, PemFiles.Contents contents, Instant now)
+  static Credentials parse(KeyFiles files, Contents contents, Use use, Instant now)
       throws InvalidCredentialsException {
-    List<X509Certificate> chain =
-        PemParser.certificates(files.certificateChain(), contents.certificateChain());
-    PrivateKey key = PemParser.privateKey(files.privateKey(), contents.privateKey());
-    List<X509Certificate> authorities =
-        PemParser.certificates(files.authorities(), contents.authorities());
+    List<X509Certificate> all = contents.certificateChain().certificates(files.password());
+    PrivateKey key = contents.privateKey().privateKey(files.password());
+    List<X509Certificate> authorities = contents.authorities().authorities(files.password());
+    X509Certificate own = certificateOf(key, all, files, now);
     try {
-      if (!isPair(key, chain.get(0))) {
-        throw new InvalidCredentialsException(
-            "the key in "
-                + files.privateKey()
-                + " is not the key of the first certificate in "
-                + files.certificateChain()
-                + "; use the key with which the certificate was requested",
-            null);
-      }
-      TrustManagerFactory trust = trust(authorities);
-      checkChain(chain, trust, now);
-      return new Credentials(key, chain, trust);
+      List<X509Certificate> chain = Chains.order(own, all, now);
+      ChainTrustManager trust = new ChainTrustManager(authorities);
+      Chains.checkDates(List.of(own), now);
+      checkChain(chain.toArray(X509Certificate[]::new), trust, use);
+      X509Certificate first = Chains.firstToExpire(Chains.path(own, all, authorities, now));
+      return new Credentials(key, chain, first, trust);
     } catch (GeneralSecurityException | IOException e) {
-      if (e instanceof InvalidCredentialsException known) {
-        throw known;
-      }
       throw new InvalidCredentialsException(
           "peers will refuse the certificate in "
               + files.certificateChain()
@@ -75,69 +87,73 @@ public final class Credentials {
               + files.authorities()
               + ": "
               + e.getMessage()
-              + nextStep(e),
+              + nextStep(e, use),
           e);
     }
   }
 
-  private static String nextStep(Exception failure) {
-    return failure instanceof CertificateExpiredException
-            || failure instanceof CertificateNotYetValidException
-        ? "; replace the certificate, or correct the clock of this machine"
-        : "; check that the authority that issued it is in the second file, and intermediate"
-            + " certificates are in the first";
-  }
-
-  /** Returns whether the private key matches the certificate, by signing and verifying a sample. */
-  private static boolean isPair(PrivateKey key, X509Certificate certificate)
-      throws GeneralSecurityException {
-    String algorithm =
-        switch (key.getAlgorithm()) {
-          case "RSA" -> "SHA256withRSA";
-          case "EC" -> "SHA256withECDSA";
-          default -> "EdDSA";
-        };
-    byte[] sample = certificate.getSerialNumber().toByteArray();
-    Signature signature = Signature.getInstance(algorithm);
-    signature.initSign(key);
-    signature.update(sample);
-    byte[] signed = signature.sign();
+  private static X509Certificate certificateOf(
+      PrivateKey key, List<X509Certificate> all, KeyFiles files, Instant now)
+      throws InvalidCredentialsException {
+    List<X509Certificate> matching = new ArrayList<>();
     try {
-      signature.initVerify(certificate.getPublicKey());
-    } catch (InvalidKeyException e) {
-      return false; // the key uses a different algorithm
-    }
-    signature.update(sample);
-    return signature.verify(signed);
-  }
-
-  private static TrustManagerFactory trust(List<X509Certificate> authorities)
-      throws GeneralSecurityException, IOException {
-    KeyStore store = KeyStore.getInstance("PKCS12");
-    store.load(null, null);
-    for (int i = 0; i < authorities.size(); i++) {
-      store.setCertificateEntry("authority-" + i, authorities.get(i));
-    }
-    TrustManagerFactory trust = TrustManagerFactory.getInstance("PKIX");
-    trust.init(store);
-    return trust;
-  }
-
-  /**
-   * Checks that this node's certificate chain is valid for both server and client authentication,
-   * because peers check it in both roles.
-   */
-  private static void checkChain(
-      List<X509Certificate> chain, TrustManagerFactory trust, Instant now)
-      throws GeneralSecurityException {
-    X509Certificate[] own = chain.toArray(X509Certificate[]::new);
-    own[0].checkValidity(Date.from(now));
-    for (TrustManager manager : trust.getTrustManagers()) {
-      if (manager instanceof X509TrustManager certificates) {
-        certificates.checkServerTrusted(own, "UNKNOWN");
-        certificates.checkClientTrusted(own, "UNKNOWN");
+      for (X509Certificate certificate : all) {
+        if (PrivateKeys.isPair(key, certificate)) {
+          matching.add(certificate);
+        }
       }
+    } catch (GeneralSecurityException e) {
+      throw new InvalidCredentialsException(
+          "the JDK cannot sign with the key in "
+              + files.privateKey()
+              + ": "
+              + e.getMessage()
+              + "; use a key of RSA, P-256, P-384 or Ed25519",
+          e);
     }
+    if (matching.isEmpty()) {
+      throw new InvalidCredentialsException(
+          "the key in "
+              + files.privateKey()
+              + " is not the key of the first certificate in "
+              + files.certificateChain()
+              + ", nor of another one there; use the key with which the certificate was requested",
+          null);
+    }
+    return Collections.max(matching, Chains.preference(now));
+  }
+
+  private static String nextStep(Exception failure, Use use) {
+    if (failure instanceof CertificateExpiredException
+        || failure instanceof CertificateNotYetValidException) {
+      return "; replace the certificate, or correct the clock of this machine";
+    }
+    if (String.valueOf(failure.getMessage()).startsWith("Extended key usage")) {
+      return "; issue one with the usage clientAuth" + (use == Use.BOTH ? " and serverAuth" : "");
+    }
+    return "; check that the authority that issued it is in the second file, and intermediate"
+        + " certificates are in the first";
+  }
+
+  /** Checks a chain as the other end of a connection will. */
+  private static void checkChain(X509Certificate[] own, ChainTrustManager trust, Use use)
+      throws CertificateException {
+    try {
+      trust.checkClientTrusted(own, "UNKNOWN");
+    } catch (CertificateException e) {
+      if (use != Use.EITHER) {
+        throw e;
+      }
+      trust.checkServerTrusted(own, "UNKNOWN");
+    }
+    if (use == Use.BOTH) {
+      trust.checkServerTrusted(own, "UNKNOWN");
+    }
+  }
+
+  /** Returns what expires first: the certificate, an intermediate one, or that of its authority. */
+  public X509Certificate firstToExpire() {
+    return firstToExpire;
   }
 
   /** Returns the certificate of this node. */
@@ -159,7 +175,7 @@ public final class Credentials {
           KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
       keys.init(store, none);
       SSLContext context = SSLContext.getInstance("TLSv1.3");
-      context.init(keys.getKeyManagers(), new TrustManager[] {new ChainTrustManager(trust)}, null);
+      context.init(keys.getKeyManagers(), new TrustManager[] {trust}, null);
       return context;
     } catch (GeneralSecurityException | IOException e) {
       throw new IllegalStateException("the JDK refuses a key that was checked", e);

@@ -31,10 +31,19 @@ public final class RotatingContext implements Supplier<SSLContext> {
     this(files, System::nanoTime);
   }
 
-  RotatingContext(PemFiles files, LongSupplier nanos) throws IOException {
+  /**
+   * Reads files of any format for the first time.
+   *
+   * @throws IOException if a file cannot be read or used
+   */
+  public static RotatingContext of(KeyFiles files) throws IOException {
+    return new RotatingContext(files, System::nanoTime);
+  }
+
+  RotatingContext(KeyFiles files, LongSupplier nanos) throws IOException {
     this.nanos = nanos;
     this.lastNanos = nanos.getAsLong();
-    this.credentials = RotatingCredentials.read(files);
+    this.credentials = RotatingCredentials.of(files);
     this.used = credentials.current();
     this.context = used.context();
   }

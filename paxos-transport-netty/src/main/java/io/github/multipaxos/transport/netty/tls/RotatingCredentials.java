@@ -23,22 +23,33 @@ public final class RotatingCredentials {
 
   private static final Logger LOG = AsyncLogger.of(RotatingCredentials.class);
 
-  private final PemFiles files;
+  private final KeyFiles files;
+  private final Credentials.Use use;
   private final Clock clock;
   private final Predicate<X509Certificate> isOwn;
   private volatile Credentials current;
-  private PemFiles.Contents used;
-  private PemFiles.Contents latest;
+  private Credentials.Contents used;
+  private Credentials.Contents latest;
   private @Nullable String warning;
 
-  private RotatingCredentials(PemFiles files, Clock clock, Predicate<X509Certificate> isOwn)
+  private RotatingCredentials(
+      KeyFiles files, Credentials.Use use, Clock clock, Predicate<X509Certificate> isOwn)
       throws IOException {
     this.files = files;
+    this.use = use;
     this.clock = clock;
     this.isOwn = isOwn;
-    this.used = files.read();
+    this.used = Credentials.Contents.read(files);
     this.latest = used;
-    this.current = Credentials.parse(files, used, clock.instant());
+    this.current = Credentials.parse(files, used, use, clock.instant());
+    if (validity().isNegative()) {
+      LOG.warn(
+          "{} of the authority expired at {}; members accept it, but other programs do not; replace"
+              + " it in {}",
+          Chains.name(current.firstToExpire()),
+          Chains.expiry(current.firstToExpire()),
+          files.authorities());
+    }
   }
 
   /**
@@ -53,7 +64,18 @@ public final class RotatingCredentials {
    */
   public static RotatingCredentials read(PemFiles files, Predicate<X509Certificate> isOwn)
       throws IOException {
-    RotatingCredentials read = new RotatingCredentials(files, Clock.systemUTC(), isOwn);
+    return ofMember(files, isOwn);
+  }
+
+  /**
+   * Like {@link #read(PemFiles, Predicate)}, for files of any format.
+   *
+   * @throws IOException if a file cannot be read or used
+   */
+  public static RotatingCredentials ofMember(KeyFiles files, Predicate<X509Certificate> isOwn)
+      throws IOException {
+    RotatingCredentials read =
+        new RotatingCredentials(files, Credentials.Use.BOTH, Clock.systemUTC(), isOwn);
     if (!isOwn.test(read.current.certificate())) {
       LOG.warn("{}; if peers refuse it, replace it", read.foreign(read.current));
     }
@@ -67,7 +89,18 @@ public final class RotatingCredentials {
    * @throws IOException if a file cannot be read
    */
   public static RotatingCredentials read(PemFiles files) throws IOException {
-    return new RotatingCredentials(files, Clock.systemUTC(), certificate -> true);
+    return of(files);
+  }
+
+  /**
+   * Like {@link #read(PemFiles)}, for files of any format. The certificate may be one for servers
+   * only, or for clients only.
+   *
+   * @throws IOException if a file cannot be read or used
+   */
+  public static RotatingCredentials of(KeyFiles files) throws IOException {
+    return new RotatingCredentials(
+        files, Credentials.Use.EITHER, Clock.systemUTC(), certificate -> true);
   }
 
   private String foreign(Credentials credentials) {
@@ -82,9 +115,9 @@ public final class RotatingCredentials {
     return current;
   }
 
-  /** Returns the time until the current certificate expires; negative if it has expired. */
+  /** Returns the time until a certificate of the current chain expires; negative if one has. */
   public Duration validity() {
-    return Duration.between(clock.instant(), current.certificate().getNotAfter().toInstant());
+    return Duration.between(clock.instant(), Chains.expiry(current.firstToExpire()));
   }
 
   /**
@@ -93,13 +126,13 @@ public final class RotatingCredentials {
    */
   public synchronized void reload() {
     try {
-      PemFiles.Contents found = files.read();
+      Credentials.Contents found = Credentials.Contents.read(files);
       boolean isComplete = found.equals(latest);
       latest = found;
       if (found.equals(used)) {
         warning = null;
       } else if (isComplete) {
-        Credentials next = Credentials.parse(files, found, clock.instant());
+        Credentials next = Credentials.parse(files, found, use, clock.instant());
         if (isOwn.test(current.certificate()) && !isOwn.test(next.certificate())) {
           throw new InvalidCredentialsException(foreign(next), null);
         }
@@ -110,7 +143,7 @@ public final class RotatingCredentials {
             "uses a new certificate file={} serial={} expires={}",
             files.certificateChain(),
             current.certificate().getSerialNumber().toString(16),
-            current.certificate().getNotAfter().toInstant());
+            Chains.expiry(current.firstToExpire()));
       }
     } catch (IOException e) {
       warn(String.valueOf(e.getMessage()));
@@ -124,7 +157,7 @@ public final class RotatingCredentials {
       LOG.warn(
           "keeps the previous certificate expires={} reason=\"{}\"; correct the files, they are read"
               + " again",
-          current.certificate().getNotAfter().toInstant(),
+          Chains.expiry(current.firstToExpire()),
           reason);
     }
   }

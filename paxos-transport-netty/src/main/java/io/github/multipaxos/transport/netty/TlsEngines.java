@@ -1,0 +1,145 @@
+package io.github.multipaxos.transport.netty;
+
+import io.github.multipaxos.transport.netty.tls.Credentials;
+import io.github.multipaxos.transport.netty.tls.KeyFiles;
+import io.github.multipaxos.transport.netty.tls.RotatingCredentials;
+import io.netty.buffer.ByteBufAllocator;
+import io.netty.handler.ssl.ClientAuth;
+import io.netty.handler.ssl.SslContext;
+import java.io.IOException;
+import java.security.cert.X509Certificate;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLEngine;
+import javax.net.ssl.SSLException;
+import javax.net.ssl.SSLParameters;
+import javax.net.ssl.SSLSession;
+import org.jspecify.annotations.Nullable;
+
+/** Creates engines for mutual TLS 1.3, from files or from a context of the application. */
+abstract class TlsEngines {
+
+  private static final String PROTOCOL = "TLSv1.3";
+
+  /** Where the credentials of a node come from. */
+  interface Source {
+    TlsEngines open(Predicate<X509Certificate> isOwn) throws IOException;
+  }
+
+  static TlsEngines ofFiles(KeyFiles files, Predicate<X509Certificate> isOwn) throws IOException {
+    return new FromFiles(RotatingCredentials.ofMember(files, isOwn));
+  }
+
+  static TlsEngines ofContext(Supplier<SSLContext> context) throws IOException {
+    return new FromContext(context);
+  }
+
+  /** Returns the engine for a new connection. Does not block. */
+  abstract SSLEngine create(boolean isClient, ByteBufAllocator allocator);
+
+  /** Looks for new credentials. May block. */
+  abstract void reload() throws IOException;
+
+  /** Returns the time until this node's chain expires; null if it is not known. */
+  abstract @Nullable Duration validity();
+
+  /** Is told of each successful handshake. */
+  void presented(SSLSession session) {}
+
+  private static final class FromFiles extends TlsEngines {
+    private final RotatingCredentials credentials;
+    private volatile Contexts contexts;
+
+    /** The client and server TLS contexts for one set of credentials. */
+    private record Contexts(Credentials credentials, SslContext client, SslContext server) {
+
+      static Contexts of(Credentials credentials) throws SSLException {
+        return new Contexts(
+            credentials,
+            credentials.client().protocols(PROTOCOL).build(),
+            credentials.server().protocols(PROTOCOL).clientAuth(ClientAuth.REQUIRE).build());
+      }
+    }
+
+    FromFiles(RotatingCredentials credentials) throws SSLException {
+      this.credentials = credentials;
+      this.contexts = Contexts.of(credentials.current());
+    }
+
+    @Override
+    SSLEngine create(boolean isClient, ByteBufAllocator allocator) {
+      return (isClient ? contexts.client() : contexts.server()).newEngine(allocator);
+    }
+
+    @Override
+    void reload() throws SSLException {
+      credentials.reload();
+      Credentials current = credentials.current();
+      if (!current.equals(contexts.credentials())) {
+        contexts = Contexts.of(current);
+      }
+    }
+
+    @Override
+    Duration validity() {
+      return credentials.validity();
+    }
+  }
+
+  private static final class FromContext extends TlsEngines {
+    private final Supplier<SSLContext> supplier;
+    private volatile SSLContext context;
+    private volatile @Nullable Instant expires;
+
+    FromContext(Supplier<SSLContext> supplier) throws SSLException {
+      this.supplier = supplier;
+      this.context = checked(supplier.get());
+    }
+
+    private static SSLContext checked(SSLContext context) throws SSLException {
+      try {
+        if (List.of(context.getSupportedSSLParameters().getProtocols()).contains(PROTOCOL)) {
+          return context;
+        }
+      } catch (IllegalStateException e) {
+        throw new SSLException("the SSLContext is not initialized; call its method init first", e);
+      }
+      throw new SSLException("the SSLContext does not support TLS 1.3; give one that does");
+    }
+
+    @Override
+    SSLEngine create(boolean isClient, ByteBufAllocator allocator) {
+      SSLEngine engine = context.createSSLEngine();
+      engine.setUseClientMode(isClient);
+      SSLParameters parameters = engine.getSSLParameters();
+      parameters.setProtocols(new String[] {PROTOCOL});
+      parameters.setNeedClientAuth(!isClient);
+      engine.setSSLParameters(parameters);
+      return engine;
+    }
+
+    @Override
+    void reload() throws SSLException {
+      context = checked(supplier.get());
+    }
+
+    @Override
+    void presented(SSLSession session) {
+      TlsSession.relevant(session.getLocalCertificates()).stream()
+          .map(certificate -> certificate.getNotAfter().toInstant())
+          .min(Comparator.naturalOrder())
+          .ifPresent(first -> expires = first);
+    }
+
+    @Override
+    @Nullable Duration validity() {
+      Instant known = expires;
+      return known == null ? null : Duration.between(Instant.now(), known);
+    }
+  }
+}

@@ -1,0 +1,198 @@
+package io.github.multipaxos.transport.netty.tls;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
+import io.github.multipaxos.Secret;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.security.KeyStore;
+import java.security.PrivateKey;
+import java.security.UnrecoverableKeyException;
+import java.security.cert.Certificate;
+import java.security.cert.CertificateException;
+import java.security.cert.CertificateFactory;
+import java.security.cert.X509Certificate;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The contents of a file with keys or certificates. This is the only reader of such files, and it
+ * recognizes their format by the contents.
+ *
+ * @param path where the contents were read
+ * @param bytes the contents, one character for each byte
+ */
+record KeyFile(Path path, String bytes) {
+
+  private static final int MAX_BYTES = 4 << 20;
+
+  /** How a PKCS #12 store (a sequence that begins with version 3) and a JKS store begin. */
+  private static final String STORE =
+      "(?s)(\\x30(\\x80|\\x81.|\\x82..|\\x83...)\\x02\\x01\\x03|\\xFE\\xED\\xFE\\xED).*";
+
+  static KeyFile read(Path path) throws IOException {
+    if (path.toString().contains("-----BEGIN")) {
+      throw new IOException(
+          "the contents of a TLS file were given in place of its path; write them to a file");
+    }
+    byte[] bytes;
+    try (InputStream in = Files.newInputStream(path)) {
+      bytes = in.readNBytes(MAX_BYTES + 1);
+    } catch (IOException e) {
+      throw new IOException(
+          "cannot read the TLS file " + path + ": " + e + "; check its path and permissions", e);
+    }
+    if (bytes.length > MAX_BYTES) {
+      throw new IOException("the TLS file " + path + " is larger than 4 MiB; check its path");
+    }
+    return new KeyFile(path, new String(bytes, ISO_8859_1));
+  }
+
+  /** Returns all certificates in the file, at least one. */
+  List<X509Certificate> certificates(Secret password) throws InvalidCredentialsException {
+    return certificates(password, true);
+  }
+
+  /** Returns the certificates to trust: of a key store its trusted entries, if it has any. */
+  List<X509Certificate> authorities(Secret password) throws InvalidCredentialsException {
+    return certificates(password, false);
+  }
+
+  private List<X509Certificate> certificates(Secret password, boolean isChain)
+      throws InvalidCredentialsException {
+    List<Certificate> found = new ArrayList<>();
+    try {
+      if (bytes.matches(STORE)) {
+        found.addAll(storedCertificates(store(password), isChain));
+      } else if (isDer()) {
+        found.addAll(decode(binary()));
+      } else {
+        for (PemSection section : PemSection.all(this, "(X509 )?CERTIFICATE|PKCS7")) {
+          found.addAll(decode(section.der()));
+        }
+      }
+    } catch (GeneralSecurityException e) {
+      throw invalid("has a damaged certificate: " + e.getMessage() + "; copy it again", e);
+    }
+    if (found.isEmpty()) {
+      throw invalid("contains no certificate; give a file with 'BEGIN CERTIFICATE'", null);
+    }
+    return found.stream().map(X509Certificate.class::cast).distinct().toList();
+  }
+
+  private static List<Certificate> decode(byte[] der) throws CertificateException {
+    return List.copyOf(
+        CertificateFactory.getInstance("X.509")
+            .generateCertificates(new ByteArrayInputStream(der)));
+  }
+
+  private static List<Certificate> storedCertificates(KeyStore store, boolean isChain)
+      throws GeneralSecurityException {
+    List<Certificate> chains = new ArrayList<>();
+    List<Certificate> trusted = new ArrayList<>();
+    for (String alias : Collections.list(store.aliases())) {
+      Certificate[] chain = store.getCertificateChain(alias);
+      if (chain != null) {
+        Collections.addAll(chains, chain);
+      } else if (store.isCertificateEntry(alias)) {
+        trusted.add(store.getCertificate(alias));
+      }
+    }
+    if (isChain || trusted.isEmpty()) {
+      trusted.addAll(chains);
+    }
+    return trusted;
+  }
+
+  /** Returns the private key in the file; of several in PEM format, the first. */
+  PrivateKey privateKey(Secret password) throws InvalidCredentialsException {
+    if (bytes.matches(STORE)) {
+      return storedKey(password);
+    }
+    if (isDer()) {
+      return PrivateKeys.decode(this, binary());
+    }
+    List<PemSection> keys = PemSection.all(this, "([A-Z]+ )?PRIVATE KEY");
+    if (keys.isEmpty()) {
+      throw invalid("contains no private key; give a file with 'BEGIN PRIVATE KEY'", null);
+    }
+    if (keys.get(0).isEncrypted()) {
+      throw invalid(
+          "has a key that is encrypted with a password; use a PKCS #12 key store, or decrypt it"
+              + " with: "
+              + conversion(),
+          null);
+    }
+    return PrivateKeys.decode(this, keys.get(0).der());
+  }
+
+  /** Returns the command that writes the key in the plainest format. */
+  String conversion() {
+    return "openssl pkcs8 -topk8 -nocrypt -in " + path + " -out NEW_FILE";
+  }
+
+  private PrivateKey storedKey(Secret password) throws InvalidCredentialsException {
+    KeyStore store = store(password);
+    try {
+      List<String> aliases = new ArrayList<>();
+      for (String alias : Collections.list(store.aliases())) {
+        if (store.entryInstanceOf(alias, KeyStore.PrivateKeyEntry.class)) {
+          aliases.add(alias);
+        }
+      }
+      if (aliases.size() != 1) {
+        throw invalid(
+            "has " + aliases.size() + " private keys; give a key store with exactly one", null);
+      }
+      return (PrivateKey) store.getKey(aliases.get(0), password.reveal().toCharArray());
+    } catch (GeneralSecurityException e) {
+      throw invalid("has a key that the password of the store does not open; make both equal", e);
+    }
+  }
+
+  private KeyStore store(Secret password) throws InvalidCredentialsException {
+    try {
+      KeyStore store = KeyStore.getInstance("PKCS12");
+      store.load(new ByteArrayInputStream(binary()), password.reveal().toCharArray());
+      return store;
+    } catch (IOException | GeneralSecurityException e) {
+      if (!password.reveal().matches("[ -~]*")) {
+        throw invalid(
+            "does not open with this password; it is wrong, or this JDK needs one in ASCII", e);
+      }
+      if (e.getCause() instanceof UnrecoverableKeyException) {
+        throw invalid(
+            "is a key store whose password is "
+                + (password.isEmpty() ? "missing" : "another one")
+                + "; give its password",
+            e);
+      }
+      throw invalid("is a damaged key store; copy it again", e);
+    }
+  }
+
+  /** Returns whether the file begins with an ASN.1 sequence, and has no section of PEM. */
+  private boolean isDer() {
+    return bytes.startsWith("0") && !bytes.contains("-----BEGIN");
+  }
+
+  private byte[] binary() {
+    return bytes.getBytes(ISO_8859_1);
+  }
+
+  InvalidCredentialsException invalid(String problem, @Nullable Throwable cause) {
+    return new InvalidCredentialsException(path + " " + problem, cause);
+  }
+
+  /** Returns only the path, so that a private key never appears in log output. */
+  @Override
+  public String toString() {
+    return path.toString();
+  }
+}

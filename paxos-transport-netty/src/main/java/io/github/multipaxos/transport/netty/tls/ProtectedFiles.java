@@ -1,0 +1,8 @@
+package io.github.multipaxos.transport.netty.tls;
+
+import io.github.multipaxos.Secret;
+import java.nio.file.Path;
+
+/** Files with credentials, and the password of the key stores among them. */
+record ProtectedFiles(Path certificateChain, Path privateKey, Path authorities, Secret password)
+    implements KeyFiles {}
