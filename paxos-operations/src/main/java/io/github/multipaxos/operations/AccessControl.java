@@ -3,8 +3,8 @@ package io.github.multipaxos.operations;
 import com.sun.net.httpserver.Headers;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpsExchange;
+import io.github.multipaxos.Secret;
 import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
 import java.util.Base64;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -16,12 +16,13 @@ final class AccessControl {
 
   /** The names under which a browser on the same machine reaches the loopback interface. */
   private static final Pattern LOCAL_HOST =
-      Pattern.compile("(localhost|127(\\.[0-9]{1,3}){3}|\\[::1\\])(:[0-9]{1,5})?");
+      Pattern.compile(
+          "(?i)(localhost\\.?|127(\\.[0-9]{1,3}){3}|\\[(:|0(:0){6}):1\\])(:[0-9]{1,5})?");
 
-  private final Optional<String> password;
+  private final Optional<Secret> password;
 
   AccessControl(Optional<String> password) {
-    this.password = password;
+    this.password = password.map(Secret::of);
   }
 
   /**
@@ -40,9 +41,13 @@ final class AccessControl {
       return host == null || LOCAL_HOST.matcher(host).matches();
     }
     String sent = secret(request.getFirst("Authorization"));
-    return sent != null
-        && password.isPresent()
-        && MessageDigest.isEqual(bytes(sent), bytes(password.get()));
+    return sent != null && password.isPresent() && matches(password.get(), sent);
+  }
+
+  /** Most clients send a password in UTF-8, and some in ISO 8859-1. */
+  private static boolean matches(Secret password, String sent) {
+    return password.matches(sent.getBytes(StandardCharsets.ISO_8859_1))
+        || password.matches(sent.getBytes(StandardCharsets.UTF_8));
   }
 
   /** Returns what a request lacks that is not allowed. */
@@ -64,7 +69,10 @@ final class AccessControl {
     }
   }
 
-  /** Returns the password or token in an {@code Authorization} header; null if it has none. */
+  /**
+   * Returns the password or token in an {@code Authorization} header, one character for each byte;
+   * null if it has none.
+   */
   private static @Nullable String secret(@Nullable String header) {
     if (header == null) {
       return null;
@@ -78,15 +86,11 @@ final class AccessControl {
 
   private static @Nullable String basic(String encoded) {
     try {
-      String user = new String(Base64.getDecoder().decode(encoded), StandardCharsets.UTF_8);
+      String user = new String(Base64.getDecoder().decode(encoded), StandardCharsets.ISO_8859_1);
       int colon = user.indexOf(':');
       return colon < 0 ? null : user.substring(colon + 1);
     } catch (IllegalArgumentException e) {
       return null;
     }
-  }
-
-  private static byte[] bytes(String text) {
-    return text.getBytes(StandardCharsets.UTF_8);
   }
 }

@@ -1,5 +1,6 @@
 package io.github.multipaxos.operations;
 
+import io.github.multipaxos.Secret;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
@@ -12,7 +13,7 @@ import javax.net.ssl.SSLContext;
  *
  * @param listen the address to listen on; port 0 selects a free port
  * @param password what clients must send, in the {@code Authorization} header, as the password of
- *     any user or as a bearer token; empty for none
+ *     any user or as a bearer token; empty for none. It is read as a {@link Secret}
  * @param data the data directory of the node, to report its size; empty to report none
  * @param metrics returns the text that {@code /metrics} serves, in the format of Prometheus; empty
  *     for the metrics of the node
@@ -42,7 +43,7 @@ public record OperationsOptions(
       throw new IllegalArgumentException(
           "cannot resolve the address of the operations endpoint, " + listen.getHostString());
     }
-    if (password.isPresent() && password.get().length() < MIN_PASSWORD) {
+    if (password.isPresent() && Secret.of(password.get()).reveal().length() < MIN_PASSWORD) {
       throw new IllegalArgumentException(
           "the password of the operations endpoint must have at least "
               + MIN_PASSWORD

@@ -1,20 +1,18 @@
 package io.github.multipaxos.operations;
 
+import com.sun.net.httpserver.HttpHandler;
 import com.sun.net.httpserver.HttpServer;
-import com.sun.net.httpserver.HttpsConfigurator;
-import com.sun.net.httpserver.HttpsParameters;
-import com.sun.net.httpserver.HttpsServer;
 import io.github.multipaxos.PaxosNode;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.URI;
-import java.security.NoSuchAlgorithmException;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Optional;
+import java.util.concurrent.Executor;
+import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 import javax.net.ssl.SSLContext;
-import javax.net.ssl.SSLParameters;
 
 /**
  * Serves the status of a node over HTTP, to people and to programs:
@@ -42,13 +40,13 @@ public final class OperationsServer implements AutoCloseable {
   private static final Duration REQUEST_LIMIT = Duration.ofSeconds(10);
   private static final int BACKLOG = 64;
 
-  private final HttpServer server;
+  private final Listener server;
   private final RequestThreads threads;
   private final MetricsText metrics;
   private final BackupTransfers backups;
 
   private OperationsServer(
-      HttpServer server, RequestThreads threads, MetricsText metrics, BackupTransfers backups) {
+      Listener server, RequestThreads threads, MetricsText metrics, BackupTransfers backups) {
     this.backups = backups;
     this.server = server;
     this.threads = threads;
@@ -63,7 +61,7 @@ public final class OperationsServer implements AutoCloseable {
    */
   public static OperationsServer start(PaxosNode<?, ?> node, OperationsOptions options)
       throws IOException {
-    HttpServer server = listen(options.listen(), options.tls());
+    Listener server = listen(options.listen(), options.tls());
     EventHistory history = new EventHistory(InstantSource.system());
     node.addListener(history);
     RequestThreads threads = new RequestThreads(REQUEST_LIMIT);
@@ -75,16 +73,23 @@ public final class OperationsServer implements AutoCloseable {
     BackupTransfers backups = new BackupTransfers();
     threads.eachSecond(backups::abortStalled);
     OperatorRequests requests = new OperatorRequests(node, options, threads, backups);
-    server.createContext("/", new RequestHandler(node::status, report, metrics, options, requests));
-    server.setExecutor(threads);
-    server.start();
+    server
+        .start()
+        .accept(new RequestHandler(node::status, report, metrics, options, requests), threads);
     return new OperationsServer(server, threads, metrics, backups);
   }
 
-  private static HttpServer listen(InetSocketAddress address, Optional<Supplier<SSLContext>> tls)
+  /** A bound server, with or without TLS. */
+  private record Listener(
+      String scheme,
+      InetSocketAddress address,
+      BiConsumer<HttpHandler, Executor> start,
+      Runnable stop) {}
+
+  private static Listener listen(InetSocketAddress address, Optional<Supplier<SSLContext>> tls)
       throws IOException {
     try {
-      return tls.isPresent() ? encrypted(address, tls.get()) : HttpServer.create(address, BACKLOG);
+      return tls.isPresent() ? encrypted(address, tls.get()) : plain(address);
     } catch (IOException e) {
       throw new IOException(
           "cannot listen on "
@@ -98,32 +103,32 @@ public final class OperationsServer implements AutoCloseable {
     }
   }
 
-  /** Creates a server that encrypts its connections, and asks clients for a certificate. */
-  private static HttpServer encrypted(InetSocketAddress address, Supplier<SSLContext> tls)
+  private static Listener plain(InetSocketAddress address) throws IOException {
+    HttpServer server = HttpServer.create(address, BACKLOG);
+    return new Listener(
+        "http",
+        server.getAddress(),
+        (handler, threads) -> {
+          server.createContext("/", handler);
+          server.setExecutor(threads);
+          server.start();
+        },
+        () -> server.stop(0));
+  }
+
+  private static Listener encrypted(InetSocketAddress address, Supplier<SSLContext> tls)
       throws IOException {
-    HttpsServer server = HttpsServer.create(address, BACKLOG);
-    try {
-      server.setHttpsConfigurator(
-          new HttpsConfigurator(new CurrentContext(tls)) {
-            @Override
-            public void configure(HttpsParameters connection) {
-              SSLParameters parameters = tls.get().getDefaultSSLParameters();
-              parameters.setWantClientAuth(true); // probes and browsers may have none
-              connection.setSSLParameters(parameters);
-            }
-          });
-    } catch (NoSuchAlgorithmException e) {
-      throw new IOException("this JDK has no TLS: " + e.getMessage(), e);
-    }
-    return server;
+    TlsServer server = new TlsServer(address, BACKLOG, tls);
+    return new Listener("https", server.address(), server::start, server::close);
   }
 
   /** Returns the address of the status page. */
   public URI page() {
-    InetSocketAddress address = server.getAddress();
+    InetSocketAddress address = server.address();
     String host = address.getAddress().getHostAddress();
     return URI.create(
-        (server instanceof HttpsServer ? "https://" : "http://")
+        server.scheme()
+            + "://"
             + (host.contains(":") ? "[" + host + "]" : host)
             + ":"
             + address.getPort()
@@ -133,7 +138,7 @@ public final class OperationsServer implements AutoCloseable {
   /** Stops listening and closes all connections. Does not close the node. */
   @Override
   public void close() {
-    server.stop(0);
+    server.stop().run();
     backups.close();
     threads.close();
     metrics.close();

@@ -1,16 +1,15 @@
 package io.github.multipaxos.examples.kv;
 
+import io.github.multipaxos.Secret;
 import io.github.multipaxos.examples.kv.resp.ClientSecurity;
 import io.github.multipaxos.examples.kv.resp.Password;
 import io.github.multipaxos.transport.netty.NettyOptions;
 import io.github.multipaxos.transport.netty.Tls;
-import io.github.multipaxos.transport.netty.tls.PemFiles;
+import io.github.multipaxos.transport.netty.tls.KeyFiles;
 import io.github.multipaxos.transport.netty.tls.RotatingContext;
-import java.io.BufferedReader;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
@@ -21,6 +20,8 @@ import picocli.CommandLine.Option;
 
 /** The command line options about encryption and authentication. picocli sets the fields. */
 final class SecurityOptions {
+
+  private static final String STORE_PASSWORD = "PAXOS_TLS_KEY_STORE_PASSWORD";
 
   @Option(
       names = "--tls-cert-file",
@@ -36,7 +37,7 @@ final class SecurityOptions {
       names = "--tls-key-file",
       paramLabel = "FILE",
       description =
-          "The private key of the certificate: PKCS #8 in PEM format, without a password.")
+          "The private key of the certificate, not encrypted. It may be in the same file.")
   private @Nullable Path key;
 
   @Option(
@@ -44,6 +45,22 @@ final class SecurityOptions {
       paramLabel = "FILE",
       description = "The certificates of the authorities whose certificates are accepted.")
   private @Nullable Path authorities;
+
+  @Option(
+      names = "--tls-key-store",
+      paramLabel = "FILE",
+      description = "A PKCS #12 key store, in place of --tls-cert-file and --tls-key-file.")
+  private @Nullable Path store;
+
+  @Option(
+      names = "--tls-key-store-password-file",
+      paramLabel = "FILE",
+      description =
+          "A file whose first line is the password of the key store. Default: the environment"
+              + " variable "
+              + STORE_PASSWORD
+              + ".")
+  private @Nullable Path storePasswordFile;
 
   @Option(
       names = "--password-file",
@@ -67,16 +84,39 @@ final class SecurityOptions {
               + " certificate of one of the authorities, or the password.")
   private boolean isStatusEncrypted;
 
+  private @Nullable Secret storePassword; // read only once, because its file may be a pipe
+
   /** Returns the certificate files; empty without TLS. */
-  Optional<PemFiles> tls() {
-    if (certificate == null && key == null && authorities == null) {
+  Optional<KeyFiles> tls() {
+    if (store != null && (certificate != null || key != null)) {
+      throw new IllegalArgumentException(
+          "--tls-key-store replaces --tls-cert-file and --tls-key-file; give one or the other");
+    }
+    Path chainFile = store == null ? certificate : store;
+    Path keyFile = store == null ? key : store;
+    if (chainFile == null && keyFile == null && authorities == null && storePasswordFile == null) {
       return Optional.empty();
     }
-    if (certificate == null || key == null || authorities == null) {
+    if (chainFile == null || keyFile == null || authorities == null) {
       throw new IllegalArgumentException(
-          "TLS requires all of --tls-cert-file, --tls-key-file and --tls-ca-cert-file");
+          "TLS requires all of --tls-cert-file, --tls-key-file and --tls-ca-cert-file; the first two"
+              + " may be replaced by --tls-key-store");
     }
-    return Optional.of(new PemFiles(certificate, key, authorities));
+    if (storePassword == null) {
+      storePassword =
+          secret(storePasswordFile, STORE_PASSWORD, System.getenv()).orElse(Secret.EMPTY);
+    }
+    return Optional.of(KeyFiles.of(chainFile, keyFile, authorities, storePassword));
+  }
+
+  /** Returns the password in a file, or else in a variable; empty if neither is given. */
+  static Optional<Secret> secret(
+      @Nullable Path file, String variable, Map<String, String> environment) {
+    try {
+      return Secret.from(file, variable, environment);
+    } catch (IOException e) {
+      throw new IllegalArgumentException(e.getMessage(), e);
+    }
   }
 
   /** Returns the context with which the status page is encrypted; empty for clear text. */
@@ -84,12 +124,12 @@ final class SecurityOptions {
     if (!isStatusEncrypted) {
       return Optional.empty();
     }
-    PemFiles files =
+    KeyFiles files =
         tls()
             .orElseThrow(
                 () -> new IllegalArgumentException("--status-tls requires the --tls-... options"));
     try {
-      return Optional.of(new RotatingContext(files));
+      return Optional.of(RotatingContext.of(files));
     } catch (IOException e) {
       throw new IllegalArgumentException(e.getMessage(), e);
     }
@@ -117,23 +157,12 @@ final class SecurityOptions {
   }
 
   private Optional<Password> password(Map<String, String> environment) {
-    if (passwordFile == null) {
-      return Optional.ofNullable(environment.get("KV_PASSWORD")).map(Password::new);
-    }
-    try (BufferedReader file = Files.newBufferedReader(passwordFile)) {
-      String line = file.readLine();
-      return Optional.of(new Password(line == null ? "" : line));
-    } catch (IOException e) {
-      throw new IllegalArgumentException("cannot read --password-file: " + e, e);
-    }
+    return secret(passwordFile, "KV_PASSWORD", environment).map(Password::new);
   }
 
   /** Adds the settings for the connections between members. */
   NettyOptions secure(NettyOptions options) {
     NettyOptions allowed = isTrustedNetwork ? options.onTrustedNetwork() : options;
-    return tls()
-        .map(it -> Tls.fromPem(it.certificateChain(), it.privateKey(), it.authorities()))
-        .map(allowed::withTls)
-        .orElse(allowed);
+    return tls().map(Tls::fromFiles).map(allowed::withTls).orElse(allowed);
   }
 }

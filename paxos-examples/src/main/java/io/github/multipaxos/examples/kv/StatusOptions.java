@@ -1,5 +1,6 @@
 package io.github.multipaxos.examples.kv;
 
+import io.github.multipaxos.Secret;
 import io.github.multipaxos.operations.OperationsOptions;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
@@ -59,7 +60,7 @@ final class StatusOptions {
     return Optional.of(
         new OperationsOptions(
             new InetSocketAddress(bind, port),
-            Optional.ofNullable(System.getenv(PASSWORD)),
+            SecurityOptions.secret(null, PASSWORD, System.getenv()).map(Secret::revealSource),
             Optional.of(data),
             Optional.empty(),
             allowsChanges,

@@ -1,24 +1,32 @@
 package io.github.multipaxos.operations.command;
 
+import io.github.multipaxos.Secret;
 import io.github.multipaxos.log.tool.FileCommands;
 import io.github.multipaxos.log.tool.FileCommands.Failure;
-import io.github.multipaxos.transport.netty.tls.PemFiles;
-import io.github.multipaxos.transport.netty.tls.RotatingContext;
+import io.github.multipaxos.transport.netty.tls.ClientContexts;
+import io.github.multipaxos.transport.netty.tls.KeyFiles;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.ConnectException;
-import java.net.URI;
+import java.net.ProtocolException;
+import java.net.UnknownHostException;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandler;
 import java.net.http.HttpResponse.BodyHandlers;
+import java.nio.channels.UnresolvedAddressException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Base64;
 import java.util.List;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
@@ -31,6 +39,7 @@ final class Endpoint {
   static final int NOT_ALLOWED = 77;
 
   private static final String PASSWORD = "PAXOS_STATUS_PASSWORD";
+  private static final String STORE_PASSWORD = "PAXOS_TLS_KEY_STORE_PASSWORD";
   private static final Duration TIMEOUT = Duration.ofSeconds(20);
 
   @Option(
@@ -74,16 +83,38 @@ final class Endpoint {
       names = "--tls-ca-cert-file",
       paramLabel = "FILE",
       defaultValue = "${env:PAXOS_TLS_CA_CERT_FILE}",
-      description = "The certificates of the authorities of the cluster.")
+      description =
+          "The certificates of the authorities of the cluster. With a password, no other --tls-..."
+              + " option is needed.")
   private @Nullable Path authorities;
+
+  @Option(
+      names = "--tls-key-store",
+      paramLabel = "FILE",
+      defaultValue = "${env:PAXOS_TLS_KEY_STORE}",
+      description =
+          "A PKCS #12 key store, in place of --tls-cert-file and --tls-key-file. Default: the"
+              + " environment variable PAXOS_TLS_KEY_STORE.")
+  private @Nullable Path store;
+
+  @Option(
+      names = "--tls-key-store-password-file",
+      paramLabel = "FILE",
+      description =
+          "A file whose first line is the password of the key store. Default: the environment"
+              + " variable "
+              + STORE_PASSWORD
+              + ".")
+  private @Nullable Path storePasswordFile;
 
   @Option(names = "--json", description = "Print the answer as JSON.")
   private boolean isJson;
 
   private @Nullable HttpClient client;
+  private @Nullable Secret password;
 
   private boolean isEncrypted() {
-    return certificate != null || key != null || authorities != null;
+    return certificate != null || key != null || authorities != null || store != null;
   }
 
   private HttpClient client() throws Failure, IOException {
@@ -93,62 +124,88 @@ final class Endpoint {
     }
     HttpClient.Builder builder = HttpClient.newBuilder().connectTimeout(TIMEOUT);
     if (isEncrypted()) {
-      if (certificate == null || key == null || authorities == null) {
-        throw new Failure(
-            FileCommands.USAGE,
-            "TLS requires all of --tls-cert-file, --tls-key-file and --tls-ca-cert-file");
-      }
-      PemFiles files = new PemFiles(certificate, key, authorities);
-      builder.sslContext(new RotatingContext(files).get());
+      builder.sslContext(context());
     }
     HttpClient created = builder.build();
     client = created;
     return created;
   }
 
+  /** A key store comes first, because the environment may name the files of a node. */
+  private SSLContext context() throws Failure, IOException {
+    Path chainFile = store == null ? certificate : store;
+    Path keyFile = store == null ? key : store;
+    if (authorities == null || (chainFile == null) != (keyFile == null)) {
+      throw new Failure(
+          FileCommands.USAGE,
+          "TLS requires all of --tls-cert-file, --tls-key-file and --tls-ca-cert-file; the first two"
+              + " may be replaced by --tls-key-store, or by a password");
+    }
+    Secret opens =
+        Secret.from(storePasswordFile, STORE_PASSWORD, System.getenv()).orElse(Secret.EMPTY);
+    return chainFile == null || keyFile == null
+        ? ClientContexts.trusting(authorities, opens)
+        : ClientContexts.presenting(KeyFiles.of(chainFile, keyFile, authorities, opens));
+  }
+
   boolean isJson() {
     return isJson;
   }
 
-  private URI uri(String path) throws Failure {
-    String base =
-        address.contains("://") ? address : (isEncrypted() ? "https://" : "http://") + address;
-    try {
-      return URI.create(base).resolve(path);
-    } catch (IllegalArgumentException e) {
-      throw new Failure(
-          FileCommands.USAGE, "--endpoint must look like 10.0.0.4:8081, was '" + address + "'");
-    }
+  private EndpointAddress place() throws Failure {
+    return EndpointAddress.parse(address, isEncrypted());
   }
 
   private HttpRequest.Builder request(String path) throws Failure, IOException {
-    HttpRequest.Builder request = HttpRequest.newBuilder(uri(path));
+    Secret secret = password();
+    HttpRequest.Builder request;
+    try {
+      request = HttpRequest.newBuilder(place().resolve(path, !secret.isEmpty()));
+    } catch (UnknownHostException e) {
+      throw unreachable(e);
+    }
     if (isJson) {
       request.header("Accept", "application/json");
     }
-    String password = password();
-    return password == null ? request : request.header("Authorization", "Bearer " + password);
+    return secret.isEmpty() ? request : request.header("Authorization", authorization(secret));
   }
 
-  private @Nullable String password() throws IOException {
-    if (passwordFile == null) {
-      return System.getenv(PASSWORD);
+  /** The HTTP client prints a header that it refuses, so all but plain ASCII is encoded. */
+  private static String authorization(Secret secret) {
+    String text = secret.reveal();
+    byte[] basic = ("paxos:" + text).getBytes(StandardCharsets.UTF_8);
+    return text.matches("[!-~]+")
+        ? "Bearer " + text
+        : "Basic " + Base64.getEncoder().encodeToString(basic);
+  }
+
+  /** Reads the password only once, because its file may be a pipe. */
+  private Secret password() throws IOException {
+    if (password == null) {
+      password = Secret.from(passwordFile, PASSWORD, System.getenv()).orElse(Secret.EMPTY);
     }
-    List<String> lines = Files.readAllLines(passwordFile);
-    return lines.isEmpty() ? "" : lines.get(0);
+    return password;
   }
 
-  /** Returns the response to a query, regardless of its HTTP status. */
+  /** Returns the response to a query. Its status is 200, or 503 for a probe. */
   HttpResponse<String> get(String path) throws Failure, IOException, InterruptedException {
-    HttpRequest request = request(path).timeout(TIMEOUT).build();
-    HttpClient connection = client();
+    HttpRequest request = request(path).build();
+    Future<HttpResponse<String>> pending = client().sendAsync(request, BodyHandlers.ofString());
+    HttpResponse<String> answer;
     try {
-      HttpResponse<String> answer = connection.send(request, BodyHandlers.ofString());
-      requireAllowed(answer.statusCode(), answer.body());
-      return answer;
-    } catch (IOException e) {
-      throw unreachable(e);
+      answer = pending.get(TIMEOUT.toSeconds(), TimeUnit.SECONDS);
+    } catch (ExecutionException e) {
+      throw unreachable(e.getCause() == null ? e : e.getCause());
+    } catch (TimeoutException e) {
+      pending.cancel(true);
+      throw unreachable("no answer within " + TIMEOUT.toSeconds() + " s");
     }
+    int status = answer.statusCode();
+    requireAllowed(status, answer.body());
+    if (status != 200 && !(status == 503 && (path.equals("/live") || path.equals("/ready")))) {
+      throw unreachable("something else answers there, with the HTTP status " + status);
+    }
+    return answer;
   }
 
   /**
@@ -192,15 +249,31 @@ final class Endpoint {
     return new PendingAnswer<>(client().sendAsync(request, body)).await(waiting);
   }
 
-  private Failure unreachable(IOException cause) throws Failure {
-    String reason =
-        cause instanceof ConnectException
-            ? "the connection was refused"
-            : cause.getMessage() == null ? cause.getClass().getSimpleName() : cause.getMessage();
+  private Failure unreachable(Throwable failure) throws Failure {
+    for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
+      if (cause instanceof UnknownHostException || cause instanceof UnresolvedAddressException) {
+        return new Failure(
+            UNREACHABLE,
+            "cannot reach the status page at "
+                + place()
+                + ": unknown host. Check the name in --endpoint or PAXOS_ENDPOINT");
+      }
+    }
+    if (failure instanceof ConnectException) {
+      return unreachable("the connection was refused");
+    }
+    String text =
+        failure.getMessage() == null ? failure.getClass().getSimpleName() : failure.getMessage();
+    // These quote the answer, in which another kind of server may repeat the password.
+    boolean isForeign = failure instanceof ProtocolException || !(failure instanceof IOException);
+    return unreachable(isForeign ? "the answer is not HTTP" : text);
+  }
+
+  private Failure unreachable(String reason) throws Failure {
     return new Failure(
         UNREACHABLE,
         "cannot reach the status page at "
-            + uri("/")
+            + place()
             + ": "
             + reason
             + ". Check that the process of this node runs and serves the page there (kv-server:"

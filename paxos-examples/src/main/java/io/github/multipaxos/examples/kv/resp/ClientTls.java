@@ -2,7 +2,7 @@ package io.github.multipaxos.examples.kv.resp;
 
 import io.github.multipaxos.transport.netty.tls.BoundedSslHandler;
 import io.github.multipaxos.transport.netty.tls.Credentials;
-import io.github.multipaxos.transport.netty.tls.PemFiles;
+import io.github.multipaxos.transport.netty.tls.KeyFiles;
 import io.github.multipaxos.transport.netty.tls.RotatingCredentials;
 import io.netty.channel.Channel;
 import io.netty.handler.ssl.SslContext;
@@ -28,8 +28,8 @@ final class ClientTls implements AutoCloseable {
   private Credentials used;
   private SslContext context;
 
-  ClientTls(PemFiles files) throws IOException {
-    credentials = RotatingCredentials.read(files);
+  ClientTls(KeyFiles files) throws IOException {
+    credentials = RotatingCredentials.of(files);
     used = credentials.current();
     context = context(used);
     threads.scheduleWithFixedDelay(

@@ -1,41 +1,37 @@
 package io.github.multipaxos.examples.kv.resp;
 
+import io.github.multipaxos.Secret;
 import io.github.multipaxos.examples.kv.store.Blob;
-import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 
-/**
- * The password of the user {@code default}. Keeps only its hash, and takes the same time to compare
- * whatever a client sends.
- */
+/** The password of the user {@code default}. */
 public final class Password {
 
-  private final byte[] hash;
+  private final Secret secret;
+
+  /**
+   * Creates a password from a text, which is read as a {@link Secret}.
+   *
+   * @throws IllegalArgumentException if it is empty
+   */
+  public Password(String text) {
+    this(Secret.of(text));
+  }
 
   /**
    * Creates a password.
    *
    * @throws IllegalArgumentException if it is empty
    */
-  public Password(String text) {
-    if (text.isEmpty()) {
+  public Password(Secret secret) {
+    if (secret.isEmpty()) {
       throw new IllegalArgumentException(
           "the password must not be empty; write it into the first line of --password-file, or set"
               + " or remove the environment variable KV_PASSWORD");
     }
-    hash = hash(text.getBytes(StandardCharsets.UTF_8));
+    this.secret = secret;
   }
 
   boolean matches(Blob given) {
-    return MessageDigest.isEqual(hash, hash(given.shared()));
-  }
-
-  private static byte[] hash(byte[] bytes) {
-    try {
-      return MessageDigest.getInstance("SHA-256").digest(bytes);
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("every JDK has SHA-256", e);
-    }
+    return secret.matches(given.shared());
   }
 }
