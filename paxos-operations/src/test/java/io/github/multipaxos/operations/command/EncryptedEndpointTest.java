@@ -11,7 +11,16 @@ import io.github.multipaxos.transport.netty.tls.RotatingContext;
 import io.netty.pkitesting.CertificateBuilder;
 import io.netty.pkitesting.X509Bundle;
 import java.net.InetSocketAddress;
+import io.github.multipaxos.Secret;
+import io.github.multipaxos.transport.netty.tls.ClientContexts;
+import java.io.OutputStream;
+import java.net.InetAddress;
+import java.net.Socket;
 import java.net.URI;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import javax.net.ssl.SSLSessionContext;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
@@ -92,6 +101,76 @@ class EncryptedEndpointTest {
     assertThat(ask(operator, "status")).as(terminal.err()).isZero();
     assertThat(terminal.out()).startsWith("node 1 of cluster memory is ready");
     assertThat(ask(operator, "snapshot")).as(terminal.err()).isZero();
+  }
+
+  @Test
+  void takesAClientCertificateFromAKeyStore() throws Exception {
+    Path store = directory.resolve("operator.p12");
+    char[] password = "hunter2".toCharArray();
+    try (OutputStream out = Files.newOutputStream(store)) {
+      new CertificateBuilder()
+          .subject("CN=operator")
+          .addExtendedKeyUsageClientAuth()
+          .buildIssuedBy(authority)
+          .toKeyStore(password)
+          .store(out, password);
+    }
+    Path backup = directory.resolve("backup");
+
+    int code =
+        terminal.ask(
+            node,
+            "backup",
+            backup,
+            "--tls-key-store=" + store,
+            "--tls-key-store-password-file=" + Files.writeString(directory.resolve("p"), "hunter2\n"),
+            "--tls-ca-cert-file=" + directory.resolve("node.ca"));
+
+    assertThat(code).as(terminal.err()).isZero();
+    assertThat(backup).isNotEmptyFile();
+  }
+
+  @Test
+  void asksAClientThatKnowsOnlyTheAuthorityForMore() {
+    assertThat(terminal.ask(node, "status", "--tls-ca-cert-file", directory.resolve("node.ca")))
+        .isEqualTo(77);
+    assertThat(terminal.err()).startsWith("a client certificate is required");
+  }
+
+  @Test
+  void answersProbesWhileConnectionsAreIdleOrSlow() throws Exception {
+    SSLContext context = ClientContexts.trusting(directory.resolve("node.ca"), Secret.EMPTY);
+    HttpClient client = HttpClient.newBuilder().sslContext(context).build();
+    List<Socket> others = new ArrayList<>();
+    try {
+      for (int i = 0; i < 100; i++) {
+        others.add(new Socket(InetAddress.getLoopbackAddress(), node.page().getPort()));
+        if (i < 16) {
+          others.get(i).getOutputStream().write(22); // the first byte of a handshake
+        }
+      }
+      assertThat(get(client, "live").body()).isEqualTo("live\n");
+    } finally {
+      for (Socket other : others) {
+        other.close();
+      }
+    }
+  }
+
+  /** A name would have come from a name server, for which probes must not wait. */
+  @Test
+  void knowsClientsByTheirAddressesOnly() throws Exception {
+    SSLContext context = new RotatingContext(issue("server", authority)).get();
+    OperationsOptions options = OperationsOptions.onPort(0).withTls(() -> context);
+    node.close();
+    node = OperationsServer.start(cluster.node(1), options);
+    assertThat(ask(issue("operator", authority), "members")).as(terminal.err()).isZero();
+
+    SSLSessionContext sessions = context.getServerSessionContext();
+    assertThat(Collections.list(sessions.getIds()))
+        .extracting(id -> sessions.getSession(id).getPeerHost())
+        .isNotEmpty()
+        .doesNotContain("localhost");
   }
 
   @Test

@@ -47,6 +47,13 @@ class RenewalTimerTest {
   }
 
   @Test
+  void countsIntermediateCertificates() {
+    List<X509Certificate> chain = List.of(validFor(120), validFor(90));
+    timer.opened(new TlsSession(chain, List.of(validFor(120))), false, START);
+    isDueFrom(day(67.5));
+  }
+
+  @Test
   void usesWhatIsLeftOfTheLastThird() {
     timer.opened(SESSION, false, day(80));
     isDueFrom(day(82.5));

@@ -11,6 +11,8 @@ import io.github.multipaxos.transport.netty.tls.TestAuthority;
 import io.github.multipaxos.transport.netty.wire.Hello;
 import io.github.multipaxos.transport.netty.wire.Refusal;
 import io.github.multipaxos.transport.netty.wire.Refusal.Reason;
+import io.github.multipaxos.transport.netty.tls.CertificateNames;
+import java.util.concurrent.atomic.AtomicReference;
 import io.netty.pkitesting.X509Bundle;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -140,6 +142,50 @@ class TlsTransportTest {
                         .getSubjectX500Principal()
                         .getName()
                         .equals("CN=node " + claimed.node())));
+  }
+
+  @Test
+  void usesTheManagersOfTheApplicationBesideFiles() throws Exception {
+    X509Bundle own = certificate(1);
+    Tls tls =
+        Tls.fromManagers(
+                own.toKeyManagerFactory().getKeyManagers(),
+                own.toTrustManagerFactory().getTrustManagers())
+            .withNames(CertificateNames::match)
+            .withReload(Duration.ofMillis(50));
+    TestNode one = start(1, PLAIN.withTls(tls));
+    assertThat(one.transport().certificateValidity()).isEmpty();
+
+    awaitConnected(one, start(2));
+    assertThat(one.transport().certificateValidity())
+        .hasValueSatisfying(left -> assertThat(left).isGreaterThan(Duration.ofDays(28)));
+  }
+
+  @Test
+  void demandsTheIdOfPeersWithTheContextOfTheApplication() throws Exception {
+    start(1, PLAIN.withTls(Tls.fromContext(TlsPeers.context(certificate(1)))));
+
+    try (RawPeer peer = RawPeer.over(TlsPeers.dial(port(1), certificate(3)))) {
+      assertThat(peer.say(RawPeer.hello(2, 1, 22, 1)).hear()).isInstanceOf(Refusal.class);
+    }
+    awaitLog("does not belong to node 2");
+    try (RawPeer peer = RawPeer.over(TlsPeers.dial(port(1), (X509Bundle) null))) {
+      assertThatThrownBy(() -> peer.say(RawPeer.hello(2, 1, 22, 1)).hear())
+          .isInstanceOf(IOException.class);
+    }
+    awaitLog("the peer has no certificate");
+  }
+
+  @Test
+  void usesTheLatestContextOfTheApplication() throws Exception {
+    AtomicReference<SSLContext> context = new AtomicReference<>(TlsPeers.context(certificate(3)));
+    TestNode one =
+        start(1, PLAIN.withTls(Tls.fromContext(context::get).withReload(Duration.ofMillis(20))));
+    TestNode two = start(2);
+    awaitLog("does not belong to node 1");
+
+    context.set(TlsPeers.context(certificate(1)));
+    awaitConnected(one, two);
   }
 
   // ---- peers that must be refused

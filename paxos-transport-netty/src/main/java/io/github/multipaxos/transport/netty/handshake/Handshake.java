@@ -235,7 +235,11 @@ public final class Handshake {
         + cluster
         + "/"
         + node
-        + ", or check the addresses in the member lists";
+        + ", or check the addresses in the member lists. If it became a member while node "
+        + local.node()
+        + " was away, restart node "
+        + local.node()
+        + " with the present members";
   }
 
   private boolean isSupported(Hello hello) {

@@ -43,6 +43,7 @@ class CertificateNamesTest {
         it -> it.addSanDnsName("Host-A").addSanUriName(URI.create("spiffe://x/y"));
 
     assertThat(names(host, 1, "host-a")).isTrue();
+    assertThat(names(host, 1, "host-a.")).isTrue();
     assertThat(names(host, 1, "host-b")).isFalse();
     assertThat(names(host, 1, null)).isFalse();
   }
@@ -52,6 +53,7 @@ class CertificateNamesTest {
     assertThat(names(it -> it.addSanIpAddress("10.0.0.1"), 1, "10.0.0.1")).isTrue();
     assertThat(names(it -> it.addSanIpAddress("10.0.0.1"), 1, "10.0.0.2")).isFalse();
     assertThat(names(it -> it.addSanIpAddress("2001:db8::1"), 1, "2001:DB8:0::1")).isTrue();
+    assertThat(names(it -> it.addSanIpAddress("fe80::1"), 1, "fe80::1%eth0")).isTrue();
     assertThat(names(it -> it.addSanDnsName("10.0.0.1"), 1, "10.0.0.1")).isFalse();
   }
 

@@ -1,0 +1,89 @@
+package io.github.multipaxos;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.nio.charset.StandardCharsets.UTF_16BE;
+import static java.nio.charset.StandardCharsets.UTF_16LE;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.io.IOException;
+import java.nio.charset.Charset;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class SecretTest {
+
+  private static final String PASSWORD = " costs 12 € in Köln ";
+  private static final String MARK = Character.toString(0xFEFF);
+
+  @TempDir private Path directory;
+
+  private Secret fromFile(String text, Charset encoding) throws IOException {
+    return Secret.fromFile(Files.writeString(directory.resolve("password"), text, encoding));
+  }
+
+  @Test
+  void readsEverySourceInTheSameWay() throws IOException {
+    for (String end : List.of("", "\n", "\r\n", "\r", "\n\n", "\nsecond line")) {
+      for (String text : List.of(PASSWORD + end, MARK + PASSWORD + end)) {
+        Secret variable = Secret.from(null, "NAME", Map.of("NAME", text)).orElseThrow();
+        assertThat(List.of(Secret.of(text), variable, fromFile(text, UTF_8)))
+            .extracting(Secret::reveal)
+            .containsOnly(PASSWORD);
+      }
+      assertThat(fromFile(MARK + PASSWORD + end, UTF_16LE).reveal()).isEqualTo(PASSWORD);
+      assertThat(fromFile(MARK + PASSWORD + end, UTF_16BE).reveal()).isEqualTo(PASSWORD);
+    }
+    assertThat(Secret.from(null, "NAME", Map.of())).isEmpty();
+  }
+
+  @Test
+  void refusesToGuessAnEncoding() {
+    assertThatThrownBy(() -> fromFile("Köln", ISO_8859_1)).hasMessageContaining("not text in UTF-8");
+    assertThatThrownBy(() -> fromFile("Bonn", UTF_16LE)).hasMessageContaining("not text in UTF-8");
+    assertThatThrownBy(() -> fromFile("a".repeat(70_000), UTF_8)).hasMessageContaining("64 KiB");
+    Map<String, String> lossy = Map.of("NEVER_SET", "K" + Character.toString(0xFFFD) + "ln");
+    assertThatThrownBy(() -> Secret.from(null, "NEVER_SET", lossy))
+        .hasMessageContaining("NEVER_SET cannot be decoded");
+  }
+
+  @Test
+  void matchesThePasswordOrItsWholeVariable() {
+    Secret secret = Secret.of("right\n");
+
+    assertThat(List.of("right", "right\n")).allMatch(it -> secret.matches(it.getBytes(UTF_8)));
+    assertThat(List.of("", "righ", "right ", "right\nx"))
+        .noneMatch(it -> secret.matches(it.getBytes(UTF_8)));
+  }
+
+  @Test
+  void staysOutOfTexts() {
+    assertThat(Secret.of("hunter2").toString()).doesNotContain("hunter2");
+    assertThatThrownBy(() -> Secret.fromFile(Path.of("hunter2")))
+        .hasMessage("the password file does not exist; check its path")
+        .hasNoCause();
+    assertThatThrownBy(() -> Secret.fromFile(directory.resolve("missing")))
+        .hasMessageContaining("missing does not exist");
+  }
+
+  @Test
+  void removesPasswordsFromMessagesAboutArguments() {
+    for (String message :
+        List.of(
+            "Unknown options: '--password', 'hunter2'",
+            "Unknown option: '--requirepass=hunter2'",
+            "Unknown options: '-a', 'it's hunter2'",
+            "Unmatched argument at index 1: 'KV_PASSWORD=hunter2'",
+            "Unmatched argument at index 1: 'https://me:hunter2@host:8081'",
+            "Unmatched argument at index 1: 'me:hunter2@host:8081'")) {
+      assertThat(Secret.removeFrom(message)).startsWith("Un").doesNotContain("hunter2");
+    }
+    String harmless = "Missing required parameter for option '--password-file' (FILE)";
+    assertThat(Secret.removeFrom(harmless)).isEqualTo(harmless);
+  }
+}
