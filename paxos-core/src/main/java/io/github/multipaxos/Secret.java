@@ -21,8 +21,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A password, read in the same way from every source: it is the first line, without a byte order
- * mark and without the end of the line. Spaces belong to it. Neither {@link #toString} nor an
- * exception of this class contains it. Immutable.
+ * mark and without the spaces at its end. Neither {@link #toString} nor an exception of this class
+ * contains it. Immutable.
  */
 public final class Secret {
 
@@ -38,12 +38,14 @@ public final class Secret {
       Pattern.compile("(?is)'(-a|[\\w.-]*(?:pass|pwd|secret|token|auth)[\\w.-]*)(?:[= ]|', ').*");
 
   private final String source;
+  private final String line;
   private final String value;
 
   private Secret(String source) {
     this.source = source;
     String text = source.indexOf(BYTE_ORDER_MARK) == 0 ? source.substring(1) : source;
-    this.value = text.lines().findFirst().orElse("");
+    this.line = text.lines().findFirst().orElse("");
+    this.value = line.stripTrailing();
   }
 
   /** Returns the password in a text. */
@@ -75,7 +77,7 @@ public final class Secret {
     if (bytes.length > MAX_FILE_BYTES) {
       throw new IOException(origin + " is larger than 64 KiB; check its path");
     }
-    return of(of(decode(bytes, origin)).value);
+    return of(of(decode(bytes, origin)).line);
   }
 
   /**
@@ -106,7 +108,7 @@ public final class Secret {
     Path own = Path.of("/proc/self/environ");
     String all = Files.isReadable(own) ? Files.readString(own, ISO_8859_1) : "";
     String entry =
-        Stream.of(all.split("\0"))
+        Stream.of(all.split("\0", -1))
             .filter(it -> it.startsWith(variable + "="))
             .findFirst()
             .orElseThrow(
@@ -157,12 +159,13 @@ public final class Secret {
 
   /**
    * Returns whether a client has sent this password in UTF-8, in a time that depends only on what
-   * it sent. A client that shares an environment variable with the server may send all of it.
+   * it sent. A client that shares its source with the server may send the whole line or text.
    */
   public boolean matches(byte[] sent) {
     boolean isValue = MessageDigest.isEqual(sent, value.getBytes(UTF_8));
     boolean isSource = MessageDigest.isEqual(sent, source.getBytes(UTF_8));
-    return isValue || isSource;
+    boolean isLine = MessageDigest.isEqual(sent, line.getBytes(UTF_8));
+    return isValue || isLine || isSource;
   }
 
   @Override

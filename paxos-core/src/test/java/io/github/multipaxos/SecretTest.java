@@ -18,7 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 class SecretTest {
 
-  private static final String PASSWORD = " costs 12 € in Köln ";
+  private static final String PASSWORD = " costs 12 € in Köln";
   private static final String MARK = Character.toString(0xFEFF);
 
   @TempDir private Path directory;
@@ -29,7 +29,7 @@ class SecretTest {
 
   @Test
   void readsEverySourceInTheSameWay() throws IOException {
-    for (String end : List.of("", "\n", "\r\n", "\r", "\n\n", "\nsecond line")) {
+    for (String end : List.of("", "\n", "\r\n", "\r", " \n\n", "\nsecond line")) {
       for (String text : List.of(PASSWORD + end, MARK + PASSWORD + end)) {
         Secret variable = Secret.from(null, "NAME", Map.of("NAME", text)).orElseThrow();
         assertThat(List.of(Secret.of(text), variable, fromFile(text, UTF_8)))
@@ -44,7 +44,8 @@ class SecretTest {
 
   @Test
   void refusesToGuessAnEncoding() {
-    assertThatThrownBy(() -> fromFile("Köln", ISO_8859_1)).hasMessageContaining("not text in UTF-8");
+    assertThatThrownBy(() -> fromFile("Köln", ISO_8859_1))
+        .hasMessageContaining("not text in UTF-8");
     assertThatThrownBy(() -> fromFile("Bonn", UTF_16LE)).hasMessageContaining("not text in UTF-8");
     assertThatThrownBy(() -> fromFile("a".repeat(70_000), UTF_8)).hasMessageContaining("64 KiB");
     Map<String, String> lossy = Map.of("NEVER_SET", "K" + Character.toString(0xFFFD) + "ln");
@@ -54,10 +55,11 @@ class SecretTest {
 
   @Test
   void matchesThePasswordOrItsWholeVariable() {
-    Secret secret = Secret.of("right\n");
+    Secret secret = Secret.of("right \n");
 
-    assertThat(List.of("right", "right\n")).allMatch(it -> secret.matches(it.getBytes(UTF_8)));
-    assertThat(List.of("", "righ", "right ", "right\nx"))
+    assertThat(List.of("right", "right ", "right \n"))
+        .allMatch(it -> secret.matches(it.getBytes(UTF_8)));
+    assertThat(List.of("", "righ", " right", "right\nx"))
         .noneMatch(it -> secret.matches(it.getBytes(UTF_8)));
   }
 

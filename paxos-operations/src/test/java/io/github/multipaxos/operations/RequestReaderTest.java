@@ -20,7 +20,10 @@ class RequestReaderTest {
     RequestReader reader =
         new RequestReader(new ByteArrayInputStream(request.getBytes(ISO_8859_1)));
     RequestReader.Head head = reader.head();
-    return head.method() + head.uri() + " " + new String(reader.content(head.headers()), ISO_8859_1);
+    return head.method()
+        + head.uri()
+        + " "
+        + new String(reader.content(head.headers()), ISO_8859_1);
   }
 
   @ParameterizedTest

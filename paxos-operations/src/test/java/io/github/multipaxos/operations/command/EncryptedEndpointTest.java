@@ -2,25 +2,21 @@ package io.github.multipaxos.operations.command;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.multipaxos.Secret;
 import io.github.multipaxos.operations.OperationsOptions;
 import io.github.multipaxos.operations.OperationsServer;
 import io.github.multipaxos.operations.Total;
 import io.github.multipaxos.testkit.memory.MemoryCluster;
+import io.github.multipaxos.transport.netty.tls.ClientContexts;
 import io.github.multipaxos.transport.netty.tls.PemFiles;
 import io.github.multipaxos.transport.netty.tls.RotatingContext;
 import io.netty.pkitesting.CertificateBuilder;
 import io.netty.pkitesting.X509Bundle;
-import java.net.InetSocketAddress;
-import io.github.multipaxos.Secret;
-import io.github.multipaxos.transport.netty.tls.ClientContexts;
 import java.io.OutputStream;
 import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.net.URI;
-import java.util.ArrayList;
-import java.util.Collections;
-import java.util.List;
-import javax.net.ssl.SSLSessionContext;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
@@ -28,8 +24,14 @@ import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.KeyStore;
+import java.security.cert.X509Certificate;
+import java.util.ArrayList;
+import java.util.List;
 import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLEngine;
+import javax.net.ssl.TrustManager;
 import javax.net.ssl.TrustManagerFactory;
+import javax.net.ssl.X509ExtendedTrustManager;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -123,7 +125,8 @@ class EncryptedEndpointTest {
             "backup",
             backup,
             "--tls-key-store=" + store,
-            "--tls-key-store-password-file=" + Files.writeString(directory.resolve("p"), "hunter2\n"),
+            "--tls-key-store-password-file="
+                + Files.writeString(directory.resolve("p"), "hunter2\n"),
             "--tls-ca-cert-file=" + directory.resolve("node.ca"));
 
     assertThat(code).as(terminal.err()).isZero();
@@ -160,17 +163,48 @@ class EncryptedEndpointTest {
   /** A name would have come from a name server, for which probes must not wait. */
   @Test
   void knowsClientsByTheirAddressesOnly() throws Exception {
-    SSLContext context = new RotatingContext(issue("server", authority)).get();
-    OperationsOptions options = OperationsOptions.onPort(0).withTls(() -> context);
+    X509Bundle server = new CertificateBuilder().subject("CN=server").buildIssuedBy(authority);
+    ClientAddresses clients = new ClientAddresses();
+    SSLContext context = SSLContext.getInstance("TLSv1.3");
+    context.init(server.toKeyManagerFactory().getKeyManagers(), new TrustManager[] {clients}, null);
     node.close();
-    node = OperationsServer.start(cluster.node(1), options);
-    assertThat(ask(issue("operator", authority), "members")).as(terminal.err()).isZero();
+    node =
+        OperationsServer.start(cluster.node(1), OperationsOptions.onPort(0).withTls(() -> context));
 
-    SSLSessionContext sessions = context.getServerSessionContext();
-    assertThat(Collections.list(sessions.getIds()))
-        .extracting(id -> sessions.getSession(id).getPeerHost())
-        .isNotEmpty()
-        .doesNotContain("localhost");
+    assertThat(ask(issue("operator", authority), "members")).as(terminal.err()).isZero();
+    assertThat(clients.latest).isEqualTo("/127.0.0.1"); // a known name would precede the slash
+  }
+
+  /** Accepts every client, and notes what the server knows of its address. */
+  private static final class ClientAddresses extends X509ExtendedTrustManager {
+    private volatile String latest = "";
+
+    @Override
+    public void checkClientTrusted(X509Certificate[] chain, String type, Socket socket) {
+      latest = socket.getInetAddress().toString();
+    }
+
+    @Override
+    public void checkClientTrusted(X509Certificate[] chain, String type, SSLEngine engine) {
+      latest = engine.getPeerHost();
+    }
+
+    @Override
+    public void checkClientTrusted(X509Certificate[] chain, String type) {}
+
+    @Override
+    public void checkServerTrusted(X509Certificate[] chain, String type, Socket socket) {}
+
+    @Override
+    public void checkServerTrusted(X509Certificate[] chain, String type, SSLEngine engine) {}
+
+    @Override
+    public void checkServerTrusted(X509Certificate[] chain, String type) {}
+
+    @Override
+    public X509Certificate[] getAcceptedIssuers() {
+      return new X509Certificate[0];
+    }
   }
 
   @Test

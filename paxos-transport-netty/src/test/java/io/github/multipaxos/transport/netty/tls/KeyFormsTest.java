@@ -119,7 +119,11 @@ class KeyFormsTest {
             key + pem(node, middle),
             pem(root, middle, node) + key,
             pem(middle) + key + pem(root, node, middle),
-            pem(named("unrelated", -1).buildSelfSigned(), node, middle) + key)) {
+            pem(
+                    named("unrelated", -1).setIsCertificateAuthority(true).buildSelfSigned(),
+                    node,
+                    middle)
+                + key)) {
       holds(write(all, all), node);
     }
   }
@@ -127,7 +131,8 @@ class KeyFormsTest {
   @Test
   void readsTextAsPeopleSaveIt() throws Exception {
     String all = pem(node, middle) + pem("PRIVATE KEY", pkcs8(node));
-    String authorities = pem(named("other", 9).buildSelfSigned(), root);
+    String authorities =
+        pem(named("other", 9).setIsCertificateAuthority(true).buildSelfSigned(), root);
     for (UnaryOperator<String> form :
         List.<UnaryOperator<String>>of(
             text -> MARK + text,
@@ -170,11 +175,16 @@ class KeyFormsTest {
   @Test
   void namesWhatIsWrongWithAKey() throws Exception {
     String chain = pem(node, middle);
-    String locked = pem("EC PRIVATE KEY", new byte[9]).replaceFirst("\n", "\nProc-Type: 4,ENCRYPTED\n");
+    String locked =
+        pem("EC PRIVATE KEY", new byte[9]).replaceFirst("\n", "\nProc-Type: 4,ENCRYPTED\n");
     for (String key : List.of(pem("ENCRYPTED PRIVATE KEY", new byte[9]), locked)) {
       assertThatThrownBy(() -> read(write(chain, key))).hasMessageContaining("is encrypted");
     }
-    String another = named("node", 9).ecp384().buildIssuedBy(root).getPrivateKeyPEM();
+    String another =
+        named("node", 9)
+            .algorithm(CertificateBuilder.Algorithm.ecp384)
+            .buildIssuedBy(root)
+            .getPrivateKeyPEM();
     assertThatThrownBy(() -> read(write(chain, another))).hasMessageContaining("is not the key");
     assertThatThrownBy(() -> read(write(chain, chain))).hasMessageContaining("no private key");
     assertThatThrownBy(() -> read(write(chain + "-----BEGIN CERTIFICATE-----\nMII", another)))
