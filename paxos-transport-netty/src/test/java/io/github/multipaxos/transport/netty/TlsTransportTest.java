@@ -169,6 +169,12 @@ class TlsTransportTest {
       assertThat(peer.say(RawPeer.hello(2, 1, 22, 1)).hear()).isInstanceOf(Refusal.class);
     }
     awaitLog("does not belong to node 2");
+  }
+
+  @Test
+  void demandsACertificateWithTheContextOfTheApplication() throws Exception {
+    start(1, PLAIN.withTls(Tls.fromContext(TlsPeers.context(certificate(1)))));
+
     try (RawPeer peer = RawPeer.over(TlsPeers.dial(port(1), (X509Bundle) null))) {
       assertThatThrownBy(() -> peer.say(RawPeer.hello(2, 1, 22, 1)).hear())
           .isInstanceOf(IOException.class);

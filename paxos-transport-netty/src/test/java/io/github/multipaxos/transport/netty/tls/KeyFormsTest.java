@@ -30,7 +30,6 @@ import org.junit.jupiter.api.io.TempDir;
 class KeyFormsTest {
 
   private static final String MARK = Character.toString(0xFEFF);
-  private static final Instant NOW = Instant.now();
 
   private static X509Bundle root;
   private static X509Bundle middle;
@@ -48,8 +47,8 @@ class KeyFormsTest {
   private static CertificateBuilder named(String name, int days) {
     return new CertificateBuilder()
         .subject("CN=" + name)
-        .notBefore(NOW.minus(Duration.ofDays(10)))
-        .notAfter(NOW.plus(Duration.ofDays(days)));
+        .notBefore(Instant.now().minus(Duration.ofDays(10)))
+        .notAfter(Instant.now().plus(Duration.ofDays(days)));
   }
 
   private static String pem(String label, byte[] der) {
