@@ -1,6 +1,7 @@
 package io.github.multipaxos.examples.kv;
 
 import ch.qos.logback.classic.LoggerContext;
+import io.github.multipaxos.Secret;
 import io.github.multipaxos.examples.kv.resp.ClientOptions;
 import io.github.multipaxos.log.FileLog;
 import io.github.multipaxos.operations.OperationsOptions;
@@ -43,7 +44,8 @@ public final class KvServer implements Callable<Integer> {
 
   private KvServer() {
     commandLine
-        .setParameterExceptionHandler((e, args) -> printError(e.getMessage(), BAD_OPTIONS))
+        .setParameterExceptionHandler(
+            (e, args) -> printError(Secret.removeFrom(e.getMessage()), BAD_OPTIONS))
         .setExecutionExceptionHandler((e, line, parsed) -> printError(message(e), CANNOT_START));
   }
 

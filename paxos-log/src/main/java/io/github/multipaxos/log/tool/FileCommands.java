@@ -1,5 +1,6 @@
 package io.github.multipaxos.log.tool;
 
+import io.github.multipaxos.Secret;
 import io.github.multipaxos.text.OptionFiles;
 import io.github.multipaxos.text.Values;
 import java.io.IOException;
@@ -74,7 +75,7 @@ public final class FileCommands {
         .setParameterExceptionHandler(
             (error, arguments) -> {
               PrintWriter err = error.getCommandLine().getErr();
-              err.println(error.getMessage() + "; see --help");
+              err.println(Secret.removeFrom(error.getMessage()) + "; see --help");
               return USAGE;
             });
   }

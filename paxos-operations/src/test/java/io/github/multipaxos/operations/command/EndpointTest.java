@@ -61,6 +61,12 @@ class EndpointTest {
   }
 
   @Test
+  void printsNoPasswordThatIsGivenAsAnArgument() {
+    assertThat(terminal.run("status", "--password", "hunter2")).isEqualTo(64);
+    assertThat(terminal.err()).contains("'--password'").doesNotContain("hunter2");
+  }
+
+  @Test
   void saysThatAHostIsUnknown() {
     // A zone that does not exist fails like an unknown name, without a name server.
     assertThat(terminal.run("status", "--endpoint", "me:hunter2@[::1%no_such]:1")).isEqualTo(69);

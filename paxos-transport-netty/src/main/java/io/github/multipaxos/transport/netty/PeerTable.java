@@ -32,7 +32,9 @@ final class PeerTable {
   private final NodeId self;
   private final Function<Member, PeerState> factory;
   private final SortedMap<NodeId, PeerState> states = new ConcurrentSkipListMap<>();
+  private final Members configured;
   private Set<NodeId> members = Set.of();
+  private int highestId; // in the lists that came from the log
 
   /**
    * Creates a table with an entry for each other member.
@@ -42,6 +44,7 @@ final class PeerTable {
   PeerTable(NodeId self, Members members, Function<Member, PeerState> factory) {
     this.self = self;
     this.factory = factory;
+    this.configured = members;
     this.members = new TreeSet<>(members.ids());
     for (Member member : members.all()) {
       if (!member.id().equals(self)) {
@@ -55,8 +58,15 @@ final class PeerTable {
     return states.get(node);
   }
 
-  /** Returns the host of a member in the member list; empty if the node is not a member. */
+  /**
+   * Returns the host of a member; empty if the node is not known to be one. Ids only grow, so a
+   * higher id than the log knows may have been added while this node was away. Its host comes from
+   * the settings, never from the peer: any certificate could claim to be that member.
+   */
   Optional<String> hostOf(NodeId node) {
+    if (node.value() > highestId) {
+      return configured.get(node).map(Member::host);
+    }
     PeerState state = members.contains(node) ? states.get(node) : null;
     return Optional.ofNullable(state).map(it -> it.member().host());
   }
@@ -71,6 +81,7 @@ final class PeerTable {
    */
   void setMembers(Members next) {
     members = new TreeSet<>(next.ids());
+    members.forEach(id -> highestId = Math.max(highestId, id.value()));
     for (Member member : next.all()) {
       PeerState known = states.get(member.id());
       if (known != null) {
