@@ -5,6 +5,7 @@ import io.github.multipaxos.benchmarks.line.Commands;
 import io.github.multipaxos.benchmarks.open.OpenCommand;
 import io.github.multipaxos.benchmarks.open.ReopenCommand;
 import io.github.multipaxos.benchmarks.replicate.ReplicateCommand;
+import io.github.multipaxos.benchmarks.transfer.TransferCommand;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
@@ -17,11 +18,13 @@ import picocli.CommandLine.Spec;
     subcommands = {
       ReplicateCommand.class,
       OpenCommand.class,
+      TransferCommand.class,
       ReplicaCommand.class,
       ReopenCommand.class
     },
     description =
-        "Measures the throughput and latency of replicated commands, and the time to open a log.")
+        "Measures the throughput and latency of replicated commands, the time to open a log,"
+            + " and catch-up over slow lines.")
 public final class Benchmarks implements Runnable {
 
   @CommandLine.Option(names = "--help", usageHelp = true, description = "Print this help and exit.")
@@ -44,6 +47,6 @@ public final class Benchmarks implements Runnable {
   @Override
   public void run() {
     throw new ParameterException(
-        spec.commandLine(), "missing command; use replicate, open or --help");
+        spec.commandLine(), "missing command; use replicate, open, transfer or --help");
   }
 }

@@ -15,6 +15,7 @@ import io.github.multipaxos.spi.ShortageException;
 import io.github.multipaxos.spi.Transport;
 import java.io.IOException;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
@@ -25,17 +26,25 @@ import org.slf4j.Logger;
 
 /**
  * Reads log records for peers, on the reader thread. A lagging peer gets the decrees that it
- * missed, and a candidate gets this node's accepted entries (votes). Handles at most one request of
- * each kind per peer at a time, and drops further requests, which the peer retries if necessary.
+ * missed, and a candidate gets this node's accepted entries (votes). Handles a bounded number of
+ * requests per peer at a time, and drops further or repeated ones, which the peer retries if
+ * necessary.
  */
 final class ReadBacks {
 
   private static final Logger LOG = AsyncLogger.of("io.github.multipaxos.node");
 
+  /** The approximate maximum size of a response. A heartbeat waits 0.4 s for it at 5 Mbit/s. */
+  static final int RESPONSE_BYTES = 256 << 10;
+
   /**
-   * The approximate maximum size of a response. A larger one would delay heartbeats for too long.
+   * The same for a peer that requests one response at a time, as older releases do. The size of the
+   * responses limits its rate.
    */
-  private static final long MAX_RESPONSE_BYTES = 1L << 20;
+  private static final int SERIAL_RESPONSE_BYTES = 1 << 20;
+
+  /** How many requests for decrees may wait for one peer (rule L15). */
+  private static final int MAX_WAITING = 1024;
 
   private final DurableLog log;
   private final LogDamage damage;
@@ -44,7 +53,11 @@ final class ReadBacks {
   private final ReadablePrefix readable;
   private final Consumer<Event> inbox;
   private final Supplier<PrefixHashes> hashes;
-  private final Set<NodeId> decreeRequesters = ConcurrentHashMap.newKeySet();
+  private final Map<NodeId, Set<Long>> waitingFirstSlots = new ConcurrentHashMap<>();
+
+  /** For each peer whose latest response was cut, the first slot that did not fit. */
+  private final Map<NodeId, Long> cutBefore = new ConcurrentHashMap<>();
+
   private final Set<NodeId> voteRequesters = ConcurrentHashMap.newKeySet();
 
   ReadBacks(
@@ -66,7 +79,11 @@ final class ReadBacks {
 
   /** Reads decrees and sends them to the peer that requested them. */
   void serve(ReadBack request) {
-    execute(decreeRequesters, request.to(), () -> readDecrees(request));
+    Set<Long> waiting =
+        waitingFirstSlots.computeIfAbsent(request.to(), peer -> ConcurrentHashMap.newKeySet());
+    if (waiting.size() < MAX_WAITING) {
+      execute(waiting, request.firstSlot(), () -> readDecrees(request));
+    }
   }
 
   /**
@@ -79,12 +96,12 @@ final class ReadBacks {
 
   /**
    * Runs {@code reading} on the reader thread, and then sends the reply by running the task that
-   * {@code reading} returns. Does nothing if the peer is already in {@code busy}. The peer is
-   * removed from {@code busy} before the reply is sent, because the peer may send its next request
-   * as soon as it has the reply.
+   * {@code reading} returns. Does nothing if the key is already in {@code busy}. The key is removed
+   * from {@code busy} before the reply is sent, because the peer may send its next request as soon
+   * as it has the reply.
    */
-  private void execute(Set<NodeId> busy, NodeId peer, Supplier<Runnable> reading) {
-    if (busy.add(peer)) {
+  private <K> void execute(Set<K> busy, K key, Supplier<Runnable> reading) {
+    if (busy.add(key)) {
       try {
         reader.execute(
             () -> {
@@ -92,12 +109,12 @@ final class ReadBacks {
               try {
                 reply = reading.get();
               } finally {
-                busy.remove(peer);
+                busy.remove(key);
               }
               reply.run();
             });
       } catch (RejectedExecutionException e) { // the node is closing
-        busy.remove(peer);
+        busy.remove(key);
       }
     }
   }
@@ -178,12 +195,18 @@ final class ReadBacks {
   }
 
   private Runnable readDecrees(ReadBack request) {
+    Long cut = cutBefore.remove(request.to());
+    int maxBytes =
+        cut != null && cut == request.firstSlot() ? SERIAL_RESPONSE_BYTES : RESPONSE_BYTES;
     try {
       List<Decree> decrees =
           read(
               request.firstSlot(),
               Math.min(request.throughSlot(), readable.throughSlot()),
-              (first, through) -> log.read(first, through, MAX_RESPONSE_BYTES));
+              (first, through) -> log.read(first, through, maxBytes));
+      if (request.firstSlot() + decrees.size() <= request.throughSlot()) {
+        cutBefore.put(request.to(), request.firstSlot() + decrees.size());
+      }
       return () -> send(request, decrees, request.firstRetained());
     } catch (ShortageException e) { // the peer asks again
       LOG.warn("cannot read decrees now, sends none to={} cause={}", request.to(), e.getMessage());

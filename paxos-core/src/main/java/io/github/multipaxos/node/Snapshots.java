@@ -97,7 +97,7 @@ final class Snapshots {
   /**
    * Creates the manager of a node that has not restored any snapshot yet.
    *
-   * @param partBytes the size of the parts that are sent to peers
+   * @param partBytes the maximum size of the parts that are sent to peers
    */
   Snapshots(
       SnapshotStore store,
@@ -112,7 +112,7 @@ final class Snapshots {
     this.download = new SnapshotDownload(store, inbox);
     this.transport = transport;
     this.recording = recording;
-    this.partBytes = partBytes;
+    this.partBytes = Math.min(partBytes, ReadBacks.RESPONSE_BYTES);
     this.ticks = ticks;
     this.reader = reader;
     this.writer = writer;

@@ -36,6 +36,7 @@ final class Acceptor {
   private final Clock clock;
   private final Votes votes;
   private final long pageBytes;
+  private final PagesInTransit inTransit;
   private long faultyThrough;
   private Ballot promised;
 
@@ -45,7 +46,9 @@ final class Acceptor {
    * @param pageBytes the maximum size of the votes in one {@code Promise} message, in bytes, unless
    *     a single vote is larger
    */
-  Acceptor(Outbox outbox, Clock clock, RecoveredState recovered, long pageBytes) {
+  Acceptor(
+      Outbox outbox, Clock clock, RecoveredState recovered, long pageBytes, ProtocolTiming timing) {
+    this.inTransit = new PagesInTransit(timing);
     this.outbox = outbox;
     this.clock = clock;
     this.pageBytes = pageBytes;
@@ -202,8 +205,7 @@ final class Acceptor {
       SortedMap<Long, Vote> page) {
     boolean isUnread = page.isEmpty() && votes.inLog().get(firstSlot) != null;
     long faulty = Math.max(faultyThrough, isUnread ? firstSlot : 0);
-    outbox.vow(
-        to,
+    Promise promise =
         new Promise(
             promised,
             firstSlot,
@@ -212,7 +214,10 @@ final class Acceptor {
             firstRetained,
             faulty > chosenThrough ? faulty : 0,
             page,
-            clock.wallMillis()));
+            clock.wallMillis());
+    if (inTransit.add(promise, clock.tick())) {
+      outbox.vow(to, promise);
+    }
   }
 
   /**

@@ -1,15 +1,17 @@
 package io.github.multipaxos.protocol;
 
+import io.github.multipaxos.message.Decrees;
 import io.github.multipaxos.message.Fetch;
 import io.github.multipaxos.model.Membership;
 import io.github.multipaxos.model.NodeId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Fetches chosen decrees that this node missed, with one request at a time (rule L5). Every peer
- * has a log, so any peer can send them.
+ * Decides when and from which peer this node fetches the chosen decrees that it missed (rule L5).
+ * Every peer has a log, so any peer can send them.
  */
 final class CatchUp {
 
@@ -21,6 +23,7 @@ final class CatchUp {
 
   private final Outbox outbox;
   private final SnapshotFetch snapshots;
+  private final DecreeFetch decrees;
   private final NodeId self;
   private final List<NodeId> peers = new ArrayList<>();
 
@@ -40,7 +43,7 @@ final class CatchUp {
 
   private long gapSlot;
   private long gapTick;
-  private boolean isInFlight;
+  private boolean isPausing; // because no peer had anything to give
   private boolean skipsGracePeriod;
   private long requestTick;
   private long probedTick;
@@ -55,6 +58,7 @@ final class CatchUp {
   CatchUp(Outbox outbox, ProtocolConfig config, SnapshotFetch snapshots, long settledThrough) {
     this.outbox = outbox;
     this.snapshots = snapshots;
+    this.decrees = new DecreeFetch(outbox, config.timing());
     this.targetSlot = settledThrough;
     this.retransmitTicks = config.timing().retransmitTicks();
     this.probeTicks = 2 * config.timing().electionTicks();
@@ -137,7 +141,7 @@ final class CatchUp {
       unknownPeers.clear();
     } else if (tick - probedTick >= probeTicks) {
       Fetch next = new Fetch(chosenThrough + 1, chosenThrough + 1);
-      if (!isInFlight && !peers.isEmpty()) {
+      if (!isPausing && !decrees.isWaiting() && !peers.isEmpty()) {
         probedTick = tick;
         probed = peers.get((peers.indexOf(probed) + 1) % peers.size());
         outbox.send(probed, next);
@@ -150,20 +154,50 @@ final class CatchUp {
   }
 
   /**
-   * Selects the target of the next fetch after a response. If the response advanced the commit
-   * index, the next fetch goes to the same peer at once. If the response did not advance the commit
-   * index, this node tries the next peer. After the last peer in the list, this node waits for the
-   * retransmission timeout before it starts again with the first.
-   *
-   * @param madeProgress whether the response has advanced the commit index
+   * Handles a response that arrived when the commit index was {@code chosenThrough}. After a
+   * response that helps, the next fetch goes to the same peer at once. A late or repeated response
+   * triggers no request.
    */
-  void onDecrees(boolean madeProgress) {
-    isInFlight = false;
-    skipsGracePeriod = madeProgress;
-    if (madeProgress) {
-      lacking.clear();
-    } else if (peers.indexOf(source) == peers.size() - 1) {
-      isInFlight = true; // every peer was asked: start again after the timeout
+  void onDecrees(NodeId from, Decrees response, long chosenThrough, long tick) {
+    long first = response.firstSlot();
+    if (!response.decrees().isEmpty()) {
+      boolean isRequested = decrees.onDecrees(from, response, chosenThrough, tick);
+      boolean helps =
+          first <= chosenThrough + 1 && first + response.decrees().size() > chosenThrough + 1;
+      if (isRequested || helps) {
+        source = isRequested && peers.contains(from) ? from : source;
+        isPausing = false;
+        skipsGracePeriod = true;
+        lacking.clear();
+        return;
+      }
+    }
+    boolean isLacking = chosenThrough + 1 < response.firstRetained();
+    if ((isLacking || response.decrees().isEmpty())
+        && !decrees.continuesAfterEmpty(from, first, chosenThrough)) {
+      if (isLacking) {
+        onLacking(from);
+      } else {
+        onNothing();
+      }
+    }
+  }
+
+  /** Removes and returns a response that came early and can be learnt now, or returns null. */
+  @Nullable Decrees takeNext(long chosenThrough) {
+    return decrees.takeNext(chosenThrough);
+  }
+
+  /**
+   * Switches to the next peer, because a response had no decrees. After the last peer in the list,
+   * this node waits for the retransmission timeout before it starts again with the first.
+   */
+  void onNothing() {
+    decrees.giveUp();
+    isPausing = false;
+    skipsGracePeriod = false;
+    if (peers.indexOf(source) == peers.size() - 1) {
+      isPausing = true;
     } else {
       rotate();
     }
@@ -174,7 +208,8 @@ final class CatchUp {
    * slot.
    */
   void onLacking(NodeId peer) {
-    isInFlight = false;
+    decrees.giveUp();
+    isPausing = false;
     skipsGracePeriod = true; // ask the next peer without a grace period
     lacking.add(peer);
     rotate();
@@ -190,11 +225,18 @@ final class CatchUp {
     snapshots.requestNextPart(tick);
     watchSnapshot(chosenThrough);
     if (chosenThrough >= targetSlot || peers.isEmpty() || snapshots.isCatchingUp()) {
-      isInFlight = false;
+      decrees.reset();
+      isPausing = false;
       skipsGracePeriod = false;
       return;
     }
-    if (isInFlight) {
+    long through = Math.min(gapThrough, targetSlot);
+    if (decrees.expire(tick)) {
+      rotate();
+    } else if (decrees.isWaiting()) {
+      decrees.requestMore(chosenThrough, through, tick);
+      return;
+    } else if (isPausing) {
       if (tick - requestTick < retransmitTicks) {
         return;
       }
@@ -209,13 +251,13 @@ final class CatchUp {
       beginSnapshot(chosenThrough, tick);
       return;
     }
-    isInFlight = true;
+    isPausing = false;
     requestTick = tick;
-    outbox.send(source, new Fetch(chosenThrough + 1, Math.min(gapThrough, targetSlot)));
+    decrees.request(source, chosenThrough, through, tick);
   }
 
   private void beginSnapshot(long chosenThrough, long tick) {
-    isInFlight = false; // if a transfer has just failed, this peer is asked again later
+    isPausing = false; // if a transfer has just failed, this peer is asked again later
     skipsGracePeriod = true;
     snapshots.begin(source, tick);
     if (snapshots.isInProgress()) {

@@ -28,6 +28,7 @@ final class Leadership implements ProposerState {
   private final Outbox outbox;
   private final Ballot ballot;
   private final OpenSlots open;
+  private final AcceptsInTransit inTransit;
   private final PeerProgress peers;
   private final ReadRounds rounds;
   private final DivergenceDetector states;
@@ -57,7 +58,8 @@ final class Leadership implements ProposerState {
     this.nextSlot = firstSlot;
     this.announcedThrough = firstSlot - 1;
     this.heartbeatTick = tick;
-    this.open = new OpenSlots(config.membership(), config.limits().windowBytes());
+    this.inTransit = new AcceptsInTransit(config.timing());
+    this.open = new OpenSlots(config.membership(), config.limits().windowBytes(), inTransit);
     this.peers = new PeerProgress(config.membership(), config.self(), tick);
     this.rounds = new ReadRounds(outbox);
     this.lease = new Lease(config.timing().lease(), peers);
@@ -133,6 +135,7 @@ final class Leadership implements ProposerState {
   @Nullable Decree onVote(NodeId from, long slot, long tick) {
     peers.onVote(from, tick, config.timing().electionTicks());
     transfer.startForSlowDisk(ownDisk.onVote(from, slot, tick), tick);
+    inTransit.onVote(from, slot, tick);
     return open.onVote(from, slot);
   }
 

@@ -28,6 +28,7 @@ final class OpenSlots {
 
   private final Membership membership;
   private final long maxSentBytes;
+  private final AcceptsInTransit inTransit;
   private final TreeMap<Long, OpenSlot> slots = new TreeMap<>();
   private long bytes;
   private long sentBytes;
@@ -37,13 +38,15 @@ final class OpenSlots {
    *
    * @param maxSentBytes the limit on bytes in flight; may be exceeded by at most one decree
    */
-  OpenSlots(Membership membership, long maxSentBytes) {
+  OpenSlots(Membership membership, long maxSentBytes, AcceptsInTransit inTransit) {
+    this.inTransit = inTransit;
     this.membership = membership;
     this.maxSentBytes = maxSentBytes;
   }
 
   /** A slot in flight: its decree, the nodes that accepted it, and its retransmission timer. */
   private static final class OpenSlot {
+    private long firstSentTick;
     private final Decree decree;
     private final Set<NodeId> voters = new TreeSet<>();
     private long sentTick;
@@ -58,6 +61,7 @@ final class OpenSlots {
     }
 
     private void onSent(long tick) {
+      firstSentTick = isSent() ? firstSentTick : tick;
       sentTick = tick;
       timeouts = isSent() ? Math.min(2 * timeouts, MAX_TIMEOUTS) : 1;
     }
@@ -126,17 +130,25 @@ final class OpenSlots {
         break;
       }
       if (isFirst || tick - open.sentTick >= (long) open.timeouts * retransmitTicks) {
-        open.onSent(tick);
-        budget -= open.decree.bytes();
-        sentBytes += isFirst ? open.decree.bytes() : 0;
+        int before = due.size();
         for (NodeId voter : membership.voters()) {
-          if ((isFirst || !voter.equals(self)) && !open.voters.contains(voter)) {
+          if (isFirst || (!voter.equals(self) && isLost(voter, entry.getKey(), open, tick))) {
             due.add(new Resend(voter, entry.getKey(), open.decree));
           }
+        }
+        if (due.size() > before) {
+          open.onSent(tick);
+          budget -= open.decree.bytes();
+          sentBytes += isFirst ? open.decree.bytes() : 0;
         }
       }
     }
     return due;
+  }
+
+  private boolean isLost(NodeId voter, long slot, OpenSlot open, long tick) {
+    return !open.voters.contains(voter)
+        && !inTransit.contains(voter, slot, open.firstSentTick, sentBytes, tick);
   }
 
   /** Returns the decree proposed in a slot that is not chosen yet, or null. */

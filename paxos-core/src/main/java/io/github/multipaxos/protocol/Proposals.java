@@ -35,6 +35,7 @@ final class Proposals {
   private final NodeId self;
   private final long boot;
   private final int retransmitTicks;
+  private final ProtocolTiming timing;
   private final SequenceMap<Pending> bySequence = new SequenceMap<>();
   private final Deque<Pending> waiting = new ArrayDeque<>();
 
@@ -57,6 +58,9 @@ final class Proposals {
 
   /** The tick in which {@link #probe} was last sent before its retransmission. */
   private long probeTick;
+
+  /** No probe is sent before this tick, so that large ones take a small share of a slow line. */
+  private long nextProbeTick;
 
   /**
    * Pending commands that were forwarded in or before this tick are considered lost, because a
@@ -92,6 +96,7 @@ final class Proposals {
     this.outbox = outbox;
     this.self = config.self();
     this.boot = config.boot();
+    this.timing = config.timing();
     this.retransmitTicks = config.timing().retransmitTicks();
   }
 
@@ -273,7 +278,7 @@ final class Proposals {
    */
   List<List<Command>> overdue(Ballot ballot, long tick, long batchBytes) {
     boolean areLost = lostThroughTick != NOTHING_LOST;
-    if (!areLost && tick < overdueTick) {
+    if (!areLost && tick < Math.max(overdueTick, nextProbeTick)) {
       return List.of();
     }
     long throughTick = areLost ? lostThroughTick : tick - retransmitTicks;
@@ -288,6 +293,9 @@ final class Proposals {
       probe = newest.get(newest.size() - 1);
       probeTick = probe.sentTick;
       overdueTick = tick + retransmitTicks; // the older ones wait for its answer
+      long bytes = newest.stream().mapToLong(pending -> pending.command.bytes()).sum();
+      nextProbeTick =
+          tick + Math.min(timing.slowLineTicks(10 * bytes), 4L * timing.electionTicks());
     }
     batches.forEach(batch -> batch.forEach(pending -> pending.sentTick = tick));
     return batches.stream()

@@ -45,7 +45,8 @@ public final class ProtocolCore {
     this.votingRight =
         new VotingRight(epoch, recovered.isAdmitted(), config.upgrades().supported());
     this.newCluster = new NewClusterUpgrade(config, recovered);
-    this.acceptor = new Acceptor(outbox, clock, recovered, config.limits().pageBytes());
+    this.acceptor =
+        new Acceptor(outbox, clock, recovered, config.limits().pageBytes(), config.timing());
     this.learner = new Learner(config, outbox, recovered);
     acceptor.enter(epoch.configuration().epoch()); // the epoch's promise may have been lost
     this.clients = new ClientRequests(config, outbox);

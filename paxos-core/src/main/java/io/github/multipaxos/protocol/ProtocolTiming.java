@@ -25,4 +25,12 @@ public record ProtocolTiming(
     ProtocolConfig.require(
         retransmitTicks >= 1, "retransmitTicks must be at least 1, was " + retransmitTicks);
   }
+
+  /**
+   * Returns how long a slow line takes for this many bytes: one that carries 512 KiB in an election
+   * timeout. A message is not taken for lost before that time (rule P11).
+   */
+  long slowLineTicks(long bytes) {
+    return bytes * electionTicks / (512 << 10);
+  }
 }

@@ -117,22 +117,27 @@ final class RetainedLog {
 
   private void onDecrees(NodeId from, Decrees decrees) {
     long before = learner.chosenThrough();
+    learn(decrees);
+    catchUp.addIfAhead(from, decrees.chosenThrough(), learner.chosenThrough());
+    catchUp.onPrefix(from, decrees.chosenThrough());
+    catchUp.onDecrees(from, decrees, before, clock.tick());
+    for (Decrees early = catchUp.takeNext(learner.chosenThrough());
+        early != null;
+        early = catchUp.takeNext(learner.chosenThrough())) {
+      learn(early);
+    }
+  }
+
+  private void learn(Decrees decrees) {
     long slot = decrees.firstSlot();
     for (Decree decree : decrees.decrees()) {
       if (!learner.hasDecree(slot)) {
         elections.onChosenElsewhere(slot, decree);
       }
-      if (slot <= learner.chosenThrough() + 1) { // higher slots were requested before a restart
+      if (slot <= learner.chosenThrough() + 1) { // decrees are learnt in slot order (rule A9)
         learner.learnFromPeer(slot, decree);
       }
       slot++;
-    }
-    catchUp.addIfAhead(from, decrees.chosenThrough(), learner.chosenThrough());
-    catchUp.onPrefix(from, decrees.chosenThrough());
-    if (before + 1 < decrees.firstRetained() && learner.chosenThrough() == before) {
-      catchUp.onLacking(from);
-    } else {
-      catchUp.onDecrees(learner.chosenThrough() > before);
     }
   }
 

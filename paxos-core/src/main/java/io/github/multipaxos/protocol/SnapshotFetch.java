@@ -7,11 +7,11 @@ import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.model.PartialSnapshot;
 import io.github.multipaxos.model.SnapshotId;
 import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Fetches a snapshot from a peer, part by part (rule L9). Requests one part at a time, after the
- * previous one has been stored, and limits the bytes per tick, to bound the load on memory, network
- * and disk.
+ * Fetches a snapshot from a peer, part by part (rule L9). Requests as many parts as fill the line
+ * (rule L15), but no more bytes per tick than configured, and none while the disk is behind.
  *
  * <p>If a restart of this node or the peer interrupts a download, the download resumes where it
  * stopped, provided that some peer still has the same snapshot. Without resumption, frequent
@@ -21,17 +21,21 @@ import java.util.TreeSet;
  */
 final class SnapshotFetch {
 
-  /**
-   * The number of consecutive unanswered requests after which the download is aborted. Also the
-   * number of retransmission intervals to wait after a part of the snapshot could not be stored.
-   */
-  private static final int MAX_UNANSWERED = 8;
+  /** The number of consecutive timeouts after which the download is aborted. */
+  private static final int MAX_UNANSWERED = 4;
+
+  /** The number of retransmission intervals to wait after a download that was of no use. */
+  private static final int PAUSE = 8;
+
+  /** No part is requested while this many bytes wait for the disk. */
+  private static final long MAX_UNSTORED_BYTES = 16L << 20;
 
   private final Outbox outbox;
   private final int retransmitTicks;
   private final long bytesPerTick;
   private final TreeSet<NodeId> peers = new TreeSet<>();
   private final NodeId self;
+  private final RequestWindow<SnapshotPart> window;
   private NodeId source = NodeId.NOBODY;
 
   /** The snapshot being fetched. Its first {@link #offset} bytes are kept across retries. */
@@ -52,9 +56,19 @@ final class SnapshotFetch {
   private boolean isInBackground;
 
   private boolean hasBegun;
-  private boolean isStoring;
-  private boolean isDue;
-  private long requestTick;
+
+  /** The size of the source's parts; 0 until its first part is stored. */
+  private long partBytes;
+
+  /** How many parts are being stored. */
+  private int storing;
+
+  /** The end of the bytes that are stored or being stored. */
+  private long receivedEnd;
+
+  /** The rate of the latest download, in bytes per tick. */
+  private long rate;
+
   private int unanswered;
   private long notBeforeTick;
   private long budgetBytes;
@@ -69,6 +83,8 @@ final class SnapshotFetch {
     this.outbox = outbox;
     this.retransmitTicks = config.timing().retransmitTicks();
     this.bytesPerTick = config.limits().transferBytesPerTick();
+    this.rate = bytesPerTick;
+    this.window = new RequestWindow<>(config.timing());
     this.self = config.self();
     begin(config.membership());
     this.snapshot = fetched.snapshot();
@@ -100,10 +116,17 @@ final class SnapshotFetch {
       source = peer;
       hasBegun = false;
       unanswered = 0;
-      isStoring = false;
-      isDue = true;
+      restartWindow();
+      window.expectLargeAnswer();
       requestNextPart(tick);
     }
+  }
+
+  private void restartWindow() {
+    window.reset();
+    window.turnTo(source);
+    partBytes = 0;
+    receivedEnd = offset;
   }
 
   /**
@@ -135,7 +158,13 @@ final class SnapshotFetch {
    *     node, and is ignored
    */
   void onPart(NodeId from, SnapshotPart part, long knownThrough, long tick) {
-    if (!from.equals(source) || isStoring) {
+    if (!from.equals(source)) {
+      return;
+    }
+    if (storing > 0) {
+      if (part.snapshot().equals(snapshot)) {
+        receive(part, tick);
+      }
       return;
     }
     if (snapshot.slot() <= knownThrough) {
@@ -146,29 +175,64 @@ final class SnapshotFetch {
       lacking.add(from);
     }
     if (part.snapshot().slot() <= knownThrough) { // do not ask peers in a tight loop
-      notBeforeTick = tick + (long) retransmitTicks * (isInBackground ? MAX_UNANSWERED : 1);
+      notBeforeTick = tick + (long) retransmitTicks * (isInBackground ? PAUSE : 1);
       end(); // it contains nothing new
       return;
     }
-    if (part.offset() != (isSame ? offset : 0)) {
+    if (!isSame && part.offset() != 0) {
+      if (snapshot.isNone() && partBytes > 0) {
+        end(); // the snapshot was discarded
+      }
       return; // a stale duplicate
     }
     if (!isSame && isWorthWaiting(tick)) {
-      notBeforeTick =
-          isInBackground ? tick + (long) MAX_UNANSWERED * retransmitTicks : notBeforeTick;
+      notBeforeTick = isInBackground ? tick + (long) PAUSE * retransmitTicks : notBeforeTick;
       end();
       return;
     }
-    if (!isSame || !hasBegun) {
+    if (!isSame) {
+      if (hasBegun || receivedEnd > 0) { // the requests are for another snapshot
+        offset = 0;
+        restartWindow();
+      }
       snapshot = part.snapshot();
-      outbox.notice(new Notice.FetchesSnapshot(source, snapshot));
+      hasBegun = false;
     }
-    hasBegun = true;
-    offset = part.offset();
-    unanswered = 0;
-    isStoring = true;
-    budgetBytes -= part.part().size();
-    outbox.task(new StorageTask.StorePart(snapshot, offset, part.part()));
+    if (!hasBegun && part.offset() == offset) {
+      outbox.notice(new Notice.FetchesSnapshot(source, snapshot));
+      hasBegun = true;
+      budgetBytes -= part.part().size(); // later parts are counted when they are requested
+    }
+    if (hasBegun) {
+      receive(part, tick);
+    }
+  }
+
+  private void receive(SnapshotPart part, long tick) {
+    long size = part.part().size();
+    window.onAnswer(part.offset(), part.offset() + size, size, tick);
+    if (part.offset() >= receivedEnd && size > 0) {
+      unanswered = 0;
+      window.hold(part.offset(), part.offset() + size, size, part);
+      storeNextParts();
+    }
+  }
+
+  /** Stores the held parts that continue the stored bytes, once the earlier ones are stored. */
+  private void storeNextParts() {
+    if (storing > 0) {
+      return;
+    }
+    for (SnapshotPart next = takeNext(); next != null; next = takeNext()) {
+      storing++;
+      receivedEnd += next.part().size();
+      outbox.task(new StorageTask.StorePart(snapshot, next.offset(), next.part()));
+    }
+  }
+
+  private @Nullable SnapshotPart takeNext() {
+    window.dropThrough(receivedEnd - 1);
+    return window.take(receivedEnd);
   }
 
   /**
@@ -176,7 +240,7 @@ final class SnapshotFetch {
    * wait ends once it has lasted as long as downloading the stored bytes again would take.
    */
   private boolean isWorthWaiting(long tick) {
-    return !lacking.containsAll(peers) && tick - storedTick < offset / bytesPerTick;
+    return !lacking.containsAll(peers) && tick - storedTick < offset / rate;
   }
 
   private void discard() {
@@ -192,16 +256,19 @@ final class SnapshotFetch {
    *     discarded
    */
   boolean onStored(SnapshotId stored, long bytes, boolean isFailed, long tick) {
-    if (!isStoring || !stored.equals(snapshot)) {
+    if (storing == 0 || !stored.equals(snapshot)) {
       return false;
     }
-    isStoring = false;
+    storing--;
     if (isFailed) {
       outbox.notice(new Notice.LosesSnapshot(source, snapshot));
-      notBeforeTick = tick + (long) MAX_UNANSWERED * retransmitTicks;
+      notBeforeTick = tick + (long) PAUSE * retransmitTicks;
       discard();
       end();
       return false;
+    }
+    if (partBytes == 0) {
+      partBytes = receivedEnd - offset;
     }
     offset = bytes;
     storedTick = tick;
@@ -211,27 +278,52 @@ final class SnapshotFetch {
       end();
       return true;
     }
-    isDue = true;
+    if (offset > partBytes && window.line().isKnown()) { // one part says little
+      rate = Math.min(bytesPerTick, window.line().rate());
+    }
+    if (storing == 0) {
+      if (offset != receivedEnd) { // the store had more or less than this node knew
+        receivedEnd = offset;
+        window.giveUp();
+      }
+      storeNextParts();
+    }
     requestNextPart(tick);
     return false;
   }
 
-  /**
-   * Requests the next part if the rate limit allows it, and retries a request that has timed out.
-   */
+  /** Requests the parts for which the window and the rate limit have room, also after a timeout. */
   void requestNextPart(long tick) {
-    if (!isInProgress() || isStoring) {
+    if (!isInProgress()) {
       return;
     }
     refill(tick);
-    boolean isOverdue = !isDue && tick - requestTick >= retransmitTicks;
-    if (isOverdue && ++unanswered >= MAX_UNANSWERED) {
+    boolean isOverdue = window.expire(tick);
+    if (isOverdue && storing == 0 && ++unanswered >= MAX_UNANSWERED) {
       end();
-    } else if ((isDue && budgetBytes > 0) || isOverdue) {
-      isDue = false;
-      requestTick = tick;
+    } else if (partBytes > 0) {
+      fillWindow(tick);
+    } else if (storing == 0 && !window.isWaiting() && (budgetBytes > 0 || isOverdue)) {
+      window.onRequest(offset, Long.MAX_VALUE, 0, tick);
       outbox.send(source, new SnapshotRequest(snapshot.slot(), offset));
     }
+  }
+
+  private void fillWindow(long tick) {
+    while (budgetBytes > 0 && window.hasRoom(tick) && !isDiskBehind()) {
+      long first = window.firstMissing(receivedEnd);
+      if (first >= snapshot.bytes()) {
+        return;
+      }
+      long size = Math.min(partBytes, snapshot.bytes() - first);
+      budgetBytes -= size;
+      window.onRequest(first, first + size, size, tick);
+      outbox.send(source, new SnapshotRequest(snapshot.slot(), first));
+    }
+  }
+
+  private boolean isDiskBehind() {
+    return storing > 0 && receivedEnd - offset + window.heldBytes() >= MAX_UNSTORED_BYTES;
   }
 
   private void refill(long tick) {
@@ -244,6 +336,8 @@ final class SnapshotFetch {
 
   private void end() {
     source = NodeId.NOBODY;
+    storing = 0;
+    window.reset();
   }
 
   /** Returns the snapshot that is being fetched, or {@link SnapshotId#NONE}. */

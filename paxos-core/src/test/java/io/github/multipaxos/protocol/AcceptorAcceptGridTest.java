@@ -128,6 +128,7 @@ class AcceptorAcceptGridTest {
       records.add(new LogRecord.Voted(neighbour, vote(PROMISED, BLUE)));
     }
     records.add(new LogRecord.Promised(PROMISED));
-    return new Acceptor(outbox, new Clock(), recovered(records), Samples.PAGE_BYTES);
+    return new Acceptor(
+        outbox, new Clock(), recovered(records), Samples.PAGE_BYTES, Samples.TIMING);
   }
 }

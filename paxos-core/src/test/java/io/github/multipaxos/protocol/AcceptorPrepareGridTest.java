@@ -112,7 +112,8 @@ class AcceptorPrepareGridTest {
     List<LogRecord> records = new ArrayList<>();
     votes.forEach((slot, vote) -> records.add(new LogRecord.Voted(slot, vote)));
     records.add(new LogRecord.Promised(PROMISED));
-    return new Acceptor(outbox, new Clock(), recovered(records), Samples.PAGE_BYTES);
+    return new Acceptor(
+        outbox, new Clock(), recovered(records), Samples.PAGE_BYTES, Samples.TIMING);
   }
 
   /**

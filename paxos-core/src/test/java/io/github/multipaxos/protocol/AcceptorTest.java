@@ -34,7 +34,7 @@ class AcceptorTest {
 
   private final Outbox outbox = new Outbox(NODE_1);
   private final Acceptor acceptor =
-      new Acceptor(outbox, new Clock(), new RecoveredState(), Samples.PAGE_BYTES);
+      new Acceptor(outbox, new Clock(), new RecoveredState(), Samples.PAGE_BYTES, Samples.TIMING);
 
   @Test
   void hasPromisedNothingAtFirst() {
@@ -66,7 +66,8 @@ class AcceptorTest {
             outbox,
             new Clock(),
             recovered(voted(3, ballot(4, 2), RED), voted(1, ballot(2, 1), BLUE)),
-            Samples.PAGE_BYTES);
+            Samples.PAGE_BYTES,
+            Samples.TIMING);
 
     assertThat(restarted.promised()).isEqualTo(ballot(4, 2));
     assertThat(restarted.votes().inMemory())

@@ -7,6 +7,7 @@ import static io.github.multipaxos.protocol.Samples.RETRANSMIT_TICKS;
 import static io.github.multipaxos.protocol.Samples.config;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.multipaxos.message.Decrees;
 import io.github.multipaxos.message.Envelope;
 import io.github.multipaxos.message.Fetch;
 import io.github.multipaxos.message.Message;
@@ -16,6 +17,7 @@ import io.github.multipaxos.model.Bytes;
 import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.model.PartialSnapshot;
 import io.github.multipaxos.model.SnapshotId;
+import java.util.Collections;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -40,6 +42,10 @@ class CatchUpTest {
 
   private static Envelope<Message> fetch(NodeId from, long firstSlot, long throughSlot) {
     return new Envelope<>(from, new Fetch(firstSlot, throughSlot));
+  }
+
+  private static Decrees hundred() {
+    return new Decrees(1, Collections.nCopies(100, Samples.NOOP), 500);
   }
 
   @Test
@@ -84,7 +90,8 @@ class CatchUpTest {
 
     assertThat(pursue(0, 10 + RETRANSMIT_TICKS - 1)).isEmpty();
     assertThat(pursue(0, 10 + RETRANSMIT_TICKS)).containsExactly(fetch(NODE_3, 1, 5));
-    assertThat(pursue(0, 10 + 2 * RETRANSMIT_TICKS)).containsExactly(fetch(NODE_2, 1, 5));
+    assertThat(pursue(0, 10 + 3 * RETRANSMIT_TICKS - 1)).isEmpty();
+    assertThat(pursue(0, 10 + 3 * RETRANSMIT_TICKS)).containsExactly(fetch(NODE_2, 1, 5));
   }
 
   @Test
@@ -93,7 +100,7 @@ class CatchUpTest {
     pursue(0, 0);
     pursue(0, 10);
 
-    catchUp.onDecrees(true);
+    catchUp.onDecrees(NODE_2, hundred(), 0, 10);
 
     assertThat(pursue(100, 10)).containsExactly(fetch(NODE_2, 101, 500));
   }
@@ -104,9 +111,22 @@ class CatchUpTest {
     pursue(0, 0);
     pursue(0, 10);
 
-    catchUp.onDecrees(false);
+    catchUp.onNothing();
 
     assertThat(pursue(0, 11)).containsExactly(fetch(NODE_3, 1, 5));
+  }
+
+  @Test
+  void sendsNoRequestForARepeatedAnswer() {
+    catchUp.onPrefix(NODE_2, 500);
+    pursue(0, 0);
+    pursue(0, 10);
+    catchUp.onDecrees(NODE_2, hundred(), 0, 10);
+    pursue(100, 10);
+
+    catchUp.onDecrees(NODE_2, hundred(), 100, 10 + RETRANSMIT_TICKS - 1);
+
+    assertThat(pursue(100, 10 + RETRANSMIT_TICKS)).isEmpty();
   }
 
   @Test
@@ -170,7 +190,7 @@ class CatchUpTest {
     catchUp.onPrefix(NODE_3, 90);
 
     assertThat(pursue(0, 11)).isEmpty();
-    assertThat(pursue(0, 10 + RETRANSMIT_TICKS)).containsExactly(askSnapshot(NODE_2));
+    assertThat(pursue(0, 10 + 4 * RETRANSMIT_TICKS)).containsExactly(askSnapshot(NODE_2));
   }
 
   @Test
@@ -194,7 +214,7 @@ class CatchUpTest {
     catchUp.onLacking(NODE_2);
     assertThat(pursue(0, 10)).containsExactly(fetch(NODE_3, 1, 500));
 
-    catchUp.onDecrees(true);
+    catchUp.onDecrees(NODE_3, hundred(), 0, 10);
     assertThat(pursue(100, 10)).containsExactly(fetch(NODE_3, 101, 500));
     assertThat(pursue(100, 10 + RETRANSMIT_TICKS)).containsExactly(fetch(NODE_2, 101, 500));
   }
@@ -292,7 +312,7 @@ class CatchUpTest {
   void pollsEveryPeerAlthoughOneAnswersWithoutDecrees() {
     catchUp.probe(false, 0, 1000);
     catchUp.onPrefix(NODE_2, 0);
-    catchUp.onDecrees(false);
+    catchUp.onNothing();
     catchUp.probe(false, 0, 2000);
 
     assertThat(outbox.drain().messages()).containsExactly(fetch(NODE_2, 1, 1), fetch(NODE_3, 1, 1));

@@ -50,7 +50,7 @@ class FaultySlotTest {
 
   private static Promise promiseOf(List<LogRecord> log, Prepare prepare, long chosenThrough) {
     Outbox outbox = new Outbox(NODE_2);
-    new Acceptor(outbox, new Clock(), recovered(log), Samples.PAGE_BYTES)
+    new Acceptor(outbox, new Clock(), recovered(log), Samples.PAGE_BYTES, Samples.TIMING)
         .onPrepare(NODE_1, prepare, chosenThrough, 1);
     return (Promise) outbox.drain().vows().get(0).message();
   }
@@ -78,7 +78,8 @@ class FaultySlotTest {
             outbox,
             new Clock(),
             recovered(LOST, new Reached(ballot(5, 3), 9, 0)),
-            Samples.PAGE_BYTES);
+            Samples.PAGE_BYTES,
+            Samples.TIMING);
 
     acceptor.onPrepare(NODE_1, new Prepare(BALLOT, 1), 0, 1);
     acceptor.onAccept(NODE_1, new Accept(BALLOT, 3, RED, 0), false);

@@ -55,7 +55,8 @@ class MessageCheckTest {
             new Outbox(NODE_1),
             new Clock(),
             recovered(new LogRecord.Promised(PROMISED)),
-            Samples.PAGE_BYTES);
+            Samples.PAGE_BYTES,
+            Samples.TIMING);
     return MessageCheck.faultOf(message, NodeId.of(from), Samples.epoch(1, 3), acceptor);
   }
 

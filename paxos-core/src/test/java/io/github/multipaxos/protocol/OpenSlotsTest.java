@@ -25,7 +25,8 @@ class OpenSlotsTest {
 
   private static final long MAX_BYTES = Long.MAX_VALUE;
 
-  private final OpenSlots open = new OpenSlots(members(3), MAX_BYTES);
+  private final AcceptsInTransit inTransit = new AcceptsInTransit(Samples.TIMING);
+  private final OpenSlots open = new OpenSlots(members(3), MAX_BYTES, inTransit);
 
   /**
    * Rule P7. One vote fewer than a quorum chooses nothing, however often the votes are repeated.
@@ -33,7 +34,7 @@ class OpenSlotsTest {
   @ParameterizedTest
   @CsvSource({"1,1", "2,2", "3,2", "4,3", "5,3", "6,4", "7,4", "8,5", "9,5"})
   void choosesByAMajorityAndNotByLess(int size, int quorum) {
-    OpenSlots open = new OpenSlots(members(size), MAX_BYTES);
+    OpenSlots open = new OpenSlots(members(size), MAX_BYTES, inTransit);
     open.open(1, RED, 0);
     for (int i = 1; i < quorum; i++) {
       assertThat(open.onVote(NodeId.of(i), 1)).isNull();
@@ -46,7 +47,7 @@ class OpenSlotsTest {
 
   @Test
   void choosesByAnAcceptQuorumIfTheQuorumsDiffer() {
-    OpenSlots open = new OpenSlots(members(5, 4, 2), MAX_BYTES);
+    OpenSlots open = new OpenSlots(members(5, 4, 2), MAX_BYTES, inTransit);
     open.open(1, RED, 0);
 
     assertThat(open.onVote(NODE_3, 1)).isNull();
@@ -133,13 +134,13 @@ class OpenSlotsTest {
       open.open(slot, large, 0);
     }
 
-    assertThat(open.due(NODE_1, 10, RETRANSMIT_TICKS))
+    assertThat(open.due(NODE_1, 20, RETRANSMIT_TICKS))
         .extracting(Resend::slot)
         .containsExactly(1L, 1L, 2L, 2L);
-    assertThat(open.due(NODE_1, 11, RETRANSMIT_TICKS))
+    assertThat(open.due(NODE_1, 21, RETRANSMIT_TICKS))
         .extracting(Resend::slot)
         .containsExactly(3L, 3L, 4L, 4L);
-    assertThat(open.due(NODE_1, 12, RETRANSMIT_TICKS))
+    assertThat(open.due(NODE_1, 22, RETRANSMIT_TICKS))
         .extracting(Resend::slot)
         .containsExactly(5L, 5L);
   }
@@ -147,7 +148,7 @@ class OpenSlotsTest {
   /** A new leader may have to propose gigabytes again, which no log takes in one append. */
   @Test
   void sendsTheDecreesAboveTheLimitLaterAndThenToItsOwnAcceptorToo() {
-    OpenSlots open = new OpenSlots(members(3), 1);
+    OpenSlots open = new OpenSlots(members(3), 1, inTransit);
     assertThat(open.open(1, RED, 0)).isTrue();
     assertThat(open.open(2, BLUE, 0)).isFalse();
     assertThat(open.open(3, RED, 0)).isFalse();

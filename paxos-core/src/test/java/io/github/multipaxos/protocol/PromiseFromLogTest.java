@@ -29,7 +29,11 @@ class PromiseFromLogTest {
   private final Outbox outbox = new Outbox(NODE_1);
   private final Acceptor acceptor =
       new Acceptor(
-          outbox, new Clock(), new RecoveredState(vote(OLD, RED).bytes()), Samples.PAGE_BYTES);
+          outbox,
+          new Clock(),
+          new RecoveredState(vote(OLD, RED).bytes()),
+          Samples.PAGE_BYTES,
+          Samples.TIMING);
 
   private void accept(Ballot ballot, long slot) {
     acceptor.onAccept(NODE_2, new Accept(ballot, slot, RED, 0), false);

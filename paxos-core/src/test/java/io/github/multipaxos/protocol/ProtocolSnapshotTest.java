@@ -191,7 +191,8 @@ class ProtocolSnapshotTest {
     assertThat(node.core.fetching()).isEqualTo(long7);
     assertThat(node.core.fetchedBytes()).isEqualTo(10);
     assertThat(node.saidTo(2, SnapshotRequest.class))
-        .containsExactly(new SnapshotRequest(0, 0), new SnapshotRequest(7, 10));
+        .containsExactly(
+            new SnapshotRequest(0, 0), new SnapshotRequest(7, 10), new SnapshotRequest(7, 20));
   }
 
   // Rule L7

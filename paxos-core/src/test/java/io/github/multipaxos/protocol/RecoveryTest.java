@@ -148,7 +148,7 @@ class RecoveryTest {
       }
     }
     Outbox outbox = new Outbox(NodeId.of(acceptor + 1));
-    new Acceptor(outbox, new Clock(), Samples.recovered(log), Samples.PAGE_BYTES)
+    new Acceptor(outbox, new Clock(), Samples.recovered(log), Samples.PAGE_BYTES, Samples.TIMING)
         .onPrepare(NodeId.of(1), new Prepare(FOURTH, 1), 0, 1);
     return (Promise) outbox.drain().vows().get(0).message();
   }

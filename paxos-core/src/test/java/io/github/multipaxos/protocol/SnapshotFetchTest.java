@@ -20,6 +20,7 @@ import io.github.multipaxos.model.Bytes;
 import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.model.PartialSnapshot;
 import io.github.multipaxos.model.SnapshotId;
+import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -30,7 +31,7 @@ class SnapshotFetchTest {
 
   private static final long RATE = 100;
   private static final int PART = 80;
-  private static final int MAX_UNANSWERED = 8;
+  private static final int PAUSE = 8;
   private static final long NOW = 10;
   private static final SnapshotId FIVE = new SnapshotId(5, 250, 17);
   private static final SnapshotId NINE = new SnapshotId(9, 250, 18);
@@ -209,7 +210,7 @@ class SnapshotFetchTest {
     assertThat(came.notices()).containsExactly(new Notice.FetchesSnapshot(NODE_2, NINE));
     assertThat(fetch.onStored(FIVE, 2 * PART, false, NOW)).isFalse();
     assertThat(outbox.drain().messages()).isEmpty();
-    fetch.onStored(NINE, PART, false, NOW + 1);
+    fetch.onStored(NINE, PART, false, NOW + 2);
 
     assertThat(outbox.drain().messages()).containsExactly(ask(NODE_2, 9, PART));
     assertThat(fetch.snapshot()).isEqualTo(NINE);
@@ -322,10 +323,10 @@ class SnapshotFetchTest {
     fetch.begin(NODE_2, NOW);
     long bytes = 0;
     int ticks = 50;
+    int asked = 0;
 
     for (long tick = NOW; tick < NOW + ticks; tick++) {
-      fetch.requestNextPart(tick);
-      for (int asked = 0; asked < ticks && !outbox.drain().messages().isEmpty(); asked++) {
+      for (asked += pursue(tick).size(); asked > 0; asked += pursue(tick).size() - 1) {
         onPart(NODE_2, part(large, bytes), tick);
         bytes += PART;
         fetch.onStored(large, bytes, false, tick);
@@ -351,40 +352,47 @@ class SnapshotFetchTest {
   }
 
   @Test
-  void repeatsAnUnansweredRequestAndGivesUpInTheEnd() {
+  void repeatsAnUnansweredRequestLessAndLessOftenAndGivesUpInTheEnd() {
     State.ASKED_ON.reach(this);
-    int asked = 0;
-
+    List<Long> repeats = new ArrayList<>();
     long tick = NOW;
+
     while (fetch.isInProgress()) {
-      tick++;
-      List<Envelope<Message>> sent = pursue(tick);
-      assertThat(sent).isSubsetOf(ask(NODE_2, 5, PART));
-      asked += sent.size();
+      if (pursue(++tick).contains(ask(NODE_2, 5, PART))) {
+        repeats.add((tick - NOW) / RETRANSMIT_TICKS);
+      }
     }
 
-    assertThat(asked).isEqualTo(MAX_UNANSWERED - 1);
-    assertThat(tick).isEqualTo(NOW + (long) MAX_UNANSWERED * RETRANSMIT_TICKS);
+    assertThat(repeats).containsExactly(1L, 3L, 7L);
+    assertThat(tick).isEqualTo(NOW + 11L * RETRANSMIT_TICKS);
   }
 
   @Test
   void resetsItsRetriesAfterEachPart() {
     State.ASKED.reach(this);
     long tick = NOW;
-    for (int i = 1; i < MAX_UNANSWERED; i++) {
-      tick += RETRANSMIT_TICKS;
+    for (int i = 0; i < 3; i++) {
+      tick += 4 * RETRANSMIT_TICKS;
       assertThat(pursue(tick)).hasSize(1);
     }
-
     onPart(NODE_2, part(FIVE, 0), tick);
     fetch.onStored(FIVE, PART, false, tick);
     outbox.drain();
-    for (int i = 1; i < MAX_UNANSWERED; i++) {
-      tick += RETRANSMIT_TICKS;
+
+    for (int i = 0; i < 3; i++) {
+      tick += 4 * RETRANSMIT_TICKS;
       assertThat(pursue(tick)).containsExactly(ask(NODE_2, 5, PART));
     }
-
     assertThat(fetch.isInProgress()).isTrue();
+  }
+
+  @Test
+  void storesAnEarlyPartWhenThoseBeforeItHaveArrived() {
+    State.ASKED_ON.reach(this);
+
+    assertThat(onPart(NODE_2, part(FIVE, 2 * PART), NOW).storageTasks()).isEmpty();
+    assertThat(onPart(NODE_2, part(FIVE, PART), NOW).storageTasks())
+        .containsExactly(kept(part(FIVE, PART)), kept(part(FIVE, 2 * PART)));
   }
 
   /** The disk is full, or the checksum of the complete snapshot is wrong. */
@@ -395,7 +403,7 @@ class SnapshotFetchTest {
     assertThat(fetch.onStored(FIVE, 0, true, NOW)).isFalse();
     assertThat(outbox.drain().notices()).containsExactly(new Notice.LosesSnapshot(NODE_2, FIVE));
     assertThat(fetch.isInProgress()).isFalse();
-    long again = NOW + (long) MAX_UNANSWERED * RETRANSMIT_TICKS;
+    long again = NOW + (long) PAUSE * RETRANSMIT_TICKS;
     fetch.begin(NODE_3, again - 1);
     assertThat(fetch.isInProgress()).isFalse();
 

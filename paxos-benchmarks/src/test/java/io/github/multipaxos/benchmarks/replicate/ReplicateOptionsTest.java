@@ -80,6 +80,6 @@ class ReplicateOptionsTest {
     assertThat(execute()).isEqualTo(BAD_OPTIONS);
 
     assertThat(err.toString())
-        .startsWith("benchmarks: missing command; use replicate, open or --help");
+        .startsWith("benchmarks: missing command; use replicate, open, transfer or --help");
   }
 }

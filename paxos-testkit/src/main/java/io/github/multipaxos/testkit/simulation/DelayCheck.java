@@ -31,6 +31,7 @@ final class DelayCheck {
   private record Lag(long round, long slots) {}
 
   private final NodeId node;
+  private final RepeatCheck repeats;
   private final long electionTicks;
   private final long mostSlotsBehind;
   private final Map<NodeId, Lag> lags = new TreeMap<>();
@@ -44,6 +45,7 @@ final class DelayCheck {
 
   DelayCheck(NodeId node, PaxosConfig config) {
     this.node = node;
+    this.repeats = new RepeatCheck(node, config);
     this.electionTicks = config.electionTimeout().dividedBy(config.tick());
     this.mostSlotsBehind = (long) WINDOWS_BEHIND * config.windowSlots();
   }
@@ -54,6 +56,7 @@ final class DelayCheck {
    * @param chosenThrough the last slot of the chosen prefix after the step
    */
   void onStep(List<Event> events, Effects effects, long chosenThrough) {
+    repeats.onStep(events, effects);
     boolean isLeaving = false;
     for (Event event : events) {
       if (event instanceof Event.Tick now) {

@@ -20,7 +20,7 @@ record Padding(int commandBytes, int snapshotBytes) {
   private static final int MOST_COMMAND_BYTES = 64 << 10;
   private static final int MOST_SNAPSHOT_BYTES = 1 << 20;
 
-  /** The maximum number of messages for a snapshot, because each waits for an answer. */
+  /** The maximum number of messages for a snapshot, so that runs stay quick. */
   private static final int MOST_PARTS = 64;
 
   /** The maximum duration of a transfer at the configured rate. */
