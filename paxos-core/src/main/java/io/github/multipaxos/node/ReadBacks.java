@@ -2,6 +2,7 @@ package io.github.multipaxos.node;
 
 import io.github.multipaxos.logging.AsyncLogger;
 import io.github.multipaxos.message.Decrees;
+import io.github.multipaxos.message.Fetch;
 import io.github.multipaxos.model.Decree;
 import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.model.PrefixHash;
@@ -55,8 +56,8 @@ final class ReadBacks {
   private final Supplier<PrefixHashes> hashes;
   private final Map<NodeId, Set<Long>> waitingFirstSlots = new ConcurrentHashMap<>();
 
-  /** For each peer whose latest response was cut, the first slot that did not fit. */
-  private final Map<NodeId, Long> cutBefore = new ConcurrentHashMap<>();
+  /** For each peer whose latest response was cut for its size, the slots that did not fit. */
+  private final Map<NodeId, Fetch> rests = new ConcurrentHashMap<>();
 
   private final Set<NodeId> voteRequesters = ConcurrentHashMap.newKeySet();
 
@@ -195,17 +196,22 @@ final class ReadBacks {
   }
 
   private Runnable readDecrees(ReadBack request) {
-    Long cut = cutBefore.remove(request.to());
-    int maxBytes =
-        cut != null && cut == request.firstSlot() ? SERIAL_RESPONSE_BYTES : RESPONSE_BYTES;
+    Fetch rest = rests.remove(request.to());
+    boolean isSerial =
+        rest != null
+            && request.firstSlot() == rest.firstSlot()
+            && request.throughSlot() >= rest.throughSlot();
+    int maxBytes = isSerial ? SERIAL_RESPONSE_BYTES : RESPONSE_BYTES;
     try {
       List<Decree> decrees =
           read(
               request.firstSlot(),
               Math.min(request.throughSlot(), readable.throughSlot()),
               (first, through) -> log.read(first, through, maxBytes));
-      if (request.firstSlot() + decrees.size() <= request.throughSlot()) {
-        cutBefore.put(request.to(), request.firstSlot() + decrees.size());
+      long next = request.firstSlot() + decrees.size();
+      if (next <= request.throughSlot()
+          && decrees.stream().mapToLong(Decree::bytes).sum() >= RESPONSE_BYTES / 2) {
+        rests.put(request.to(), new Fetch(next, request.throughSlot()));
       }
       return () -> send(request, decrees, request.firstRetained());
     } catch (ShortageException e) { // the peer asks again

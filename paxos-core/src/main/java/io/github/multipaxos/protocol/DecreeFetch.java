@@ -65,7 +65,9 @@ final class DecreeFetch {
       largestAnswerBytes = 0;
       offeredThrough = 0;
     }
-    if (slotBytes == 0 && gapThrough - chosenThrough > FEW_SLOTS) {
+    if (largestAnswerBytes < RequestWindow.TELLING_BYTES
+        && gapThrough - chosenThrough > FEW_SLOTS) {
+      slotBytes = 0; // a small answer, such as a leader's no-op, says nothing about the rest
       window.expectLargeAnswer();
     }
     window.dropThrough(chosenThrough + 1);

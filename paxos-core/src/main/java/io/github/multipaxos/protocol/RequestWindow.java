@@ -31,7 +31,7 @@ final class RequestWindow<T> {
   private static final long LARGE_ANSWER_BYTES = 1L << 20;
 
   /** A smaller answer says too little about the rate of the line. */
-  private static final long TELLING_BYTES = 32L << 10;
+  static final long TELLING_BYTES = 32L << 10;
 
   private static final long NONE = -1;
 
@@ -102,11 +102,9 @@ final class RequestWindow<T> {
     }
   }
 
-  /** Allows the first answer the longest time, because it is large and the line is unknown. */
+  /** Allows the next answer the longest time, because it may be large and the line is unknown. */
   void expectLargeAnswer() {
-    if (!line.isKnown()) {
-      backoff = MAX_BACKOFF;
-    }
+    backoff = MAX_BACKOFF;
   }
 
   NodeId peer() {

@@ -4,6 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.multipaxos.message.Decrees;
 import io.github.multipaxos.message.Message;
+import io.github.multipaxos.model.Bytes;
+import io.github.multipaxos.model.Command;
+import io.github.multipaxos.model.CommandId;
 import io.github.multipaxos.model.Decree;
 import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.protocol.Effects.ReadBack;
@@ -19,6 +22,10 @@ import org.junit.jupiter.api.Test;
 class ReadBacksWindowTest {
 
   private static final long LAST = 10_000;
+
+  private static final Decree KIBIBYTE =
+      new Decree.CommandBatch(
+          0, 0, List.of(new Command(new CommandId(NodeId.of(1), 1, 1), Bytes.wrap(new byte[776]))));
 
   private final List<Runnable> reads = new ArrayList<>();
   private final List<Decrees> sent = new ArrayList<>();
@@ -37,7 +44,7 @@ class ReadBacksWindowTest {
           PrefixHashes::new,
           event -> {});
 
-  /** Returns a log that can only be read, and that counts each decree as 1 KiB. */
+  /** Returns a log that can only be read, with decrees of 1 KiB. */
   private static DurableLog logOfKibibytes() {
     return (DurableLog)
         Proxy.newProxyInstance(
@@ -46,8 +53,7 @@ class ReadBacksWindowTest {
             (proxy, read, arguments) -> {
               long slots = (long) arguments[1] - (long) arguments[0] + 1;
               long fitting = (long) arguments[2] >> 10;
-              return Collections.<Decree>nCopies(
-                  (int) Math.min(slots, fitting), Decree.Noop.INSTANCE);
+              return Collections.<Decree>nCopies((int) Math.min(slots, fitting), KIBIBYTE);
             });
   }
 
@@ -84,7 +90,7 @@ class ReadBacksWindowTest {
   void sendsMoreAtOnceOnlyToAPeerThatAsksForTheWholeRest() {
     fetch(1, LAST);
     fetch(257, LAST);
-    fetch(5000, LAST);
+    fetch(1281, 5000);
     read();
 
     assertThat(sent).extracting(it -> it.decrees().size()).containsExactly(256, 1024, 256);

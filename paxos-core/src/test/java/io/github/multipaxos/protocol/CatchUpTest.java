@@ -216,7 +216,7 @@ class CatchUpTest {
 
     catchUp.onDecrees(NODE_3, hundred(), 0, 10);
     assertThat(pursue(100, 10)).containsExactly(fetch(NODE_3, 101, 500));
-    assertThat(pursue(100, 10 + RETRANSMIT_TICKS)).containsExactly(fetch(NODE_2, 101, 500));
+    assertThat(pursue(100, 10 + 4 * RETRANSMIT_TICKS)).containsExactly(fetch(NODE_2, 101, 500));
   }
 
   /** A peer may have compacted its log and then lost its snapshots. Another peer has them. */

@@ -57,7 +57,8 @@ class TransferRateTest {
     for (Decree each : List.of(megabits < 100 ? SMALL : MEDIUM, LARGE)) {
       SimulatedLine line = new SimulatedLine(megabits, roundTripMillis);
 
-      assertFills(line, line.fetchLog(line.bytesIn(SECONDS), slot -> each));
+      assertFills(
+          line, line.fetchLog(line.bytesIn(SECONDS), slot -> slot == 1 ? Samples.NOOP : each));
     }
   }
 
