@@ -25,14 +25,13 @@ final class AcceptsInTransit {
     this.timing = timing;
   }
 
-  void onVote(NodeId voter, long slot, long tick) {
-    Progress progress = progressOf(voter);
-    progress.highestSlot = Math.max(progress.highestSlot, slot);
-    progress.tick = tick;
-  }
-
-  private Progress progressOf(NodeId voter) {
-    return voters.computeIfAbsent(voter, key -> new Progress());
+  /** Records a vote, unless the decrees that are not chosen are too small to be held up. */
+  void onVote(NodeId voter, long slot, long openBytes, long tick) {
+    if (timing.slowLineTicks(openBytes) > 0) {
+      Progress progress = voters.computeIfAbsent(voter, key -> new Progress());
+      progress.highestSlot = Math.max(progress.highestSlot, slot);
+      progress.tick = tick;
+    }
   }
 
   /**
@@ -42,7 +41,7 @@ final class AcceptsInTransit {
    * @param sentBytes the size of all decrees that are sent and not chosen
    */
   boolean contains(NodeId voter, long slot, long sentTick, long sentBytes, long tick) {
-    Progress progress = progressOf(voter);
+    Progress progress = voters.getOrDefault(voter, new Progress());
     long patience = timing.slowLineTicks(Math.min(sentBytes, MAX_SILENT_BYTES));
     return progress.highestSlot < slot && tick - Math.max(sentTick, progress.tick) < patience;
   }

@@ -41,6 +41,8 @@ final class DecreeFetch {
   /** Forgets the transfer. */
   void reset() {
     window.reset();
+    largestAnswerBytes = 0;
+    offeredThrough = 0;
     slotBytes = 0;
   }
 

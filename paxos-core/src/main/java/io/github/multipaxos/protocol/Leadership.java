@@ -135,7 +135,7 @@ final class Leadership implements ProposerState {
   @Nullable Decree onVote(NodeId from, long slot, long tick) {
     peers.onVote(from, tick, config.timing().electionTicks());
     transfer.startForSlowDisk(ownDisk.onVote(from, slot, tick), tick);
-    inTransit.onVote(from, slot, tick);
+    inTransit.onVote(from, slot, open.bytes(), tick);
     return open.onVote(from, slot);
   }
 

@@ -24,9 +24,12 @@ final class PagesInTransit {
     if (page.ballot().equals(ballot) && page.firstSlot() == firstSlot && tick < arrivalTick) {
       return false;
     }
-    ballot = page.ballot();
-    firstSlot = page.firstSlot();
-    arrivalTick = tick + Math.min(timing.slowLineTicks(page.bytes()), 2L * timing.electionTicks());
+    long ticks = Math.min(timing.slowLineTicks(page.bytes()), 2L * timing.electionTicks());
+    if (ticks > 0) {
+      ballot = page.ballot();
+      firstSlot = page.firstSlot();
+      arrivalTick = tick + ticks;
+    }
     return true;
   }
 }

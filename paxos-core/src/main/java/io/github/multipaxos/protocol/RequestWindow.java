@@ -95,6 +95,8 @@ final class RequestWindow<T> {
       peer = next;
       line = new LineEstimate(timing);
       allowedRequests = MAX_REQUESTS;
+      answersSinceLoss = 0;
+      answeredRequestTick = NONE;
       doubtfulEnd = 0;
       giveUp();
       held.clear();

@@ -32,7 +32,7 @@ class SlowLineRetransmissionTest {
   }
 
   private void vote(long slot, long tick) {
-    inTransit.onVote(NODE_2, slot, tick);
+    inTransit.onVote(NODE_2, slot, open.bytes(), tick);
     open.onVote(NODE_2, slot);
   }
 

@@ -58,6 +58,7 @@ public final class TransferCommand implements Callable<Integer> {
               + " deleted at the end. Default: the directory for temporary files.")
   private Path directory = Path.of(System.getProperty("java.io.tmpdir"));
 
+  @SuppressWarnings("UnusedVariable") // picocli reads it
   @Option(names = "--help", usageHelp = true, description = "Print this help and exit.")
   private boolean helpRequested;
 
