@@ -222,19 +222,25 @@ final class RequestWindow<T> {
 
   private void measure(Request request, long bytes, long tick) {
     if (request.first() == repeated) { // it is unknown which transmission was answered
-      suspectedLatencyTicks = Math.min(tick - repeatedTick, 8L * timing.electionTicks());
+      suspectedLatencyTicks = plausible(tick - repeatedTick, bytes);
       latencyTicks =
           Math.max(latencyTicks, Math.min(suspectedLatencyTicks, timing.slowLineTicks(bytes)));
       repeated = NONE;
       return;
     }
     long latency = tick - request.tick();
-    latencyTicks = Math.max(latency, latencyTicks / 2);
+    latencyTicks = Math.max(plausible(latency, bytes), latencyTicks / 2);
     backoff = 1;
     line.onAnswer(bytes, latency, request.first() >= doubtfulEnd, open.size() <= 1, tick);
     if (bytes >= TELLING_BYTES) {
       marginTicks = Math.min(LARGE_ANSWER_BYTES / line.rate(), 2L * timing.electionTicks());
     }
+  }
+
+  /** Limits the time of an answer: a pause of either node must not delay later repetitions. */
+  private long plausible(long ticks, long bytes) {
+    long most = timing.electionTicks() / 2 + 8 * timing.slowLineTicks(bytes);
+    return Math.min(ticks, Math.min(most, 4L * timing.electionTicks()));
   }
 
   /** Gives up the request that begins at {@code first}, and returns whether there was one. */

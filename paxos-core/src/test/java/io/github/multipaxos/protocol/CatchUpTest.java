@@ -130,6 +130,18 @@ class CatchUpTest {
   }
 
   @Test
+  void repeatsSoonAfterAnAnswerThatAPauseHasDelayed() {
+    catchUp.onPrefix(NODE_2, 105);
+    pursue(0, 0);
+    pursue(0, 10);
+    catchUp.onDecrees(NODE_2, hundred(), 0, 5000);
+    pursue(100, 5000);
+
+    assertThat(pursue(100, 5000 + 2 * Samples.ELECTION_TICKS))
+        .containsExactly(fetch(NODE_3, 101, 105));
+  }
+
+  @Test
   void asksThePeerThatIsFurthestAhead() {
     catchUp.onPrefix(NODE_2, 5);
     catchUp.onPrefix(NODE_3, 7);
