@@ -93,6 +93,7 @@ final class RequestWindow<T> {
   void turnTo(NodeId next) {
     if (!next.equals(peer)) {
       peer = next;
+      backoff = Math.min(backoff, 2); // several peers in a row may be down
       line = new LineEstimate(timing);
       allowedRequests = MAX_REQUESTS;
       answersSinceLoss = 0;

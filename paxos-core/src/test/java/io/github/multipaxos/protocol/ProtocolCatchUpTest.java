@@ -85,7 +85,7 @@ class ProtocolCatchUpTest {
   @Test
   void asksOnePeerAfterTheOtherUntilOneAnswers() {
     node.receive(2, new Heartbeat(LEADER, 1, 1, 4));
-    for (int round = 2; round < 26; round++) {
+    for (int round = 2; round < 16; round++) {
       node.ticks(RETRANSMIT_TICKS);
       node.receive(2, new Heartbeat(LEADER, round, 1, 4));
     }
