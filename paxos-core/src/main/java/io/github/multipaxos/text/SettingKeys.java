@@ -25,8 +25,9 @@ final class SettingKeys {
           max-frame-bytes outbound-bytes connect-timeout handshake-timeout min-reconnect
           max-reconnect keep-alive silence-timeout spin listen trusted-network
           tls.cert-file tls.key-file tls.ca-cert-file tls.reload
+          tls.key-store tls.key-store-password tls.key-store-password-file
 
-          status.listen status.password status.changes status.tls
+          status.listen status.password status.password-file status.changes status.tls
           """
               .split("\\s+"));
 

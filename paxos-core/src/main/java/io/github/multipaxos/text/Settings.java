@@ -208,9 +208,31 @@ public final class Settings {
     }
   }
 
-  /** Returns a secret as it was given, except for line breaks at its end. */
-  public Optional<String> secret(String key) {
-    return given(key).map(given -> given.text().replaceFirst("[\r\n]+\\z", ""));
+  /**
+   * Returns a password, which is given under its key, or in the file that the key with the suffix
+   * {@code -file} names. Quotes and spaces belong to it.
+   *
+   * @param key such as {@code status.password}
+   * @throws IllegalArgumentException if both keys are given, or the password cannot be read
+   */
+  public Optional<Secret> secret(String key) {
+    Optional<Given> text = given(key);
+    String fileKey = key + "-file";
+    Optional<Path> file = path(fileKey);
+    if (text.isPresent() && file.isPresent()) {
+      throw new IllegalArgumentException(
+          key + " and " + fileKey + " are both given; remove one of them");
+    }
+    // The name may be that of a variable which the JDK could not decode.
+    Given source = text.orElse(new Given(fileKey, ""));
+    try {
+      return Secret.from(
+          file.orElse(null),
+          source.name(),
+          text.isPresent() ? Map.of(source.name(), source.text()) : Map.of());
+    } catch (IOException e) {
+      throw new IllegalArgumentException(source.name() + ": " + e.getMessage(), e);
+    }
   }
 
   private Optional<Given> given(String key) {

@@ -56,17 +56,33 @@ public final class TextFile {
     return characters(bytes).replace("\uFEFF", "").replace("\r\n", "\n").replace('\r', '\n');
   }
 
-  private static String characters(byte[] bytes) {
+  /**
+   * Returns the text in UTF-8 or UTF-16, without a byte order mark at its start and otherwise
+   * unchanged; empty if the bytes are neither. For text whose encoding must not be guessed.
+   */
+  public static Optional<String> decodeUnicode(byte[] bytes) {
+    return strictly(bytes, unicodeForm(bytes)).map(TextFile::withoutMark);
+  }
+
+  static String withoutMark(String text) {
+    return text.startsWith("\uFEFF") ? text.substring(1) : text;
+  }
+
+  private static Charset unicodeForm(byte[] bytes) {
     if (bytes.length >= 2 && bytes.length % 2 == 0) {
       // Without a byte order mark, UTF-16 shows in the zero half of the first character.
       if (bytes[1] == 0 || (bytes[0] == (byte) 0xFF && bytes[1] == (byte) 0xFE)) {
-        return new String(bytes, StandardCharsets.UTF_16LE);
+        return StandardCharsets.UTF_16LE;
       }
       if (bytes[0] == 0 || (bytes[0] == (byte) 0xFE && bytes[1] == (byte) 0xFF)) {
-        return new String(bytes, StandardCharsets.UTF_16BE);
+        return StandardCharsets.UTF_16BE;
       }
     }
-    return strictly(bytes, StandardCharsets.UTF_8)
+    return StandardCharsets.UTF_8;
+  }
+
+  private static String characters(byte[] bytes) {
+    return decodeUnicode(bytes)
         .or(() -> strictly(bytes, Charset.defaultCharset()))
         .orElseGet(() -> new String(bytes, Charset.forName("windows-1252")));
   }

@@ -1,8 +1,8 @@
 /**
  * Reads input as people type and save it: {@link io.github.multipaxos.text.Values values} such as
- * durations and sizes, {@link io.github.multipaxos.text.TextFile text files}, and the {@link
- * io.github.multipaxos.text.Settings settings} of a node. Member lists are parsed by {@link
- * io.github.multipaxos.model.Members#parse}.
+ * durations and sizes, {@link io.github.multipaxos.text.TextFile text files}, {@link
+ * io.github.multipaxos.text.Secret passwords}, and the {@link io.github.multipaxos.text.Settings
+ * settings} of a node. Member lists are parsed by {@link io.github.multipaxos.model.Members#parse}.
  */
 @NullMarked
 package io.github.multipaxos.text;

@@ -2,6 +2,7 @@ package io.github.multipaxos.text;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.github.multipaxos.model.Members;
@@ -112,5 +113,21 @@ class SettingsTest {
     for (Throwable cause = refusal; cause != null; cause = cause.getCause()) {
       assertThat(cause).hasMessageNotContaining("hunter2");
     }
+  }
+
+  @Test
+  void readsAPasswordOrItsFile(@TempDir Path directory) throws IOException {
+    Path file = Files.writeString(directory.resolve("password"), "\uFEFFhunter2 \r\nmore");
+    String key = "status.password";
+
+    for (Map<String, ?> values :
+        List.of(Map.of(key, "\uFEFFhunter2 \n"), Map.of("STATUS_PASSWORD_FILE", file))) {
+      assertThat(Settings.of(values).secret(key).map(Secret::reveal)).contains("hunter2 ");
+    }
+    assertThat(Settings.of(Map.of()).secret(key)).isEmpty();
+    assertThatThrownBy(() -> Settings.of(Map.of(key, "a", key + "-file", file)).secret(key))
+        .hasMessageContaining("both given");
+    assertThatThrownBy(() -> Settings.of(Map.of(key + "-file", "hunter2")).secret(key))
+        .hasMessage("status.password-file: the password file does not exist; check its path");
   }
 }

@@ -132,7 +132,7 @@ class EverySettingTest {
         .contains(
             new OperationsOptions(
                     new InetSocketAddress(InetAddress.getLoopbackAddress(), 8081),
-                    Optional.of("correct horse battery"))
+                    Optional.of("correct horse battery\r\n"))
                 .withData(Path.of("d"))
                 .withChanges());
   }

@@ -3,7 +3,7 @@ package io.github.multipaxos.operations;
 import com.sun.net.httpserver.Headers;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpsExchange;
-import io.github.multipaxos.Secret;
+import io.github.multipaxos.text.Secret;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.Optional;

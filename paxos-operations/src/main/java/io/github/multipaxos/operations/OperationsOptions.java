@@ -1,6 +1,6 @@
 package io.github.multipaxos.operations;
 
-import io.github.multipaxos.Secret;
+import io.github.multipaxos.text.Secret;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
@@ -43,7 +43,7 @@ public record OperationsOptions(
       throw new IllegalArgumentException(
           "cannot resolve the address of the operations endpoint, " + listen.getHostString());
     }
-    if (password.isPresent() && Secret.of(password.get()).reveal().length() < MIN_PASSWORD) {
+    if (password.isPresent() && password.get().length() < MIN_PASSWORD) {
       throw new IllegalArgumentException(
           "the password of the operations endpoint must have at least "
               + MIN_PASSWORD

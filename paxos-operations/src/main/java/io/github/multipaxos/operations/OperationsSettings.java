@@ -1,9 +1,11 @@
 package io.github.multipaxos.operations;
 
+import io.github.multipaxos.text.Secret;
 import io.github.multipaxos.text.Settings;
 import io.github.multipaxos.text.Values;
 import io.github.multipaxos.transport.netty.NettyOptions;
 import io.github.multipaxos.transport.netty.Tls;
+import io.github.multipaxos.transport.netty.tls.KeyFiles;
 import io.github.multipaxos.transport.netty.tls.RotatingContext;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -38,7 +40,7 @@ public final class OperationsSettings {
     return Optional.of(
         new OperationsOptions(
             listen.get(),
-            settings.secret("status.password"),
+            settings.secret("status.password").map(Secret::revealSource),
             settings.path("data"),
             Optional.empty(),
             allowsChanges,
@@ -57,12 +59,14 @@ public final class OperationsSettings {
   private static final class Certificates {
 
     static Supplier<SSLContext> of(Settings settings) throws IOException {
-      Optional<Tls> tls = NettyOptions.defaults().with(settings).tls();
-      if (tls.isEmpty()) {
+      Optional<KeyFiles> files =
+          NettyOptions.defaults().with(settings).tls().flatMap(Tls::keyFiles);
+      if (files.isEmpty()) {
         throw new IllegalArgumentException(
-            "status.tls requires tls.cert-file, tls.key-file and tls.ca-cert-file");
+            "status.tls requires tls.ca-cert-file, and tls.key-store or tls.cert-file and"
+                + " tls.key-file");
       }
-      return new RotatingContext(tls.get().files());
+      return RotatingContext.of(files.get());
     }
   }
 }

@@ -1,10 +1,10 @@
 package io.github.multipaxos.examples.kv;
 
 import ch.qos.logback.classic.LoggerContext;
-import io.github.multipaxos.Secret;
 import io.github.multipaxos.examples.kv.resp.ClientOptions;
 import io.github.multipaxos.log.FileLog;
 import io.github.multipaxos.operations.OperationsOptions;
+import io.github.multipaxos.text.Secret;
 import io.github.multipaxos.transport.netty.NettyTransport;
 import java.io.IOException;
 import java.io.PrintWriter;

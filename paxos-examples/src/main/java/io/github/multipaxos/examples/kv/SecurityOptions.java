@@ -1,8 +1,8 @@
 package io.github.multipaxos.examples.kv;
 
-import io.github.multipaxos.Secret;
 import io.github.multipaxos.examples.kv.resp.ClientSecurity;
 import io.github.multipaxos.examples.kv.resp.Password;
+import io.github.multipaxos.text.Secret;
 import io.github.multipaxos.transport.netty.NettyOptions;
 import io.github.multipaxos.transport.netty.Tls;
 import io.github.multipaxos.transport.netty.tls.KeyFiles;

@@ -1,7 +1,7 @@
 package io.github.multipaxos.examples.kv;
 
-import io.github.multipaxos.Secret;
 import io.github.multipaxos.operations.OperationsOptions;
+import io.github.multipaxos.text.Secret;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.util.Optional;

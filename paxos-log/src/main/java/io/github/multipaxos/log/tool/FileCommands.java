@@ -1,7 +1,7 @@
 package io.github.multipaxos.log.tool;
 
-import io.github.multipaxos.Secret;
 import io.github.multipaxos.text.OptionFiles;
+import io.github.multipaxos.text.Secret;
 import io.github.multipaxos.text.Values;
 import java.io.IOException;
 import java.io.PrintWriter;

@@ -1,8 +1,8 @@
 package io.github.multipaxos.operations.command;
 
-import io.github.multipaxos.Secret;
 import io.github.multipaxos.log.tool.FileCommands;
 import io.github.multipaxos.log.tool.FileCommands.Failure;
+import io.github.multipaxos.text.Secret;
 import io.github.multipaxos.transport.netty.tls.ClientContexts;
 import io.github.multipaxos.transport.netty.tls.KeyFiles;
 import java.io.IOException;
@@ -187,6 +187,12 @@ final class Endpoint {
     return password;
   }
 
+  /** Editors hide spaces at the end, so a password that is refused is tried without them. */
+  private boolean endsInSpace() throws IOException {
+    String text = password().reveal();
+    return !text.equals(text.stripTrailing());
+  }
+
   /** Returns the response to a query. Its status is 200, or 503 for a probe. */
   HttpResponse<String> get(String path) throws Failure, IOException, InterruptedException {
     HttpRequest request = request(path).build();
@@ -201,6 +207,10 @@ final class Endpoint {
       throw unreachable("no answer within " + TIMEOUT.toSeconds() + " s");
     }
     int status = answer.statusCode();
+    if (status == 401 && endsInSpace()) {
+      password = Secret.of(password().reveal().stripTrailing());
+      return get(path);
+    }
     requireAllowed(status, answer.body());
     if (status != 200 && !(status == 503 && (path.equals("/live") || path.equals("/ready")))) {
       throw unreachable("something else answers there, with the HTTP status " + status);
@@ -240,7 +250,8 @@ final class Endpoint {
   private <T> HttpResponse<T> send(
       String path, List<String> words, BodyHandler<T> body, ProgressPoll waiting)
       throws Failure, IOException, InterruptedException {
-    get("/live"); // a node that cannot be reached has certainly done nothing
+    // A node that cannot be reached has certainly done nothing. Only /status tries the password.
+    get(endsInSpace() ? "/status" : "/live");
     HttpRequest request =
         request(path)
             .header("Content-Type", "application/x-paxos")

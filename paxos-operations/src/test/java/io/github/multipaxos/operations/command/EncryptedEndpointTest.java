@@ -2,11 +2,13 @@ package io.github.multipaxos.operations.command;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.github.multipaxos.Secret;
 import io.github.multipaxos.operations.OperationsOptions;
 import io.github.multipaxos.operations.OperationsServer;
+import io.github.multipaxos.operations.OperationsSettings;
 import io.github.multipaxos.operations.Total;
 import io.github.multipaxos.testkit.memory.MemoryCluster;
+import io.github.multipaxos.text.Secret;
+import io.github.multipaxos.text.Settings;
 import io.github.multipaxos.transport.netty.tls.ClientContexts;
 import io.github.multipaxos.transport.netty.tls.PemFiles;
 import io.github.multipaxos.transport.netty.tls.RotatingContext;
@@ -27,6 +29,7 @@ import java.security.KeyStore;
 import java.security.cert.X509Certificate;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.TrustManager;
@@ -103,6 +106,32 @@ class EncryptedEndpointTest {
     assertThat(ask(operator, "status")).as(terminal.err()).isZero();
     assertThat(terminal.out()).startsWith("node 1 of cluster memory is ready");
     assertThat(ask(operator, "snapshot")).as(terminal.err()).isZero();
+  }
+
+  @Test
+  void servesWithTheKeyStoreOfItsSettings() throws Exception {
+    Path store = directory.resolve("node.p12");
+    char[] password = "hunter2".toCharArray();
+    try (OutputStream out = Files.newOutputStream(store)) {
+      new CertificateBuilder()
+          .subject("CN=stored")
+          .addSanUriName("paxos://memory/1")
+          .buildIssuedBy(authority)
+          .toKeyStore(password)
+          .store(out, password);
+    }
+    Settings settings =
+        Settings.of(
+            Map.of(
+                "STATUS_LISTEN", "127.0.0.1:0",
+                "STATUS_TLS", "true",
+                "TLS_KEY_STORE", store,
+                "TLS_KEY_STORE_PASSWORD", "hunter2\n",
+                "TLS_CA_CERT_FILE", directory.resolve("node.ca")));
+    node.close();
+    node = OperationsServer.start(cluster.node(1), OperationsSettings.from(settings).orElseThrow());
+
+    assertThat(ask(issue("operator", authority), "members")).as(terminal.err()).isZero();
   }
 
   @Test

@@ -73,6 +73,28 @@ class EndpointTest {
     assertThat(terminal.err()).contains("unknown host").doesNotContain("hunter2");
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "'ten-chars!  ', 'ten-chars!  ', 0",
+    "'ten-chars!  ', 'ten-chars!', 77",
+    "'ten-chars!  ', 'ten-chars!   ', 77",
+    "'elevenchars\n', 'elevenchars', 0",
+    "'twelve-chars', 'twelve-chars  ', 0"
+  })
+  void spacesAndLineBreaksCountTowardsAPassword(String own, String sent, int code)
+      throws Exception {
+    OperationsOptions options =
+        new OperationsOptions(
+            new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), Optional.of(own));
+    Path file = Files.writeString(directory.resolve("password"), sent + "\n");
+    try (MemoryCluster<Total, Long, Long> cluster = Total.cluster(1);
+        OperationsServer node = OperationsServer.start(cluster.node(1), options.withChanges())) {
+      cluster.node(1).propose(7L).join();
+
+      assertThat(terminal.ask(node, "snapshot", "--password-file", file)).isEqualTo(code);
+    }
+  }
+
   @Test
   void sendsEveryPasswordThatTheServerTakes() throws Exception {
     try (MemoryCluster<Total, Long, Long> cluster = Total.cluster(1)) {

@@ -1,10 +1,7 @@
 package io.github.multipaxos.testkit.scenario;
 
+import io.github.multipaxos.text.TextFile;
 import java.io.IOException;
-import java.nio.ByteBuffer;
-import java.nio.charset.CharacterCodingException;
-import java.nio.charset.Charset;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -74,17 +71,10 @@ public final class ScenarioFiles {
     }
   }
 
-  /** Reads UTF-8, or UTF-16 with a byte order mark. The text is returned without the mark. */
+  /** Reads UTF-8 or UTF-16. The text is returned without a byte order mark. */
   static String read(Path path) throws IOException {
-    byte[] bytes = Files.readAllBytes(path);
-    int mark = bytes.length < 2 ? 0 : ByteBuffer.wrap(bytes).getChar();
-    Charset charset =
-        mark == 0xFEFF || mark == 0xFFFE ? StandardCharsets.UTF_16 : StandardCharsets.UTF_8;
-    try {
-      String text = charset.newDecoder().decode(ByteBuffer.wrap(bytes)).toString();
-      return text.startsWith("\uFEFF") ? text.substring(1) : text;
-    } catch (CharacterCodingException e) {
-      throw new ScenarioException(path + ": the text is not " + charset + "; save it as UTF-8", e);
-    }
+    return TextFile.decodeUnicode(Files.readAllBytes(path))
+        .orElseThrow(
+            () -> new ScenarioException(path + ": the text is not UTF-8; save it as UTF-8"));
   }
 }

@@ -1,6 +1,6 @@
 package io.github.multipaxos.transport.netty;
 
-import io.github.multipaxos.Secret;
+import io.github.multipaxos.text.Secret;
 import io.github.multipaxos.transport.netty.tls.CertificateNames;
 import io.github.multipaxos.transport.netty.tls.ClaimedNode;
 import io.github.multipaxos.transport.netty.tls.KeyFiles;
@@ -10,6 +10,7 @@ import java.security.GeneralSecurityException;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.BiPredicate;
 import java.util.function.Supplier;
 import javax.net.ssl.KeyManager;
@@ -71,6 +72,7 @@ public record Tls(
   public static Tls fromFiles(KeyFiles files) {
     return from(
         new PemFiles(files.certificateChain(), files.privateKey(), files.authorities()),
+        Optional.of(files),
         isOwn -> TlsEngines.ofFiles(files, isOwn));
   }
 
@@ -85,7 +87,8 @@ public record Tls(
   public static Tls fromContext(Supplier<SSLContext> context) {
     Objects.requireNonNull(context, "context");
     Path none = Path.of("");
-    return from(new PemFiles(none, none, none), isOwn -> TlsEngines.ofContext(context));
+    return from(
+        new PemFiles(none, none, none), Optional.empty(), isOwn -> TlsEngines.ofContext(context));
   }
 
   /** Like {@link #fromContext(Supplier)}, with a context that is never replaced. */
@@ -110,19 +113,26 @@ public record Tls(
     }
   }
 
-  private static Tls from(PemFiles files, TlsEngines.Source source) {
-    return new Tls(files, new NamesAndSource(CertificateNames::match, source), RELOAD);
+  private static Tls from(PemFiles files, Optional<KeyFiles> keyFiles, TlsEngines.Source source) {
+    return new Tls(files, new NamesAndSource(CertificateNames::match, keyFiles, source), RELOAD);
   }
 
   /** Carries a source of credentials in a component, because exported records must not grow. */
   private record NamesAndSource(
-      BiPredicate<X509Certificate, ClaimedNode> names, TlsEngines.Source source)
+      BiPredicate<X509Certificate, ClaimedNode> names,
+      Optional<KeyFiles> keyFiles,
+      TlsEngines.Source source)
       implements BiPredicate<X509Certificate, ClaimedNode> {
 
     @Override
     public boolean test(X509Certificate certificate, ClaimedNode claimed) {
       return names.test(certificate, claimed);
     }
+  }
+
+  /** Returns the files with their password; empty if the application supplies a context. */
+  public Optional<KeyFiles> keyFiles() {
+    return names instanceof NamesAndSource both ? both.keyFiles() : Optional.of(files);
   }
 
   TlsEngines.Source source() {
@@ -136,11 +146,14 @@ public record Tls(
    * belongs to a node.
    */
   public Tls withNames(BiPredicate<X509Certificate, ClaimedNode> names) {
+    // The predicate of other settings must not bring their credentials along.
+    BiPredicate<X509Certificate, ClaimedNode> rule =
+        names instanceof NamesAndSource other ? other.names() : names;
     return new Tls(
         files,
-        this.names instanceof NamesAndSource both
-            ? new NamesAndSource(names, both.source())
-            : names,
+        this.names instanceof NamesAndSource own
+            ? new NamesAndSource(rule, own.keyFiles(), own.source())
+            : rule,
         reload);
   }
 

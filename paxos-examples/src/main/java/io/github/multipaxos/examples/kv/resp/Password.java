@@ -1,7 +1,7 @@
 package io.github.multipaxos.examples.kv.resp;
 
-import io.github.multipaxos.Secret;
 import io.github.multipaxos.examples.kv.store.Blob;
+import io.github.multipaxos.text.Secret;
 
 /** The password of the user {@code default}. */
 public final class Password {

@@ -13,12 +13,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import java.util.function.LongFunction;
 
 /**
- * Runs simulations for a given time on several threads, and prints the progress.
+ * Runs simulations for a given time on several threads, and prints the progress. Each thread runs
+ * at least one seed.
  *
  * <p>Settings are system properties: {@code minutes} (1), {@code threads} (one per core), {@code
  * profile} ({@code busy}, {@code members}, {@code stop-signs}, {@code empty-mounts}, {@code
@@ -35,15 +37,16 @@ public final class Simulate {
 
   private final RunTotals totals = new RunTotals();
   private final AtomicLong nextSeed;
+  private final AtomicInteger finishedThreads = new AtomicInteger();
   private final Profile profile;
   private final long endNanos;
 
   /** Runs a seed, adds the run to the totals, and prints what it has found. */
-  private interface Profile {
+  interface Profile {
     void run(long seed, RunTotals totals);
   }
 
-  private Simulate(long first, Profile profile, double minutes) {
+  Simulate(long first, Profile profile, double minutes) {
     this.nextSeed = new AtomicLong(first);
     this.profile = profile;
     this.endNanos = System.nanoTime() + (long) (minutes * MINUTE_NANOS);
@@ -118,7 +121,8 @@ public final class Simulate {
     };
   }
 
-  private boolean run(int threads) throws InterruptedException {
+  /** Returns whether all runs have passed. */
+  boolean run(int threads) throws InterruptedException {
     List<Thread> workers = new ArrayList<>();
     for (int i = 0; i < threads; i++) {
       Thread worker = new Thread(this::work, "simulate-" + i);
@@ -132,13 +136,14 @@ public final class Simulate {
       }
     }
     System.out.println(totals.coverage());
-    return totals.findings() == 0;
+    return totals.findings() == 0 && finishedThreads.get() == threads;
   }
 
   private void work() {
-    while (System.nanoTime() - endNanos < 0 && totals.findings() < MOST_FINDINGS) {
+    do {
       profile.run(nextSeed.getAndIncrement(), totals);
-    }
+    } while (System.nanoTime() - endNanos < 0 && totals.findings() < MOST_FINDINGS);
+    finishedThreads.incrementAndGet();
   }
 
   private static void runTwoClusters(long seed, RunTotals totals) {

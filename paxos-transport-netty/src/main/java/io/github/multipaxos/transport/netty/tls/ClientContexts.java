@@ -1,6 +1,6 @@
 package io.github.multipaxos.transport.netty.tls;
 
-import io.github.multipaxos.Secret;
+import io.github.multipaxos.text.Secret;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;

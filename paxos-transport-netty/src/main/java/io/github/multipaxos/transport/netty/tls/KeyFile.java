@@ -2,7 +2,7 @@ package io.github.multipaxos.transport.netty.tls;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
-import io.github.multipaxos.Secret;
+import io.github.multipaxos.text.Secret;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;

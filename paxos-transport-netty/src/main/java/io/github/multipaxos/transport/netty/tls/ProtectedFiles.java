@@ -1,6 +1,6 @@
 package io.github.multipaxos.transport.netty.tls;
 
-import io.github.multipaxos.Secret;
+import io.github.multipaxos.text.Secret;
 import java.nio.file.Path;
 
 /** Files with credentials, and the password of the key stores among them. */

@@ -1,4 +1,4 @@
-package io.github.multipaxos;
+package io.github.multipaxos.text;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_16BE;
@@ -29,7 +29,7 @@ class SecretTest {
 
   @Test
   void readsEverySourceInTheSameWay() throws IOException {
-    for (String end : List.of("", "\n", "\r\n", "\r", " \n\n", "\nsecond line")) {
+    for (String end : List.of("", "\n", "\r\n", "\r", "\n\n")) {
       for (String text : List.of(PASSWORD + end, MARK + PASSWORD + end)) {
         Secret variable = Secret.from(null, "NAME", Map.of("NAME", text)).orElseThrow();
         assertThat(List.of(Secret.of(text), variable, fromFile(text, UTF_8)))
@@ -39,6 +39,7 @@ class SecretTest {
       assertThat(fromFile(MARK + PASSWORD + end, UTF_16LE).reveal()).isEqualTo(PASSWORD);
       assertThat(fromFile(MARK + PASSWORD + end, UTF_16BE).reveal()).isEqualTo(PASSWORD);
     }
+    assertThat(fromFile("Bonn \nsecond line", UTF_16LE).reveal()).isEqualTo("Bonn ");
     assertThat(Secret.from(null, "NAME", Map.of())).isEmpty();
   }
 
@@ -46,7 +47,7 @@ class SecretTest {
   void refusesToGuessAnEncoding() {
     assertThatThrownBy(() -> fromFile("Köln", ISO_8859_1))
         .hasMessageContaining("not text in UTF-8");
-    assertThatThrownBy(() -> fromFile("Bonn", UTF_16LE)).hasMessageContaining("not text in UTF-8");
+    assertThatThrownBy(() -> fromFile("Bo\0nn", UTF_8)).hasMessageContaining("not text in UTF-8");
     assertThatThrownBy(() -> fromFile("a".repeat(70_000), UTF_8)).hasMessageContaining("64 KiB");
     Map<String, String> lossy = Map.of("NEVER_SET", "K" + Character.toString(0xFFFD) + "ln");
     assertThatThrownBy(() -> Secret.from(null, "NEVER_SET", lossy))
@@ -57,10 +58,11 @@ class SecretTest {
   void matchesThePasswordOrItsWholeVariable() {
     Secret secret = Secret.of("right \n");
 
-    assertThat(List.of("right", "right ", "right \n"))
-        .allMatch(it -> secret.matches(it.getBytes(UTF_8)));
-    assertThat(List.of("", "righ", " right", "right\nx"))
+    assertThat(List.of("right ", "right \n")).allMatch(it -> secret.matches(it.getBytes(UTF_8)));
+    assertThat(List.of("", "right", " right", "right\nx"))
         .noneMatch(it -> secret.matches(it.getBytes(UTF_8)));
+    assertThat(Secret.of("a\nsecond line").matches(new byte[] {'a'})).isFalse();
+    assertThat(Secret.of("\n").matches(new byte[0])).isFalse();
   }
 
   @Test

@@ -1,13 +1,10 @@
-package io.github.multipaxos;
+package io.github.multipaxos.text;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
-import static java.nio.charset.StandardCharsets.UTF_16;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.ByteBuffer;
-import java.nio.charset.CharacterCodingException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -20,8 +17,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A password, read in the same way from every source: it is the first line, without a byte order
- * mark and without the spaces at its end. Neither {@link #toString} nor an exception of this class
+ * A password: a text or variable, or the first line of a file. A byte order mark before it and line
+ * breaks after it do not count; spaces do. Neither {@link #toString} nor an exception of this class
  * contains it. Immutable.
  */
 public final class Secret {
@@ -30,7 +27,6 @@ public final class Secret {
   public static final Secret EMPTY = new Secret("");
 
   private static final int MAX_FILE_BYTES = 64 << 10;
-  private static final char BYTE_ORDER_MARK = 0xFEFF;
   private static final char UNDECODABLE = 0xFFFD;
 
   private static final Pattern USER_INFO = Pattern.compile("(?<=://).*@|(?<=')[^' ]*:[^' ]*@");
@@ -38,14 +34,11 @@ public final class Secret {
       Pattern.compile("(?is)'(-a|[\\w.-]*(?:pass|pwd|secret|token|auth)[\\w.-]*)(?:[= ]|', ').*");
 
   private final String source;
-  private final String line;
   private final String value;
 
   private Secret(String source) {
     this.source = source;
-    String text = source.indexOf(BYTE_ORDER_MARK) == 0 ? source.substring(1) : source;
-    this.line = text.lines().findFirst().orElse("");
-    this.value = line.stripTrailing();
+    this.value = TextFile.withoutMark(source).replaceFirst("[\r\n]+\\z", "");
   }
 
   /** Returns the password in a text. */
@@ -54,7 +47,7 @@ public final class Secret {
   }
 
   /**
-   * Returns the password in a file of UTF-8, or of UTF-16 with a byte order mark.
+   * Returns the password in the first line of a file in UTF-8 or UTF-16.
    *
    * @throws IOException if the file cannot be read, or has another encoding
    */
@@ -77,7 +70,7 @@ public final class Secret {
     if (bytes.length > MAX_FILE_BYTES) {
       throw new IOException(origin + " is larger than 64 KiB; check its path");
     }
-    return of(of(decode(bytes, origin)).line);
+    return of(decode(bytes, origin).lines().findFirst().orElse(""));
   }
 
   /**
@@ -117,19 +110,10 @@ public final class Secret {
   }
 
   private static String decode(byte[] bytes, String origin) throws IOException {
-    int mark = bytes.length < 2 ? 0 : ByteBuffer.wrap(bytes).getChar();
-    boolean isUtf16 = mark == BYTE_ORDER_MARK || mark == Character.reverseBytes(BYTE_ORDER_MARK);
-    String advice = origin + " is not text in UTF-8; save it in that encoding";
-    try {
-      String text =
-          (isUtf16 ? UTF_16 : UTF_8).newDecoder().decode(ByteBuffer.wrap(bytes)).toString();
-      if (text.indexOf(0) >= 0) {
-        throw new IOException(advice);
-      }
-      return text;
-    } catch (CharacterCodingException e) {
-      throw new IOException(advice, e);
-    }
+    return TextFile.decodeUnicode(bytes)
+        .filter(text -> text.indexOf(0) < 0)
+        .orElseThrow(
+            () -> new IOException(origin + " is not text in UTF-8; save it in that encoding"));
   }
 
   /**
@@ -159,13 +143,13 @@ public final class Secret {
 
   /**
    * Returns whether a client has sent this password in UTF-8, in a time that depends only on what
-   * it sent. A client that shares its source with the server may send the whole line or text.
+   * it sent. A client that shares its source with the server may send all of that. An empty
+   * password never matches.
    */
   public boolean matches(byte[] sent) {
     boolean isValue = MessageDigest.isEqual(sent, value.getBytes(UTF_8));
     boolean isSource = MessageDigest.isEqual(sent, source.getBytes(UTF_8));
-    boolean isLine = MessageDigest.isEqual(sent, line.getBytes(UTF_8));
-    return isValue || isLine || isSource;
+    return sent.length > 0 && (isValue || isSource);
   }
 
   @Override
