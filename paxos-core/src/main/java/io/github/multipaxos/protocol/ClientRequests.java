@@ -1,12 +1,10 @@
 package io.github.multipaxos.protocol;
 
 import io.github.multipaxos.message.Forward;
-import io.github.multipaxos.message.Message;
 import io.github.multipaxos.message.ReadIndexResponse;
 import io.github.multipaxos.message.Refused;
 import io.github.multipaxos.model.Ballot;
 import io.github.multipaxos.model.Command;
-import io.github.multipaxos.model.NodeId;
 import java.util.List;
 
 /**
@@ -57,14 +55,9 @@ final class ClientRequests {
     proposals.onRefused(refused);
   }
 
-  /** Handles commands that another node forwards, and the leader's read index responses. */
-  void receive(NodeId from, Message.Client message) {
-    if (message instanceof Forward forward) {
-      forwardedCommands.onForward(from, forward);
-    } else if (message instanceof ReadIndexResponse index) {
-      reads.onReadIndexResponse(index);
-      leasedReads.onReadIndexResponse(index);
-    }
+  void onReadIndexResponse(ReadIndexResponse index) {
+    reads.onReadIndexResponse(index);
+    leasedReads.onReadIndexResponse(index);
   }
 
   /** Returns the commands that other nodes have forwarded to this one. */

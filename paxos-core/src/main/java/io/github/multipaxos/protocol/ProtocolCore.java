@@ -1,15 +1,8 @@
 package io.github.multipaxos.protocol;
 
-import io.github.multipaxos.message.MembershipRefused;
 import io.github.multipaxos.message.Message;
-import io.github.multipaxos.message.Message.Accept;
-import io.github.multipaxos.message.Message.Heartbeat;
-import io.github.multipaxos.message.ReadIndexRequest;
-import io.github.multipaxos.message.Refused;
 import io.github.multipaxos.model.Ballot;
 import io.github.multipaxos.model.ClusterConfiguration;
-import io.github.multipaxos.model.Decree;
-import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.model.Role;
 import io.github.multipaxos.model.SnapshotId;
 import java.util.List;
@@ -18,9 +11,10 @@ import java.util.Optional;
 /**
  * Runs the Paxos protocol of one node without I/O: takes events, and returns effects to carry out.
  *
- * <p>Passes each event to the class that handles it. The acceptor, learner and proposer roles never
- * call each other; this class passes data between them. Not thread-safe. After an exception the
- * state is undefined, and the protocol core must not be used again.
+ * <p>Passes each event to the class that handles it, and each message to {@link MessageRouter}.
+ * {@link StepEnd} then does the work that is due once in a step. The acceptor, learner and proposer
+ * roles never call each other; these three classes pass data between them. Not thread-safe. After
+ * an exception the state is undefined, and the protocol core must not be used again.
  */
 public final class ProtocolCore {
 
@@ -35,6 +29,8 @@ public final class ProtocolCore {
   private final ClientRequests clients;
   private final Invariants invariants;
   private final NewClusterUpgrade newCluster;
+  private final MessageRouter router;
+  private final StepEnd stepEnd;
   private EpochRoles roles;
 
   /** Creates a protocol core with the state that was recovered from its node's log. */
@@ -61,6 +57,29 @@ public final class ProtocolCore {
             roles.elections(),
             recovered);
     this.invariants = new Invariants(config.self());
+    this.router =
+        new MessageRouter(
+            outbox,
+            clock,
+            epoch,
+            votingRight,
+            acceptor,
+            learner,
+            retainedLog,
+            clients,
+            () -> roles);
+    this.stepEnd =
+        new StepEnd(
+            config.self(),
+            clock,
+            epoch,
+            acceptor,
+            learner,
+            retainedLog,
+            clients,
+            newCluster,
+            () -> roles,
+            this::deliverLocal);
   }
 
   private EpochRoles beginEpoch() {
@@ -74,7 +93,7 @@ public final class ProtocolCore {
       handle(event);
       deliverLocal();
     }
-    finishStep();
+    stepEnd.run();
     Effects effects = outbox.drain();
     invariants.check(this, effects);
     return effects;
@@ -82,7 +101,7 @@ public final class ProtocolCore {
 
   private void handle(Event event) {
     if (event instanceof Event.Received received) {
-      receive(received.from(), received.message());
+      router.receive(received.from(), received.message());
     } else if (event instanceof Event.Proposed proposed) {
       clients.onProposed(proposed);
     } else if (event instanceof Event.ClientRead request) {
@@ -122,7 +141,7 @@ public final class ProtocolCore {
   private void deliverLocal() {
     do {
       for (Message next = outbox.nextLocal(); next != null; next = outbox.nextLocal()) {
-        receive(config.self(), next);
+        router.receive(config.self(), next);
       }
     } while (enterNextEpoch());
   }
@@ -143,7 +162,8 @@ public final class ProtocolCore {
     outbox.notice(new Notice.EntersEpoch(epoch.configuration(), end.slot() + 1));
     epoch
         .takeEarly() // another node is already campaigning
-        .ifPresentOrElse(early -> receive(early.ballot().node(), early), this::campaignIfSuccessor);
+        .ifPresentOrElse(
+            early -> router.receive(early.ballot().node(), early), this::campaignIfSuccessor);
     return true;
   }
 
@@ -153,86 +173,6 @@ public final class ProtocolCore {
     }
   }
 
-  private void receive(NodeId from, Message message) {
-    Optional<String> fault = MessageCheck.faultOf(message, from, epoch, acceptor);
-    if (fault.isPresent()) {
-      outbox.notice(new Notice.Ignores(from, fault.get()));
-      return;
-    }
-    Ballot promised = MessageCheck.promisedBySender(message);
-    if (epoch.isBefore(promised)) {
-      epoch.onEarly(message, promised);
-      retainedLog.onLaterEpoch(from);
-    } else {
-      votingRight.filter(message).ifPresent(allowed -> route(from, allowed));
-    }
-  }
-
-  private void route(NodeId from, Message message) {
-    if (message instanceof Accept accept) {
-      onAccept(from, accept);
-    } else if (message instanceof Message.Accepted accepted) {
-      onAccepted(from, accepted);
-    } else if (message instanceof Message.Chosen chosen) {
-      roles.elections().onLeader(chosen.ballot(), acceptor.promised());
-      onWatermark(from, chosen.ballot(), chosen.through());
-    } else if (message instanceof Heartbeat heartbeat) {
-      onHeartbeat(from, heartbeat);
-    } else if (message instanceof Message.HeartbeatAck ack) {
-      roles.proposer().onHeartbeatAck(from, ack, learner.chosenThrough(), clock.tick());
-    } else if (message instanceof Refused refused) {
-      clients.onRefused(refused);
-      roles.elections().onRefused(refused);
-    } else if (message instanceof ReadIndexRequest request) {
-      roles.proposer().onReadIndexRequest(from, request, learner.chosenThrough(), clock.tick());
-    } else if (message instanceof Message.Client client) {
-      clients.receive(from, client);
-    } else if (message instanceof MembershipRefused refused) {
-      outbox.notice(new Notice.ChangeRefused(refused.request(), refused.reason()));
-    } else if (!retainedLog.receive(from, message)) {
-      roles.receive(from, message, acceptor, retainedLog);
-    }
-  }
-
-  // Phase 2
-
-  private void onAccept(NodeId from, Accept accept) {
-    acceptor.onAccept(from, accept, learner.isKnownChosen(accept.slot()));
-    roles.elections().yieldTo(acceptor.promised());
-    roles.elections().onLeader(accept.ballot(), acceptor.promised());
-    learner.onVote(accept.slot(), acceptor.votes());
-    onWatermark(from, accept.ballot(), accept.chosenThrough());
-  }
-
-  private void onAccepted(NodeId from, Message.Accepted accepted) {
-    Decree chosen = roles.proposer().onAccepted(from, accepted, clock.tick());
-    if (chosen != null) {
-      learner.learnCounted(accepted, chosen, acceptor.votes());
-    }
-  }
-
-  private void onWatermark(NodeId from, Ballot ballot, long through) {
-    learner.onWatermark(ballot, through, acceptor.votes());
-    acceptor.removeThrough(learner.chosenThrough()); // a step's votes may exceed the budget
-    roles.elections().chosenBarrier(ballot, through).ifPresent(it -> learner.onBarrier(ballot, it));
-    retainedLog.onPrefix(from, through); // no effect if the leader is this node
-  }
-
-  private void onHeartbeat(NodeId from, Heartbeat heartbeat) {
-    if (heartbeat.ballot().isBelow(acceptor.promised())) {
-      outbox.send(from, new Message.Nack(heartbeat.ballot(), acceptor.promised()));
-      return;
-    }
-    Elections elections = roles.elections();
-    elections.onLeader(heartbeat.ballot(), acceptor.promised());
-    elections.onBarrier(heartbeat.ballot(), heartbeat.barrierSlot());
-    epoch.onBarrier(heartbeat.ballot(), heartbeat.barrierSlot());
-    onWatermark(from, heartbeat.ballot(), heartbeat.chosenThrough());
-    roles.states().onAgreed(heartbeat.agreed());
-    elections.acknowledge(from, heartbeat, learner.chosenThrough(), roles.states().newest());
-    roles.reports().onHeartbeat(from, heartbeat, clock.tick());
-  }
-
   private void onTick(Event.Tick now) {
     long passed = clock.advance(now);
     if (passed > 0) {
@@ -240,53 +180,6 @@ public final class ProtocolCore {
       boolean isFarBehind = retainedLog.isFarBehind(); // rule E3
       roles.elections().onTick(passed, acceptor.promised(), learner.chosenThrough(), isFarBehind);
     }
-  }
-
-  // The end of a step
-
-  private void finishStep() {
-    roles.elections().campaignIfSupported(acceptor.promised(), learner.chosenThrough());
-    deliverLocal();
-    roles
-        .proposer()
-        .candidateBehind(learner.chosenThrough())
-        .ifPresent(retainedLog::onCandidateBehind);
-    boolean isBehindItself = learner.chosenThrough() < learner.settledThrough(); // rule L11
-    if (!isBehindItself && roles.elections().leadIfPromised(learner.chosenThrough())) {
-      deliverLocal();
-      learner.ahead().forEach(roles.elections()::onChosenElsewhere); // P12: known before it led
-    }
-    List<Effects.ChosenDecree> chosen = learner.takeChosen();
-    clients.onChosen(chosen);
-    newCluster.afterStep(
-        chosen,
-        learner.chosenThrough(),
-        !leader().equals(Ballot.NONE),
-        role() == Role.LEADER,
-        clock.tick());
-    epoch.setNew(newCluster.skipsDelay(clock.tick()));
-    acceptor.removeThrough(learner.chosenThrough());
-    serveClients();
-    retainedLog.requestMissing(
-        !leader().equals(Ballot.NONE) || epoch.isOutsideCluster(learner.chosenThrough()));
-    leadership().ifPresent(it -> it.announce(learner.chosenThrough(), clock.tick()));
-    learner.persistPrefixIfDue(clock.tick());
-  }
-
-  private void serveClients() {
-    Ballot leader = leader();
-    roles.proposer().lease(learner.chosenThrough(), clock.tick()).ifPresent(clients::release);
-    clients.requestReadIndex(leader, clock.tick());
-    deliverLocal();
-    Optional<Leadership> leadership = leadership();
-    if (leadership.isPresent()) {
-      clients.propose(leadership.get(), roles.clocks(), learner.chosenThrough(), clock.tick());
-      leadership.get().confirmReads(learner.chosenThrough(), clock.tick());
-      deliverLocal();
-    } else if (!leader.equals(Ballot.NONE) && !leader.node().equals(config.self())) {
-      clients.forward(leader, clock.tick());
-    }
-    clients.onPrefix(learner.chosenThrough(), leader, roles.elections().barrierSlot());
   }
 
   // Queries

@@ -2,8 +2,6 @@ package io.github.multipaxos.protocol;
 
 import io.github.multipaxos.message.Decrees;
 import io.github.multipaxos.message.Fetch;
-import io.github.multipaxos.message.Message;
-import io.github.multipaxos.message.Reachability;
 import io.github.multipaxos.message.SnapshotPart;
 import io.github.multipaxos.message.SnapshotRequest;
 import io.github.multipaxos.model.ClusterConfiguration;
@@ -68,27 +66,9 @@ final class RetainedLog {
     catchUp.onLaterEpoch(peer, learner.chosenThrough());
   }
 
-  /** Handles a catch-up message. Returns false for any other message. */
-  boolean receive(NodeId from, Message message) {
-    if (message instanceof Fetch fetch) {
-      onFetch(from, fetch);
-    } else if (message instanceof Decrees decrees) {
-      onDecrees(from, decrees);
-    } else if (message instanceof SnapshotRequest request) {
-      onSnapshotRequest(from, request);
-    } else if (message instanceof SnapshotPart part) {
-      onSnapshotPart(from, part);
-    } else if (message instanceof Reachability) { // passed on only if the sender is not a member
-      catchUp.onUnknownPeer(from);
-    } else {
-      return false;
-    }
-    return true;
-  }
-
-  /** Returns the commit index. */
-  long chosenThrough() {
-    return learner.chosenThrough();
+  /** Records that a node which is not a member has made contact. */
+  void onUnknownPeer(NodeId peer) {
+    catchUp.onUnknownPeer(peer);
   }
 
   /** Returns the first slot whose decree this node can send to peers. */
@@ -102,7 +82,7 @@ final class RetainedLog {
   }
 
   /** Responds to a fetch request. Never sends decrees above the commit index (rule L6). */
-  private void onFetch(NodeId from, Fetch fetch) {
+  void onFetch(NodeId from, Fetch fetch) {
     long prefix = learner.chosenThrough();
     long first = fetch.firstSlot();
     long through = Math.min(fetch.throughSlot(), prefix);
@@ -115,7 +95,7 @@ final class RetainedLog {
     }
   }
 
-  private void onDecrees(NodeId from, Decrees decrees) {
+  void onDecrees(NodeId from, Decrees decrees) {
     long before = learner.chosenThrough();
     learn(decrees);
     catchUp.addIfAhead(from, decrees.chosenThrough(), learner.chosenThrough());
@@ -145,11 +125,11 @@ final class RetainedLog {
    * Sends a part of the requested snapshot, or of the newest one if the requested snapshot no
    * longer exists (rule L9). Each part identifies its snapshot.
    */
-  private void onSnapshotRequest(NodeId from, SnapshotRequest request) {
+  void onSnapshotRequest(NodeId from, SnapshotRequest request) {
     outbox.task(new StorageTask.SendPart(from, request.slot(), request.offset()));
   }
 
-  private void onSnapshotPart(NodeId from, SnapshotPart part) {
+  void onSnapshotPart(NodeId from, SnapshotPart part) {
     long knownThrough = Math.min(learner.chosenThrough(), dueAbove);
     snapshots.onPart(from, part, knownThrough, clock.tick());
   }

@@ -10,16 +10,18 @@
  * <p>{@link io.github.multipaxos.protocol.EffectDispatcher} defines the order in which effects are
  * carried out, and passes each to the node's {@link io.github.multipaxos.protocol.EffectHandler}.
  *
- * <p>Read {@code ProtocolCore} first, then {@code Acceptor} (the smallest role, on which safety
- * depends), then {@code Proposer} with its four states, then {@code Learner}. Rules are cited by
- * letter and number, as in {@code docs/protocol.md}.
+ * <p>Read {@code ProtocolCore}, {@code MessageRouter} and {@code StepEnd} first, then {@code
+ * Acceptor} (the smallest role, on which safety depends), then {@code Proposer} with its four
+ * states, then {@code Learner}. Rules are cited by letter and number, as in {@code
+ * docs/protocol.md}.
  *
  * <p>The files, by topic:
  *
  * <ul>
- *   <li>Input and output: {@code ProtocolCore}, {@code Event}, {@code Clock}, {@code MessageCheck},
- *       {@code Effects}, {@code Outbox}, {@code StorageTask}, {@code Outcome}, {@code Notice},
- *       {@code MachineNotice}, {@code ReplicationProgress}.
+ *   <li>Input and output: {@code ProtocolCore}, {@code MessageRouter}, {@code StepEnd}, {@code
+ *       Event}, {@code Clock}, {@code MessageCheck}, {@code Effects}, {@code Outbox}, {@code
+ *       StorageTask}, {@code Outcome}, {@code Notice}, {@code MachineNotice}, {@code
+ *       ReplicationProgress}.
  *   <li>Carrying out effects: {@code EffectDispatcher}, {@code EffectHandler}, {@code LogWrite},
  *       {@code DeferredWatermarks}.
  *   <li>Configuration and restart: {@code ProtocolConfig}, {@code ProtocolLimits}, {@code

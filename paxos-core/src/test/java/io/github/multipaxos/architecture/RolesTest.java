@@ -22,7 +22,9 @@ class RolesTest {
   private static final Map<String, List<String>> CONNECTED =
       Map.of(
           "ProtocolCore", List.of("Acceptor", "Learner", "Proposer"),
-          "EpochRoles", List.of("Acceptor", "Proposer"),
+          "MessageRouter", List.of("Acceptor", "Learner", "Proposer"),
+          "StepEnd", List.of("Acceptor", "Learner", "Proposer"),
+          "EpochRoles", List.of("Proposer"),
           "Elections", List.of("Proposer"),
           "MessageCheck", List.of("Acceptor"),
           "RetainedLog", List.of("Acceptor", "Learner"));
