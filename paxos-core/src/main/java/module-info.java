@@ -10,6 +10,7 @@ module io.github.multipaxos.core {
       io.github.multipaxos.log;
   exports io.github.multipaxos.logging to
       io.github.multipaxos.log,
+      io.github.multipaxos.operations,
       io.github.multipaxos.testkit,
       io.github.multipaxos.transport.netty;
   exports io.github.multipaxos.message;

@@ -1,4 +1,4 @@
-/** Logging for threads that must not block. */
+/** Logging for threads that must not block, and the progress of long commands. */
 @NullMarked
 package io.github.multipaxos.logging;
 

@@ -2,6 +2,7 @@ package io.github.multipaxos.benchmarks.open;
 
 import io.github.multipaxos.benchmarks.line.Line;
 import io.github.multipaxos.benchmarks.line.TemporaryDirectory;
+import io.github.multipaxos.logging.Progress;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
@@ -132,31 +133,19 @@ public final class OpenCommand implements Callable<Integer> {
   private OpenSummary measure(TemporaryDirectory scratch, long made)
       throws IOException, InterruptedException {
     Path log = scratch.path().resolve("log-" + made);
-    long step = Math.max(1, made / 10);
-    new GeneratedLog(made, payloadBytes, slotsPerSync)
-        .writeTo(
-            log,
-            through -> {
-              if (through / step > (through - Math.min(through, slotsPerSync)) / step) {
-                printProgress(made, "written " + 100 * through / made + " %");
-              }
-            });
+    Progress progress = Progress.of(made, "slots written", given().commandLine().getErr()::println);
+    new GeneratedLog(made, payloadBytes, slotsPerSync).writeTo(log, progress::reached);
     List<OpenSample> samples = new ArrayList<>();
     for (int repeat = 1; repeat <= repeats; repeat++) {
       OpenSample opening = open(log, made);
       samples.add(opening);
-      printProgress(
-          made, String.format(Locale.ROOT, "opened in %.2f s", opening.openNanos() / NANOS));
+      progress.say(
+          String.format(
+              Locale.ROOT, "[%,d slots] opened in %.2f s", made, opening.openNanos() / NANOS));
     }
     long diskBytes = bytes(log);
     TemporaryDirectory.remove(log);
     return new OpenSummary(made, diskBytes, samples);
-  }
-
-  private void printProgress(long made, String what) {
-    PrintWriter err = given().commandLine().getErr();
-    err.println(String.format(Locale.ROOT, "[%,d slots] %s", made, what));
-    err.flush();
   }
 
   private OpenSample open(Path log, long made) throws IOException, InterruptedException {

@@ -4,6 +4,7 @@ import io.github.multipaxos.benchmarks.report.BenchmarkRun;
 import io.github.multipaxos.benchmarks.report.BenchmarkRun.Figures;
 import io.github.multipaxos.benchmarks.report.LoadParameters;
 import io.github.multipaxos.benchmarks.system.ReplicatedSystem;
+import io.github.multipaxos.logging.Progress;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -19,9 +20,9 @@ final class BenchmarkRunner {
   private static final double HIGH_COMPILER_SHARE = 0.05;
 
   private final BenchmarkPlan plan;
-  private final ProgressLog progress;
+  private final Progress progress;
 
-  BenchmarkRunner(BenchmarkPlan plan, ProgressLog progress) {
+  BenchmarkRunner(BenchmarkPlan plan, Progress progress) {
     this.plan = plan;
     this.progress = progress;
   }
@@ -37,15 +38,17 @@ final class BenchmarkRunner {
     for (int repeat = 1; repeat <= plan.repeats(); repeat++) {
       for (LoadParameters load : plan.loads()) {
         for (ReplicatedSystem system : plan.systems()) {
-          progress.next("repeat " + repeat + ", " + load + ", " + system.name());
+          String name = "repeat " + repeat + ", " + load + ", " + system.name();
+          progress.beginStep();
+          Consumer<String> report = doing -> progress.report(name + " " + doing);
           try {
-            Measurement measurement = new Measurement(system, load, plan.setting(), progress);
+            Measurement measurement = new Measurement(system, load, plan.setting(), report);
             BenchmarkRun run = new BenchmarkRun(system.name(), load, repeat, measurement.run());
             runs.add(run);
             each.accept(run);
-            progress.over(result(run.figures()));
+            report.accept(result(run.figures()));
           } catch (FailedRunException e) {
-            progress.over("failed: " + e.getMessage());
+            report.accept("failed: " + e.getMessage());
           }
         }
       }

@@ -6,6 +6,7 @@ import io.github.multipaxos.benchmarks.report.BenchmarkRun.Figures;
 import io.github.multipaxos.benchmarks.report.LoadParameters;
 import io.github.multipaxos.benchmarks.system.ReplicatedSystem;
 import java.io.IOException;
+import java.util.function.Consumer;
 
 /** Measures one system under one load, once, in new processes. */
 final class Measurement {
@@ -27,9 +28,10 @@ final class Measurement {
   private final ReplicatedSystem system;
   private final LoadParameters load;
   private final Setting setting;
-  private final ProgressLog progress;
+  private final Consumer<String> progress;
 
-  Measurement(ReplicatedSystem system, LoadParameters load, Setting setting, ProgressLog progress) {
+  Measurement(
+      ReplicatedSystem system, LoadParameters load, Setting setting, Consumer<String> progress) {
     this.system = system;
     this.load = load;
     this.setting = setting;
@@ -42,13 +44,13 @@ final class Measurement {
       throw new FailedRunException(
           system.name() + " has no linearizable reads; remove it from --systems or omit --reads");
     }
-    progress.report("starting");
+    progress.accept("starting");
     try (ProcessCluster cluster = ProcessCluster.start(system, setting)) {
       int leader = cluster.awaitLeader();
       int driven = driven(leader);
       ReplicaProcess driver = cluster.host(driven);
       warmUp(driver, driven);
-      progress.report("measuring");
+      progress.accept("measuring");
       Totals before = Totals.of(cluster);
       long allocatedBefore = allocatedBytes(driver);
       driver.call(Line.of("mark"), "marked");
@@ -71,7 +73,7 @@ final class Measurement {
 
   private void warmUp(ReplicaProcess driver, int driven)
       throws InterruptedException, FailedRunException {
-    progress.report("warming up");
+    progress.accept("warming up");
     if (setting.warmupSeconds() > 0 && load.window() < WARMUP_WINDOW) {
       drive(driver, driven, WARMUP_WINDOW);
       pause(setting.warmupSeconds() / 2);

@@ -8,6 +8,7 @@ import io.github.multipaxos.benchmarks.report.Csv;
 import io.github.multipaxos.benchmarks.report.Summary;
 import io.github.multipaxos.benchmarks.report.Table;
 import io.github.multipaxos.benchmarks.system.ReplicatedSystem;
+import io.github.multipaxos.logging.Progress;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
@@ -99,7 +100,8 @@ public final class ReplicateCommand implements Callable<Integer> {
   private List<BenchmarkRun> measure(BenchmarkPlan plan) throws IOException, InterruptedException {
     PrintWriter err = given().commandLine().getErr();
     List<BenchmarkRun> soFar = new ArrayList<>();
-    BenchmarkRunner campaign = new BenchmarkRunner(plan, new ProgressLog(err, plan.measurements()));
+    BenchmarkRunner campaign =
+        new BenchmarkRunner(plan, Progress.of(plan.measurements(), "measurements", err::println));
     List<BenchmarkRun> runs =
         campaign.run(
             run -> {

@@ -1,5 +1,6 @@
 package io.github.multipaxos.benchmarks.transfer;
 
+import io.github.multipaxos.logging.Progress;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
@@ -79,19 +80,13 @@ public final class TransferCommand implements Callable<Integer> {
             + " disconnects |");
     out.println("|---|--:|--:|--:|--:|--:|--:|");
     out.flush();
-    int done = 0;
+    Progress progress =
+        Progress.of(2L * megabits.size() * roundTrips.size(), "measurements", err::println);
     for (String data : List.of("log", "snapshot")) {
       for (int bandwidth : megabits) {
         for (int millis : roundTrips) {
-          err.printf(
-              Locale.ROOT,
-              "%d of %d: %s, %d Mbit/s, %d ms%n",
-              ++done,
-              2 * megabits.size() * roundTrips.size(),
-              data,
-              bandwidth,
-              millis);
-          err.flush();
+          progress.beginStep();
+          progress.report(data + ", " + bandwidth + " Mbit/s, " + millis + " ms");
           out.println(measure(data, bandwidth, millis));
           out.flush();
         }

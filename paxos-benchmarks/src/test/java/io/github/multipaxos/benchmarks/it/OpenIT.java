@@ -53,7 +53,7 @@ class OpenIT {
     String told = Files.readString(directory.resolve("err.txt"));
     assertThat(hasEnded).as(told).isTrue();
     assertThat(open.exitValue()).as(told).isZero();
-    assertThat(told).contains("[20,000 slots] written 100 %", "[20,000 slots] opened in ");
+    assertThat(told).contains("[20,000 slots] opened in ");
     List<String> out = Files.readAllLines(directory.resolve("out.txt"));
     assertThat(out).filteredOn(line -> line.startsWith("|         1,000 |")).hasSize(1);
     assertThat(out).filteredOn(line -> line.startsWith("|        20,000 |")).hasSize(1);

@@ -4,6 +4,7 @@ import io.github.multipaxos.NodeStatus;
 import io.github.multipaxos.examples.kv.KvNode;
 import io.github.multipaxos.examples.kv.store.KvStateMachine.StateSummary;
 import io.github.multipaxos.examples.local.ScratchDirectory;
+import io.github.multipaxos.logging.Progress;
 import io.github.multipaxos.model.Member;
 import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.transport.netty.Loopback;
@@ -112,7 +113,10 @@ public final class Demo {
   private NodeId killLeaderUnderLoad() throws IOException, InterruptedException {
     heading(String.format(Locale.ROOT, "2. %,d commands, synced to disk by a majority", commands));
     int half = commands / 2;
-    ProgressBar progress = new ProgressBar(out, terminal, commands);
+    Progress progress =
+        terminal
+            ? Progress.bar(commands, out)
+            : Progress.of(commands, "commands acknowledged", out::println);
     DemoLoad load =
         new DemoLoad(number -> cluster.nodes().get(number % cluster.nodes().size()), progress);
     long beganNanos = System.nanoTime();

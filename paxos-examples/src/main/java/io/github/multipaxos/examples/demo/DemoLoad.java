@@ -6,6 +6,7 @@ import io.github.multipaxos.examples.kv.store.Blob;
 import io.github.multipaxos.examples.kv.store.Query;
 import io.github.multipaxos.examples.kv.store.Reply;
 import io.github.multipaxos.examples.kv.store.Update;
+import io.github.multipaxos.logging.Progress;
 import java.time.Duration;
 import java.util.List;
 import java.util.Queue;
@@ -31,7 +32,7 @@ final class DemoLoad {
   private static final long PAUSE_MILLIS = 20;
 
   private final IntFunction<KvNode> route;
-  private final ProgressBar progress;
+  private final Progress progress;
   private final Semaphore window = new Semaphore(WINDOW);
   private final Queue<Integer> rejected = new ConcurrentLinkedQueue<>();
   private final Queue<Integer> unknown = new ConcurrentLinkedQueue<>();
@@ -46,7 +47,7 @@ final class DemoLoad {
    * @param route returns the node that receives the command with the given number
    * @param progress displays the number of acknowledged commands
    */
-  DemoLoad(IntFunction<KvNode> route, ProgressBar progress) {
+  DemoLoad(IntFunction<KvNode> route, Progress progress) {
     this.route = route;
     this.progress = progress;
   }

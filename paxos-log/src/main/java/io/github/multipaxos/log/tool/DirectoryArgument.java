@@ -6,6 +6,7 @@ import io.github.multipaxos.log.inspect.LogInspection;
 import io.github.multipaxos.log.inspect.LogVisitor;
 import io.github.multipaxos.log.inspect.SnapshotFileInfo;
 import io.github.multipaxos.log.legacy.LegacyFormats;
+import io.github.multipaxos.logging.Progress;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
@@ -61,7 +62,7 @@ final class DirectoryArgument {
   static LogVisitor progress(Path directory, String done, Consumer<String> out) {
     File[] files = directory.toFile().listFiles();
     long total = files == null ? 0 : Arrays.stream(files).mapToLong(File::length).sum();
-    Progress read = new Progress(done, total, out);
+    Progress read = Progress.ofBytes(done, total, out);
     return new LogVisitor() {
       private long current; // the size of the segment that is being read
 

@@ -3,6 +3,7 @@ package io.github.multipaxos.log.tool;
 import io.github.multipaxos.log.engine.OpenLog;
 import io.github.multipaxos.log.inspect.LogFrame;
 import io.github.multipaxos.log.inspect.LogVisitor;
+import io.github.multipaxos.logging.Progress;
 import io.github.multipaxos.record.LogRecord;
 import io.github.multipaxos.spi.SnapshotStore;
 import java.io.BufferedOutputStream;
@@ -71,7 +72,7 @@ record RecoveredCluster(SurvivingHistory history, Consumer<String> progress)
       return;
     }
     try (SnapshotStore.Draft to = snapshots.begin(slot)) {
-      Progress copied = new Progress("copied", history.base().snapshotBytes(), progress);
+      Progress copied = Progress.ofBytes("copied", history.base().snapshotBytes(), progress);
       OutputStream out = new BufferedOutputStream(copied.count(to.stream()));
       history.base().copySnapshot(out);
       out.flush();

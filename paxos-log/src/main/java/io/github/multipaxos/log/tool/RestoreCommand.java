@@ -1,6 +1,7 @@
 package io.github.multipaxos.log.tool;
 
 import io.github.multipaxos.Backup;
+import io.github.multipaxos.logging.Progress;
 import io.github.multipaxos.model.ClusterId;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -64,7 +65,7 @@ final class RestoreCommand implements Callable<Integer> {
       throw new ParameterException(spec.commandLine(), "--to and --cluster are only used together");
     }
     Consumer<String> err = spec.commandLine().getErr()::println;
-    Progress verified = new Progress("verified", file.toFile().length(), err);
+    Progress verified = Progress.ofBytes("verified", file.toFile().length(), err);
     Backup backup = Backup.verify(file, verified.count(OutputStream.nullOutputStream()));
     PrintWriter out = spec.commandLine().getOut();
     json.printText(out, describe(backup));

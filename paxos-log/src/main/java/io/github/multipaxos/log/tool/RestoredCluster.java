@@ -2,6 +2,7 @@ package io.github.multipaxos.log.tool;
 
 import io.github.multipaxos.Backup;
 import io.github.multipaxos.log.engine.OpenLog;
+import io.github.multipaxos.logging.Progress;
 import io.github.multipaxos.model.ClusterConfiguration;
 import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.node.BackupContent;
@@ -77,7 +78,7 @@ record RestoredCluster(Path file, long slot, Consumer<String> progress)
       Backup backup = Backup.readHeader(in);
       CheckedInputStream checked = new CheckedInputStream(in, new CRC32C());
       BackupContent content = BackupContent.readFrom(checked);
-      Progress written = new Progress("written", backup.bytes(), progress);
+      Progress written = Progress.ofBytes("written", backup.bytes(), progress);
       OutputStream out = new BufferedOutputStream(written.count(draft.stream()));
       content.writeTo(slot, out);
       if ((int) checked.getChecksum().getValue() != backup.checksum()) {

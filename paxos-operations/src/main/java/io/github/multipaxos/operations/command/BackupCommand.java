@@ -3,7 +3,7 @@ package io.github.multipaxos.operations.command;
 import io.github.multipaxos.Backup;
 import io.github.multipaxos.log.tool.FileCommands;
 import io.github.multipaxos.log.tool.FileCommands.Failure;
-import io.github.multipaxos.log.tool.Progress;
+import io.github.multipaxos.logging.Progress;
 import io.github.multipaxos.operations.json.Json;
 import java.io.IOException;
 import java.io.InputStream;
@@ -60,7 +60,7 @@ final class BackupCommand implements Callable<Integer> {
     long bytes = answer.headers().firstValueAsLong("Content-Length").orElse(0);
     Backup saved;
     try (InputStream in = new Download(answer.body(), READ_TIMEOUT)) {
-      saved = save(new Progress("received", bytes, err::println).count(in));
+      saved = save(Progress.ofBytes("received", bytes, err::println).count(in));
     }
     spec.commandLine()
         .getOut()

@@ -1,5 +1,6 @@
 package io.github.multipaxos.testkit.check.cli;
 
+import io.github.multipaxos.logging.Progress;
 import io.github.multipaxos.testkit.check.Budget;
 import io.github.multipaxos.testkit.check.history.HistoryModel;
 import io.github.multipaxos.testkit.check.history.HistoryReader;
@@ -138,7 +139,7 @@ public final class LinearizabilityCommand implements Callable<Integer> {
     PrintWriter err = spec.commandLine().getErr();
     HistoryModel check = check();
     Budget budget = budget(); // reports invalid options before the file is read
-    try (ProgressReporter progress = new ProgressReporter(err, progressEvery)) {
+    try (Progress progress = Progress.every(progressEvery, err::println)) {
       return answer(check, budget, progress);
     } catch (MalformedHistoryException e) {
       err.println(e.getMessage());
@@ -185,8 +186,7 @@ public final class LinearizabilityCommand implements Callable<Integer> {
     return new CommandLine.ParameterException(spec.commandLine(), what);
   }
 
-  private int answer(HistoryModel check, Budget budget, ProgressReporter progress)
-      throws IOException {
+  private int answer(HistoryModel check, Budget budget, Progress progress) throws IOException {
     RecordedHistory history;
     try (Reader reader = open()) {
       HistoryReader lines = new HistoryReader(reader, file);
