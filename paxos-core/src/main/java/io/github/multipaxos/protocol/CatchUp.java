@@ -232,6 +232,7 @@ final class CatchUp {
     }
     long through = Math.min(gapThrough, targetSlot);
     if (decrees.expire(tick)) {
+      source = decrees.peer(); // under load, each heartbeat has made the leader the source again
       rotate();
     } else if (decrees.isWaiting()) {
       decrees.requestMore(chosenThrough, through, tick);

@@ -51,6 +51,11 @@ final class DecreeFetch {
     window.giveUp();
   }
 
+  /** Returns the peer that was asked last. */
+  NodeId peer() {
+    return window.peer();
+  }
+
   boolean isWaiting() {
     return window.isWaiting();
   }

@@ -17,6 +17,7 @@ import io.github.multipaxos.model.Bytes;
 import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.model.PartialSnapshot;
 import io.github.multipaxos.model.SnapshotId;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -54,6 +55,17 @@ class CatchUpTest {
     catchUp.onPrefix(NODE_2, 5);
     assertThat(pursue(5, 100)).isEmpty();
     assertThat(pursue(6, 200)).isEmpty();
+  }
+
+  @Test
+  void turnsFromADeadPeerBackToALeaderWhosePrefixKeepsGrowing() {
+    List<NodeId> asked = new ArrayList<>();
+    for (long tick = 0; asked.size() < 4; tick++) { // nobody answers
+      catchUp.onPrefix(NODE_2, 5000 + tick);
+      pursue(0, tick).forEach(request -> asked.add(request.to()));
+    }
+
+    assertThat(asked).containsExactly(NODE_2, NODE_3, NODE_2, NODE_3);
   }
 
   @Test
