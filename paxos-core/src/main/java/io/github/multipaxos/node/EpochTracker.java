@@ -166,6 +166,15 @@ final class EpochTracker {
     return peers.isRejected() || now.isVoter(peer) || !now.isVoter(self.node());
   }
 
+  /**
+   * Returns whether the configuration names this node's data directory as that of a voter (rule
+   * N10). Holds from the first handshake after a start. Called by any thread.
+   */
+  boolean isNamedVoter() {
+    long incarnation = NamedDirectories.namedIn(cluster.configuration(), self.node());
+    return incarnation != 0 && incarnation == self.incarnation();
+  }
+
   private long incarnationOf(NodeId node) {
     return node.equals(self.node())
         ? self.incarnation()

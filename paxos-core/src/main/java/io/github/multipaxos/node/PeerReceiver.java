@@ -83,6 +83,11 @@ final class PeerReceiver implements Transport.Receiver {
   }
 
   @Override
+  public boolean isNamedVoter() {
+    return epochs.isNamedVoter();
+  }
+
+  @Override
   public void connected(NodeId peer) {
     statusView.connected(peer);
   }

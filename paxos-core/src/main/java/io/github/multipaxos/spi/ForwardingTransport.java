@@ -130,6 +130,11 @@ public abstract class ForwardingTransport implements Transport, Transport.Receiv
   }
 
   @Override
+  public boolean isNamedVoter() {
+    return receiver().isNamedVoter();
+  }
+
+  @Override
   public long clusterId() {
     return receiver().clusterId();
   }

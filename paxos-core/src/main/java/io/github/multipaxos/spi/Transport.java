@@ -188,6 +188,18 @@ public interface Transport extends AutoCloseable {
     }
 
     /**
+     * Returns whether this node's configuration names its data directory as that of a voter. A peer
+     * that knows another directory under this node's id then lags behind (rule N10). The transport
+     * does not report that refusal as {@link #rejected}, and tries again. It still reports the
+     * refusal of a copy or of an old release. Called by any thread.
+     *
+     * @since 0.1.0
+     */
+    default boolean isNamedVoter() {
+      return false;
+    }
+
+    /**
      * Returns the id of this node's cluster; 0 if it knows none. A network transport sends it to
      * each peer when it connects, and refuses a peer that has another id, unless one of the two is
      * 0 (rule N11). Called by any thread.
@@ -256,7 +268,8 @@ public interface Transport extends AutoCloseable {
      * has already called {@link PeerMemory#reject}.
      *
      * <p>Not called if the rejecting peer's own data directory differs from the one that this node
-     * has recorded for it, because that peer may belong to another cluster (rule N7).
+     * has recorded for it, because that peer may belong to another cluster (rule N7). See also
+     * {@link #isNamedVoter}.
      *
      * @param detail a sentence from the peer that says what happened and what to do
      */

@@ -9,8 +9,10 @@ import io.github.multipaxos.model.Members;
 import io.github.multipaxos.model.NodeId;
 import java.io.IOException;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -27,6 +29,7 @@ public final class MessageNetwork {
   private final boolean hasHandshakes;
   private final SortedMap<NodeId, NodeEndpoint> started = new TreeMap<>();
   private final Map<Link, Integer> cuts = new HashMap<>();
+  private final Set<NodeId> lagging = new HashSet<>(); // have refused a named voter (rule N10)
 
   private MessageNetwork(boolean hasHandshakes) {
     this.hasHandshakes = hasHandshakes;
@@ -98,6 +101,15 @@ public final class MessageNetwork {
   void onMembers(NodeEndpoint endpoint, Members members) {
     if (!hasHandshakes) { // handshakes connect all nodes of a cluster, members or not
       members.ids().forEach(member -> endpoint.connect(member, false));
+    } else {
+      retryIfLagging(endpoint);
+    }
+  }
+
+  /** Repeats the handshakes of a node whose new configuration may name a voter that it refused. */
+  private synchronized void retryIfLagging(NodeEndpoint endpoint) {
+    if (isStarted(endpoint) && lagging.remove(endpoint.self().node())) {
+      meetOthers(endpoint);
     }
   }
 
@@ -150,9 +162,9 @@ public final class MessageNetwork {
   /**
    * Returns whether {@code verifier} rejects the data directory of {@code other} (rule N3). If so,
    * {@code other} is notified, unless it has met another directory under the id of {@code verifier}
-   * (rule N7).
+   * (rule N7), or its configuration shows that {@code verifier} lags behind (rule N10).
    */
-  private static boolean refuses(NodeEndpoint verifier, NodeEndpoint other) {
+  private boolean refuses(NodeEndpoint verifier, NodeEndpoint other) {
     Identity presented = other.self();
     Optional<KnownPeer> knownPeer = verifier.peers().of(presented.node());
     Optional<Amnesia> amnesia = knownPeer.flatMap(it -> it.amnesiaOf(presented));
@@ -160,6 +172,9 @@ public final class MessageNetwork {
       NodeId id = verifier.self().node();
       if (amnesia.get() != Amnesia.OTHER_DIRECTORY) {
         other.peers().reject();
+      } else if (other.receiver().isNamedVoter()) {
+        lagging.add(id);
+        return true;
       }
       other.reject(id, amnesia.get().explain(id, knownPeer.get(), presented));
     }

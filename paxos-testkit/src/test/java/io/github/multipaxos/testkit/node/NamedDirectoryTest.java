@@ -160,6 +160,64 @@ class NamedDirectoryTest {
     assertThat(cluster.node(3).status().chosenSlot()).isZero();
   }
 
+  /** Node 2 meets a stranger with id 4, and is cut off while the real node 4 becomes a voter. */
+  private void addFourWhileTwoKnowsAStranger() throws IOException {
+    cut(2, 1, 3);
+    cut(4, 1, 3);
+    join(4);
+    cluster.pass(SETTLED);
+    cluster.kill(4);
+    cluster.swapDisk(4, new MemoryDisk(44));
+    cluster.network().healAll();
+    cut(2, 1, 3, 4);
+    join(4);
+    change(to -> to.add(4, "memory:4"));
+    requireServing(4);
+  }
+
+  private void cut(int id, int... others) {
+    for (int other : others) {
+      cluster.network().cutBoth(NodeId.of(id), NodeId.of(other));
+    }
+  }
+
+  private void letTwoReachOnlyFour() {
+    cluster.network().healAll();
+    cut(2, 1, 3);
+  }
+
+  private boolean isFourConnectedWithTwo() {
+    return cluster.node(4).status().peers().get(NodeId.of(2)).isConnected();
+  }
+
+  @Test
+  void aNamedVoterOutlastsTheRefusalOfALaggingVoter() throws IOException {
+    addFourWhileTwoKnowsAStranger();
+
+    letTwoReachOnlyFour();
+    assertThat(failureOf(4)).isEqualTo("still running");
+    assertThat(isFourConnectedWithTwo()).isFalse();
+
+    cluster.network().healAll();
+    cluster.pass(SETTLED);
+    assertThat(isFourConnectedWithTwo()).isTrue();
+    cluster.kill(1);
+    cluster.pass(SETTLED);
+    requireServing(4); // needs the vote of node 2
+  }
+
+  @Test
+  void itDoesSoFromTheFirstHandshakeAfterARestart() throws IOException {
+    addFourWhileTwoKnowsAStranger();
+    cluster.kill(4);
+    letTwoReachOnlyFour();
+
+    join(4);
+
+    assertThat(failureOf(4)).isEqualTo("still running");
+    assertThat(isFourConnectedWithTwo()).isFalse();
+  }
+
   @Test
   void aNodeStopsWhenItsLogNamesAnotherDirectoryAndDoesNotStartAgain() throws IOException {
     replaceTwoWhileThreeIsDown();

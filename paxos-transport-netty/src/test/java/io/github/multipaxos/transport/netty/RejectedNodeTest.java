@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import io.github.multipaxos.model.Ballot;
 import io.github.multipaxos.model.Boots;
 import io.github.multipaxos.model.Identity;
+import io.github.multipaxos.model.KnownPeer;
 import io.github.multipaxos.model.LogPosition;
 import io.github.multipaxos.model.Members;
 import io.github.multipaxos.model.NodeId;
@@ -103,6 +104,46 @@ class RejectedNodeTest {
 
     assertRejected(
         TestNode.identity(2, 20, boots), "diverged after boot 4 or earlier", "its boot 5");
+  }
+
+  private TestNode startNamed(Identity self) throws IOException {
+    TestNode node = TestNode.startNamed(members, OPTIONS, self);
+    nodes.add(node);
+    return node;
+  }
+
+  /** Rule N10. */
+  @Test
+  void aNamedVoterTriesAgainUntilThePeerKnowsItsDirectory() throws Exception {
+    meet();
+    TestNode one = startOne(2);
+    Identity named = TestNode.identity(2, 21, 1);
+
+    TestNode two = startNamed(named);
+    await()
+        .until(
+            () ->
+                two.transport()
+                    .problem(NodeId.of(1))
+                    .filter(it -> it.toString().contains("until it has caught up"))
+                    .isPresent());
+    assertThat(one.isConnected(2)).isFalse();
+    assertThat(two.isConfirmedBy(1)).isFalse();
+
+    memoryOfOne.put(KnownPeer.of(named), () -> {});
+    await().until(() -> one.isConnected(2) && two.isConnected(1));
+    assertThat(two.rejecters()).isEmpty();
+  }
+
+  @Test
+  void aCopyOfANamedVoterIsRejected() throws Exception {
+    meet();
+    startOne(2);
+
+    TestNode two = startNamed(TestNode.identity(2, 20, 4));
+
+    await().until(() -> !two.rejecters().isEmpty());
+    assertThat(two.rejecters().get(0)).contains("older copy");
   }
 
   /** Both nodes send their log position in keep-alives, so the others know that of any leader. */

@@ -29,6 +29,7 @@ final class TestNode implements Transport.Receiver, AutoCloseable {
   private volatile SortedSet<NodeId> firstMembers = Collections.emptySortedSet();
   private volatile Versions supported = new Versions(Versions.NEWEST_LEVEL, 1);
   private volatile Versions used = Versions.FIRST;
+  private volatile boolean isNamedVoter;
 
   /** What was received, and from whom. */
   record Received(NodeId from, Message message) {}
@@ -61,6 +62,16 @@ final class TestNode implements Transport.Receiver, AutoCloseable {
     TestNode node = new TestNode(NettyTransport.create(options));
     node.firstMembers = new TreeSet<>(members.ids());
     node.transport.start(self, members, memory, node);
+    return node;
+  }
+
+  /** Starts a node whose configuration names its data directory. */
+  static TestNode startNamed(Members members, NettyOptions options, Identity self)
+      throws IOException {
+    TestNode node = new TestNode(NettyTransport.create(options));
+    node.firstMembers = new TreeSet<>(members.ids());
+    node.isNamedVoter = true;
+    node.transport.start(self, members, new TestMemory(), node);
     return node;
   }
 
@@ -220,6 +231,11 @@ final class TestNode implements Transport.Receiver, AutoCloseable {
   @Override
   public void confirmed(NodeId peer) {
     confirmers.add(peer);
+  }
+
+  @Override
+  public boolean isNamedVoter() {
+    return isNamedVoter;
   }
 
   @Override

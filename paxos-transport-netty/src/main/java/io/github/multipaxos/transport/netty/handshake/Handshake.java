@@ -112,7 +112,7 @@ public final class Handshake {
    */
   public HandshakeResult receive(Frame first) throws MalformedFrameException {
     if (first instanceof Refusal refusal) {
-      return new HandshakeResult.RefusedByPeer(refusal);
+      return new HandshakeResult.RefusedByPeer(judge(refusal));
     }
     if (!(first instanceof Hello hello)) {
       throw new MalformedFrameException("a first frame that is not a hello");
@@ -129,6 +129,25 @@ public final class Handshake {
     local.presented().accept(peer.node(), hello.clusterId());
     return new HandshakeResult.Established(
         peer, target == null ? Optional.of(hello(peer.node())) : Optional.empty());
+  }
+
+  /**
+   * Makes a refusal temporary if it contradicts this node's configuration: the peer accepts the
+   * named directory once it has learnt that configuration (rule N10).
+   */
+  private Refusal judge(Refusal refusal) {
+    if (target == null || refusal.reason() != Reason.OTHER_INCARNATION || !known.isNamedVoter()) {
+      return refusal;
+    }
+    return new Refusal(
+        Reason.UNKNOWN_NODE,
+        "node "
+            + target
+            + " has met another data directory under the id of node "
+            + local.node()
+            + " than the one that the configuration names, and refuses this node until it has"
+            + " caught up; if this lasts, check that it reaches the other members, and that no"
+            + " node of another cluster has its address in a member list");
   }
 
   private static HandshakeResult refused(Hello hello, Refusal refusal) {

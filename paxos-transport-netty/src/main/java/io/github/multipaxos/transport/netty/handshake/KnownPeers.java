@@ -70,7 +70,10 @@ public final class KnownPeers {
     return memory.of(node).map(KnownPeer::incarnation).orElse(0L);
   }
 
-  /** Sets the receiver that is told of peers that know another directory of this node. */
+  /**
+   * Sets the receiver that is told of peers that know another directory of this node, and is asked
+   * whether the configuration names this one.
+   */
   public void reportMistakesTo(Transport.Receiver receiver) {
     this.receiver = receiver;
   }
@@ -89,6 +92,11 @@ public final class KnownPeers {
       hello.members().forEach(id -> firstMembers.add(NodeId.of(id)));
       receiver.mistaken(NodeId.of(hello.from()), expected, firstMembers, hello.directories());
     }
+  }
+
+  /** Returns whether this node's configuration names its data directory (rule N10). */
+  boolean isNamedVoter() {
+    return receiver != null && receiver.isNamedVoter();
   }
 
   /** Records durably that a peer has permanently rejected this node's data directory. */

@@ -20,7 +20,8 @@ public record Refusal(Reason reason, String detail) implements Frame {
     WRONG_CLUSTER(Wire.Refusal.Code.WRONG_CLUSTER_VALUE),
     /**
      * The refused node's id is invalid, or the node claims to be an initial member but is not in
-     * the refusing node's list of initial members.
+     * the refusing node's list of initial members. A refused voter also uses this reason for a peer
+     * that has not learnt its data directory yet (rule N10).
      */
     UNKNOWN_NODE(Wire.Refusal.Code.UNKNOWN_NODE_VALUE),
     /** The connection reached a different node than the one that was dialled. */
