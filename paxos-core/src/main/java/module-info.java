@@ -15,11 +15,18 @@ module io.github.multipaxos.core {
       io.github.multipaxos.transport.netty;
   exports io.github.multipaxos.message;
   exports io.github.multipaxos.model;
-  exports io.github.multipaxos.node to
+  exports io.github.multipaxos.node.base to
+      io.github.multipaxos.testkit;
+  exports io.github.multipaxos.node.host to
+      io.github.multipaxos.testkit;
+  exports io.github.multipaxos.node.state to
+      io.github.multipaxos.log;
+  exports io.github.multipaxos.protocol to
+      io.github.multipaxos.testkit;
+  exports io.github.multipaxos.protocol.slots to
       io.github.multipaxos.log,
       io.github.multipaxos.testkit;
-  exports io.github.multipaxos.protocol to
-      io.github.multipaxos.log,
+  exports io.github.multipaxos.protocol.step to
       io.github.multipaxos.testkit;
   exports io.github.multipaxos.record;
   exports io.github.multipaxos.register;

@@ -1,16 +1,16 @@
 package io.github.multipaxos;
 
-import static io.github.multipaxos.node.NodeSettings.required;
+import static io.github.multipaxos.node.base.NodeSettings.required;
 
 import io.github.multipaxos.model.ClusterConfiguration;
 import io.github.multipaxos.model.ClusterId;
 import io.github.multipaxos.model.Member;
 import io.github.multipaxos.model.Members;
 import io.github.multipaxos.model.NodeId;
-import io.github.multipaxos.node.NoStateMachine;
-import io.github.multipaxos.node.NodeSettings;
-import io.github.multipaxos.node.ThreadedNode;
-import io.github.multipaxos.node.TimeSource;
+import io.github.multipaxos.node.base.NoStateMachine;
+import io.github.multipaxos.node.base.NodeSettings;
+import io.github.multipaxos.node.base.TimeSource;
+import io.github.multipaxos.node.host.ThreadedNode;
 import io.github.multipaxos.spi.DurableLog;
 import io.github.multipaxos.spi.Transport;
 import io.github.multipaxos.text.Settings;

@@ -17,16 +17,16 @@
  *       was stuck, reports application code that blocks another thread, and shuts the node down.
  * </ul>
  *
- * <p>A {@link io.github.multipaxos.node.Group} starts none of these threads. Its {@link
- * io.github.multipaxos.node.Host} owns the log and the transport, and is executed either by the
- * threads of a {@link io.github.multipaxos.node.ThreadedNode}, or step by step by a simulator
- * through a {@link io.github.multipaxos.node.SteppedNode}.
+ * <p>A {@link io.github.multipaxos.node.group.Group} starts none of these threads. Its {@link
+ * io.github.multipaxos.node.host.Host} owns the log and the transport, and is executed either by
+ * the threads of a {@link io.github.multipaxos.node.host.ThreadedNode}, or step by step by a
+ * simulator through a {@link io.github.multipaxos.node.host.SteppedNode}.
  *
  * <p>The log and the transport have threads of their own. The transport's threads put messages into
  * the inbox. The log's thread sends the messages that must wait for a sync (vows), such as promises
  * and accepted messages.
  *
- * <p>Read {@link io.github.multipaxos.node.Stepper} first, and then {@link
+ * <p>Read {@link io.github.multipaxos.node.group.Stepper} first, and then {@link
  * io.github.multipaxos.protocol.EffectDispatcher}, which defines the order of effects and ensures
  * that no promise or vote is confirmed before it is durable.
  */

@@ -2,6 +2,9 @@ package io.github.multipaxos.protocol;
 
 import io.github.multipaxos.message.Message;
 import io.github.multipaxos.model.NodeId;
+import io.github.multipaxos.protocol.step.Effects;
+import io.github.multipaxos.protocol.step.Event;
+import io.github.multipaxos.protocol.step.StorageTask;
 
 /**
  * Carries out individual effects on the disk, the network, the state machine and the clients of a

@@ -1,5 +1,17 @@
 package io.github.multipaxos.protocol;
 
+import io.github.multipaxos.protocol.election.Elections;
+import io.github.multipaxos.protocol.epoch.CurrentEpoch;
+import io.github.multipaxos.protocol.epoch.DivergenceDetector;
+import io.github.multipaxos.protocol.epoch.VersionReports;
+import io.github.multipaxos.protocol.epoch.VoterClocks;
+import io.github.multipaxos.protocol.epoch.VotingRight;
+import io.github.multipaxos.protocol.proposer.Proposer;
+import io.github.multipaxos.protocol.requests.ForwardedCommands;
+import io.github.multipaxos.protocol.step.Clock;
+import io.github.multipaxos.protocol.step.Outbox;
+import io.github.multipaxos.protocol.step.ProtocolConfig;
+
 /**
  * The components of the protocol core that are reset by each configuration change (epoch): leader
  * and candidate state, and the clock readings and state hashes of the voters. Recreating them

@@ -6,6 +6,10 @@ import io.github.multipaxos.message.Message.Promise;
 import io.github.multipaxos.message.Message.Vow;
 import io.github.multipaxos.model.Ballot;
 import io.github.multipaxos.model.NodeId;
+import io.github.multipaxos.protocol.proposer.Leadership;
+import io.github.multipaxos.protocol.step.Effects;
+import io.github.multipaxos.protocol.step.SafetyViolation;
+import io.github.multipaxos.protocol.step.StorageTask;
 
 /**
  * Checks this node's safety invariants after every step. They must hold regardless of what the

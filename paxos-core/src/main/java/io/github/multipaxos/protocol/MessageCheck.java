@@ -18,6 +18,8 @@ import io.github.multipaxos.message.SnapshotPart;
 import io.github.multipaxos.message.SnapshotRequest;
 import io.github.multipaxos.model.Ballot;
 import io.github.multipaxos.model.NodeId;
+import io.github.multipaxos.protocol.epoch.CurrentEpoch;
+import io.github.multipaxos.protocol.slots.Acceptor;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 

@@ -21,6 +21,17 @@ import io.github.multipaxos.message.SupportedVersions;
 import io.github.multipaxos.model.Ballot;
 import io.github.multipaxos.model.Decree;
 import io.github.multipaxos.model.NodeId;
+import io.github.multipaxos.protocol.catchup.RetainedLog;
+import io.github.multipaxos.protocol.election.Elections;
+import io.github.multipaxos.protocol.epoch.CurrentEpoch;
+import io.github.multipaxos.protocol.epoch.VotingRight;
+import io.github.multipaxos.protocol.proposer.Proposer;
+import io.github.multipaxos.protocol.requests.ClientRequests;
+import io.github.multipaxos.protocol.slots.Acceptor;
+import io.github.multipaxos.protocol.slots.Learner;
+import io.github.multipaxos.protocol.step.Clock;
+import io.github.multipaxos.protocol.step.Notice;
+import io.github.multipaxos.protocol.step.Outbox;
 import java.util.Optional;
 import java.util.function.Supplier;
 

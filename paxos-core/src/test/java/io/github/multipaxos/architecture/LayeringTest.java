@@ -1,7 +1,9 @@
 package io.github.multipaxos.architecture;
 
+import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.Dependency;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
@@ -60,6 +62,17 @@ class LayeringTest {
   @Test
   void holdsForEveryClass() {
     assertThat(violations(MainClasses.ALL, MainClasses.ROOT)).isEmpty();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"protocol", "node"})
+  void thePackagesOfALayerFormNoCycle(String layer) {
+    JavaClasses classes =
+        MainClasses.ALL.that(
+            DescribedPredicate.describe(
+                "are in " + layer, type -> MainClasses.isWithin(type, MainClasses.ROOT, layer)));
+
+    slices().matching(MainClasses.ROOT + ".(**)").should().beFreeOfCycles().check(classes);
   }
 
   @Test

@@ -11,11 +11,11 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** Keeps the messages that it is asked to send, and never receives any. */
-final class DeafTransport implements Transport {
+public final class DeafTransport implements Transport {
 
   private final List<Envelope<Message>> sent = new ArrayList<>();
 
-  List<Envelope<Message>> sent() {
+  public List<Envelope<Message>> sent() {
     return sent;
   }
 

@@ -19,7 +19,7 @@ import java.util.Set;
 import java.util.function.Consumer;
 
 /** A log in which records become durable only when the test says so. It is never read. */
-final class HeldLog implements DurableLog {
+public final class HeldLog implements DurableLog {
 
   private final List<LogRecord> records = new ArrayList<>();
   private final Deque<Runnable> waiting = new ArrayDeque<>();

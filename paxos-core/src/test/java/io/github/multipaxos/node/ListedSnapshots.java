@@ -15,7 +15,7 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /** Snapshots in memory, on a disk that a test can fill and damage. Their checksum is their slot. */
-final class ListedSnapshots implements SnapshotStore {
+public final class ListedSnapshots implements SnapshotStore {
 
   private final TreeMap<Long, byte[]> bySlot = new TreeMap<>();
   private final List<Long> damaged = new ArrayList<>();
@@ -23,28 +23,28 @@ final class ListedSnapshots implements SnapshotStore {
   private boolean isFull;
   private @Nullable RuntimeException failure;
 
-  void fill(boolean isFull) {
+  public void fill(boolean isFull) {
     this.isFull = isFull;
   }
 
   /** Makes every attempt to store a part fail with this exception. */
-  void fail(RuntimeException failure) {
+  public void fail(RuntimeException failure) {
     this.failure = failure;
   }
 
-  void damage(long slot) {
+  public void damage(long slot) {
     damaged.add(slot);
   }
 
-  void makeUnreadable(long slot) {
+  public void makeUnreadable(long slot) {
     unreadable.add(slot);
   }
 
-  void put(long slot, byte[] bytes) {
+  public void put(long slot, byte[] bytes) {
     bySlot.put(slot, bytes);
   }
 
-  List<Long> slots() {
+  public List<Long> slots() {
     return List.copyOf(bySlot.descendingKeySet());
   }
 

@@ -15,6 +15,7 @@ import io.github.multipaxos.model.CommandId;
 import io.github.multipaxos.model.Decree;
 import io.github.multipaxos.model.Decree.CommandBatch;
 import io.github.multipaxos.model.NodeId;
+import io.github.multipaxos.protocol.step.Effects;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;

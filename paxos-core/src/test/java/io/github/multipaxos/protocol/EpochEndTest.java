@@ -20,6 +20,8 @@ import io.github.multipaxos.model.Ballot;
 import io.github.multipaxos.model.Decree.StopSign;
 import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.model.Role;
+import io.github.multipaxos.protocol.slots.RecoveredState;
+import io.github.multipaxos.protocol.step.Event;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;

@@ -15,6 +15,7 @@ import io.github.multipaxos.message.Message.Accepted;
 import io.github.multipaxos.message.Message.Chosen;
 import io.github.multipaxos.message.Message.Heartbeat;
 import io.github.multipaxos.model.Ballot;
+import io.github.multipaxos.protocol.step.SafetyViolation;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

@@ -16,6 +16,8 @@ import io.github.multipaxos.message.Message.Accepted;
 import io.github.multipaxos.message.Message.Prepare;
 import io.github.multipaxos.message.Message.Promise;
 import io.github.multipaxos.message.Message.Vow;
+import io.github.multipaxos.protocol.step.Effects;
+import io.github.multipaxos.protocol.step.SafetyViolation;
 import io.github.multipaxos.record.LogRecord;
 import java.util.List;
 import java.util.TreeMap;

@@ -10,6 +10,7 @@ import io.github.multipaxos.message.Message.Accept;
 import io.github.multipaxos.message.Message.Accepted;
 import io.github.multipaxos.message.Message.Heartbeat;
 import io.github.multipaxos.model.Ballot;
+import io.github.multipaxos.protocol.step.Effects;
 import io.github.multipaxos.record.LogRecord;
 import java.util.List;
 import org.junit.jupiter.api.Test;

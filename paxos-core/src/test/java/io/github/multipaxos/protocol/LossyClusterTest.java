@@ -2,6 +2,7 @@ package io.github.multipaxos.protocol;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.multipaxos.protocol.step.Outcome;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;

@@ -15,6 +15,8 @@ import io.github.multipaxos.message.Message.Prepare;
 import io.github.multipaxos.message.Refused;
 import io.github.multipaxos.model.Ballot;
 import io.github.multipaxos.model.Role;
+import io.github.multipaxos.protocol.step.Effects;
+import io.github.multipaxos.protocol.step.Notice;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;

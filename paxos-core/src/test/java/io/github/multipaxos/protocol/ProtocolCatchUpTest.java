@@ -25,6 +25,8 @@ import io.github.multipaxos.model.Ballot;
 import io.github.multipaxos.model.Decree;
 import io.github.multipaxos.model.Role;
 import io.github.multipaxos.model.Vote;
+import io.github.multipaxos.protocol.step.Effects;
+import io.github.multipaxos.protocol.step.Notice;
 import io.github.multipaxos.record.LogRecord;
 import java.util.List;
 import java.util.Map;

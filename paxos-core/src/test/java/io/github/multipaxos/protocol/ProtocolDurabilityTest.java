@@ -19,6 +19,8 @@ import io.github.multipaxos.message.Message.Promise;
 import io.github.multipaxos.message.Message.Vow;
 import io.github.multipaxos.model.Ballot;
 import io.github.multipaxos.model.Role;
+import io.github.multipaxos.protocol.step.Effects;
+import io.github.multipaxos.protocol.step.Event;
 import io.github.multipaxos.record.LogRecord;
 import java.util.List;
 import java.util.TreeMap;

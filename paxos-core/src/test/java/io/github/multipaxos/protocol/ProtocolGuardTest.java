@@ -16,6 +16,7 @@ import io.github.multipaxos.message.Message.Promise;
 import io.github.multipaxos.message.Message.TimeoutNow;
 import io.github.multipaxos.model.Ballot;
 import io.github.multipaxos.model.StateHash;
+import io.github.multipaxos.protocol.step.Notice;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

@@ -21,20 +21,26 @@ import io.github.multipaxos.message.ReadIndexResponse;
 import io.github.multipaxos.model.Ballot;
 import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.model.StateHash;
+import io.github.multipaxos.protocol.step.Effects;
+import io.github.multipaxos.protocol.step.Event;
+import io.github.multipaxos.protocol.step.LeaseTerms;
+import io.github.multipaxos.protocol.step.Notice;
+import io.github.multipaxos.protocol.step.ProtocolConfig;
+import io.github.multipaxos.protocol.step.ProtocolTiming;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-class ProtocolLeaseTest {
+public class ProtocolLeaseTest {
 
   /** Held for 8 ticks, guarded for 11. */
-  static final LeaseTerms TERMS = LeaseTerms.of(200, 0.1, 20_000_000);
+  public static final LeaseTerms TERMS = LeaseTerms.of(200, 0.1, 20_000_000);
 
   private static final int HOLD = TERMS.holdTicks();
   private static final Ballot LEADER = ballot(3, 2);
 
   private final Solo node = new Solo(config(1, 3, 1), List.of());
 
-  static ProtocolConfig config(int self, int size, long boot) {
+  public static ProtocolConfig config(int self, int size, long boot) {
     return config(self, size, boot, self);
   }
 

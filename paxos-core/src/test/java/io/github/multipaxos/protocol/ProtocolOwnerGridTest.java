@@ -21,6 +21,8 @@ import io.github.multipaxos.message.Message.TimeoutNow;
 import io.github.multipaxos.message.Message.Vow;
 import io.github.multipaxos.model.Ballot;
 import io.github.multipaxos.model.Role;
+import io.github.multipaxos.protocol.step.Effects;
+import io.github.multipaxos.protocol.step.Notice;
 import io.github.multipaxos.record.LogRecord;
 import java.util.ArrayList;
 import java.util.List;

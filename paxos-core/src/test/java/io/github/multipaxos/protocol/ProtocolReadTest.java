@@ -17,6 +17,8 @@ import io.github.multipaxos.message.ReadIndexRequest;
 import io.github.multipaxos.message.ReadIndexResponse;
 import io.github.multipaxos.model.Ballot;
 import io.github.multipaxos.model.Role;
+import io.github.multipaxos.protocol.step.Effects;
+import io.github.multipaxos.protocol.step.Event;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

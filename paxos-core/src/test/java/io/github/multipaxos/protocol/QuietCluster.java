@@ -7,6 +7,9 @@ import io.github.multipaxos.model.Decree;
 import io.github.multipaxos.model.Membership;
 import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.model.Role;
+import io.github.multipaxos.protocol.step.Effects;
+import io.github.multipaxos.protocol.step.ProtocolConfig;
+import io.github.multipaxos.protocol.step.UpgradeTerms;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -17,18 +20,18 @@ import java.util.TreeSet;
  * Replicas with links that preserve order and disks that sync at once, unless a test cuts a link or
  * stops a node. No time passes unless the test says so.
  */
-final class QuietCluster {
+public final class QuietCluster {
 
   private final List<Solo> nodes = new ArrayList<>();
   private final Deque<Packet> network = new ArrayDeque<>();
   private final TreeSet<String> cuts = new TreeSet<>();
   private final TreeSet<Integer> frozen = new TreeSet<>();
-  final List<Packet> delivered = new ArrayList<>();
+  public final List<Packet> delivered = new ArrayList<>();
 
   /** A message in flight. */
-  record Packet(NodeId from, NodeId to, Message message) {}
+  public record Packet(NodeId from, NodeId to, Message message) {}
 
-  QuietCluster(int size) {
+  public QuietCluster(int size) {
     this(Samples.members(size));
   }
 
@@ -42,17 +45,17 @@ final class QuietCluster {
    * Adds a node that is no member yet, and knows the members of the first epoch only. Its id must
    * be the next one.
    */
-  void addStranger() {
+  public void addStranger() {
     int size = nodes.get(0).config.membership().voters().size();
     nodes.add(new Solo(Samples.config(nodes.size() + 1, Samples.members(size)), List.of()));
   }
 
-  Solo node(int id) {
+  public Solo node(int id) {
     return nodes.get(id - 1);
   }
 
   /** Restarts the node with a release that has other terms of upgrades. */
-  void restart(int id, UpgradeTerms terms) {
+  public void restart(int id, UpgradeTerms terms) {
     Solo old = node(id);
     nodes.set(id - 1, new Solo(withUpgrades(old.config, terms), old.durable));
     nodes.get(id - 1).tick = old.tick;
@@ -64,11 +67,11 @@ final class QuietCluster {
   }
 
   /** Drops all further messages from one node to the other. */
-  void cut(int from, int to) {
+  public void cut(int from, int to) {
     cuts.add(from + ">" + to);
   }
 
-  void isolate(int id) {
+  public void isolate(int id) {
     for (Solo other : nodes) {
       cut(id, other.self().value());
       cut(other.self().value(), id);
@@ -76,24 +79,24 @@ final class QuietCluster {
   }
 
   /** Repairs all links and restarts all clocks. */
-  void heal() {
+  public void heal() {
     cuts.clear();
     frozen.clear();
   }
 
   /** Stops the node's clock. */
-  void freeze(int id) {
+  public void freeze(int id) {
     frozen.add(id);
   }
 
   /** Stops the node: its clock stands still and it receives no messages. */
-  void stop(int id) {
+  public void stop(int id) {
     freeze(id);
     isolate(id);
   }
 
   /** Syncs disks and delivers messages until nothing is left to do. */
-  void stabilize() {
+  public void stabilize() {
     do {
       deliverOne();
       nodes.forEach(this::collect);
@@ -140,7 +143,7 @@ final class QuietCluster {
    * Lets the given number of ticks pass on all nodes whose clocks are running. Syncs and delivers
    * after each tick.
    */
-  void ticks(long count) {
+  public void ticks(long count) {
     for (long i = 0; i < count; i++) {
       for (Solo node : nodes) {
         if (!frozen.contains(node.self().value())) {
@@ -152,7 +155,7 @@ final class QuietCluster {
   }
 
   /** Lets time pass on one node only, as if the others were slow, until it leads. */
-  void elect(int id) {
+  public void elect(int id) {
     for (int i = 0; i < 1000 && node(id).core.role() != Role.LEADER; i++) {
       node(id).jump(1);
       stabilize();
@@ -161,7 +164,7 @@ final class QuietCluster {
   }
 
   /** Returns the nodes that consider themselves the leader and whose clocks are running. */
-  List<Integer> leaders() {
+  public List<Integer> leaders() {
     List<Integer> leaders = new ArrayList<>();
     for (Solo node : nodes) {
       if (!frozen.contains(node.self().value()) && node.core.role() == Role.LEADER) {

@@ -5,6 +5,7 @@ import static io.github.multipaxos.protocol.Samples.ballot;
 import static io.github.multipaxos.protocol.Samples.voted;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.multipaxos.protocol.slots.RecoveredState;
 import io.github.multipaxos.record.LogRecord;
 import io.github.multipaxos.record.LogRecord.ChosenThrough;
 import io.github.multipaxos.record.LogRecord.Compacted;

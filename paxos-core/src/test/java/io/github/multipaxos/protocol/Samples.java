@@ -16,6 +16,18 @@ import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.model.Quorums;
 import io.github.multipaxos.model.Versions;
 import io.github.multipaxos.model.Vote;
+import io.github.multipaxos.protocol.epoch.CurrentEpoch;
+import io.github.multipaxos.protocol.epoch.DivergenceDetector;
+import io.github.multipaxos.protocol.epoch.VoterClocks;
+import io.github.multipaxos.protocol.epoch.VotingRight;
+import io.github.multipaxos.protocol.proposer.Proposer;
+import io.github.multipaxos.protocol.slots.RecoveredState;
+import io.github.multipaxos.protocol.step.Clock;
+import io.github.multipaxos.protocol.step.LeaseTerms;
+import io.github.multipaxos.protocol.step.Outbox;
+import io.github.multipaxos.protocol.step.ProtocolConfig;
+import io.github.multipaxos.protocol.step.ProtocolLimits;
+import io.github.multipaxos.protocol.step.ProtocolTiming;
 import io.github.multipaxos.record.LogRecord;
 import java.util.Collections;
 import java.util.List;
@@ -27,56 +39,56 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /** Short forms of the values that the tests of this package use. */
-final class Samples {
+public final class Samples {
 
   /** The default size of a page of a promise. */
-  static final long PAGE_BYTES = 1L << 20;
+  public static final long PAGE_BYTES = 1L << 20;
 
-  static final NodeId NODE_1 = NodeId.of(1);
-  static final NodeId NODE_2 = NodeId.of(2);
-  static final NodeId NODE_3 = NodeId.of(3);
-  static final NodeId NODE_4 = NodeId.of(4);
+  public static final NodeId NODE_1 = NodeId.of(1);
+  public static final NodeId NODE_2 = NodeId.of(2);
+  public static final NodeId NODE_3 = NodeId.of(3);
+  public static final NodeId NODE_4 = NodeId.of(4);
   static final NodeId NODE_5 = NodeId.of(5);
 
-  static final SortedSet<NodeId> NOBODY_ABSENT = Collections.emptySortedSet();
+  public static final SortedSet<NodeId> NOBODY_ABSENT = Collections.emptySortedSet();
 
-  static final Decree NOOP = Noop.INSTANCE;
-  static final Decree RED = decree("red");
-  static final Decree BLUE = decree("blue");
+  public static final Decree NOOP = Noop.INSTANCE;
+  public static final Decree RED = decree("red");
+  public static final Decree BLUE = decree("blue");
 
-  static final int HEARTBEAT_TICKS = 2;
-  static final int ELECTION_TICKS = 10;
-  static final int RETRANSMIT_TICKS = 4;
-  static final int WINDOW_SLOTS = 8;
-  static final int BATCH_BYTES = 312;
-  static final int BACKLOG_BYTES = 800;
-  static final ProtocolTiming TIMING =
+  public static final int HEARTBEAT_TICKS = 2;
+  public static final int ELECTION_TICKS = 10;
+  public static final int RETRANSMIT_TICKS = 4;
+  public static final int WINDOW_SLOTS = 8;
+  public static final int BATCH_BYTES = 312;
+  public static final int BACKLOG_BYTES = 800;
+  public static final ProtocolTiming TIMING =
       new ProtocolTiming(HEARTBEAT_TICKS, ELECTION_TICKS, RETRANSMIT_TICKS, LeaseTerms.OFF);
-  static final ProtocolLimits LIMITS =
+  public static final ProtocolLimits LIMITS =
       new ProtocolLimits(WINDOW_SLOTS, 1 << 16, BATCH_BYTES, BACKLOG_BYTES, 1 << 20);
-  static final long BOOT = 7;
+  public static final long BOOT = 7;
 
   private Samples() {}
 
-  static Ballot ballot(long counter, int node) {
+  public static Ballot ballot(long counter, int node) {
     return new Ballot(counter, NodeId.of(node));
   }
 
-  static Vote vote(Ballot ballot, Decree decree) {
+  public static Vote vote(Ballot ballot, Decree decree) {
     return new Vote(ballot, decree);
   }
 
-  static LogRecord voted(long slot, Ballot ballot, Decree decree) {
+  public static LogRecord voted(long slot, Ballot ballot, Decree decree) {
     return new LogRecord.Voted(slot, vote(ballot, decree));
   }
 
   /** Returns a decree that equals another one exactly if their texts are equal. */
-  static Decree decree(String text) {
+  public static Decree decree(String text) {
     CommandId id = new CommandId(NODE_5, 99, text.hashCode());
     return batch(new Command(id, Bytes.utf8(text)));
   }
 
-  static Decree batch(Command... commands) {
+  public static Decree batch(Command... commands) {
     return batchAt(0, commands);
   }
 
@@ -85,26 +97,26 @@ final class Samples {
   }
 
   /** Returns a command of this boot of the node, with 10 bytes of payload: 74 in all. */
-  static Command command(int origin, long sequence) {
+  public static Command command(int origin, long sequence) {
     return command(origin, sequence, 10);
   }
 
-  static Command command(int origin, long sequence, int payloadBytes) {
+  public static Command command(int origin, long sequence, int payloadBytes) {
     CommandId id = new CommandId(NodeId.of(origin), BOOT, sequence);
     return new Command(id, Bytes.wrap(new byte[payloadBytes]));
   }
 
   /** Returns the commands that the state machine would receive for this decree. */
-  static List<Command> commands(Decree decree) {
+  public static List<Command> commands(Decree decree) {
     return decree instanceof CommandBatch batch ? batch.commands() : List.of();
   }
 
   /** Returns a membership of nodes 1 to {@code size} with majority quorums. */
-  static Membership members(int size) {
+  public static Membership members(int size) {
     return Membership.majorityOf(ids(size));
   }
 
-  static Membership members(int size, int prepareQuorum, int acceptQuorum) {
+  public static Membership members(int size, int prepareQuorum, int acceptQuorum) {
     return new Membership(ids(size), new Quorums(size, prepareQuorum, acceptQuorum));
   }
 
@@ -137,19 +149,19 @@ final class Samples {
     return new Ballot(Ballot.lowestOf(epoch).counter() + attempt, NodeId.of(node));
   }
 
-  static ProtocolConfig config(int self, int size) {
+  public static ProtocolConfig config(int self, int size) {
     return config(self, members(size));
   }
 
-  static ProtocolConfig config(int self, Membership membership) {
+  public static ProtocolConfig config(int self, Membership membership) {
     return new ProtocolConfig(NodeId.of(self), BOOT, membership, TIMING, LIMITS, self);
   }
 
-  static CurrentEpoch epoch(int self, int size) {
+  public static CurrentEpoch epoch(int self, int size) {
     return new CurrentEpoch(config(self, size), Optional.empty());
   }
 
-  static Proposer proposer(ProtocolConfig config, Outbox outbox) {
+  public static Proposer proposer(ProtocolConfig config, Outbox outbox) {
     CurrentEpoch epoch = new CurrentEpoch(config, Optional.empty());
     return new Proposer(
         config,
@@ -160,7 +172,8 @@ final class Samples {
         epoch);
   }
 
-  static ProtocolConfig config(int self, Membership membership, int windowSlots, long windowBytes) {
+  public static ProtocolConfig config(
+      int self, Membership membership, int windowSlots, long windowBytes) {
     ProtocolLimits limits =
         new ProtocolLimits(windowSlots, windowBytes, BATCH_BYTES, BACKLOG_BYTES, 1 << 20);
     return new ProtocolConfig(NodeId.of(self), BOOT, membership, TIMING, limits, self);
@@ -179,11 +192,11 @@ final class Samples {
     return latest;
   }
 
-  static RecoveredState recovered(LogRecord... records) {
+  public static RecoveredState recovered(LogRecord... records) {
     return recovered(List.of(records));
   }
 
-  static RecoveredState recovered(List<LogRecord> records) {
+  public static RecoveredState recovered(List<LogRecord> records) {
     RecoveredState recovered = new RecoveredState();
     records.forEach(recovered::add);
     return recovered;

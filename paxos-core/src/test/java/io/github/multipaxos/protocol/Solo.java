@@ -13,6 +13,13 @@ import io.github.multipaxos.model.Command;
 import io.github.multipaxos.model.Decree;
 import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.model.Vote;
+import io.github.multipaxos.protocol.slots.RecoveredState;
+import io.github.multipaxos.protocol.step.Effects;
+import io.github.multipaxos.protocol.step.Event;
+import io.github.multipaxos.protocol.step.Notice;
+import io.github.multipaxos.protocol.step.Outcome;
+import io.github.multipaxos.protocol.step.ProtocolConfig;
+import io.github.multipaxos.protocol.step.StorageTask;
 import io.github.multipaxos.record.LogRecord;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -25,14 +32,14 @@ import java.util.TreeMap;
  * Runs one replica on a disk that syncs when it is told to. Keeps the messages and effects until
  * {@link #forget}. The test plays the part of all peers.
  */
-final class Solo implements EffectHandler {
+public final class Solo implements EffectHandler {
 
   final ProtocolConfig config;
   final List<LogRecord> durable = new ArrayList<>();
   final List<LogRecord> unsynced = new ArrayList<>();
   final List<Envelope<Message>> sent = new ArrayList<>();
   final List<Envelope<Vow>> vowed = new ArrayList<>();
-  final List<Effects.ChosenDecree> chosen = new ArrayList<>();
+  public final List<Effects.ChosenDecree> chosen = new ArrayList<>();
   final List<Long> reads = new ArrayList<>();
   final List<Long> failedReads = new ArrayList<>();
   final List<Outcome> outcomes = new ArrayList<>();
@@ -42,15 +49,15 @@ final class Solo implements EffectHandler {
   private final Deque<LogWrite> writes = new ArrayDeque<>();
   private final Deque<Event> inbox = new ArrayDeque<>();
   private EffectDispatcher dispatcher;
-  ProtocolCore core;
+  public ProtocolCore core;
   long tick;
   long wallMillis;
 
-  Solo(int self, int size) {
+  public Solo(int self, int size) {
     this(Samples.config(self, size), List.of());
   }
 
-  Solo(ProtocolConfig config, List<LogRecord> log) {
+  public Solo(ProtocolConfig config, List<LogRecord> log) {
     this.config = config;
     durable.addAll(log);
     start(0, ClusterConfiguration.UNKNOWN);
@@ -74,7 +81,7 @@ final class Solo implements EffectHandler {
     return config.self();
   }
 
-  Effects step(Event... events) {
+  public Effects step(Event... events) {
     Effects effects = core.step(List.of(events));
     notices.addAll(effects.notices());
     dispatcher.dispatch(effects, tick);
@@ -132,7 +139,7 @@ final class Solo implements EffectHandler {
   @Override
   public void readVotes(Effects.VoteRead request) {} // tests take the request from the effects
 
-  Effects receive(int from, Message message) {
+  public Effects receive(int from, Message message) {
     return step(new Event.Received(NodeId.of(from), message));
   }
 
@@ -140,12 +147,12 @@ final class Solo implements EffectHandler {
     return step(new Event.Proposed(command, deadlineTick));
   }
 
-  Effects propose(Command command) {
+  public Effects propose(Command command) {
     return propose(command, Long.MAX_VALUE);
   }
 
   /** Asks the leader that this node knows for other members. */
-  Effects request(ClusterConfiguration next) {
+  public Effects request(ClusterConfiguration next) {
     return step(new Event.MembershipRequested(new MembershipRequest(core.leader(), next)));
   }
 
@@ -154,7 +161,7 @@ final class Solo implements EffectHandler {
   }
 
   /** Lets the given number of ticks pass, one after the other. */
-  void ticks(long count) {
+  public void ticks(long count) {
     for (long i = 0; i < count; i++) {
       jump(1);
     }
@@ -170,7 +177,7 @@ final class Solo implements EffectHandler {
    * Syncs the disk until nothing waits for it: vows to peers are sent, and those to itself are
    * delivered.
    */
-  void sync() {
+  public void sync() {
     while (!writes.isEmpty()) {
       writes.remove().run();
       while (!inbox.isEmpty()) {
@@ -180,7 +187,7 @@ final class Solo implements EffectHandler {
   }
 
   /** Loses all unsynced records and restarts with the others, with the same boot count. */
-  void crash() {
+  public void crash() {
     restart(0);
   }
 
@@ -210,7 +217,7 @@ final class Solo implements EffectHandler {
     notices.clear();
   }
 
-  <M extends Message> List<M> said(Class<M> kind) {
+  public <M extends Message> List<M> said(Class<M> kind) {
     List<M> said = new ArrayList<>();
     for (Envelope<Message> envelope : sent) {
       if (kind.isInstance(envelope.message())) {
@@ -220,7 +227,7 @@ final class Solo implements EffectHandler {
     return said;
   }
 
-  <M extends Message> List<M> saidTo(int to, Class<M> kind) {
+  public <M extends Message> List<M> saidTo(int to, Class<M> kind) {
     List<M> said = new ArrayList<>();
     for (Envelope<Message> envelope : sent) {
       if (kind.isInstance(envelope.message()) && envelope.to().equals(NodeId.of(to))) {
@@ -230,7 +237,7 @@ final class Solo implements EffectHandler {
     return said;
   }
 
-  <V extends Vow> List<V> vowedTo(int to, Class<V> kind) {
+  public <V extends Vow> List<V> vowedTo(int to, Class<V> kind) {
     List<V> said = new ArrayList<>();
     for (Envelope<Vow> envelope : vowed) {
       if (kind.isInstance(envelope.message()) && envelope.to().equals(NodeId.of(to))) {
@@ -240,7 +247,7 @@ final class Solo implements EffectHandler {
     return said;
   }
 
-  <N extends Notice> List<N> noticed(Class<N> kind) {
+  public <N extends Notice> List<N> noticed(Class<N> kind) {
     return notices.stream().filter(kind::isInstance).map(kind::cast).toList();
   }
 
@@ -256,7 +263,7 @@ final class Solo implements EffectHandler {
   /**
    * Makes it prepare a ballot with the pre-votes of these peers, and promise that ballot itself.
    */
-  Ballot campaign(int... supporters) {
+  public Ballot campaign(int... supporters) {
     PreVoteRequest preVote = untilPreVote();
     for (int supporter : supporters) {
       PreVoteResponse yes =
@@ -268,7 +275,7 @@ final class Solo implements EffectHandler {
   }
 
   /** Makes it lead with the promises of these peers, which have never voted. */
-  Ballot lead(int... promisers) {
+  public Ballot lead(int... promisers) {
     Ballot ballot = campaign(promisers);
     for (int promiser : promisers) {
       receive(promiser, promise(ballot, 0, new TreeMap<>()));
@@ -278,7 +285,7 @@ final class Solo implements EffectHandler {
   }
 
   /** As {@link #lead}, until its barrier is chosen by the votes of these peers. */
-  Ballot leadThroughBarrier(int... promisers) {
+  public Ballot leadThroughBarrier(int... promisers) {
     Ballot ballot = lead(promisers);
     long barrier = core.leadership().orElseThrow().barrierSlot();
     for (int promiser : promisers) {
@@ -289,7 +296,7 @@ final class Solo implements EffectHandler {
     return ballot;
   }
 
-  static Promise promise(Ballot ballot, long chosenThrough, SortedMap<Long, Vote> votes) {
+  public static Promise promise(Ballot ballot, long chosenThrough, SortedMap<Long, Vote> votes) {
     return new Promise(ballot, 1, Long.MAX_VALUE, chosenThrough, 1, votes);
   }
 

@@ -15,7 +15,7 @@ import java.util.Set;
  * earlier vote of these acceptors, or a new one. Then any acceptors vote for it. Votes of a ballot
  * may be late: a later ballot does not see the votes of acceptors that have not promised it.
  */
-final class VoteHistories {
+public final class VoteHistories {
 
   static final int BALLOTS = 3;
 
@@ -29,20 +29,20 @@ final class VoteHistories {
    * @param decrees for each ballot from 1 on its decree
    * @param chosen the decree that a majority voted for in one ballot, or 0
    */
-  record State(List<Integer> ballots, List<Integer> decrees, int chosen) {}
+  public record State(List<Integer> ballots, List<Integer> decrees, int chosen) {}
 
   private VoteHistories(int acceptors) {
     this.acceptors = acceptors;
   }
 
-  static List<State> of(int acceptors) {
+  public static List<State> of(int acceptors) {
     VoteHistories histories = new VoteHistories(acceptors);
     histories.play(1, new int[BALLOTS + 1], new int[BALLOTS + 1]);
     return List.copyOf(histories.states);
   }
 
   /** Returns every majority as a set of bits. */
-  static List<Integer> majorities(int acceptors) {
+  public static List<Integer> majorities(int acceptors) {
     List<Integer> all = new ArrayList<>();
     for (int set = 0; set < 1 << acceptors; set++) {
       if (isMajority(set, acceptors)) {

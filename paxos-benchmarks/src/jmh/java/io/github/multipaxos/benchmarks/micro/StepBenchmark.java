@@ -3,7 +3,7 @@ package io.github.multipaxos.benchmarks.micro;
 import io.github.multipaxos.model.Bytes;
 import io.github.multipaxos.model.Command;
 import io.github.multipaxos.model.CommandId;
-import io.github.multipaxos.protocol.Event;
+import io.github.multipaxos.protocol.step.Event;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;

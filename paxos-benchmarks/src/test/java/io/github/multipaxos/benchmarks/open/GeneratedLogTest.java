@@ -3,7 +3,7 @@ package io.github.multipaxos.benchmarks.open;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.multipaxos.log.FileLog;
-import io.github.multipaxos.protocol.RecoveredState;
+import io.github.multipaxos.protocol.slots.RecoveredState;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.fail;
 
 import io.github.multipaxos.log.segment.LogFormats;
-import io.github.multipaxos.node.NodeFormats;
+import io.github.multipaxos.node.state.NodeFormats;
 import io.github.multipaxos.register.RegisterFormats;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -18,7 +18,7 @@ import io.github.multipaxos.examples.kv.store.TimeCommand;
 import io.github.multipaxos.examples.kv.store.Transaction;
 import io.github.multipaxos.examples.kv.store.Update;
 import io.github.multipaxos.examples.kv.store.Update.Condition;
-import io.github.multipaxos.node.NodeFormats;
+import io.github.multipaxos.node.state.NodeFormats;
 import io.github.multipaxos.session.SessionCommand;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.multipaxos.Codec;
 import io.github.multipaxos.Moment;
-import io.github.multipaxos.node.NodeFormats;
+import io.github.multipaxos.node.state.NodeFormats;
 import io.github.multipaxos.session.SessionCommand;
 import io.github.multipaxos.session.SessionCommand.Close;
 import io.github.multipaxos.session.SessionCommand.Exec;

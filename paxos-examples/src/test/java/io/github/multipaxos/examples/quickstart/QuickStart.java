@@ -45,9 +45,7 @@ final class QuickStart implements AutoCloseable {
   /** Returns the first block of the README in this language, which may be empty. */
   static String block(String language) throws IOException {
     String readme = Files.readString(root().resolve("README.md"));
-    Matcher blocks =
-        Pattern.compile("```(\\w*)\\n(.*?)```", Pattern.DOTALL)
-            .matcher(readme);
+    Matcher blocks = Pattern.compile("```(\\w*)\\n(.*?)```", Pattern.DOTALL).matcher(readme);
     return blocks.results().filter(it -> it.group(1).equals(language)).toList().get(0).group(2);
   }
 

@@ -2,8 +2,8 @@ package io.github.multipaxos.log.legacy;
 
 import io.github.multipaxos.model.ClusterConfiguration;
 import io.github.multipaxos.model.NodeId;
-import io.github.multipaxos.node.BackupContent;
-import io.github.multipaxos.node.SnapshotPreamble;
+import io.github.multipaxos.node.state.BackupContent;
+import io.github.multipaxos.node.state.SnapshotPreamble;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;

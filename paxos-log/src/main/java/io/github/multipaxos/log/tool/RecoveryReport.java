@@ -2,7 +2,7 @@ package io.github.multipaxos.log.tool;
 
 import io.github.multipaxos.log.inspect.LogFinding;
 import io.github.multipaxos.model.NodeId;
-import io.github.multipaxos.protocol.RecoveredState;
+import io.github.multipaxos.protocol.slots.RecoveredState;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;

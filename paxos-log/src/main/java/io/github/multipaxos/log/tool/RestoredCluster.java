@@ -5,7 +5,7 @@ import io.github.multipaxos.log.engine.OpenLog;
 import io.github.multipaxos.logging.Progress;
 import io.github.multipaxos.model.ClusterConfiguration;
 import io.github.multipaxos.model.NodeId;
-import io.github.multipaxos.node.BackupContent;
+import io.github.multipaxos.node.state.BackupContent;
 import io.github.multipaxos.record.LogRecord;
 import io.github.multipaxos.spi.SnapshotStore;
 import java.io.BufferedInputStream;

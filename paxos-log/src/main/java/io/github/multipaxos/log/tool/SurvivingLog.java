@@ -6,7 +6,7 @@ import io.github.multipaxos.log.inspect.LogVisitor;
 import io.github.multipaxos.model.Identity;
 import io.github.multipaxos.model.LogPosition;
 import io.github.multipaxos.model.Vote;
-import io.github.multipaxos.protocol.RecoveredState;
+import io.github.multipaxos.protocol.slots.RecoveredState;
 import io.github.multipaxos.record.LogRecord;
 import java.util.SortedMap;
 import java.util.TreeMap;

@@ -7,7 +7,7 @@ import io.github.multipaxos.Backup;
 import io.github.multipaxos.model.ClusterConfiguration;
 import io.github.multipaxos.model.ClusterId;
 import io.github.multipaxos.model.NodeId;
-import io.github.multipaxos.node.SnapshotPreamble;
+import io.github.multipaxos.node.state.SnapshotPreamble;
 import java.io.ByteArrayOutputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;

@@ -2,7 +2,7 @@ package io.github.multipaxos.testkit.scenario;
 
 import io.github.multipaxos.message.Message;
 import io.github.multipaxos.model.NodeId;
-import io.github.multipaxos.protocol.Event;
+import io.github.multipaxos.protocol.step.Event;
 import io.github.multipaxos.record.LogRecord;
 import java.util.ArrayList;
 import java.util.List;

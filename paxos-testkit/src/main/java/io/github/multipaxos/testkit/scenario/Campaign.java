@@ -5,7 +5,7 @@ import io.github.multipaxos.message.Message.PreVoteRequest;
 import io.github.multipaxos.message.Message.PreVoteResponse;
 import io.github.multipaxos.model.Ballot;
 import io.github.multipaxos.model.NodeId;
-import io.github.multipaxos.protocol.Event;
+import io.github.multipaxos.protocol.step.Event;
 import java.util.ArrayList;
 import java.util.List;
 

@@ -6,7 +6,7 @@ import io.github.multipaxos.model.Ballot;
 import io.github.multipaxos.model.ClusterConfiguration;
 import io.github.multipaxos.model.Decree;
 import io.github.multipaxos.model.Membership;
-import io.github.multipaxos.protocol.SafetyViolation;
+import io.github.multipaxos.protocol.step.SafetyViolation;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;

@@ -1,6 +1,6 @@
 package io.github.multipaxos.testkit.scenario;
 
-import io.github.multipaxos.protocol.Event;
+import io.github.multipaxos.protocol.step.Event;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -2,7 +2,7 @@ package io.github.multipaxos.testkit.scenario;
 
 import io.github.multipaxos.model.Decree;
 import io.github.multipaxos.model.NodeId;
-import io.github.multipaxos.protocol.RecoveredState;
+import io.github.multipaxos.protocol.slots.RecoveredState;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;

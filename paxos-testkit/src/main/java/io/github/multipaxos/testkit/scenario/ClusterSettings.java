@@ -4,11 +4,11 @@ import io.github.multipaxos.model.Membership;
 import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.model.Quorums;
 import io.github.multipaxos.model.Versions;
-import io.github.multipaxos.protocol.LeaseTerms;
-import io.github.multipaxos.protocol.ProtocolConfig;
-import io.github.multipaxos.protocol.ProtocolLimits;
-import io.github.multipaxos.protocol.ProtocolTiming;
-import io.github.multipaxos.protocol.UpgradeTerms;
+import io.github.multipaxos.protocol.step.LeaseTerms;
+import io.github.multipaxos.protocol.step.ProtocolConfig;
+import io.github.multipaxos.protocol.step.ProtocolLimits;
+import io.github.multipaxos.protocol.step.ProtocolTiming;
+import io.github.multipaxos.protocol.step.UpgradeTerms;
 import java.util.TreeSet;
 
 /**

@@ -1,7 +1,7 @@
 package io.github.multipaxos.testkit.scenario;
 
 import io.github.multipaxos.model.NodeId;
-import io.github.multipaxos.protocol.RecoveredState;
+import io.github.multipaxos.protocol.slots.RecoveredState;
 import io.github.multipaxos.record.LogRecord;
 import io.github.multipaxos.testkit.network.Packet;
 import java.util.ArrayList;

@@ -1,7 +1,7 @@
 package io.github.multipaxos.testkit.scenario;
 
 import io.github.multipaxos.model.NodeId;
-import io.github.multipaxos.protocol.Event;
+import io.github.multipaxos.protocol.step.Event;
 import java.util.List;
 
 /** Directives for elections and leadership transfers. */

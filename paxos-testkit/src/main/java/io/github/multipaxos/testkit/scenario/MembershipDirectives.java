@@ -8,7 +8,7 @@ import io.github.multipaxos.model.Quorums;
 import io.github.multipaxos.model.Versions;
 import io.github.multipaxos.model.VoterSettings;
 import io.github.multipaxos.model.WantedMembers;
-import io.github.multipaxos.protocol.Event;
+import io.github.multipaxos.protocol.step.Event;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;

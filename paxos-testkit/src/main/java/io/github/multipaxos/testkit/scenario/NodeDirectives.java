@@ -1,7 +1,7 @@
 package io.github.multipaxos.testkit.scenario;
 
 import io.github.multipaxos.model.Versions;
-import io.github.multipaxos.protocol.RecoveredState;
+import io.github.multipaxos.protocol.slots.RecoveredState;
 import java.util.List;
 
 /** Directives for nodes and their disks: crashes, restarts, syncs, snapshots and damage. */

@@ -2,8 +2,8 @@ package io.github.multipaxos.testkit.scenario;
 
 import io.github.multipaxos.message.Message;
 import io.github.multipaxos.model.NodeId;
-import io.github.multipaxos.protocol.Effects;
-import io.github.multipaxos.protocol.Notice;
+import io.github.multipaxos.protocol.step.Effects;
+import io.github.multipaxos.protocol.step.Notice;
 import io.github.multipaxos.record.LogRecord;
 import io.github.multipaxos.testkit.network.Packet;
 

@@ -1,6 +1,6 @@
 package io.github.multipaxos.testkit.scenario;
 
-import io.github.multipaxos.protocol.SafetyViolation;
+import io.github.multipaxos.protocol.step.SafetyViolation;
 import java.util.List;
 
 /**

@@ -1,6 +1,6 @@
 package io.github.multipaxos.testkit.scenario;
 
-import io.github.multipaxos.protocol.SafetyViolation;
+import io.github.multipaxos.protocol.step.SafetyViolation;
 import org.jspecify.annotations.Nullable;
 
 /** The state of one run of a scenario: its cluster, once there is one, and its output. */

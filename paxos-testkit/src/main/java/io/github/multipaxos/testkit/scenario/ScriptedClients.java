@@ -6,9 +6,9 @@ import io.github.multipaxos.model.ClusterConfiguration;
 import io.github.multipaxos.model.Command;
 import io.github.multipaxos.model.CommandId;
 import io.github.multipaxos.model.WantedMembers;
-import io.github.multipaxos.protocol.Effects;
-import io.github.multipaxos.protocol.Event;
-import io.github.multipaxos.protocol.Outcome;
+import io.github.multipaxos.protocol.step.Effects;
+import io.github.multipaxos.protocol.step.Event;
+import io.github.multipaxos.protocol.step.Outcome;
 import java.util.Map;
 import java.util.TreeMap;
 

@@ -3,7 +3,7 @@ package io.github.multipaxos.testkit.scenario;
 import io.github.multipaxos.message.Message;
 import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.model.Versions;
-import io.github.multipaxos.protocol.Event;
+import io.github.multipaxos.protocol.step.Event;
 import io.github.multipaxos.testkit.network.MessageNetwork;
 import io.github.multipaxos.testkit.network.Packet;
 import java.util.ArrayList;

@@ -4,8 +4,8 @@ import io.github.multipaxos.message.SnapshotPart;
 import io.github.multipaxos.model.Bytes;
 import io.github.multipaxos.model.ClusterConfiguration;
 import io.github.multipaxos.model.SnapshotId;
-import io.github.multipaxos.protocol.Event;
-import io.github.multipaxos.protocol.StorageTask;
+import io.github.multipaxos.protocol.step.Event;
+import io.github.multipaxos.protocol.step.StorageTask;
 import java.util.TreeMap;
 import java.util.function.LongFunction;
 

@@ -5,7 +5,7 @@ import io.github.multipaxos.Consistency;
 import io.github.multipaxos.OutcomeUnknownException;
 import io.github.multipaxos.RejectedException;
 import io.github.multipaxos.model.Bytes;
-import io.github.multipaxos.node.SteppedNode;
+import io.github.multipaxos.node.host.SteppedNode;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiConsumer;

@@ -8,7 +8,7 @@ import io.github.multipaxos.log.tool.SimulatedRecovery;
 import io.github.multipaxos.model.ClusterId;
 import io.github.multipaxos.model.Decree;
 import io.github.multipaxos.model.NodeId;
-import io.github.multipaxos.protocol.RecoveredState;
+import io.github.multipaxos.protocol.slots.RecoveredState;
 import io.github.multipaxos.record.LogRecord;
 import io.github.multipaxos.spi.DurableLog;
 import io.github.multipaxos.testkit.simulation.engine.Timeline;

@@ -7,8 +7,8 @@ import io.github.multipaxos.message.Decrees;
 import io.github.multipaxos.message.Fetch;
 import io.github.multipaxos.message.SnapshotRequest;
 import io.github.multipaxos.model.NodeId;
-import io.github.multipaxos.protocol.Effects;
-import io.github.multipaxos.protocol.Event;
+import io.github.multipaxos.protocol.step.Effects;
+import io.github.multipaxos.protocol.step.Event;
 import java.util.List;
 
 /**

@@ -1,6 +1,6 @@
 package io.github.multipaxos.testkit.simulation;
 
-import io.github.multipaxos.node.TimeSource;
+import io.github.multipaxos.node.base.TimeSource;
 import io.github.multipaxos.testkit.simulation.engine.Timeline;
 
 /** The clocks of one machine. Both may be wrong, but the monotonic clock never goes back. */

@@ -2,7 +2,7 @@ package io.github.multipaxos.testkit.simulation;
 
 import io.github.multipaxos.message.Message;
 import io.github.multipaxos.model.NodeId;
-import io.github.multipaxos.protocol.Effects;
+import io.github.multipaxos.protocol.step.Effects;
 import io.github.multipaxos.record.LogRecord;
 import io.github.multipaxos.testkit.simulation.engine.CoreObserver;
 import java.util.ArrayList;

@@ -2,8 +2,8 @@ package io.github.multipaxos.testkit.simulation;
 
 import io.github.multipaxos.PaxosConfig;
 import io.github.multipaxos.model.NodeId;
-import io.github.multipaxos.node.SteppedNode;
-import io.github.multipaxos.node.TimeSource;
+import io.github.multipaxos.node.base.TimeSource;
+import io.github.multipaxos.node.host.SteppedNode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -9,7 +9,7 @@ import io.github.multipaxos.log.FileLog;
 import io.github.multipaxos.log.FileLogOptions;
 import io.github.multipaxos.model.ClusterId;
 import io.github.multipaxos.model.NodeId;
-import io.github.multipaxos.protocol.RecoveredState;
+import io.github.multipaxos.protocol.slots.RecoveredState;
 import io.github.multipaxos.testkit.memory.MemoryNetwork;
 import java.io.IOException;
 import java.nio.file.Path;

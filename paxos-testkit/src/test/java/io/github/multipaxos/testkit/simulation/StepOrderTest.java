@@ -7,7 +7,7 @@ import io.github.multipaxos.message.Envelope;
 import io.github.multipaxos.message.Message;
 import io.github.multipaxos.message.Message.Vow;
 import io.github.multipaxos.model.NodeId;
-import io.github.multipaxos.protocol.Effects;
+import io.github.multipaxos.protocol.step.Effects;
 import io.github.multipaxos.record.LogRecord;
 import io.github.multipaxos.testkit.simulation.engine.CoreObserver;
 import java.util.ArrayList;

@@ -6,7 +6,7 @@ import io.github.multipaxos.Codec;
 import io.github.multipaxos.Moment;
 import io.github.multipaxos.message.Message;
 import io.github.multipaxos.model.NodeId;
-import io.github.multipaxos.protocol.Effects;
+import io.github.multipaxos.protocol.step.Effects;
 import io.github.multipaxos.record.LogRecord;
 import io.github.multipaxos.testkit.Stateless;
 import io.github.multipaxos.testkit.simulation.Fault;

@@ -6,7 +6,7 @@ import io.github.multipaxos.model.Command;
 import io.github.multipaxos.model.CommandId;
 import io.github.multipaxos.model.Membership;
 import io.github.multipaxos.model.NodeId;
-import io.github.multipaxos.protocol.Event;
+import io.github.multipaxos.protocol.step.Event;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

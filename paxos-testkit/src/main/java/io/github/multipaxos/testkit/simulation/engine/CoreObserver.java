@@ -1,7 +1,7 @@
 package io.github.multipaxos.testkit.simulation.engine;
 
 import io.github.multipaxos.model.NodeId;
-import io.github.multipaxos.protocol.Effects;
+import io.github.multipaxos.protocol.step.Effects;
 
 /**
  * Observes the protocol cores of a run. A {@code RunObserver} that also implements this interface

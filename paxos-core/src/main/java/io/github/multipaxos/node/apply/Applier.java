@@ -1,0 +1,377 @@
+package io.github.multipaxos.node.apply;
+
+import io.github.multipaxos.OutcomeUnknownException;
+import io.github.multipaxos.PaxosException;
+import io.github.multipaxos.UnknownOutcomeReason;
+import io.github.multipaxos.logging.AsyncLogger;
+import io.github.multipaxos.model.Command;
+import io.github.multipaxos.model.CommandId;
+import io.github.multipaxos.model.Decree;
+import io.github.multipaxos.model.Identity;
+import io.github.multipaxos.model.SnapshotId;
+import io.github.multipaxos.node.base.Activity;
+import io.github.multipaxos.node.base.Scheduler;
+import io.github.multipaxos.node.base.StateMachineFailure;
+import io.github.multipaxos.node.client.ClientOperations;
+import io.github.multipaxos.node.client.PendingOperation;
+import io.github.multipaxos.node.client.PendingOperations;
+import io.github.multipaxos.node.client.ReadOperation;
+import io.github.multipaxos.node.state.HistoryCheck;
+import io.github.multipaxos.node.state.ReplicatedState;
+import io.github.multipaxos.node.storage.ReadablePrefix;
+import io.github.multipaxos.node.storage.SnapshotSchedule;
+import io.github.multipaxos.node.storage.Snapshots;
+import io.github.multipaxos.protocol.step.Effects.ChosenDecree;
+import io.github.multipaxos.protocol.step.Effects.LeasedRead;
+import io.github.multipaxos.protocol.step.Event;
+import io.github.multipaxos.spi.DurableLog;
+import io.github.multipaxos.spi.ShortageException;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+import org.slf4j.Logger;
+
+/**
+ * Applies chosen decrees in slot order, each slot once, and runs each read once its read index has
+ * been applied. While the node runs, the state machine is used only through this class.
+ *
+ * <p>The queue is only an optimization, because the log contains every chosen decree. A decree that
+ * is not in the queue, because the node has just started or the queue was full, is read from the
+ * log. A slow state machine therefore cannot make the queue grow without limit.
+ *
+ * <p>Has no thread of its own: {@link InlineApply} decides which thread calls {@link #runOnce}.
+ *
+ * @param <C> the command type
+ * @param <R> the result type
+ */
+public final class Applier<C, R> implements ReplicatedState.Outcomes<R> {
+
+  private static final Logger LOG = AsyncLogger.of("io.github.multipaxos.node");
+  private static final long READ_BACK_BYTES = 1L << 20;
+
+  private final ReplicatedState<C, R> state;
+  private final HistoryCheck history;
+  private final DurableLog log;
+  private final Identity self;
+  private final PendingOperations<PendingOperation<R>> proposals;
+  private final PendingOperations<ReadOperation<?>> reads;
+  private final ClientOperations<C, R> clientOperations;
+  private final Activity callbacks;
+  private final ReadablePrefix readable;
+  private final Snapshots snapshots;
+  private final Consumer<Event> inbox;
+  private final SnapshotSchedule schedule;
+  private final ApplyQueue queue;
+  private final Scheduler scheduler;
+  private volatile SnapshotId toInstall = SnapshotId.NONE;
+  private volatile long chosenThrough;
+  private volatile boolean isClosed;
+  private String shortage = "";
+
+  /** Creates an applier that first replays the committed entries that {@code state} lacks. */
+  public Applier(
+      Identity self,
+      DurableLog log,
+      ApplyQueue queue,
+      ClientOperations<C, R> clientOperations,
+      Activity callbacks,
+      ReplicatedState<C, R> state,
+      HistoryCheck history,
+      ReadablePrefix readable,
+      Snapshots snapshots,
+      SnapshotSchedule schedule,
+      Consumer<Event> inbox,
+      Scheduler scheduler) {
+    this.scheduler = scheduler;
+    this.inbox = inbox;
+    this.state = state;
+    this.history = history;
+    this.log = log;
+    this.self = self;
+    this.proposals = clientOperations.proposals();
+    this.reads = clientOperations.reads();
+    this.clientOperations = clientOperations;
+    this.callbacks = callbacks;
+    this.queue = queue;
+    this.readable = readable;
+    this.snapshots = snapshots;
+    this.schedule = schedule;
+    this.chosenThrough = readable.throughSlot();
+  }
+
+  /**
+   * Queues newly chosen decrees, followed by the reads that wait for them. Does not wake the apply
+   * thread. Called by the protocol thread.
+   */
+  public void submit(List<ChosenDecree> chosen, List<Long> dueReads, List<LeasedRead> leasedReads) {
+    for (ChosenDecree one : chosen) {
+      queue.add(one);
+      chosenThrough = Math.max(chosenThrough, one.slot()); // may be ahead already (rule L11)
+    }
+    for (Long read : dueReads) {
+      queue.add(read, chosenThrough);
+    }
+    for (LeasedRead read : leasedReads) {
+      queue.add(read, chosenThrough);
+    }
+  }
+
+  /**
+   * Returns whether the next call of {@link #runOnce} can apply a decree or run a read without
+   * reading from the disk and without taking a snapshot.
+   */
+  boolean isNextInMemory() {
+    ApplyQueue.Item next = queue.peek();
+    return next != null
+        && state.slot() >= next.afterSlot()
+        && toInstall.slot() <= state.slot()
+        && !schedule.isDue();
+  }
+
+  /**
+   * Schedules a fetched snapshot to be restored by the next call of {@link #runOnce}. The snapshot
+   * replaces every decree up to its slot, including those in the queue. Called by the protocol
+   * thread.
+   */
+  public void install(SnapshotId snapshot) {
+    toInstall = snapshot;
+    chosenThrough = Math.max(chosenThrough, snapshot.slot());
+    scheduler.applyReady();
+  }
+
+  /**
+   * Schedules every decree up to {@code throughSlot} to be applied. Decrees that are not in the
+   * queue are read from the log (rule L11). Called by the protocol thread.
+   */
+  public void resume(long throughSlot) {
+    chosenThrough = Math.max(chosenThrough, throughSlot);
+    scheduler.applyReady();
+  }
+
+  /**
+   * Queues a {@link io.github.multipaxos.Consistency#LOCAL} read, which does not wait for any slot.
+   * Called by any thread.
+   */
+  public void submitLocal(long read) {
+    queue.add(read, 0);
+    scheduler.applyReady();
+  }
+
+  /** Stops reading from the log on shutdown. Decrees already queued may still be applied. */
+  public void close() {
+    isClosed = true;
+  }
+
+  /** Returns whether all chosen decrees are applied, no read is queued and no snapshot is due. */
+  public boolean isUpToDate() {
+    return queue.isEmpty() && state.slot() >= chosenThrough && !schedule.isDue();
+  }
+
+  public long appliedThrough() {
+    return state.slot();
+  }
+
+  /**
+   * Applies decrees, runs a read or restores a snapshot, whichever is next. Returns false if
+   * nothing can be done now. If the next decree must be read from the log but has not been synced
+   * yet, the caller has to retry shortly.
+   *
+   * @throws IOException if the log cannot be read
+   * @throws StateMachineFailure if the state machine threw
+   */
+  boolean runOnce() throws IOException, StateMachineFailure {
+    try {
+      boolean isDone = doNext();
+      shortage = isDone ? "" : shortage;
+      return isDone;
+    } catch (ShortageException e) {
+      if (!shortage.equals(e.getMessage())) {
+        shortage = String.valueOf(e.getMessage());
+        LOG.warn("cannot read the log to apply commands, retries cause={}", shortage);
+      }
+      return false;
+    }
+  }
+
+  private boolean doNext() throws IOException, StateMachineFailure {
+    if (toInstall.slot() > state.slot()) {
+      install();
+      return true;
+    }
+    if (schedule.isDue()) {
+      schedule.begin(state, snapshots);
+    }
+    ApplyQueue.Item next = queue.peek();
+    if (next == null) {
+      return applyFromLog(chosenThrough);
+    }
+    if (state.slot() < next.afterSlot()) {
+      return applyFromLog(next.afterSlot());
+    }
+    queue.remove();
+    process(next);
+    return true;
+  }
+
+  private void process(ApplyQueue.Item item) throws StateMachineFailure {
+    if (item instanceof ApplyQueue.Item.Decided decided) {
+      ChosenDecree chosen = decided.chosen();
+      if (chosen.slot() > state.slot()) { // otherwise it was read from the log meanwhile
+        apply(chosen.slot(), chosen.decree());
+      }
+    } else if (item instanceof ApplyQueue.Item.Due due) {
+      run(due.read());
+    } else if (item instanceof ApplyQueue.Item.Leased leased) {
+      run(leased.due());
+    }
+  }
+
+  /** Runs a read whose read index has been applied (rule R3). */
+  private void run(long number) {
+    ReadOperation<?> read = reads.take(number);
+    if (read != null) {
+      callbacks.run(read.run(state.moment()));
+    }
+  }
+
+  /**
+   * Runs the query of a lease read, and then checks that the leader lease is still valid (rule R8).
+   * If the lease has expired, discards the result and retries the read with a read index.
+   */
+  private void run(LeasedRead due) {
+    ReadOperation<?> read = reads.get(due.read());
+    if (read == null) {
+      return;
+    }
+    Runnable answer = read.run(state.moment());
+    if (!clientOperations.isLeaseValid(due.endTick())) {
+      clientOperations.retryWithoutLease(due.read(), read);
+    } else if (reads.take(due.read()) != null) {
+      callbacks.run(answer);
+    }
+  }
+
+  /**
+   * Reads and applies the next batch of durable decrees from the log (rule D4). Used for decrees
+   * that are missing from the queue.
+   */
+  private boolean applyFromLog(long throughSlot) throws IOException, StateMachineFailure {
+    long first = state.slot() + 1;
+    long readableThrough = Math.min(throughSlot, readable.throughSlot());
+    if (isClosed || readableThrough < first) {
+      return false;
+    }
+    List<Decree> decrees = read(first, readableThrough);
+    if (toInstall.slot() >= first) {
+      return true; // the snapshot replaces these slots, and the log may lack them
+    }
+    if (decrees.isEmpty()) {
+      throw new IOException("the log lacks the chosen decree of slot " + first);
+    }
+    for (Decree decree : decrees) {
+      apply(state.slot() + 1, decree);
+    }
+    reportOwnCommands(decrees);
+    return true;
+  }
+
+  /**
+   * Notifies the protocol core of locally proposed commands that were applied directly from the
+   * log. The core may not know that these commands were chosen, and would keep retrying them (rule
+   * A9).
+   */
+  private void reportOwnCommands(List<Decree> decrees) {
+    List<Long> sequences = new ArrayList<>();
+    for (Decree decree : decrees) {
+      if (decree instanceof Decree.CommandBatch batch) {
+        for (Command command : batch.commands()) {
+          if (isOwn(command.id())) {
+            sequences.add(command.id().sequence());
+          }
+        }
+      }
+    }
+    if (!sequences.isEmpty()) {
+      inbox.accept(new Event.AppliedFromStorage(sequences));
+    }
+  }
+
+  /**
+   * Reads decrees from the log. A damaged record stops the node, which fetches the lost entries
+   * from its peers after a restart (rule D5).
+   */
+  private List<Decree> read(long firstSlot, long throughSlot) throws IOException {
+    try {
+      return log.read(firstSlot, throughSlot, READ_BACK_BYTES);
+    } catch (ShortageException e) {
+      throw e;
+    } catch (IOException e) {
+      throw new IOException(
+          "cannot apply slot "
+              + firstSlot
+              + ": "
+              + e.getMessage()
+              + ". Restart the node: it learns again from its peers what its log has lost",
+          e);
+    }
+  }
+
+  private void apply(long slot, Decree decree) throws StateMachineFailure {
+    state.apply(slot, decree, this);
+    history.onApplied(slot);
+    state.hashed().ifPresent(hash -> inbox.accept(new Event.StateHashed(hash)));
+    schedule.onApplied(slot, decree.bytes());
+  }
+
+  /**
+   * Restores the fetched snapshot (rule L7). A snapshot holds no command results, so pending
+   * proposals that it covers fail with an {@link OutcomeUnknownException}.
+   */
+  private void install() throws IOException, StateMachineFailure {
+    SnapshotId snapshot = toInstall;
+    snapshots.restoreNewest(state);
+    if (state.slot() < snapshot.slot()) {
+      throw new IOException(
+          "the snapshot of slot "
+              + snapshot.slot()
+              + " was fetched from a peer, but is now damaged or cannot be read; check the disk,"
+              + " then restart the node");
+    }
+    schedule.onInstalled(state.slot());
+    snapshots.removeBefore(state.slot());
+    List<Long> answered =
+        proposals.failIf(
+            sequence -> state.hasApplied(new CommandId(self.node(), self.boot(), sequence)),
+            Applier::resultLost);
+    inbox.accept(new Event.AppliedFromStorage(answered));
+  }
+
+  private static PaxosException resultLost() {
+    return new OutcomeUnknownException(
+        UnknownOutcomeReason.RESULT_LOST,
+        "the command was applied, but this node caught up from a snapshot, which does not contain"
+            + " the result");
+  }
+
+  @Override
+  public void applied(CommandId id, R result) {
+    if (isOwn(id)) {
+      PendingOperation<R> operation = proposals.take(id.sequence());
+      if (operation != null) {
+        callbacks.run(() -> operation.complete(result));
+      }
+    }
+  }
+
+  @Override
+  public void skipped(CommandId id) {
+    if (isOwn(id)) {
+      proposals.fail(id.sequence(), Applier::resultLost);
+    }
+  }
+
+  private boolean isOwn(CommandId id) {
+    return id.origin().equals(self.node()) && id.boot() == self.boot();
+  }
+}

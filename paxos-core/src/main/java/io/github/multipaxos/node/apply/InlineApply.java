@@ -1,0 +1,119 @@
+package io.github.multipaxos.node.apply;
+
+import io.github.multipaxos.concurrent.InlineBudget;
+import io.github.multipaxos.node.base.FailStop;
+import io.github.multipaxos.node.base.NodeSettings;
+import io.github.multipaxos.node.base.Scheduler;
+import io.github.multipaxos.node.base.StateMachineFailure;
+import io.github.multipaxos.node.observe.Stopwatch;
+import java.io.IOException;
+import java.util.concurrent.locks.ReentrantLock;
+
+/**
+ * Runs the {@link Applier} inline on the protocol thread as long as the state machine is fast, and
+ * on the apply thread otherwise. Applying inline reduces latency, because waking another thread
+ * takes longer than applying a few commands. A lock ensures that only one of the two threads runs
+ * the applier at a time, and that it sees the changes made by the other.
+ */
+public final class InlineApply {
+
+  /**
+   * The time limit for applying commands on the protocol thread. If it is exceeded, the apply
+   * thread takes over temporarily. The limit is far below the heartbeat interval, but long enough
+   * to apply several thousand commands.
+   */
+  private static final long LIMIT_NANOS = 2_000_000;
+
+  private final Applier<?, ?> applier;
+  private final Scheduler scheduler;
+  private final FailStop failStop;
+  private final boolean isApart;
+  private final InlineBudget budget;
+  private final Stopwatch stopwatch;
+  private final ReentrantLock applyLock = new ReentrantLock();
+
+  /**
+   * Creates an instance. If {@code applyApart} is set in the configuration, all commands are
+   * applied on the apply thread.
+   */
+  public InlineApply(
+      Applier<?, ?> applier,
+      Scheduler scheduler,
+      FailStop failStop,
+      NodeSettings<?, ?> settings,
+      Stopwatch stopwatch) {
+    this.applier = applier;
+    this.scheduler = scheduler;
+    this.isApart = settings.config().applyApart();
+    this.failStop = failStop;
+    this.budget = new InlineBudget(LIMIT_NANOS, settings.time()::nanos);
+    this.stopwatch = stopwatch;
+  }
+
+  /** Runs the applier once on the apply thread. Returns false if there was nothing to do. */
+  public boolean runOnce() {
+    applyLock.lock();
+    try {
+      return runOnce("apply");
+    } finally {
+      applyLock.unlock();
+    }
+  }
+
+  /**
+   * Runs the applier once on the calling thread, unless the node has failed. If the applier throws,
+   * the node is marked as failed before the apply lock is released. If the lock were released
+   * first, another thread could continue with a state machine in an undefined state, and might
+   * write that state to a snapshot.
+   */
+  private boolean runOnce(String thread) {
+    if (failStop.hasFailed()) {
+      return false;
+    }
+    long before = applier.appliedThrough();
+    stopwatch.applyBegins();
+    try {
+      boolean isDone = applier.runOnce();
+      stopwatch.applyEnds(before, applier.appliedThrough());
+      return isDone;
+    } catch (StateMachineFailure e) {
+      failStop.fail(e.getMessage(), e.getCause());
+    } catch (Error e) {
+      failStop.onError(thread, e);
+      scheduler.onUnexpected(e);
+    } catch (Throwable e) {
+      failStop.fail("cannot apply commands after slot " + applier.appliedThrough() + ": " + e, e);
+      if (!(e instanceof IOException)) {
+        scheduler.onUnexpected(e);
+      }
+    }
+    return false;
+  }
+
+  /**
+   * Applies the decrees that were just submitted, or wakes the apply thread to do so. Called by the
+   * protocol thread.
+   */
+  public void applyOrWake() {
+    boolean isDone = false;
+    if (scheduler.appliesInline() && !isApart && budget.isAvailable() && applyLock.tryLock()) {
+      try {
+        isDone = apply();
+      } finally {
+        applyLock.unlock();
+      }
+    }
+    if (!isDone) {
+      scheduler.applyReady();
+    }
+  }
+
+  private boolean apply() {
+    long began = budget.begin();
+    while (applier.isNextInMemory() && !budget.isExceeded(began) && !failStop.hasFailed()) {
+      runOnce("protocol");
+    }
+    budget.end(began);
+    return applier.isUpToDate();
+  }
+}

@@ -1,0 +1,71 @@
+package io.github.multipaxos.node.base;
+
+import io.github.multipaxos.logging.AsyncLogger;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
+import org.slf4j.Logger;
+
+/**
+ * Stops the node permanently and records the first reason given (rule D2). A node that cannot trust
+ * its disk, its state machine or its own memory must not send another message.
+ */
+public final class FailStop {
+
+  private static final Logger LOG = AsyncLogger.of("io.github.multipaxos.node");
+
+  private static final String OUT_OF_MEMORY =
+      "a thread of the node ran out of memory; restart the process with a larger heap (java -Xmx)";
+
+  private final AtomicReference<String> reason = new AtomicReference<>();
+
+  /** Stops the node unless it has stopped already. Called by any thread; returns at once. */
+  public void fail(String why, Throwable cause) {
+    if (reason.compareAndSet(null, why)) {
+      LOG.error("the node failed and stops reason={}", why, cause);
+    }
+  }
+
+  /**
+   * Stops the node because one of its threads threw an error. Uses a fixed reason if there is not
+   * enough memory to build the error message.
+   */
+  public void onError(String thread, Throwable error) {
+    try {
+      fail("the " + thread + " thread failed: " + error + adviceFor(error), error);
+    } catch (Throwable another) {
+      reason.compareAndSet(null, OUT_OF_MEMORY);
+    }
+  }
+
+  private static String adviceFor(Throwable error) {
+    return error instanceof OutOfMemoryError
+        ? "; restart the process. If it runs out of heap again, raise java -Xmx, which is "
+            + (Runtime.getRuntime().maxMemory() >> 20)
+            + " MiB, or lower the memory limits in PaxosConfig"
+        : "";
+  }
+
+  /**
+   * Returns whether an error thrown by application code is fatal to the process: any {@link
+   * VirtualMachineError} except a stack overflow. A non-fatal error, such as a failed assertion,
+   * affects only the call that threw it.
+   */
+  public static boolean isFatal(Throwable error) {
+    return error instanceof VirtualMachineError && !(error instanceof StackOverflowError);
+  }
+
+  /** Stops the node for a failure that was not caused by an exception. */
+  public void fail(String why) {
+    if (reason.compareAndSet(null, why)) {
+      LOG.error("the node failed and stops reason={}", why);
+    }
+  }
+
+  public boolean hasFailed() {
+    return reason.get() != null;
+  }
+
+  public Optional<String> reason() {
+    return Optional.ofNullable(reason.get());
+  }
+}

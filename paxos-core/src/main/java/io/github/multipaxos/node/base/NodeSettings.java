@@ -1,0 +1,264 @@
+package io.github.multipaxos.node.base;
+
+import io.github.multipaxos.Codec;
+import io.github.multipaxos.NodeListener;
+import io.github.multipaxos.PaxosConfig;
+import io.github.multipaxos.StateMachine;
+import io.github.multipaxos.model.ClusterConfiguration;
+import io.github.multipaxos.model.ClusterId;
+import io.github.multipaxos.model.Identity;
+import io.github.multipaxos.model.Members;
+import io.github.multipaxos.model.Membership;
+import io.github.multipaxos.model.NodeId;
+import io.github.multipaxos.model.Versions;
+import io.github.multipaxos.protocol.step.LeaseTerms;
+import io.github.multipaxos.protocol.step.ProtocolConfig;
+import io.github.multipaxos.protocol.step.ProtocolLimits;
+import io.github.multipaxos.protocol.step.ProtocolTiming;
+import io.github.multipaxos.protocol.step.UpgradeTerms;
+import io.github.multipaxos.spi.DurableLog;
+import io.github.multipaxos.spi.Transport;
+import java.io.IOException;
+import java.util.Collections;
+import java.util.Optional;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The settings and components with which a node is started.
+ *
+ * @param <C> the command type
+ * @param <R> the result type
+ * @param cluster the id of the cluster
+ * @param self the id of this node
+ * @param members all members, including this node. After the first configuration change, the log
+ *     defines the membership, and this list only supplies addresses
+ * @param isJoining whether this node joins an existing cluster, rather than being one of its
+ *     initial members
+ * @param machine the application's state machine
+ * @param codec encodes the application's commands
+ * @param log stores the node's records and snapshots durably
+ * @param transport exchanges messages with the other members
+ * @param config the configuration
+ * @param listener receives the events of the node
+ * @param time the clocks of the node
+ * @param level the newest feature level of the library that the node supports
+ * @param isExisting whether the node refuses to start with an empty log
+ */
+public record NodeSettings<C, R>(
+    ClusterId cluster,
+    NodeId self,
+    Members members,
+    boolean isJoining,
+    StateMachine<C, R> machine,
+    Codec<C> codec,
+    DurableLog log,
+    Transport transport,
+    PaxosConfig config,
+    NodeListener listener,
+    TimeSource time,
+    int level,
+    boolean isExisting) {
+
+  /**
+   * The maximum snapshot transfer rate, in bytes per tick. The cap only prevents {@code long}
+   * overflow, and is too high to slow down a transfer.
+   */
+  private static final long MAX_BYTES_PER_TICK = 1L << 30;
+
+  /** Checks that the members include this node. */
+  public NodeSettings {
+    if (members.get(self).isEmpty()) {
+      throw new IllegalArgumentException("node " + self + " is not among the members " + members);
+    }
+  }
+
+  /** Creates the settings of a node that supports the newest feature level of this release. */
+  public NodeSettings(
+      ClusterId cluster,
+      NodeId self,
+      Members members,
+      boolean isJoining,
+      StateMachine<C, R> machine,
+      Codec<C> codec,
+      DurableLog log,
+      Transport transport,
+      PaxosConfig config,
+      NodeListener listener,
+      TimeSource time) {
+    this(
+        cluster,
+        self,
+        members,
+        isJoining,
+        machine,
+        codec,
+        log,
+        transport,
+        config,
+        listener,
+        time,
+        Versions.NEWEST_LEVEL);
+  }
+
+  /** Creates the settings of a node that may begin with an empty log. */
+  public NodeSettings(
+      ClusterId cluster,
+      NodeId self,
+      Members members,
+      boolean isJoining,
+      StateMachine<C, R> machine,
+      Codec<C> codec,
+      DurableLog log,
+      Transport transport,
+      PaxosConfig config,
+      NodeListener listener,
+      TimeSource time,
+      int level) {
+    this(
+        cluster, self, members, isJoining, machine, codec, log, transport, config, listener, time,
+        level, false);
+  }
+
+  /** Returns a copy of these settings with which the node refuses to start with an empty log. */
+  public NodeSettings<C, R> existing() {
+    return new NodeSettings<>(
+        cluster, self, members, isJoining, machine, codec, log, transport, config, listener, time,
+        level, true);
+  }
+
+  /** Returns the newest feature level and command version that this node supports. */
+  public Versions supported() {
+    int commands = machine.newestCommandVersion();
+    if (commands == Versions.ANY_COMMANDS && !isWitness()) {
+      throw new IllegalArgumentException(
+          "newestCommandVersion() returns "
+              + commands
+              + ", which is reserved for witnesses; return the newest version that apply() implements");
+    }
+    return Versions.supported(level, commands);
+  }
+
+  /**
+   * Checks that a required setting of the node builder is not null, and returns it.
+   *
+   * @throws IllegalArgumentException if {@code value} is null
+   */
+  public static <T> T required(@Nullable T value, String what) {
+    if (value == null) {
+      throw new IllegalArgumentException(
+          "the node builder needs " + what + ", which is missing or null");
+    }
+    return value;
+  }
+
+  /**
+   * Returns the ids of the cluster's initial members; empty if this node joins an existing cluster.
+   */
+  public SortedSet<NodeId> firstVoters() {
+    return isJoining ? Collections.emptySortedSet() : new TreeSet<>(members.ids());
+  }
+
+  /** Returns whether this node is a witness, which has no state machine. */
+  public boolean isWitness() {
+    return machine instanceof NoStateMachine;
+  }
+
+  /**
+   * Checks that this node has a state machine if it is an initial member of the cluster.
+   *
+   * @throws IOException if this node is a witness and was not started with {@code joins()}
+   */
+  public void requireStateMachine() throws IOException {
+    if (isWitness() && !isJoining) {
+      throw new IOException(
+          "node "
+              + self
+              + " is a witness, but the first members of a cluster need a state machine; start it"
+              + " with joins(), a new id and an empty directory, and add it with"
+              + " changeMembers(to -> to.addWitness(…))");
+    }
+  }
+
+  /**
+   * Checks that this node supports the cluster's active feature level and command version,
+   * according to the node's log and snapshots.
+   *
+   * @throws IOException if the node does not support them, for example after a downgrade
+   */
+  public void requireSupport(Optional<ClusterConfiguration> recovered) throws IOException {
+    Optional<String> problem = recovered.flatMap(it -> supported().whyTooOld(self, it.versions()));
+    if (problem.isPresent()) {
+      throw new IOException(problem.get());
+    }
+  }
+
+  /**
+   * Returns the cluster's initial configuration; {@link ClusterConfiguration#UNKNOWN} if this node
+   * joins an existing cluster.
+   */
+  public ClusterConfiguration firstConfiguration() {
+    return isJoining ? ClusterConfiguration.UNKNOWN : ClusterConfiguration.first(members.ids());
+  }
+
+  /**
+   * Returns the membership from the startup settings, which this node uses until it learns a
+   * configuration from the log. If this node is joining an existing cluster, the result excludes
+   * this node, and is empty if the settings list no other member.
+   */
+  private Membership initialMembership() {
+    SortedSet<NodeId> ids = new TreeSet<>(members.ids());
+    if (isJoining) {
+      ids.remove(self);
+    }
+    return Membership.majorityOf(ids);
+  }
+
+  /** Returns the part of these settings that the protocol needs. */
+  public ProtocolConfig protocolConfig(Identity identity, Ticks ticks) {
+    return new ProtocolConfig(
+        self,
+        identity.boot(),
+        initialMembership(),
+        timing(ticks),
+        new ProtocolLimits(
+            config.windowSlots(),
+            config.windowBytes(),
+            config.batchBytes(),
+            config.maxPendingBytes(),
+            transferBytesPerTick()),
+        identity.incarnation() ^ identity.boot() << 32 ^ self.value(),
+        new UpgradeTerms(
+            supported(),
+            upgradeTicks(ticks),
+            upgradeTicks(ticks) > 0
+                && transport.exchangesClusterIds()
+                && !log.firstEpoch().voters().isEmpty()));
+  }
+
+  private ProtocolTiming timing(Ticks ticks) {
+    int heartbeatTicks = ticks.of(config.heartbeat());
+    return new ProtocolTiming(
+        heartbeatTicks,
+        Math.max(ticks.of(config.electionTimeout()), heartbeatTicks + 1),
+        ticks.of(config.retransmit()),
+        LeaseTerms.of(
+            config.leaseDuration().toMillis(), config.clockDrift(), config.tick().toNanos()));
+  }
+
+  private long upgradeTicks(Ticks ticks) {
+    return config.upgradeDelay().isZero() ? 0 : Math.max(1, ticks.within(config.upgradeDelay()));
+  }
+
+  private long transferBytesPerTick() {
+    double seconds = config.tick().toNanos() / 1e9;
+    double bytes = config.transferBytesPerSecond() * seconds; // as a long it could overflow
+    return (long) Math.max(1, Math.min(bytes, MAX_BYTES_PER_TICK));
+  }
+
+  /** Returns the name of one of this node's threads. */
+  public String threadName(String threadRole) {
+    return "paxos-" + cluster + "-" + self + "-" + threadRole;
+  }
+}

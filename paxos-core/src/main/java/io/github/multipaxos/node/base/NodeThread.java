@@ -1,0 +1,19 @@
+package io.github.multipaxos.node.base;
+
+/**
+ * An internal thread of a node. Code on such a thread must not wait for a future of the node, which
+ * could deadlock.
+ */
+public final class NodeThread extends Thread {
+
+  private final NodeSettings<?, ?> node;
+
+  public NodeThread(NodeSettings<?, ?> node, String threadRole, Runnable task) {
+    super(task, node.threadName(threadRole));
+    this.node = node;
+  }
+
+  public boolean isOf(NodeSettings<?, ?> other) {
+    return node == other;
+  }
+}

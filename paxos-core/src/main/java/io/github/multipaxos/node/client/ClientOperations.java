@@ -1,0 +1,350 @@
+package io.github.multipaxos.node.client;
+
+import io.github.multipaxos.Codec;
+import io.github.multipaxos.Consistency;
+import io.github.multipaxos.Moment;
+import io.github.multipaxos.OutcomeUnknownException;
+import io.github.multipaxos.PaxosConfig;
+import io.github.multipaxos.PaxosException;
+import io.github.multipaxos.RejectedException;
+import io.github.multipaxos.RejectionReason;
+import io.github.multipaxos.UnknownOutcomeReason;
+import io.github.multipaxos.model.Bytes;
+import io.github.multipaxos.model.ClusterConfiguration;
+import io.github.multipaxos.model.Command;
+import io.github.multipaxos.model.CommandId;
+import io.github.multipaxos.model.Identity;
+import io.github.multipaxos.model.NodeId;
+import io.github.multipaxos.node.base.Inbox;
+import io.github.multipaxos.node.base.NodeSettings;
+import io.github.multipaxos.node.base.Ticks;
+import io.github.multipaxos.node.base.UserCode;
+import io.github.multipaxos.node.client.PendingOperation.EndListener;
+import io.github.multipaxos.node.observe.Stopwatch;
+import io.github.multipaxos.node.peers.VotingAdmission;
+import io.github.multipaxos.protocol.step.Effects;
+import io.github.multipaxos.protocol.step.Event;
+import io.github.multipaxos.protocol.step.Outcome;
+import java.time.Duration;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.SortedSet;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+import java.util.function.LongConsumer;
+import java.util.function.Supplier;
+
+/**
+ * Accepts proposals and reads from the threads of the application. Encodes commands, applies the
+ * {@link OperationLimiter} limits, and completes the future of each operation with a result, a
+ * {@link RejectedException} or an {@link OutcomeUnknownException} (rule C1).
+ *
+ * @param <C> the command type
+ * @param <R> the result type
+ */
+public final class ClientOperations<C, R> {
+
+  /**
+   * The error message for a proposal or read made from inside the state machine or a query. Such
+   * calls are rejected because {@code apply} runs on every replica and again on log replay, so the
+   * call would be repeated each time.
+   */
+  public static final String PROPOSED_INSIDE =
+      "propose() or read() was called from inside the state machine or a query. Every replica"
+          + " applies each command, and does so again when it replays its log: use the state directly, or"
+          + " return a result and let the caller propose the next command";
+
+  private static final Duration MAX_TIMEOUT = Duration.ofDays(365);
+
+  private final Codec<C> codec;
+  private final boolean isWitness;
+  private final Identity self;
+  private final PaxosConfig config;
+  private final Ticks ticks;
+  private final Inbox inbox;
+  private final Supplier<SortedSet<NodeId>> awaited;
+  private final UserCode userCode;
+  private final EndListener proposalEnds;
+  private final EndListener readEnds;
+  private final OperationLimiter limiter;
+  private final PendingOperations<PendingOperation<R>> proposals;
+  private final PendingOperations<ReadOperation<?>> reads;
+  private volatile MembershipStatus memberStatus = MembershipStatus.MEMBER;
+
+  /**
+   * Creates an instance with no pending operations.
+   *
+   * @param awaited returns the members that must still {@linkplain VotingAdmission confirm} this
+   *     node's data directory before it may vote
+   */
+  public ClientOperations(
+      NodeSettings<C, ?> settings,
+      Identity self,
+      Ticks ticks,
+      Inbox inbox,
+      OperationLimiter limiter,
+      UserCode userCode,
+      Stopwatch stopwatch,
+      Supplier<SortedSet<NodeId>> awaited) {
+    this.codec = settings.codec();
+    this.isWitness = settings.isWitness();
+    this.self = self;
+    this.config = settings.config();
+    this.awaited = awaited;
+    this.userCode = userCode;
+    this.proposalEnds = stopwatch::proposalEnds;
+    this.readEnds = stopwatch::readEnds;
+    this.ticks = ticks;
+    this.inbox = inbox;
+    this.limiter = limiter;
+    this.proposals = new PendingOperations<>(limiter);
+    this.reads = new PendingOperations<>(limiter);
+  }
+
+  /**
+   * Updates this node's membership status from the given configuration. Called during node startup,
+   * and afterwards only by the protocol thread.
+   */
+  public void onMembers(ClusterConfiguration members) {
+    memberStatus = MembershipStatus.of(self.node(), members);
+  }
+
+  public PendingOperations<PendingOperation<R>> proposals() {
+    return proposals;
+  }
+
+  public PendingOperations<ReadOperation<?>> reads() {
+    return reads;
+  }
+
+  public CompletableFuture<R> propose(C command, Duration wanted) {
+    if (isWitness || userCode.proposesInside()) {
+      return rejected(proposalEnds, isWitness ? noStateMachine() : proposedInside());
+    }
+    if (memberStatus.isRemoved()) {
+      return rejected(proposalEnds, memberStatus.removed());
+    }
+    Duration timeout = bounded(wanted);
+    byte[] payload =
+        codec.encode(Objects.requireNonNull(command, "propose(…) needs a command, which is null"));
+    if (payload.length > config.maxCommandBytes()) {
+      return rejected(proposalEnds, tooLarge(payload.length));
+    }
+    long bytes = Math.max(1, payload.length);
+    RejectedException refusal = limiter.tryAcquire(bytes);
+    if (refusal != null) {
+      return rejected(proposalEnds, refusal);
+    }
+    long now = ticks.nanos(); // read once, because reading the clock is expensive
+    PendingOperation<R> operation =
+        new PendingOperation<>(bytes, now, timeout, userCode, proposalEnds);
+    long sequence = proposals.add(operation);
+    CommandId id = new CommandId(self.node(), self.boot(), sequence);
+    long deadlineTick = ticks.at(now) + ticks.of(timeout);
+    inbox.put(new Event.Proposed(new Command(id, Bytes.wrap(payload)), deadlineTick));
+    return operation.future();
+  }
+
+  private <T> CompletableFuture<T> rejected(EndListener listener, RejectedException rejection) {
+    listener.onEnd(ticks.nanos(), rejection);
+    return CompletableFuture.failedFuture(rejection);
+  }
+
+  private static RejectedException proposedInside() {
+    return new RejectedException(RejectionReason.INSIDE_STATE_MACHINE, PROPOSED_INSIDE);
+  }
+
+  /**
+   * Returns the exception with which a witness rejects all commands, reads and snapshot requests.
+   */
+  public RejectedException noStateMachine() {
+    return new RejectedException(
+        RejectionReason.WITNESS,
+        "node "
+            + self.node()
+            + " is a witness: it votes, but has no state machine; use another member");
+  }
+
+  private RejectedException tooLarge(int bytes) {
+    return new RejectedException(
+        RejectionReason.TOO_LARGE,
+        "the command has "
+            + bytes
+            + " bytes, the limit is "
+            + config.maxCommandBytes()
+            + "; split it, or raise maxCommandBytes on every node");
+  }
+
+  /**
+   * Submits a read, whose query runs once the local state is recent enough for the requested
+   * consistency level. A {@link Consistency#LOCAL} read bypasses the protocol thread: this method
+   * passes the read's operation number to the {@code local} callback, which queues the query.
+   */
+  public <T> CompletableFuture<T> read(
+      Consistency consistency, Function<Moment, T> query, Duration wanted, LongConsumer local) {
+    if (isWitness || userCode.proposesInside()) {
+      return rejected(readEnds, isWitness ? noStateMachine() : proposedInside());
+    }
+    if (memberStatus.isRemoved() && consistency != Consistency.LOCAL) {
+      return rejected(readEnds, memberStatus.removed());
+    }
+    Duration timeout = bounded(wanted);
+    RejectedException refusal = limiter.tryAcquire(0);
+    if (refusal != null) {
+      return rejected(readEnds, refusal);
+    }
+    ReadOperation<T> operation =
+        new ReadOperation<>(query, ticks.nanos(), timeout, userCode, readEnds);
+    long number = reads.add(operation);
+    if (consistency == Consistency.LOCAL) {
+      local.accept(number);
+    } else {
+      inbox.put(readEvent(consistency, number, deadlineTick(timeout)));
+    }
+    return operation.future();
+  }
+
+  private Event.ClientRead readEvent(Consistency consistency, long number, long deadlineTick) {
+    if (consistency instanceof Consistency.AtMostStale stale) {
+      return new Event.StaleReadRequested(number, deadlineTick, ticks.within(bounded(stale.age())));
+    }
+    return consistency == Consistency.LEASE
+        ? new Event.LeasedReadRequested(number, deadlineTick)
+        : new Event.ReadRequested(number, deadlineTick);
+  }
+
+  /**
+   * Reads the clock, and returns whether a leader lease that expires at the start of {@code
+   * endTick} is still valid (rule R8).
+   */
+  public boolean isLeaseValid(long endTick) {
+    return ticks.now() < endTick;
+  }
+
+  /**
+   * Retries a lease read as a read-index read, because the lease expired before the query finished
+   * (rule R8).
+   */
+  public void retryWithoutLease(long number, ReadOperation<?> read) {
+    Duration left = Duration.ofNanos(read.remainingNanos(ticks.nanos()));
+    inbox.put(new Event.ReadRequested(number, deadlineTick(bounded(left))));
+  }
+
+  /** Limits a timeout to one year, because a deadline in nanoseconds would otherwise overflow. */
+  private static Duration bounded(Duration timeout) {
+    if (timeout.isNegative()) {
+      return Duration.ZERO;
+    }
+    return timeout.compareTo(MAX_TIMEOUT) < 0 ? timeout : MAX_TIMEOUT;
+  }
+
+  private long deadlineTick(Duration timeout) {
+    return ticks.now() + ticks.of(timeout);
+  }
+
+  /**
+   * Fails the futures of rejected proposals, proposals with an unknown outcome, and timed-out
+   * reads.
+   */
+  public void reportFailures(Effects effects) {
+    for (Outcome outcome : effects.outcomes()) {
+      proposals.fail(outcome.sequence(), () -> failureOf(outcome));
+    }
+    for (Long read : effects.failedReads()) {
+      reads.fail(read, this::readFailure);
+    }
+  }
+
+  private PaxosException failureOf(Outcome outcome) {
+    if (outcome instanceof Outcome.Rejected rejected) {
+      return switch (rejected.reason()) {
+        case OVERLOADED ->
+            new RejectedException(
+                RejectionReason.OVERLOADED,
+                "the leader has too many commands in flight; retry after a pause",
+                config.retransmit());
+        case DEADLINE ->
+            new RejectedException(
+                RejectionReason.DEADLINE,
+                "the command timed out before a leader took it; " + timeoutAdvice());
+        case STOPPED ->
+            new RejectedException(
+                RejectionReason.STOPPED, "the node closed before a leader took the command");
+      };
+    }
+    return switch (((Outcome.Unknown) outcome).reason()) {
+      case DEADLINE ->
+          new OutcomeUnknownException(
+              UnknownOutcomeReason.DEADLINE,
+              "the command timed out; it may have been applied, or may still be applied");
+      case LEADER_CHANGED ->
+          new OutcomeUnknownException(
+              UnknownOutcomeReason.LEADER_CHANGED,
+              "the leader that had the command was replaced, and the new leader has too many"
+                  + " commands in flight");
+      case STOPPED ->
+          new OutcomeUnknownException(
+              UnknownOutcomeReason.STOPPED, "the node closed while the command was in flight");
+    };
+  }
+
+  private PaxosException readFailure() {
+    return new RejectedException(
+        RejectionReason.DEADLINE,
+        "the read timed out before a leader confirmed it; " + timeoutAdvice());
+  }
+
+  /**
+   * Returns the troubleshooting advice to include in the exception when an operation times out. A
+   * node with a new data directory may not vote until all other members have confirmed the
+   * directory (rule N4); until then, the advice lists the members that have not done so.
+   */
+  private String timeoutAdvice() {
+    String problem = memberStatus.problem();
+    if (!problem.isEmpty()) {
+      return problem;
+    }
+    Optional<String> shortage = limiter.shortage();
+    if (shortage.isPresent()) {
+      return "use another node until this one can write to its log again: " + shortage.get();
+    }
+    SortedSet<NodeId> missing = awaited.get();
+    return missing.isEmpty()
+        ? "check that a majority of the members is up and connected"
+        : "this node's data directory is new, and the node may not vote until every other member"
+            + " has confirmed it; start the missing members or check their connections: "
+            + missing;
+  }
+
+  /**
+   * Fails the operations that are past their deadline by more than a grace period. This is the
+   * watchdog's fallback for when the protocol thread, which normally enforces deadlines, is
+   * blocked.
+   */
+  public void failOverdue() {
+    long grace = config.tick().toNanos() * 3 + Duration.ofMillis(100).toNanos();
+    long now = ticks.nanos();
+    proposals.failOverdue(
+        now, grace, () -> failureOf(new Outcome.Unknown(0, Outcome.UnknownCode.DEADLINE)));
+    reads.failOverdue(now, grace, this::readFailure);
+  }
+
+  /** Rejects an event left in the inbox at shutdown if it is a proposal; ignores other events. */
+  public void reject(Event event, String why) {
+    if (event instanceof Event.Proposed proposed) {
+      proposals.fail(
+          proposed.command().id().sequence(),
+          () -> new RejectedException(RejectionReason.STOPPED, why));
+    }
+  }
+
+  /** Fails all operations in flight, and rejects all later ones. */
+  public void failAll(String why) {
+    proposals.failAll(() -> new OutcomeUnknownException(UnknownOutcomeReason.STOPPED, why));
+    reads.failAll(() -> new RejectedException(RejectionReason.STOPPED, why));
+  }
+
+  public boolean isIdle() {
+    return proposals.isEmpty() && reads.isEmpty();
+  }
+}

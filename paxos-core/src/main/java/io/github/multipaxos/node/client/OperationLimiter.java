@@ -1,0 +1,115 @@
+package io.github.multipaxos.node.client;
+
+import io.github.multipaxos.RejectedException;
+import io.github.multipaxos.RejectionReason;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Applies back-pressure to clients: limits the number and total size of the client operations that
+ * this node has in flight. An operation is rejected before it is sent to any peer, so a rejected
+ * command is guaranteed not to be applied.
+ */
+public final class OperationLimiter {
+
+  private final int maxOperations;
+  private final long maxBytes;
+  private final Duration retryAfter;
+  private final AtomicInteger operations = new AtomicInteger();
+  private final AtomicLong bytes = new AtomicLong();
+  private volatile @Nullable String closed;
+  private volatile @Nullable String shortage;
+
+  public OperationLimiter(int maxOperations, long maxBytes, Duration retryAfter) {
+    this.retryAfter = retryAfter;
+    this.maxOperations = maxOperations;
+    this.maxBytes = maxBytes;
+  }
+
+  /**
+   * Reserves capacity for an operation of {@code operationBytes}. Returns null on success, and
+   * otherwise the exception with which the operation must be rejected.
+   */
+  @Nullable RejectedException tryAcquire(long operationBytes) {
+    RejectedException refusal = refusal();
+    if (refusal != null) {
+      return refusal;
+    }
+    String lacking = shortage;
+    if (lacking != null && operationBytes > 0) {
+      return new RejectedException(
+          RejectionReason.STORAGE,
+          lacking + "; the node accepts commands again automatically when that succeeds",
+          retryAfter);
+    }
+    int ahead = operations.getAndIncrement();
+    long before = bytes.getAndAdd(operationBytes);
+    if (ahead < maxOperations && before + operationBytes <= maxBytes) {
+      return null;
+    }
+    release(operationBytes);
+    return new RejectedException(
+        RejectionReason.OVERLOADED,
+        "the node has "
+            + ahead
+            + " operations of "
+            + before
+            + " bytes in flight, the limits are "
+            + maxOperations
+            + " and "
+            + maxBytes
+            + "; retry after a pause",
+        retryAfter);
+  }
+
+  /**
+   * Returns the exception with which to reject an operation if the node is closed, or null if it is
+   * still open.
+   */
+  public @Nullable RejectedException refusal() {
+    String why = closed;
+    return why == null ? null : new RejectedException(RejectionReason.STOPPED, why);
+  }
+
+  /**
+   * Records that the log is short of a resource, such as disk space. An empty {@code reason} means
+   * that the shortage has ended. During a shortage only reads are accepted.
+   */
+  public void onShortage(Optional<String> reason) {
+    shortage = reason.orElse(null);
+  }
+
+  /** Returns why the log is short of a resource, such as disk space; empty if it is not. */
+  public Optional<String> shortage() {
+    return Optional.ofNullable(shortage);
+  }
+
+  /**
+   * Releases the capacity of a completed operation, so that it no longer counts towards the limits.
+   */
+  void release(long operationBytes) {
+    operations.decrementAndGet();
+    bytes.addAndGet(-operationBytes);
+  }
+
+  /**
+   * Rejects every operation from now on. If called repeatedly, the rejections use the reason from
+   * the first call.
+   */
+  public void close(String why) {
+    if (closed == null) {
+      closed = why;
+    }
+  }
+
+  public int operations() {
+    return operations.get();
+  }
+
+  public long bytes() {
+    return bytes.get();
+  }
+}

@@ -1,0 +1,84 @@
+package io.github.multipaxos.node.client;
+
+import io.github.multipaxos.node.base.TimeSource;
+import io.github.multipaxos.node.base.UserCode;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * An operation that a caller waits for.
+ *
+ * @param <T> the result type
+ */
+public class PendingOperation<T> {
+
+  private final CompletableFuture<T> future;
+  private final long bytes;
+  private final long beganNanos;
+  private final long deadlineNanos;
+  private final EndListener listener;
+  private long number;
+
+  /** Called when an operation ends, before the callbacks of its future run. */
+  interface EndListener {
+    void onEnd(long beganNanos, @Nullable Throwable failure);
+  }
+
+  /**
+   * Creates an operation.
+   *
+   * @param bytes the size that counts towards the limit of {@link OperationLimiter}
+   * @param beganNanos the time of the call, by {@link TimeSource#nanos}
+   * @param timeout how long the caller waits
+   * @param userCode tracks the callbacks that run when the future completes
+   */
+  PendingOperation(
+      long bytes, long beganNanos, Duration timeout, UserCode userCode, EndListener listener) {
+    this.future = new NodeFuture<>(userCode);
+    this.bytes = bytes;
+    this.beganNanos = beganNanos;
+    this.deadlineNanos = beganNanos + timeout.toNanos();
+    this.listener = listener;
+  }
+
+  CompletableFuture<T> future() {
+    return future;
+  }
+
+  public void complete(T result) {
+    listener.onEnd(beganNanos, null);
+    future.complete(result);
+  }
+
+  void fail(Throwable failure) {
+    listener.onEnd(beganNanos, failure);
+    future.completeExceptionally(failure);
+  }
+
+  /**
+   * Sets the number that identifies the operation. Called before any other thread sees the
+   * operation.
+   */
+  void setNumber(long number) {
+    this.number = number;
+  }
+
+  long number() {
+    return number;
+  }
+
+  long bytes() {
+    return bytes;
+  }
+
+  /** Returns the time until the deadline. */
+  long remainingNanos(long nowNanos) {
+    return deadlineNanos - nowNanos;
+  }
+
+  /** Returns whether the deadline passed more than {@code graceNanos} ago. */
+  boolean isOverdue(long nowNanos, long graceNanos) {
+    return nowNanos - deadlineNanos > graceNanos;
+  }
+}

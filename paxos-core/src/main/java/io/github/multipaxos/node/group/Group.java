@@ -1,0 +1,363 @@
+package io.github.multipaxos.node.group;
+
+import io.github.multipaxos.Consistency;
+import io.github.multipaxos.Moment;
+import io.github.multipaxos.NodeStatus;
+import io.github.multipaxos.PaxosConfig;
+import io.github.multipaxos.RejectedException;
+import io.github.multipaxos.RejectionReason;
+import io.github.multipaxos.message.Message;
+import io.github.multipaxos.model.ClusterConfiguration;
+import io.github.multipaxos.model.NodeId;
+import io.github.multipaxos.model.Role;
+import io.github.multipaxos.model.WantedMembers;
+import io.github.multipaxos.node.apply.Applier;
+import io.github.multipaxos.node.apply.ApplyQueue;
+import io.github.multipaxos.node.apply.InlineApply;
+import io.github.multipaxos.node.base.Inbox;
+import io.github.multipaxos.node.base.NodeSettings;
+import io.github.multipaxos.node.base.Scheduler;
+import io.github.multipaxos.node.client.ClientOperations;
+import io.github.multipaxos.node.client.NodeFuture;
+import io.github.multipaxos.node.client.OperationLimiter;
+import io.github.multipaxos.node.client.ReadyWaiters;
+import io.github.multipaxos.node.observe.FlightEvents;
+import io.github.multipaxos.node.observe.FlightRecording;
+import io.github.multipaxos.node.observe.StatusView;
+import io.github.multipaxos.node.peers.PeerLinks;
+import io.github.multipaxos.node.state.HistoryCheck;
+import io.github.multipaxos.node.state.ReplicatedState;
+import io.github.multipaxos.node.state.StateSources;
+import io.github.multipaxos.node.storage.BackupTask;
+import io.github.multipaxos.node.storage.ReadablePrefix;
+import io.github.multipaxos.node.storage.SnapshotSchedule;
+import io.github.multipaxos.node.storage.Snapshots;
+import io.github.multipaxos.protocol.ProtocolCore;
+import io.github.multipaxos.protocol.slots.RecoveredState;
+import io.github.multipaxos.protocol.step.Event;
+import io.github.multipaxos.protocol.step.ProtocolConfig;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One replica of a replicated state machine: its protocol core, its state and the operations of its
+ * callers. A group starts no thread, sets no timer and opens nothing. It works with the {@link
+ * HostResources}, tells the {@link Scheduler} when it is ready to step or to apply, and does so
+ * when its host calls it.
+ *
+ * <p>Any thread may call the operations, which {@code PaxosNode} documents.
+ *
+ * @param <C> the command type
+ * @param <R> the result type
+ */
+public final class Group<C, R> {
+
+  private final NodeSettings<C, R> settings;
+  private final HostResources host;
+  private final FlightRecording recording;
+  private final Inbox inbox;
+  private final OperationLimiter limiter;
+  private final ClientOperations<C, R> operations;
+  private final TransferRequests transfers;
+  private final StatusView statusView;
+  private final EpochTracker epochs;
+  private final StateSources sources;
+  private final SnapshotSchedule schedule;
+  private final Applier<C, R> applier;
+  private final InlineApply inlineApply;
+  private final Stepper stepper;
+  private final GroupStatus status;
+  private final ReadyWaiters ready = new ReadyWaiters(this::status);
+
+  /**
+   * Recovers a group, and connects its components.
+   *
+   * @throws IOException if its state cannot be restored
+   */
+  public Group(NodeSettings<C, R> settings, ProtocolConfig protocol, HostResources host)
+      throws IOException {
+    this.settings = settings;
+    this.host = host;
+    PaxosConfig config = settings.config();
+    PeerLinks links = host.links();
+    Scheduler scheduler = host.scheduler();
+    recording = host.stopwatch().recording();
+    inbox = new Inbox(config.inboxBytes(), links.relays()::resume, scheduler::stepReady);
+    limiter =
+        new OperationLimiter(
+            config.maxPendingOperations(), config.maxPendingBytes(), config.heartbeat());
+    operations =
+        new ClientOperations<>(
+            settings,
+            host.identity(),
+            host.ticks(),
+            inbox,
+            limiter,
+            host.userCode(),
+            host.stopwatch(),
+            links.admission()::awaited);
+    transfers = new TransferRequests(host, config.operationTimeout(), inbox);
+    statusView =
+        new StatusView(
+            settings.members(), settings.self(), host.events().andThen(transfers::observe));
+    epochs = new EpochTracker(settings, host, statusView, protocol.timing(), operations::onMembers);
+    Snapshots snapshots =
+        new Snapshots(
+            host.log().snapshots(),
+            links.relays(),
+            recording,
+            config.batchBytes(),
+            host.ticks(),
+            scheduler.background(Scheduler.Lane.READER),
+            scheduler.background(Scheduler.Lane.SNAPSHOTS),
+            inbox::put);
+
+    ReplicatedState<C, R> state = GroupRecovery.recover(settings, host, snapshots);
+    RecoveredState recovered = host.found().state();
+
+    ReadablePrefix readable = new ReadablePrefix(recovered.chosenThrough());
+    HistoryCheck history = new HistoryCheck(settings.self(), state::prefixes, host.failStop());
+    sources = new StateSources(links.cluster(), history);
+    schedule =
+        new SnapshotSchedule(
+            config.snapshotBytes(),
+            host.log()::storedBytes,
+            () -> snapshots.newest().bytes(),
+            state.slot());
+    applier =
+        new Applier<>(
+            host.identity(),
+            host.log(),
+            new ApplyQueue(config.applyQueueBytes()),
+            operations,
+            host.userCode().callbacks(),
+            state,
+            history,
+            readable,
+            snapshots,
+            schedule,
+            inbox::put,
+            scheduler);
+    inlineApply = new InlineApply(applier, scheduler, host.failStop(), settings, host.stopwatch());
+    ProtocolCore core = new ProtocolCore(protocol, recovered);
+    GroupEffects effects =
+        new GroupEffects(
+            host,
+            core,
+            inbox,
+            operations,
+            state,
+            history,
+            readable,
+            snapshots,
+            applier,
+            inlineApply);
+    stepper =
+        new Stepper(
+            host,
+            config,
+            inbox,
+            core,
+            effects,
+            transfers,
+            statusView,
+            epochs,
+            applier::appliedThrough);
+    status =
+        new GroupStatus(
+            host, config.tick(), statusView, epochs, limiter, snapshots, applier, stepper);
+  }
+
+  // Operations
+
+  public CompletableFuture<R> propose(C command, Duration timeout) {
+    FlightEvents.OperationEvent event = recording.proposal();
+    return recorded(event, operations.propose(command, timeout));
+  }
+
+  public <T> CompletableFuture<T> read(
+      Consistency consistency, Function<Moment, T> query, Duration timeout) {
+    FlightEvents.OperationEvent event = recording.read();
+    return recorded(event, operations.read(consistency, query, timeout, applier::submitLocal));
+  }
+
+  private static <T> CompletableFuture<T> recorded(
+      FlightEvents.@Nullable OperationEvent event, CompletableFuture<T> future) {
+    if (event != null) {
+      event.endWith(future);
+    }
+    return future;
+  }
+
+  public CompletableFuture<Void> transferLeadership(NodeId target) {
+    return unlessClosed(() -> transfers.request(target, epochs.configuration(), statusView.view()));
+  }
+
+  /** Transfers leadership, if this node leads, to the member that the protocol finds best. */
+  public void handOverLeadership() {
+    inbox.put(new Event.TransferLeadership(NodeId.NOBODY, statusView.absent()));
+  }
+
+  public CompletableFuture<ClusterConfiguration> changeMembers(
+      Function<ClusterConfiguration, WantedMembers> change) {
+    return unlessClosed(() -> NodeFuture.of(epochs.change(change), host.userCode()));
+  }
+
+  public CompletableFuture<Long> snapshot() {
+    if (settings.isWitness()) {
+      return CompletableFuture.failedFuture(operations.noStateMachine());
+    }
+    return unlessClosed(
+        () -> {
+          CompletableFuture<Long> requested = schedule.request();
+          host.scheduler().applyReady();
+          return NodeFuture.of(requested, host.userCode());
+        });
+  }
+
+  /**
+   * Performs a linearizable read and then takes a snapshot, so that the backup contains every
+   * command whose result was returned before this call.
+   */
+  public <T> CompletableFuture<T> backup(BackupTask.BackupConsumer<T> receiver) {
+    return read(Consistency.LINEARIZABLE, at -> at, settings.config().operationTimeout())
+        .thenCompose(at -> snapshot())
+        .thenCompose(slot -> startBackupTask(slot, receiver));
+  }
+
+  private <T> CompletableFuture<T> startBackupTask(
+      long slot, BackupTask.BackupConsumer<T> receiver) {
+    CompletableFuture<T> result = new CompletableFuture<>();
+    BackupTask<T> task =
+        new BackupTask<>(
+            host.log().snapshots(), host.identity(), settings.time(), slot, receiver, result);
+    host.scheduler().background(Scheduler.Lane.BACKUP).execute(task);
+    return result;
+  }
+
+  private <T> CompletableFuture<T> unlessClosed(Supplier<CompletableFuture<T>> operation) {
+    RejectedException refusal = limiter.refusal();
+    return refusal == null ? operation.get() : CompletableFuture.failedFuture(refusal);
+  }
+
+  public NodeStatus status() {
+    return status.get();
+  }
+
+  public CompletableFuture<Void> whenReady() {
+    return ready.add(new NodeFuture<>(host.userCode()));
+  }
+
+  // What the host calls while the group runs
+
+  public Stepper stepper() {
+    return stepper;
+  }
+
+  public EpochTracker epochs() {
+    return epochs;
+  }
+
+  public StatusView statusView() {
+    return statusView;
+  }
+
+  /** Queues an event for the next step. Called by any thread. */
+  public void put(Event event) {
+    inbox.put(event);
+  }
+
+  /** Queues a message of a peer. Returns false if the transport must pause reading. */
+  public boolean receive(NodeId from, Message message) {
+    if (message instanceof Message.Heartbeat heartbeat) {
+      Optional<String> problem = epochs.missingStateMachine(heartbeat.ballot().epoch());
+      if (problem.isPresent()) {
+        host.failStop().fail(problem.get());
+        return true; // without an acknowledgement, so that this node is not promoted
+      }
+    }
+    return !sources.admits(from, message) || inbox.putReceived(from, message);
+  }
+
+  /** Runs the applier once. Returns false if it had no work that was ready to run. */
+  public boolean apply() {
+    return inlineApply.runOnce();
+  }
+
+  /** Returns whether all chosen decrees are applied, no read is queued and no snapshot is due. */
+  public boolean isUpToDate() {
+    return applier.isUpToDate();
+  }
+
+  public long appliedThrough() {
+    return applier.appliedThrough();
+  }
+
+  /** Answers the callers that wait for the group to be ready, if it is. */
+  public void answerIfReady() {
+    ready.check();
+  }
+
+  /** Enforces the deadlines that the group misses while it takes no steps. */
+  public void failOverdue() {
+    operations.failOverdue();
+    transfers.failOverdue();
+  }
+
+  /**
+   * Rejects new commands and transfers leadership while the log is short of disk space or file
+   * descriptors (rule E6).
+   */
+  public void onShortage(Optional<String> reason) {
+    limiter.onShortage(reason);
+    if (reason.isPresent()) {
+      handOverLeadership();
+    }
+  }
+
+  // What the host calls to stop the group, in this order
+
+  /** Rejects every operation from now on. */
+  public void refuseOperations(String why) {
+    limiter.close(why);
+  }
+
+  /** Returns whether no operation is in flight, and no leadership is left to hand over. */
+  public boolean isReadyToStop() {
+    boolean needsNoTransfer =
+        statusView.view().role() != Role.LEADER
+            || epochs.configuration().membership().leaders().size() == 1;
+    return needsNoTransfer && operations.isIdle();
+  }
+
+  /**
+   * Reports the group as stopped, and rejects the proposals that no step has taken. Decrees that
+   * are already queued may still be applied.
+   */
+  public void afterLastStep() {
+    statusView.stop();
+    List<Event> left = new ArrayList<>();
+    do {
+      left.clear();
+      inbox.drainTo(settings.self(), left);
+      left.forEach(event -> operations.reject(event, "the node stopped before it processed this"));
+    } while (!left.isEmpty());
+    applier.close();
+  }
+
+  /** Fails every future that is still pending. */
+  public void failAll(String why) {
+    operations.failAll(why);
+    epochs.close(why);
+    schedule.close(new RejectedException(RejectionReason.STOPPED, why));
+    transfers.close(why);
+    ready.close(why);
+  }
+}

@@ -1,0 +1,62 @@
+package io.github.multipaxos.node.group;
+
+import io.github.multipaxos.logging.AsyncLogger;
+import io.github.multipaxos.model.ClusterConfiguration;
+import io.github.multipaxos.node.base.NodeSettings;
+import io.github.multipaxos.node.base.StateMachineFailure;
+import io.github.multipaxos.node.base.UserCode;
+import io.github.multipaxos.node.state.ReplicatedState;
+import io.github.multipaxos.node.storage.Snapshots;
+import io.github.multipaxos.protocol.slots.RecoveredState;
+import java.io.IOException;
+import java.util.Optional;
+import org.slf4j.Logger;
+
+/** Rebuilds the state of a group from its newest snapshot and the records that its log had. */
+final class GroupRecovery {
+
+  private static final Logger LOG = AsyncLogger.of("io.github.multipaxos.node");
+
+  private GroupRecovery() {}
+
+  /**
+   * Restores the state machine, and completes the recovered state from which the protocol core is
+   * created.
+   *
+   * @throws IOException if the node must not run with this state; the message says why
+   */
+  static <C, R> ReplicatedState<C, R> recover(
+      NodeSettings<C, R> settings, HostResources host, Snapshots snapshots) throws IOException {
+    RecoveredState recovered = host.found().state();
+    ReplicatedState<C, R> state = firstState(settings, host.userCode(), recovered);
+    try {
+      snapshots.restoreNewest(state);
+    } catch (StateMachineFailure e) {
+      throw new IOException(e.getMessage(), e);
+    }
+    recovered.restored(state.slot(), state.configuration());
+    Optional<ClusterConfiguration> configuration = recovered.configuration();
+    settings.requireSupport(configuration);
+    if (configuration.isPresent() && host.links().onRecovered(configuration.get())) {
+      recovered.admit();
+    }
+    recovered.fetched(snapshots.resumeTransfers());
+    if (state.slot() + 1 < recovered.firstRetained()) {
+      LOG.warn(
+          "no snapshot covers the slots that the log no longer contains, fetches one from a peer"
+              + " through_slot={}",
+          recovered.firstRetained() - 1);
+    }
+    host.links().founding().begin(recovered, host.ticks());
+    return state;
+  }
+
+  private static <C, R> ReplicatedState<C, R> firstState(
+      NodeSettings<C, R> settings, UserCode userCode, RecoveredState recovered) throws IOException {
+    if (recovered.promised().epoch() > 0) { // the members come from the log
+      return new ReplicatedState<>(settings, userCode, ClusterConfiguration.UNKNOWN);
+    }
+    settings.requireStateMachine();
+    return new ReplicatedState<>(settings, userCode, settings.firstConfiguration());
+  }
+}

@@ -1,0 +1,132 @@
+package io.github.multipaxos.node.group;
+
+import io.github.multipaxos.PaxosConfig;
+import io.github.multipaxos.model.ClusterConfiguration;
+import io.github.multipaxos.model.NodeId;
+import io.github.multipaxos.node.base.Inbox;
+import io.github.multipaxos.node.base.StepObserver;
+import io.github.multipaxos.node.base.Ticks;
+import io.github.multipaxos.node.observe.StatusView;
+import io.github.multipaxos.protocol.EffectDispatcher;
+import io.github.multipaxos.protocol.EffectHandler;
+import io.github.multipaxos.protocol.ProtocolCore;
+import io.github.multipaxos.protocol.step.Effects;
+import io.github.multipaxos.protocol.step.Event;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.LongSupplier;
+
+/**
+ * Takes the steps of a group: passes the events of its inbox to the protocol core, has the effects
+ * carried out, and publishes the new state. Called by the protocol thread, unless a method says
+ * otherwise.
+ */
+public final class Stepper {
+
+  /**
+   * Reserves the first position in a batch of events for the tick event, which carries the current
+   * time. The real tick replaces it once the batch is complete.
+   */
+  private static final Event.Tick NO_TIME = new Event.Tick(0, 0, 0);
+
+  private final NodeId self;
+  private final Ticks ticks;
+  private final StepObserver observer;
+  private final int electionTicks;
+  private final int operationTicks;
+  private final LongSupplier appliedThrough;
+  private final Inbox inbox;
+  private final ProtocolCore core;
+  private final EffectDispatcher dispatcher;
+  private final TransferRequests transfers;
+  private final StatusView statusView;
+  private final EpochTracker epochs;
+
+  /** The tick of the latest step, whether it was taken or skipped. */
+  private final AtomicLong lastTurn = new AtomicLong(-1);
+
+  private long tick;
+
+  Stepper(
+      HostResources host,
+      PaxosConfig config,
+      Inbox inbox,
+      ProtocolCore core,
+      EffectHandler effects,
+      TransferRequests transfers,
+      StatusView statusView,
+      EpochTracker epochs,
+      LongSupplier appliedThrough) {
+    this.self = host.identity().node();
+    this.ticks = host.ticks();
+    this.observer = host.observer();
+    this.electionTicks = ticks.of(config.electionTimeout());
+    this.operationTicks = ticks.of(config.operationTimeout());
+    this.appliedThrough = appliedThrough;
+    this.inbox = inbox;
+    this.core = core;
+    this.dispatcher = new EffectDispatcher(self, core, host.found().state(), effects);
+    this.transfers = transfers;
+    this.statusView = statusView;
+    this.epochs = epochs;
+  }
+
+  /**
+   * Takes a step with the current tick, followed by the events of the inbox. The clock is read
+   * after the inbox is drained. If the clock were read first, a pause of this thread could make the
+   * protocol process new events with an outdated time, which is unsafe for leases (rule R6).
+   */
+  public void step() {
+    List<Event> events = new ArrayList<>();
+    events.add(NO_TIME);
+    inbox.drainTo(self, events);
+    Event.Tick now = ticks.event();
+    tick = now.tick();
+    lastTurn.lazySet(tick);
+    events.set(0, now);
+    run(events);
+  }
+
+  /** Takes the final step, which fails the proposals and reads that have not finished. */
+  public void lastStep() {
+    run(List.of(new Event.Closing(), new Event.LogClosing()));
+  }
+
+  /** Leaves the events in the inbox, but records that the protocol thread is not blocked. */
+  public void skip() {
+    lastTurn.lazySet(ticks.now());
+  }
+
+  private void run(List<Event> events) {
+    Effects effects = core.step(events);
+    dispatcher.dispatch(effects, tick);
+    observer.onStep(core, events, effects);
+    transfers.afterStep(effects, tick);
+    statusView.update(core);
+    statusView.updateProgress(core, tick, electionTicks, operationTicks, appliedThrough);
+    epochs.afterStep(core, effects, tick);
+  }
+
+  public boolean hasEvents() {
+    return !inbox.isEmpty();
+  }
+
+  /** Returns the tick of the latest step. */
+  public long tick() {
+    return tick;
+  }
+
+  /** Returns the configuration of the protocol core. */
+  public ClusterConfiguration configuration() {
+    return core.configuration();
+  }
+
+  /**
+   * Returns the number of ticks since a step was last taken or skipped; at most 1 unless the
+   * protocol thread is blocked. Called by any thread.
+   */
+  public long ticksSinceStep() {
+    return Math.max(0, ticks.now() - lastTurn.get());
+  }
+}

@@ -1,0 +1,114 @@
+package io.github.multipaxos.node.host;
+
+import io.github.multipaxos.NodeEvent;
+import io.github.multipaxos.NodeListener;
+import io.github.multipaxos.logging.AsyncLogger;
+import io.github.multipaxos.node.base.FailStop;
+import io.github.multipaxos.node.base.UserCode;
+import java.lang.reflect.Modifier;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+
+/**
+ * Calls the listeners on a dedicated thread, so that a listener that blocks does not hold up the
+ * protocol. At most 1,024 events are queued; beyond that limit the oldest are dropped.
+ */
+final class EventPublisher implements Runnable {
+
+  private static final Logger LOG = AsyncLogger.of("io.github.multipaxos.node");
+  private static final int LIMIT = 1024;
+
+  private final List<NodeListener> listeners = new CopyOnWriteArrayList<>();
+  private final FailStop failStop;
+  private final Deque<NodeEvent> waiting = new ArrayDeque<>();
+  private long dropped;
+  private boolean isClosed;
+
+  EventPublisher(NodeListener listener, FailStop failStop) {
+    listeners.add(withOnEvent(listener));
+    this.failStop = failStop;
+  }
+
+  /** Adds a listener, which receives the events that are published from now on. */
+  void add(NodeListener listener) {
+    listeners.add(withOnEvent(listener));
+  }
+
+  /**
+   * Adapts a class or lambda that was compiled when {@code happened} was the abstract method.
+   * Calling {@code happened} on every listener would bypass {@code onEvent} in proxies, mocks and
+   * classes that have both.
+   */
+  @SuppressWarnings("deprecation")
+  private static NodeListener withOnEvent(NodeListener listener) {
+    try {
+      int modifiers = listener.getClass().getMethod("onEvent", NodeEvent.class).getModifiers();
+      return Modifier.isAbstract(modifiers) ? listener::happened : listener;
+    } catch (NoSuchMethodException | NoClassDefFoundError e) {
+      // Reflection fails in a native image, or if another method names an absent optional class.
+      return listener;
+    }
+  }
+
+  /** Queues an event. Never waits for the listener. */
+  synchronized void publish(NodeEvent event) {
+    if (isClosed) {
+      return;
+    }
+    if (waiting.size() >= LIMIT) {
+      waiting.remove();
+      dropped++;
+    }
+    waiting.add(event);
+    notifyAll();
+  }
+
+  /** Queues the final event; {@link #run} returns after delivering it. */
+  synchronized void close(NodeEvent.Stopped last) {
+    publish(last);
+    isClosed = true;
+  }
+
+  @Override
+  public void run() {
+    try {
+      for (NodeEvent next = take(); next != null; next = take()) {
+        for (NodeListener listener : listeners) {
+          deliver(listener, next);
+        }
+      }
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  private synchronized @Nullable NodeEvent take() throws InterruptedException {
+    while (waiting.isEmpty() && !isClosed) {
+      wait();
+    }
+    if (dropped > 0) {
+      LOG.warn("dropped events because a listener is slow count={}", dropped);
+      dropped = 0;
+    }
+    return waiting.poll();
+  }
+
+  private void deliver(NodeListener listener, NodeEvent event) {
+    @Nullable ClassLoader before = UserCode.contextClassLoader();
+    try {
+      listener.onEvent(event);
+    } catch (Throwable e) { // including errors, or later events would never be delivered
+      if (FailStop.isFatal(e)) {
+        failStop.onError("events", e);
+      } else {
+        LOG.warn("a listener threw an exception event={}", event, e);
+      }
+    } finally {
+      UserCode.cleanThread(before); // an interrupt would end this thread
+    }
+  }
+}

@@ -1,0 +1,80 @@
+package io.github.multipaxos.node.host;
+
+import io.github.multipaxos.logging.AsyncLogger;
+import io.github.multipaxos.model.NodeId;
+import io.github.multipaxos.node.observe.StatusView;
+import java.time.Duration;
+import java.util.Collection;
+import org.slf4j.Logger;
+
+/**
+ * Logs a warning when a node has had no known leader for 15 seconds, which is longer than a normal
+ * election or restart. Repeats the warning every minute until a leader is known.
+ */
+public final class NoLeaderAlarm {
+
+  public static final Duration INITIAL_DELAY = Duration.ofSeconds(15);
+  public static final Duration REPEAT_INTERVAL = Duration.ofMinutes(1);
+
+  private static final Logger LOG = AsyncLogger.of("io.github.multipaxos.node");
+
+  /**
+   * The threshold for detecting a process pause from the time between two checks. A paused process
+   * cannot receive heartbeats, so the no-leader timer restarts after a pause.
+   */
+  private static final Duration PAUSE = Duration.ofSeconds(2);
+
+  private long lastCheckNanos;
+  private long sinceNanos;
+  private long nextNanos;
+
+  public NoLeaderAlarm(long nowNanos) {
+    reset(nowNanos);
+  }
+
+  private void reset(long nowNanos) {
+    lastCheckNanos = nowNanos;
+    sinceNanos = nowNanos;
+    nextNanos = nowNanos + INITIAL_DELAY.toNanos();
+  }
+
+  /** Checks whether the node knows a leader, and logs the warning if it is due. */
+  void check(StatusView statusView, long nowNanos) {
+    if (isDue(isMissing(statusView), nowNanos)) {
+      warn(statusView.absent(), nowNanos);
+    }
+  }
+
+  /**
+   * Returns whether this node is a member of the cluster and has no known leader. A removed node is
+   * not expected to know the leader.
+   */
+  public static boolean isMissing(StatusView statusView) {
+    return statusView.isMember() && statusView.view().leaderNode().isEmpty();
+  }
+
+  /**
+   * Returns whether the warning is due. Called periodically, even when a leader is known, which
+   * resets the timer.
+   */
+  public boolean isDue(boolean isMissing, long nowNanos) {
+    if (!isMissing || nowNanos - lastCheckNanos > PAUSE.toNanos()) {
+      reset(nowNanos);
+      return false;
+    }
+    lastCheckNanos = nowNanos;
+    boolean isDue = nowNanos - nextNanos >= 0;
+    if (isDue) {
+      nextNanos = nowNanos + REPEAT_INTERVAL.toNanos();
+    }
+    return isDue;
+  }
+
+  void warn(Collection<NodeId> absent, long nowNanos) {
+    LOG.warn(
+        "no leader for_seconds={} not_connected={}; a quorum of the members must be running and"
+            + " connected to each other, at the first start of a cluster all of them",
+        Duration.ofNanos(nowNanos - sinceNanos).toSeconds(),
+        absent);
+  }
+}

@@ -1,0 +1,150 @@
+package io.github.multipaxos.node.host;
+
+import io.github.multipaxos.node.base.Activity;
+import io.github.multipaxos.node.base.FailStop;
+import io.github.multipaxos.node.base.Ticks;
+import io.github.multipaxos.protocol.step.SafetyViolation;
+import java.time.Duration;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Executor;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.ScheduledFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Has a host take a step whenever it has events, and at least once per tick. The steps run on a
+ * single-threaded executor, the protocol thread, which may have other tasks too. If the executor is
+ * the transport's event loop, messages are processed without a context switch.
+ */
+final class StepLoop {
+
+  private final FailStop failStop;
+  private final AtomicBoolean isAwake = new AtomicBoolean();
+  private final CountDownLatch hasEnded = new CountDownLatch(1);
+  private volatile @Nullable Started started;
+  private volatile @Nullable ScheduledFuture<?> ticking;
+  private volatile @Nullable Thread thread;
+  private volatile boolean isClosed;
+
+  /** The work of the protocol thread. */
+  interface Steps {
+    /** Returns whether a step would find events, and could process them. */
+    boolean hasEvents();
+
+    /** Returns whether {@link #step} has not been called during the current tick. */
+    boolean isTickDue();
+
+    /** Processes the events that are waiting, and lets the protocol's timers advance. */
+    void step();
+
+    /** Fails the proposals and reads that the protocol has not finished. No step follows. */
+    void lastStep();
+  }
+
+  private record Started(Executor executor, Runnable onWakeup) {}
+
+  StepLoop(FailStop failStop) {
+    this.failStop = failStop;
+  }
+
+  /**
+   * Starts taking steps on the executor, which must have a single thread.
+   *
+   * @param iterations shows the watchdog when a step is running
+   */
+  void start(
+      Steps steps, Activity iterations, ScheduledExecutorService on, Ticks ticks, Duration tick) {
+    started = new Started(on, () -> onWakeup(steps, iterations));
+    ticking =
+        on.scheduleAtFixedRate(
+            () -> onTick(steps, iterations),
+            ticks.nanosUntilNext(),
+            tick.toNanos(),
+            TimeUnit.NANOSECONDS);
+    wake();
+  }
+
+  /** Schedules a step. Called by any thread, after it has put an event into the inbox. */
+  void wake() {
+    Started now = started;
+    if (now != null && !isAwake.get() && isAwake.compareAndSet(false, true)) {
+      try {
+        now.executor().execute(now.onWakeup());
+      } catch (RejectedExecutionException e) {
+        hasEnded.countDown(); // the executor has ended, and the loop cannot run again
+      }
+    }
+  }
+
+  private void onWakeup(Steps steps, Activity iterations) {
+    isAwake.set(false); // first, so that events put from now on are not missed
+    runSafely(steps, iterations);
+    if (steps.hasEvents() && hasEnded.getCount() > 0) {
+      wake();
+    }
+  }
+
+  private void onTick(Steps steps, Activity iterations) {
+    if (steps.isTickDue()) {
+      runSafely(steps, iterations);
+    }
+  }
+
+  private void runSafely(Steps steps, Activity iterations) {
+    if (hasEnded.getCount() == 0) {
+      return;
+    }
+    thread = Thread.currentThread();
+    boolean isLast = isClosed;
+    iterations.begin();
+    try {
+      run(steps, isLast);
+    } catch (SafetyViolation e) { // its message is a complete sentence
+      failStop.fail(String.valueOf(e.getMessage()), e);
+    } catch (Throwable e) {
+      failStop.onError("protocol", e);
+    } finally {
+      iterations.end();
+    }
+    if (isLast || failStop.hasFailed()) {
+      end();
+    }
+  }
+
+  private void run(Steps steps, boolean isLast) {
+    if (failStop.hasFailed()) {
+      return;
+    }
+    if (isLast) {
+      steps.lastStep();
+    } else {
+      steps.step();
+    }
+  }
+
+  private void end() {
+    ScheduledFuture<?> timer = ticking;
+    if (timer != null) {
+      timer.cancel(false);
+    }
+    hasEnded.countDown();
+  }
+
+  /** Returns whether the calling thread is the protocol thread. */
+  boolean isCurrent() {
+    return Thread.currentThread().equals(thread);
+  }
+
+  /**
+   * Takes the last step, and returns whether it ended within {@code timeout}. Called by any thread
+   * except the protocol thread.
+   */
+  boolean close(Duration timeout) throws InterruptedException {
+    isClosed = true;
+    wake();
+    return started == null || hasEnded.await(timeout.toNanos(), TimeUnit.NANOSECONDS);
+  }
+}

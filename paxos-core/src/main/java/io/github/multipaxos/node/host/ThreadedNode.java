@@ -1,0 +1,206 @@
+package io.github.multipaxos.node.host;
+
+import io.github.multipaxos.Consistency;
+import io.github.multipaxos.Moment;
+import io.github.multipaxos.NodeEvent;
+import io.github.multipaxos.NodeListener;
+import io.github.multipaxos.NodeStatus;
+import io.github.multipaxos.NodeTimings;
+import io.github.multipaxos.logging.AsyncLogger;
+import io.github.multipaxos.model.ClusterConfiguration;
+import io.github.multipaxos.model.NodeId;
+import io.github.multipaxos.model.WantedMembers;
+import io.github.multipaxos.node.base.FailStop;
+import io.github.multipaxos.node.base.NodeSettings;
+import io.github.multipaxos.node.base.StepObserver;
+import io.github.multipaxos.node.group.Group;
+import io.github.multipaxos.node.observe.EventLogger;
+import io.github.multipaxos.node.observe.FlightJournal;
+import io.github.multipaxos.node.observe.FlightRecording;
+import io.github.multipaxos.node.peers.FoundingGuard;
+import io.github.multipaxos.node.storage.BackupTask;
+import io.github.multipaxos.protocol.step.Notice;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Consumer;
+import java.util.function.Function;
+
+/**
+ * A running node: a {@link Host} with one {@link Group}, and the threads that execute it.
+ *
+ * @param <C> the command type
+ * @param <R> the result type
+ */
+public final class ThreadedNode<C, R> implements AutoCloseable {
+
+  private final Host<C, R> host;
+  private final Group<C, R> group;
+  private final FailStop failStop;
+  private final HostThreads threads;
+  private final EventPublisher publisher;
+
+  /**
+   * Opens the log, starts the threads and starts listening. If it throws an exception, nothing is
+   * left running.
+   *
+   * @throws IOException if the log cannot be opened or the node cannot listen on its address
+   */
+  public static <C, R> ThreadedNode<C, R> start(NodeSettings<C, R> settings) throws IOException {
+    FailStop failStop = new FailStop();
+    ThreadScheduler scheduler = new ThreadScheduler(settings, failStop);
+    EventPublisher publisher = new EventPublisher(settings.listener(), failStop);
+    FlightJournal journal = new FlightJournal(new FlightRecording(settings));
+    Consumer<NodeEvent> events =
+        event -> { // on the protocol thread or a thread of the transport
+          EventLogger.write(event);
+          publisher.publish(event);
+          journal.observe(event);
+        };
+    Consumer<Notice> notices =
+        notice -> {
+          EventLogger.write(notice);
+          journal.observe(notice);
+        };
+    StepObserver observer = (core, inputs, effects) -> effects.notices().forEach(notices);
+    Host<C, R> host;
+    try {
+      host = Host.open(settings, failStop, scheduler, events, observer);
+    } catch (IOException | RuntimeException e) {
+      AsyncLogger.flush(HostThreads.LOG_FLUSH_TIMEOUT);
+      throw e;
+    }
+    ThreadedNode<C, R> node = new ThreadedNode<>(host, scheduler, publisher);
+    node.threads.start();
+    node.awaitListening();
+    return node;
+  }
+
+  private ThreadedNode(Host<C, R> host, ThreadScheduler scheduler, EventPublisher publisher) {
+    this.host = host;
+    this.group = host.group();
+    this.failStop = host.resources().failStop();
+    this.threads = new HostThreads(host, scheduler, publisher);
+    this.publisher = publisher;
+  }
+
+  /** Waits as long as {@link FoundingGuard#delaysStart} says. Throws if a lone member stops. */
+  private void awaitListening() throws IOException {
+    FoundingGuard founding = host.resources().links().founding();
+    boolean isAlone = founding.listensAlone();
+    long begun = System.nanoTime();
+    while (founding.delaysStart(System.nanoTime() - begun)
+        && !Thread.currentThread().isInterrupted()) {
+      LockSupport.parkNanos(this, 2_000_000);
+    }
+    Optional<String> failure = failStop.reason();
+    if (isAlone && failure.isPresent()) {
+      close();
+      throw new IOException(failure.get());
+    }
+  }
+
+  /** Proposes a command; see {@code PaxosNode}. */
+  public CompletableFuture<R> propose(C command, Duration timeout) {
+    return group.propose(command, timeout);
+  }
+
+  /** Runs a query; see {@code PaxosNode}. */
+  public <T> CompletableFuture<T> read(
+      Consistency consistency, Function<Moment, T> query, Duration timeout) {
+    return group.read(consistency, query, timeout);
+  }
+
+  /** Transfers leadership; see {@code PaxosNode}. */
+  public CompletableFuture<Void> transferLeadership(NodeId target) {
+    return group.transferLeadership(target);
+  }
+
+  /** Returns the latest committed cluster configuration on this node. */
+  public ClusterConfiguration members() {
+    return group.epochs().configuration();
+  }
+
+  /** Changes the members; see {@code PaxosNode}. */
+  public CompletableFuture<ClusterConfiguration> changeMembers(
+      Function<ClusterConfiguration, WantedMembers> change) {
+    return group.changeMembers(change);
+  }
+
+  /** Takes a snapshot; see {@code PaxosNode}. */
+  public CompletableFuture<Long> snapshot() {
+    return group.snapshot();
+  }
+
+  /** Writes a backup to a file; see {@code PaxosNode}. */
+  public CompletableFuture<Long> backup(Path file) {
+    return group.backup(BackupTask.savingTo(file));
+  }
+
+  /** Takes a backup of the replicated state. The caller must close the stream. */
+  public CompletableFuture<InputStream> backup() {
+    return group.backup(in -> in);
+  }
+
+  /** Returns a future that completes once the node is ready; see {@code PaxosNode}. */
+  public CompletableFuture<Void> whenReady() {
+    return group.whenReady();
+  }
+
+  /** Adds a listener; see {@code PaxosNode}. */
+  public void addListener(NodeListener listener) {
+    publisher.add(listener);
+  }
+
+  /** Registers a callback for latency measurements; see {@code PaxosNode}. */
+  public void addTimings(NodeTimings timings) {
+    host.resources().stopwatch().add(timings);
+  }
+
+  /** Returns what an operator should change in the options of the node; see {@code PaxosNode}. */
+  public List<String> warnings() {
+    return host.warnings();
+  }
+
+  /** Returns the current status of the node. */
+  public NodeStatus status() {
+    return group.status();
+  }
+
+  /**
+   * Stops accepting operations, transfers leadership, waits up to the configured time for
+   * operations in flight, fails the remaining ones, and closes the log and the transport. If called
+   * on one of the node's own threads, starts the shutdown and returns at once, without transferring
+   * leadership or waiting for operations.
+   */
+  @Override
+  public void close() {
+    group.refuseOperations("node " + host.settings().self() + " is closing");
+    if (threads.isCurrent()) {
+      threads.close();
+      return;
+    }
+    group.handOverLeadership();
+    long endNanos = System.nanoTime() + host.settings().config().closeTimeout().toNanos();
+    while (!isDone() && System.nanoTime() < endNanos) {
+      LockSupport.parkNanos(this, 2_000_000);
+    }
+    threads.close();
+    threads.join();
+  }
+
+  /** Waits until the node has stopped; see {@code PaxosNode}. */
+  public Optional<String> awaitStop() throws InterruptedException {
+    threads.awaitEnd();
+    return failStop.reason();
+  }
+
+  private boolean isDone() {
+    return failStop.hasFailed() || threads.hasEnded() || group.isReadyToStop();
+  }
+}

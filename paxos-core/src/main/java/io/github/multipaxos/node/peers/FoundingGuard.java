@@ -1,0 +1,237 @@
+package io.github.multipaxos.node.peers;
+
+import io.github.multipaxos.logging.AsyncLogger;
+import io.github.multipaxos.model.ClusterConfiguration;
+import io.github.multipaxos.model.Identity;
+import io.github.multipaxos.model.KnownPeer;
+import io.github.multipaxos.model.LogPosition;
+import io.github.multipaxos.model.NodeId;
+import io.github.multipaxos.model.VoterDirectories;
+import io.github.multipaxos.node.base.FailStop;
+import io.github.multipaxos.node.base.NodeSettings;
+import io.github.multipaxos.node.base.Ticks;
+import io.github.multipaxos.protocol.slots.RecoveredState;
+import io.github.multipaxos.protocol.step.Event;
+import io.github.multipaxos.spi.PeerMemory;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+
+/**
+ * Keeps first members that have lost their directories from founding a second cluster (rule N13).
+ * They confirm each other (N4), and know no address of the members that joined later, so they learn
+ * of their mistake only when one of those calls. A first member with an empty log therefore listens
+ * before it votes, and stops if a caller knows another directory of it.
+ *
+ * <p>The directory remembers such a call as a note under the node's own id in its {@link
+ * PeerMemory}, so that a restart does not found the cluster after all. {@link PeerMemory#reject}
+ * would be too strong: the caller may be a stranger (N7), and an operator must be able to go on.
+ */
+public final class FoundingGuard {
+
+  private static final Logger LOG = AsyncLogger.of("io.github.multipaxos.node");
+
+  private final Identity self;
+  private final boolean mayFound;
+  private final Duration redialTime;
+  private final SortedSet<NodeId> firstMembers;
+  private final PeerMemory notes;
+  private final Supplier<LogPosition> position;
+  private final FailStop failStop;
+  private final Consumer<Event> inbox;
+  private volatile ClusterConfiguration configuration = ClusterConfiguration.UNKNOWN;
+  private volatile long ticksToListen;
+  private boolean isAdmissionDue; // guarded by this
+  private long lastTick;
+
+  public FoundingGuard(
+      NodeSettings<?, ?> settings,
+      Identity self,
+      Supplier<LogPosition> position,
+      FailStop failStop,
+      Consumer<Event> inbox) {
+    this.self = self;
+    this.mayFound = !settings.isExisting();
+    this.redialTime = settings.transport().redialTime();
+    this.firstMembers = settings.log().firstEpoch().voters();
+    this.notes = settings.log().peers();
+    this.position = position;
+    this.failStop = failStop;
+    this.inbox = inbox;
+  }
+
+  /**
+   * Withholds the right to vote if the node must listen first. Called once, before the protocol
+   * core is created from {@code recovered}.
+   *
+   * @throws IOException if a caller has stopped this directory before
+   */
+  public synchronized void begin(RecoveredState recovered, Ticks ticks) throws IOException {
+    configuration = recovered.configuration().orElse(ClusterConfiguration.UNKNOWN);
+    boolean wasStopped = isAsFounded() && notes.of(self.node()).isPresent();
+    if (wasStopped && mayFound) {
+      throw new IOException(
+          "the cluster knows another data directory of node "
+              + self.node()
+              + ", as a peer said after an earlier start"
+              + explanation(notes.of(self.node()).orElseThrow().incarnation()));
+    }
+    // The tool that restored a directory has had its first boot.
+    boolean isFirstStart = isUnused() || (isAsRestored() && self.boot() <= 2);
+    if ((wasStopped || isFirstStart) && redialTime.compareTo(Duration.ZERO) > 0) {
+      ticksToListen = ticks.of(redialTime);
+      isAdmissionDue = recovered.isAdmitted();
+      recovered.awaitAdmission();
+      LOG.info(
+          "listens for members of an existing cluster before it votes millis={}",
+          redialTime.toMillis());
+    }
+  }
+
+  /** Returns whether this is a first member whose log contains no promise and no decree. */
+  private boolean isUnused() {
+    return !firstMembers.isEmpty() && position.get().equals(LogPosition.NONE);
+  }
+
+  /**
+   * Returns whether the members are those that a restore or a recovery has written: that
+   * configuration names its member's directory without a request. Repeating the command under the
+   * same name founds a second cluster, whatever the options of the node are.
+   */
+  private boolean isAsRestored() {
+    ClusterConfiguration now = configuration;
+    return !firstMembers.isEmpty()
+        && now.lastRequest().equals(ClusterConfiguration.NO_REQUEST)
+        && NamedDirectories.namedIn(now, self.node()) != 0;
+  }
+
+  /** Returns whether the cluster has gained no member since it was founded or restored. */
+  private boolean isAsFounded() {
+    ClusterConfiguration now = configuration;
+    if (now.epoch() == 0) { // also while a lost snapshot hides a later configuration
+      return !firstMembers.isEmpty() && position.get().ballot().epoch() == 0;
+    }
+    return !firstMembers.isEmpty()
+        && firstMembers.containsAll(now.membership().voters())
+        && (now.lastId() == Collections.max(firstMembers).value() || now.isChanging());
+  }
+
+  /** Passes an event to the protocol, but delays the right to vote while the node listens. */
+  public synchronized void put(Event event) {
+    if (event instanceof Event.Admitted && isListening()) {
+      isAdmissionDue = true;
+    } else {
+      inbox.accept(event);
+    }
+  }
+
+  /**
+   * Counts the ticks in which the node ran: a process that was paused has not listened. Called by
+   * the protocol thread.
+   */
+  public void afterStep(ClusterConfiguration now, long tick) {
+    configuration = now;
+    if (isListening() && tick > lastTick && !failStop.hasFailed()) {
+      lastTick = tick;
+      countTick();
+    }
+  }
+
+  private synchronized void countTick() {
+    long left = ticksToListen - 1;
+    if (left == 0 && isAdmissionDue) {
+      inbox.accept(new Event.Admitted());
+    }
+    ticksToListen = left;
+  }
+
+  /**
+   * Returns whether the start of the node should go on waiting, so that the time in which it
+   * listens does not count against the timeouts of the first operations. It hardly waits if other
+   * first members are missing: the caller may be about to start them. The wait is limited, because
+   * a node whose log is stalled counts no ticks.
+   */
+  public boolean delaysStart(long waitedNanos) {
+    long redial = redialTime.toNanos();
+    return (listensAlone() || onlyListens() || (isListening() && waitedNanos < redial / 5))
+        && !failStop.hasFailed()
+        && waitedNanos < 4 * redial;
+  }
+
+  /** Returns whether the node listens, and has been confirmed by all other first members. */
+  private synchronized boolean onlyListens() {
+    return isListening() && isAdmissionDue;
+  }
+
+  private boolean isListening() {
+    return ticksToListen > 0;
+  }
+
+  /**
+   * Returns whether the node is the only first member, and listens or has yet to write the first
+   * promise that follows.
+   */
+  public boolean listensAlone() {
+    return firstMembers.size() == 1 && (isListening() || (isUnused() && !redialTime.isZero()));
+  }
+
+  /**
+   * Stops the node if the caller may belong to the cluster whose member it was. The arguments are
+   * those of {@link io.github.multipaxos.spi.Transport.Receiver#mistaken}. Called by any thread.
+   */
+  public void onMistaken(
+      NodeId caller, long expected, SortedSet<NodeId> itsFirstMembers, VoterDirectories named) {
+    if (failStop.hasFailed() || firstMembers.contains(caller)) {
+      return; // another first member never confirms this directory, or is a stranger (N4, N7)
+    }
+    if (isUnused() || (itsFirstMembers.isEmpty() && mayBeSecondCluster(named))) {
+      notes.put(new KnownPeer(self.node(), expected, 1, 0, LogPosition.NONE), () -> {});
+      failStop.fail(
+          "node "
+              + caller
+              + " permanently rejects this node: it knows another data directory of node "
+              + self.node()
+              + explanation(expected));
+    }
+  }
+
+  /**
+   * Returns whether this cluster, which has voted already, looks like one that emptied first
+   * members have founded beside the caller's. Every other caller is a stranger (rule N7).
+   */
+  private boolean mayBeSecondCluster(VoterDirectories named) {
+    Set<NodeId> voters = named.incarnations().keySet();
+    long first = voters.stream().filter(it -> firstMembers.contains(it)).count();
+    return isAsFounded()
+        && (mayFound || isAsRestored() || notes.of(self.node()).isPresent())
+        && 2 * first <= voters.size()
+        && named.conflictWith(this::directoryOf).isPresent();
+  }
+
+  private long directoryOf(NodeId node) {
+    return node.equals(self.node())
+        ? self.incarnation()
+        : notes.of(node).map(KnownPeer::incarnation).orElse(0L);
+  }
+
+  private String explanation(long expected) {
+    return " (incarnation "
+        + Long.toHexString(expected)
+        + ", this one is "
+        + Long.toHexString(self.incarnation())
+        + "). This node began with an empty or a restored directory, and must not found a second cluster. Mount"
+        + " its own directory and start it with existing() or --existing; if that directory is lost,"
+        + " leave the node stopped and replace it by a new member. "
+        + (isUnused()
+            ? "If you mean to found a cluster, stop that peer or correct its addresses, and empty"
+                + " the directories of all first members"
+            : "What this node has acknowledged is only in this directory. If the peer belongs to"
+                + " another cluster with the same name, correct its addresses, and start this node"
+                + " on this directory with existing() or --existing");
+  }
+}

@@ -1,0 +1,123 @@
+package io.github.multipaxos.node.peers;
+
+import io.github.multipaxos.model.ClusterConfiguration;
+import io.github.multipaxos.model.KnownPeer;
+import io.github.multipaxos.model.LogPosition;
+import io.github.multipaxos.model.NodeId;
+import io.github.multipaxos.spi.PeerMemory;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+
+/**
+ * Knows the id of this node's cluster, and which peers certainly belong to that cluster (rules N11
+ * and N12). The id is stored among the notes on the peers, under {@link NodeId#NOBODY}, so that
+ * every {@link PeerMemory} keeps it. Thread-safe.
+ */
+public final class KnownCluster {
+
+  private final NodeId self;
+  private final PeerMemory notes;
+  private final boolean areIdsExchanged;
+  private final boolean beganEmpty;
+  private final Map<NodeId, Long> peerIds = new ConcurrentHashMap<>();
+  private volatile ClusterConfiguration configuration;
+  private volatile long id;
+  private boolean mayAdopt;
+  private volatile boolean wasMember;
+
+  /**
+   * Starts with the id that the notes have, if any.
+   *
+   * @param first the configuration from this node's settings
+   * @param mayAdopt whether this node joins, and has nothing in its log
+   * @param areIdsExchanged whether the transport tells the ids of the peers
+   */
+  public KnownCluster(
+      NodeId self,
+      PeerMemory notes,
+      ClusterConfiguration first,
+      boolean mayAdopt,
+      boolean areIdsExchanged) {
+    this.self = self;
+    this.notes = notes;
+    this.configuration = first;
+    this.mayAdopt = mayAdopt;
+    this.beganEmpty = mayAdopt;
+    this.wasMember = first.members().containsKey(self);
+    this.areIdsExchanged = areIdsExchanged;
+    this.id = notes.of(NodeId.NOBODY).map(KnownPeer::incarnation).orElse(0L);
+  }
+
+  /** Returns the id of this node's cluster; 0 if it knows none. */
+  public long id() {
+    return id;
+  }
+
+  /** Returns the latest configuration, which is that of the log even before the first step. */
+  public ClusterConfiguration configuration() {
+    return configuration;
+  }
+
+  /**
+   * Takes the id of a configuration that has this node as a member. Other configurations do not
+   * count: the log of a recovered cluster begins with those of its predecessor.
+   */
+  public void onConfiguration(ClusterConfiguration next) {
+    configuration = next;
+    // A joining node that begins empty may pass configurations of the predecessor, with higher ids.
+    wasMember |= next.members().containsKey(self) || (!beganEmpty && self.value() <= next.lastId());
+    if (next.clusterId() != 0 && next.members().containsKey(self) && take(next.clusterId(), true)) {
+      store(next.clusterId());
+    }
+  }
+
+  /**
+   * Records the id that a peer has shown, and adopts it if this node has neither an id nor any
+   * state. The transport notes the peer next, and notes become durable in order, so the id is
+   * durable before a message of that peer is accepted.
+   */
+  public void onPeer(NodeId peer, long peerId) {
+    if (peerId != 0) {
+      peerIds.put(peer, peerId);
+      if (take(peerId, false)) {
+        store(peerId);
+      }
+    }
+  }
+
+  /** Returns whether this node is in that epoch, and so knows who may lead it. */
+  public boolean isIn(long epoch) {
+    return configuration.epoch() == epoch;
+  }
+
+  /** Changes the id if it may, and returns whether it did. */
+  private synchronized boolean take(long next, boolean isFromLog) {
+    boolean changes = id != next && (isFromLog || (id == 0 && mayAdopt));
+    id = changes ? next : id;
+    return changes;
+  }
+
+  /** Holds no lock, because a store may run its callbacks while it holds a lock of its own. */
+  private void store(long next) {
+    notes.put(new KnownPeer(NodeId.NOBODY, next, 0, 0, LogPosition.NONE), () -> {});
+  }
+
+  /**
+   * Returns whether this node may take decrees or a snapshot from a peer without comparing their
+   * histories. If so, it has state from now on, and takes its id only from its own log.
+   */
+  public synchronized boolean trust(NodeId peer) {
+    boolean isTrusted = knows(peer);
+    mayAdopt &= !isTrusted;
+    return isTrusted;
+  }
+
+  /** Returns what {@link #trust} would, but takes no state. */
+  public synchronized boolean knows(NodeId peer) {
+    // Until its log names it, a new node has nothing but ids by which it could judge its peers.
+    boolean canJudge = wasMember || (id != 0 ? areIdsExchanged : peerIds.containsKey(peer));
+    return !canJudge
+        || (wasMember && configuration.isVoter(peer))
+        || (id != 0 && peerIds.getOrDefault(peer, 0L) == id);
+  }
+}

@@ -1,0 +1,91 @@
+package io.github.multipaxos.node.state;
+
+import io.github.multipaxos.model.StateHash;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Hashes the results of applied commands, so that diverging replicas can be detected (rule L10).
+ * The hash is reset every {@link #SPAN_SLOTS} slots; such an interval is called a span.
+ *
+ * <p>Another release of the application may return different results for the same commands, and
+ * another release of this library may hash them differently. If a node is upgraded between two
+ * resets, its result hash is therefore invalid until the next reset. After the next reset, the hash
+ * is comparable with those of all nodes that run the same version.
+ */
+public final class AppliedResults {
+
+  /** The number of slots after which the result hash is reset. */
+  static final int SPAN_SLOTS = 64 * StateHash.EVERY_SLOTS;
+
+  private final long version;
+  private final RollingHash hash = new RollingHash();
+  private boolean isComplete = true;
+
+  /**
+   * Creates the result hash of a state machine that has applied nothing yet.
+   *
+   * @param hashing the version of the library's hash algorithm, {@link ResultHash#VERSION}
+   * @param application the state machine's {@code digestVersion()}
+   */
+  AppliedResults(int hashing, int application) {
+    this.version = (long) hashing << 32 | Integer.toUnsignedLong(application);
+  }
+
+  /**
+   * The hash at one slot, as it is stored in a snapshot.
+   *
+   * @param version the library's hashing version and the state machine's digest version, packed
+   *     into one number
+   * @param isComplete whether the hash covers every result since its last periodic reset
+   * @param hash the hash
+   */
+  public record Mark(long version, boolean isComplete, long hash) {}
+
+  void add(@Nullable Object result) {
+    hash.add(ResultHash.of(result));
+  }
+
+  /**
+   * Resets the hash if {@code slot} begins a new interval of {@link #SPAN_SLOTS} slots. Must be
+   * called before the commands of each slot are applied. The reset waits until the next interval
+   * begins, so that the final hash of the previous interval can still be read and compared with
+   * other replicas.
+   */
+  void begin(long slot) {
+    if (slot % SPAN_SLOTS == 1) {
+      hash.reset(0);
+      isComplete = true;
+    }
+  }
+
+  /**
+   * Returns the state machine's digest version and the library's hashing version, packed into the
+   * low 62 bits.
+   */
+  long version() {
+    return version;
+  }
+
+  /** Returns whether the hash covers every result since its last periodic reset. */
+  boolean isComplete() {
+    return isComplete;
+  }
+
+  /** Returns the hash, or 0 if it does not cover every result since its last periodic reset. */
+  long value() {
+    return isComplete ? hash.value() : 0;
+  }
+
+  Mark mark() {
+    return new Mark(version, isComplete, hash.value());
+  }
+
+  /**
+   * Restores the hash from a snapshot. If the snapshot's hash was computed with a different {@link
+   * #version()}, it is not used for divergence detection until the next periodic reset.
+   */
+  void reset(Mark mark) {
+    isComplete = mark.isComplete() && mark.version() == version;
+    hash.reset(mark.hash());
+  }
+}

@@ -1,0 +1,65 @@
+package io.github.multipaxos.node.state;
+
+import io.github.multipaxos.Snapshot;
+import io.github.multipaxos.model.ClusterConfiguration;
+import java.io.DataInputStream;
+import java.io.DataOutputStream;
+import java.io.IOException;
+
+/**
+ * The content of a snapshot: the replicated state at one slot, which consists of the library's own
+ * state and the application's state.
+ *
+ * @param configuration the cluster configuration as of the snapshot's slot, written first so that
+ *     it can be read without the rest
+ * @param slot the last slot applied
+ * @param timeMillis the {@linkplain io.github.multipaxos.Moment#timeMillis() replicated clock}
+ * @param hash the rolling hash over every decree applied
+ * @param prefixes the values that the rolling hash had at earlier slots
+ * @param results the hash over the results of recently applied commands
+ * @param applied which commands have been applied
+ * @param application the application's state
+ */
+public record Checkpoint(
+    ClusterConfiguration configuration,
+    long slot,
+    long timeMillis,
+    long hash,
+    PrefixHashes prefixes,
+    AppliedResults.Mark results,
+    AppliedCommands applied,
+    Snapshot application) {
+
+  public void writeTo(DataOutputStream out) throws IOException {
+    SnapshotPreamble.write(configuration, out);
+    out.writeLong(slot);
+    out.writeLong(timeMillis);
+    out.writeLong(hash);
+    prefixes.writeTo(out);
+    out.writeLong(results.version());
+    out.writeBoolean(results.isComplete());
+    out.writeLong(results.hash());
+    applied.writeTo(out);
+    application.writeTo(out);
+    out.flush();
+  }
+
+  /**
+   * Reads the library's part of a snapshot, and leaves {@code in} positioned at the start of the
+   * application's state.
+   */
+  public static Checkpoint readFrom(DataInputStream in) throws IOException {
+    ClusterConfiguration configuration = SnapshotPreamble.read(in);
+    return new Checkpoint(
+        configuration,
+        in.readLong(),
+        in.readLong(),
+        in.readLong(),
+        PrefixHashes.readFrom(in),
+        new AppliedResults.Mark(in.readLong(), in.readBoolean(), in.readLong()),
+        AppliedCommands.readFrom(in),
+        out -> {
+          throw new IOException("a checkpoint that was read from a snapshot cannot be written");
+        });
+  }
+}

@@ -1,0 +1,291 @@
+package io.github.multipaxos.node.state;
+
+import io.github.multipaxos.Codec;
+import io.github.multipaxos.Moment;
+import io.github.multipaxos.StateMachine;
+import io.github.multipaxos.model.ClusterConfiguration;
+import io.github.multipaxos.model.Command;
+import io.github.multipaxos.model.CommandId;
+import io.github.multipaxos.model.Decree;
+import io.github.multipaxos.model.Decree.CommandBatch;
+import io.github.multipaxos.model.NodeId;
+import io.github.multipaxos.model.StateHash;
+import io.github.multipaxos.model.Versions;
+import io.github.multipaxos.node.base.FailStop;
+import io.github.multipaxos.node.base.NodeSettings;
+import io.github.multipaxos.node.base.StateMachineFailure;
+import io.github.multipaxos.node.base.UserCode;
+import java.io.DataInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.util.Optional;
+
+/**
+ * The replicated state of a node: the application's state machine, the {@linkplain
+ * Moment#timeMillis() replicated clock}, the ids of applied commands, and the hashes that detect
+ * divergence. Changes only when a log entry is applied or a snapshot is restored. Used by one
+ * thread at a time. On a witness, there is no state machine.
+ *
+ * @param <C> the command type
+ * @param <R> the result type
+ */
+public final class ReplicatedState<C, R> {
+
+  private final StateMachine<C, R> machine;
+  private final boolean isWitness;
+  private final NodeId self;
+  private final Versions supported;
+  private final Codec<C> codec;
+  private final RollingHash hash = new RollingHash();
+  private final AppliedResults results;
+  private AppliedCommands applied = new AppliedCommands();
+  private ClusterConfiguration configuration;
+  private volatile PrefixHashes prefixes = new PrefixHashes();
+  private long timeMillis;
+  private volatile long slot;
+
+  /**
+   * Creates the initial state. Calls into application code are tracked by {@code userCode}.
+   *
+   * @param first the cluster's initial configuration, from the node's settings; {@link
+   *     ClusterConfiguration#UNKNOWN} if the membership has changed since then, in which case the
+   *     log supplies the members
+   */
+  public ReplicatedState(
+      NodeSettings<C, R> settings, UserCode userCode, ClusterConfiguration first) {
+    this.isWitness = settings.isWitness();
+    this.self = settings.self();
+    this.supported = settings.supported();
+    this.machine = new WatchedMachine<>(settings.machine(), userCode);
+    this.codec = settings.codec();
+    this.results = new AppliedResults(ResultHash.VERSION, machine.digestVersion());
+    this.configuration = first;
+  }
+
+  /** Receives the outcome of each command. */
+  public interface Outcomes<R> {
+    /** Called with the result of a command after it has been applied. */
+    void applied(CommandId id, R result);
+
+    /**
+     * Called for a command that is skipped, because it is a duplicate or is too old to be checked
+     * for duplicates.
+     */
+    void skipped(CommandId id);
+  }
+
+  /** Returns the last slot applied. Called by any thread. */
+  public long slot() {
+    return slot;
+  }
+
+  /** Returns the cluster configuration as of the last slot applied. */
+  public ClusterConfiguration configuration() {
+    return configuration;
+  }
+
+  /** Returns past values of the rolling hash. Called by any thread. */
+  public PrefixHashes prefixes() {
+    return prefixes;
+  }
+
+  public Moment moment() {
+    return at(slot);
+  }
+
+  private Moment at(long at) {
+    return new Moment(at, timeMillis, configuration.versions().commands());
+  }
+
+  /** Applies the decree of the next slot. */
+  public void apply(long next, Decree decree, Outcomes<R> outcomes) throws StateMachineFailure {
+    results.begin(next);
+    if (decree instanceof CommandBatch batch) {
+      timeMillis = Math.max(timeMillis + batch.elapsedMillis(), batch.clockMillis()); // rule T2
+      Moment at = at(next);
+      for (Command command : batch.commands()) {
+        if (!applied.add(command.id())) { // rule C6
+          outcomes.skipped(command.id());
+        } else if (!isWitness) {
+          outcomes.applied(command.id(), apply(command, at));
+        }
+      }
+    } else if (decree instanceof Decree.StopSign sign) {
+      requireSupport(sign.next());
+      configuration = sign.next();
+    }
+    hash.add(next, decree);
+    prefixes.add(next, hash.value());
+    slot = next;
+  }
+
+  /**
+   * Checks that this node supports the feature level and command version of the next configuration.
+   * The check can fail if this node has been downgraded, or was offline when the cluster was
+   * upgraded.
+   */
+  private void requireSupport(ClusterConfiguration next) throws StateMachineFailure {
+    Optional<String> problem = supported.whyTooOld(self, next.versions());
+    if (problem.isPresent()) {
+      throw new StateMachineFailure(problem.get(), null);
+    }
+  }
+
+  private C decode(Command command, long next) throws StateMachineFailure {
+    try {
+      return codec.decode(command.payload().buffer());
+    } catch (Throwable e) {
+      rethrowFatal(e);
+      throw new StateMachineFailure(
+          "the codec could not decode the command at slot "
+              + next
+              + ", command "
+              + command.id()
+              + "; change decode() to accept what encode() returned, then restart the node: "
+              + e,
+          e);
+    }
+  }
+
+  /** Rethrows an error that affects the whole process, such as an {@link OutOfMemoryError}. */
+  private static void rethrowFatal(Throwable thrown) {
+    if (thrown instanceof Error error && FailStop.isFatal(error)) {
+      throw error;
+    }
+  }
+
+  private R apply(Command command, Moment at) throws StateMachineFailure {
+    C decoded = decode(command, at.slot());
+    try {
+      R result = machine.apply(decoded, at);
+      results.add(result);
+      return result;
+    } catch (Throwable e) {
+      rethrowFatal(e);
+      throw new StateMachineFailure(
+          "the state machine threw at slot "
+              + at.slot()
+              + ", command "
+              + command.id()
+              + ", and its state is unknown; fix the state machine, then restart the node: "
+              + e,
+          e);
+    }
+  }
+
+  /**
+   * Returns the hash of the state, if the last applied slot is one at which replicas compare their
+   * states (rule L10).
+   */
+  public Optional<StateHash> hashed() throws StateMachineFailure {
+    if (isWitness || slot % StateHash.EVERY_SLOTS != 0) {
+      return Optional.empty();
+    }
+    try {
+      return Optional.of(hash(machine.digest()));
+    } catch (RuntimeException | Error e) {
+      rethrowFatal(e);
+      throw new StateMachineFailure(
+          "the state machine's digest threw after slot "
+              + slot
+              + "; fix digest(), then restart the node: "
+              + e,
+          e);
+    }
+  }
+
+  private StateHash hash(long digest) {
+    boolean hasDigest = digest != StateMachine.NO_DIGEST;
+    long basis = results.version() << 2 | (hasDigest ? 2 : 0) | (results.isComplete() ? 1 : 0);
+    long state = RollingHash.mix(hash.value() ^ results.value());
+    return new StateHash(slot, basis, RollingHash.mix(state ^ digest));
+  }
+
+  /**
+   * Returns whether this node is a witness. A witness has no state machine, so it downloads
+   * snapshots from peers instead of creating them.
+   */
+  public boolean isWitness() {
+    return isWitness;
+  }
+
+  /**
+   * Returns whether a command would be skipped: it has already been applied, or is too old to be
+   * checked for duplicates.
+   */
+  public boolean hasApplied(CommandId id) {
+    return applied.contains(id);
+  }
+
+  /** Captures the current state. Exceptions from the state machine propagate to the caller. */
+  public Checkpoint capture() {
+    return new Checkpoint(
+        configuration,
+        slot,
+        timeMillis,
+        hash.value(),
+        prefixes.copy(),
+        results.mark(),
+        applied.copy(),
+        machine.snapshot());
+  }
+
+  /**
+   * Checks that a snapshot taken before the first configuration change lists the same members as
+   * this node's settings. After a configuration change, the log and the snapshots define the
+   * members, so there is nothing to check.
+   */
+  private void requireSameMembers(ClusterConfiguration from) throws StateMachineFailure {
+    boolean isFirstEpoch = from.epoch() == 0 && configuration.epoch() == 0;
+    boolean isKnown = !from.members().isEmpty() && !configuration.members().isEmpty();
+    if (isFirstEpoch
+        && isKnown
+        && !from.members().keySet().equals(configuration.members().keySet())) {
+      throw new StateMachineFailure(
+          "the snapshot belongs to a cluster with the members "
+              + from.members().keySet()
+              + ", but this node is configured with "
+              + configuration.members().keySet()
+              + "; start the node with the members of the snapshot",
+          null);
+    }
+  }
+
+  /**
+   * Reads the library's own state from a snapshot, and stops where the application's state begins.
+   * Fails if the snapshot has a format that only a later release can read.
+   */
+  private static Checkpoint readCheckpoint(DataInputStream data) throws StateMachineFailure {
+    try {
+      return Checkpoint.readFrom(data);
+    } catch (IOException | RuntimeException e) {
+      throw new StateMachineFailure("a snapshot could not be restored: " + e.getMessage(), e);
+    }
+  }
+
+  /** Replaces the state with that of a snapshot whose checksum has been verified. */
+  public void restore(InputStream in) throws StateMachineFailure {
+    try (DataInputStream data = new DataInputStream(in)) {
+      Checkpoint from = readCheckpoint(data);
+      requireSameMembers(from.configuration());
+      requireSupport(from.configuration());
+      StartedMachines.touch(machine);
+      machine.restore(data);
+      configuration = from.configuration();
+      applied = from.applied();
+      timeMillis = from.timeMillis();
+      hash.reset(from.hash());
+      prefixes = from.prefixes();
+      results.reset(from.results());
+      slot = from.slot();
+    } catch (StateMachineFailure e) {
+      throw e; // nothing was changed
+    } catch (Throwable e) {
+      throw new StateMachineFailure(
+          "a snapshot could not be restored, and the state machine's state is unknown; fix the"
+              + " cause, then restart the node: "
+              + e,
+          e);
+    }
+  }
+}

@@ -1,0 +1,169 @@
+package io.github.multipaxos.node.state;
+
+import java.lang.reflect.Array;
+import java.lang.reflect.Method;
+import java.lang.reflect.RecordComponent;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.zip.CRC32C;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Hashes the results of {@code apply}, so that equal results have equal hashes in every process
+ * (rule L10).
+ *
+ * <p>Supports null, strings, boxed primitives and enums (hashed by name). Also supports arrays,
+ * records, lists, sets, maps and optionals that contain supported values. All other objects have
+ * the hash 0, because their hash codes may differ between processes, and a spurious hash mismatch
+ * would stop a healthy node. If the state machine implements {@code digest()}, its digest can still
+ * reveal divergence that these hashes miss. The hash function for each class is chosen once and
+ * cached.
+ */
+final class ResultHash {
+
+  /**
+   * The version of the algorithm that hashes results. Must not exceed 2<sup>28</sup>, and must be
+   * increased in a release that hashes any result differently. Hashes of different versions are not
+   * compared, so a rolling upgrade is not mistaken for divergence.
+   */
+  static final int VERSION = 0;
+
+  /**
+   * The maximum number of elements of a collection that are hashed. For a longer list, only the
+   * size and the first elements are hashed; for a larger set or map, only the size.
+   */
+  private static final int MAX_ELEMENTS = 16;
+
+  private static final int MAX_DEPTH = 4;
+
+  /** The hash of null and of values nested too deeply; unlikely to collide with other hashes. */
+  private static final long ABSENT = 0x6E756C6C;
+
+  private static final ClassValue<Hasher> HASHERS =
+      new ClassValue<>() {
+        @Override
+        protected Hasher computeValue(Class<?> type) {
+          return hasherOf(type);
+        }
+      };
+
+  private ResultHash() {}
+
+  /** Hashes the values of one class; {@code levels} limits the depth of nested values. */
+  private interface Hasher {
+    long hash(Object value, int levels) throws ReflectiveOperationException;
+  }
+
+  /** Returns the hash of a result; 0 for one that cannot be compared between processes. */
+  static long of(@Nullable Object result) {
+    try {
+      return hash(result, MAX_DEPTH);
+    } catch (ReflectiveOperationException | RuntimeException e) { // thrown by the result's own code
+      return 0;
+    }
+  }
+
+  private static long hash(@Nullable Object value, int levels) throws ReflectiveOperationException {
+    return value == null || levels == 0
+        ? ABSENT
+        : HASHERS.get(value.getClass()).hash(value, levels);
+  }
+
+  private static Hasher hasherOf(Class<?> type) {
+    if (type == String.class
+        || type == Boolean.class
+        || type == Character.class
+        || (Number.class.isAssignableFrom(type) && type.getPackageName().equals("java.lang"))) {
+      return (value, levels) -> value.hashCode(); // the JDK specifies these hash codes
+    } else if (Enum.class.isAssignableFrom(type)) {
+      return (value, levels) -> ((Enum<?>) value).name().hashCode();
+    } else if (type == byte[].class) {
+      return (value, levels) -> checksum((byte[]) value);
+    } else if (type.isArray()) {
+      return ResultHash::hashArray;
+    } else if (type.isRecord()) {
+      return recordHasher(type);
+    } else if (type == Optional.class) {
+      return (value, levels) -> 31 + hash(((Optional<?>) value).orElse(null), levels - 1);
+    } else if (List.class.isAssignableFrom(type)) {
+      return (value, levels) -> hashInOrder((List<?>) value, levels);
+    } else if (Set.class.isAssignableFrom(type)) {
+      return (value, levels) -> hashInAnyOrder((Set<?>) value, levels);
+    } else if (Map.class.isAssignableFrom(type)) {
+      return (value, levels) -> hashMap((Map<?, ?>) value, levels);
+    }
+    return (value, levels) -> 0;
+  }
+
+  private static long checksum(byte[] bytes) {
+    CRC32C crc = new CRC32C();
+    crc.update(bytes);
+    return crc.getValue();
+  }
+
+  private static long hashArray(Object array, int levels) throws ReflectiveOperationException {
+    int length = Array.getLength(array);
+    long hash = length;
+    for (int i = 0; i < Math.min(length, MAX_ELEMENTS); i++) {
+      hash = 31 * hash + hash(Array.get(array, i), levels - 1);
+    }
+    return hash;
+  }
+
+  private static long hashInOrder(Collection<?> values, int levels)
+      throws ReflectiveOperationException {
+    long hash = values.size();
+    Iterator<?> each = values.iterator();
+    for (int i = 0; i < MAX_ELEMENTS && each.hasNext(); i++) {
+      hash = 31 * hash + hash(each.next(), levels - 1);
+    }
+    return hash;
+  }
+
+  /** Hashes a set independently of its order: equal sets may be iterated in different orders. */
+  private static long hashInAnyOrder(Set<?> values, int levels)
+      throws ReflectiveOperationException {
+    long hash = values.size();
+    if (hash <= MAX_ELEMENTS) {
+      for (Object value : values) {
+        hash += RollingHash.mix(hash(value, levels - 1));
+      }
+    }
+    return hash;
+  }
+
+  private static long hashMap(Map<?, ?> map, int levels) throws ReflectiveOperationException {
+    long hash = map.size();
+    if (hash <= MAX_ELEMENTS) {
+      for (Map.Entry<?, ?> entry : map.entrySet()) {
+        long value = hash(entry.getValue(), levels - 1);
+        hash += RollingHash.mix(31 * hash(entry.getKey(), levels - 1) + value);
+      }
+    }
+    return hash;
+  }
+
+  private static Hasher recordHasher(Class<?> type) {
+    Method[] accessors =
+        Arrays.stream(type.getRecordComponents())
+            .map(RecordComponent::getAccessor)
+            .toArray(Method[]::new);
+    for (Method accessor : accessors) {
+      if (!accessor.trySetAccessible()) { // the record's module is not open to this one
+        return (value, levels) -> 0;
+      }
+    }
+    return (value, levels) -> {
+      long hash = accessors.length;
+      for (Method accessor : accessors) {
+        hash = 31 * hash + hash(accessor.invoke(value), levels - 1);
+      }
+      return hash;
+    };
+  }
+}

@@ -1,0 +1,64 @@
+package io.github.multipaxos.node.state;
+
+import io.github.multipaxos.model.Command;
+import io.github.multipaxos.model.Decree;
+import java.util.zip.CRC32C;
+
+/**
+ * A hash over all applied decrees, in order. If two replicas have different hashes for the same
+ * slot, they have applied different decrees at or before that slot. Not resistant to deliberate
+ * collisions.
+ */
+final class RollingHash {
+
+  private final CRC32C crc = new CRC32C();
+  private long value;
+
+  long value() {
+    return value;
+  }
+
+  void reset(long to) {
+    value = to;
+  }
+
+  void add(long slot, Decree decree) {
+    add(slot);
+    if (decree instanceof Decree.CommandBatch batch) {
+      add(batch.clockMillis());
+      add(batch.elapsedMillis());
+      for (Command command : batch.commands()) {
+        add(command.id().boot() << 20 ^ command.id().origin().value());
+        add(command.id().sequence());
+        crc.reset();
+        command.payload().addTo(crc);
+        add(crc.getValue());
+      }
+    } else if (decree instanceof Decree.StopSign sign) {
+      crc.reset();
+      sign.next().toBytes().addTo(crc);
+      add(crc.getValue());
+    }
+  }
+
+  /** Returns the hash of a log that has no-ops in its first {@code slots} slots. */
+  static long ofNoops(long slots) {
+    RollingHash hash = new RollingHash();
+    for (long slot = 1; slot <= slots; slot++) {
+      hash.add(slot, Decree.Noop.INSTANCE);
+    }
+    return hash.value();
+  }
+
+  void add(long more) {
+    value = mix(value ^ more);
+  }
+
+  /** Applies the finalizer of MurmurHash3: every input bit affects every output bit. */
+  static long mix(long input) {
+    long mixed = input + 0x9E3779B97F4A7C15L;
+    mixed = (mixed ^ mixed >>> 33) * 0xFF51AFD7ED558CCDL;
+    mixed = (mixed ^ mixed >>> 33) * 0xC4CEB9FE1A85EC53L;
+    return mixed ^ mixed >>> 33;
+  }
+}

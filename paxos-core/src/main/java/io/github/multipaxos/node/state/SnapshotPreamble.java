@@ -1,0 +1,59 @@
+package io.github.multipaxos.node.state;
+
+import io.github.multipaxos.model.Bytes;
+import io.github.multipaxos.model.ClusterConfiguration;
+import java.io.DataInputStream;
+import java.io.DataOutputStream;
+import java.io.IOException;
+
+/**
+ * The header of every snapshot: its format version, and the cluster configuration as of its slot.
+ * Tools and peers can read it without reading the state that follows.
+ */
+public final class SnapshotPreamble {
+
+  private static final int MAGIC = 0x4D50584E; // "MPXN"
+  private static final int VERSION = 4;
+  private static final int MAX_CONFIGURATION_BYTES = 1 << 18;
+
+  private SnapshotPreamble() {}
+
+  /** Writes the header of a snapshot. */
+  public static void write(ClusterConfiguration configuration, DataOutputStream out)
+      throws IOException {
+    out.writeInt(MAGIC);
+    out.writeInt(VERSION);
+    byte[] members = configuration.toBytes().toArray();
+    out.writeInt(members.length);
+    out.write(members);
+  }
+
+  /**
+   * Reads the cluster configuration from the header of a snapshot.
+   *
+   * @throws IOException if the format version is not supported, or if the header is damaged
+   */
+  public static ClusterConfiguration read(DataInputStream in) throws IOException {
+    int magic = in.readInt();
+    int version = in.readInt();
+    if (magic != MAGIC || version != VERSION) {
+      throw new IOException(
+          "the snapshot is written in format "
+              + version
+              + ", and this release reads format "
+              + VERSION
+              + (version < VERSION
+                  ? "; see docs/migrating.md: 'paxos migrate' converts the directories of a FileLog"
+                  : "; run the release that wrote it, or a later one"));
+    }
+    int length = in.readInt();
+    if (length < 0 || length > MAX_CONFIGURATION_BYTES) {
+      throw new IOException("the snapshot has a cluster configuration of " + length + " bytes");
+    }
+    try {
+      return ClusterConfiguration.of(Bytes.wrap(in.readNBytes(length)));
+    } catch (IllegalArgumentException e) {
+      throw new IOException("the snapshot has " + e.getMessage(), e);
+    }
+  }
+}

@@ -1,0 +1,82 @@
+package io.github.multipaxos.node.state;
+
+import io.github.multipaxos.logging.AsyncLogger;
+import io.github.multipaxos.message.Decrees;
+import io.github.multipaxos.message.Message;
+import io.github.multipaxos.message.ReadIndexResponse;
+import io.github.multipaxos.message.SnapshotPart;
+import io.github.multipaxos.model.NodeId;
+import io.github.multipaxos.node.peers.KnownCluster;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import org.slf4j.Logger;
+
+/**
+ * Decides from which peers this node takes decrees and snapshots (rule N12). A peer that is not
+ * known to belong to this cluster must first show that its history continues this node's. If it
+ * shows another history, it is ignored, and this node does not stop. Thread-safe.
+ */
+public final class StateSources {
+
+  private static final Logger LOG = AsyncLogger.of("io.github.multipaxos.node");
+
+  private final KnownCluster cluster;
+  private final HistoryCheck history;
+  private final Map<NodeId, HistoryCheck.Verdict> verdicts = new ConcurrentHashMap<>();
+
+  public StateSources(KnownCluster cluster, HistoryCheck history) {
+    this.cluster = cluster;
+    this.history = history;
+  }
+
+  /** Returns whether the protocol may see the message. */
+  public boolean admits(NodeId from, Message message) {
+    if (message instanceof Decrees decrees) {
+      return cluster.trust(from)
+          ? history.isContinuedBy(from, decrees)
+          : offersNothing(decrees) || verify(from, decrees);
+    }
+    // The read index of another cluster says nothing about what this one has acknowledged.
+    if (message instanceof SnapshotPart || message instanceof ReadIndexResponse) {
+      return cluster.trust(from) || verdicts.get(from) == HistoryCheck.Verdict.SAME;
+    }
+    if (message instanceof Message.Heartbeat heartbeat
+        && cluster.isIn(heartbeat.ballot().epoch())
+        && !cluster.knows(from)) {
+      return false; // an answer would make the leader of another cluster promote this node
+    }
+    return verdicts.isEmpty()
+        || verdicts.get(from) != HistoryCheck.Verdict.DIFFERENT
+        || cluster.trust(from);
+  }
+
+  private static boolean offersNothing(Decrees decrees) {
+    return decrees.chosenThrough() < decrees.firstSlot();
+  }
+
+  private boolean verify(NodeId from, Decrees decrees) {
+    HistoryCheck.Verdict before = verdicts.get(from);
+    if (before == HistoryCheck.Verdict.DIFFERENT) {
+      return false;
+    }
+    HistoryCheck.Verdict now = history.judge(decrees.prefix());
+    if (now == HistoryCheck.Verdict.DIFFERENT) {
+      LOG.error(
+          "ignores peer={}: it has another history than this node, and is not a voter here. If it is"
+              + " a new member that has reached another cluster, remove it, and start a node with a"
+              + " new id and an empty data directory",
+          from);
+    } else if (now == HistoryCheck.Verdict.UNKNOWN && before == null) {
+      LOG.warn(
+          "takes no state from peer={}: it is not a voter here, and the histories cannot be"
+              + " compared. If it is a new member that has reached another cluster, remove it. If"
+              + " this node has missed a membership change and reaches no voter that it knows,"
+              + " replace this node",
+          from);
+    }
+    if (before == null || now != HistoryCheck.Verdict.UNKNOWN) {
+      verdicts.put(from, now);
+    }
+    return now == HistoryCheck.Verdict.SAME;
+  }
+}

@@ -1,0 +1,130 @@
+package io.github.multipaxos.node.state;
+
+import io.github.multipaxos.Moment;
+import io.github.multipaxos.Snapshot;
+import io.github.multipaxos.StateMachine;
+import io.github.multipaxos.node.base.Activity;
+import io.github.multipaxos.node.base.UserCode;
+import java.io.FilterOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Wraps the application's state machine, and reports each call to {@link UserCode}.
+ *
+ * @param <C> the command type
+ * @param <R> the result type
+ */
+final class WatchedMachine<C, R> implements StateMachine<C, R> {
+
+  private final StateMachine<C, R> machine;
+  private final UserCode userCode;
+
+  WatchedMachine(StateMachine<C, R> machine, UserCode userCode) {
+    this.machine = machine;
+    this.userCode = userCode;
+  }
+
+  private @Nullable ClassLoader enter() {
+    userCode.stateMachine().begin();
+    return UserCode.contextClassLoader();
+  }
+
+  private void leave(@Nullable ClassLoader before) {
+    userCode.stateMachine().end();
+    userCode.clean(before);
+  }
+
+  @Override
+  public R apply(C command, Moment at) {
+    @Nullable ClassLoader before = enter();
+    try {
+      return machine.apply(command, at);
+    } finally {
+      leave(before);
+    }
+  }
+
+  @Override
+  public long digest() {
+    @Nullable ClassLoader before = enter();
+    try {
+      return machine.digest();
+    } finally {
+      leave(before);
+    }
+  }
+
+  @Override
+  public int digestVersion() {
+    return machine.digestVersion();
+  }
+
+  @Override
+  public int newestCommandVersion() {
+    return machine.newestCommandVersion();
+  }
+
+  /** Captures the state. The snapshot is written later, on another thread. */
+  @Override
+  public Snapshot snapshot() {
+    @Nullable ClassLoader before = enter();
+    try {
+      Snapshot snapshot = machine.snapshot();
+      return out -> {
+        @Nullable ClassLoader writer = UserCode.contextClassLoader();
+        userCode.snapshots().begin();
+        try {
+          snapshot.writeTo(new WatchedOutput(out, userCode.snapshots()));
+        } finally {
+          userCode.snapshots().end();
+          userCode.clean(writer);
+        }
+      };
+    } finally {
+      leave(before);
+    }
+  }
+
+  /**
+   * Reports each write to the snapshot stream as progress, so that the watchdog does not consider
+   * the snapshot stalled.
+   */
+  private static final class WatchedOutput extends FilterOutputStream {
+    private final Activity writing;
+
+    WatchedOutput(OutputStream out, Activity writing) {
+      super(out);
+      this.writing = writing;
+    }
+
+    @Override
+    public void write(int value) throws IOException {
+      out.write(value);
+      writing.progress();
+    }
+
+    @Override
+    public void write(byte[] bytes, int offset, int count) throws IOException {
+      out.write(bytes, offset, count);
+      writing.progress();
+    }
+  }
+
+  @Override
+  public void restore(InputStream in) throws IOException {
+    @Nullable ClassLoader before = enter();
+    try {
+      machine.restore(in);
+    } finally {
+      leave(before);
+    }
+  }
+
+  @Override
+  public StateMachine<?, ?> innermost() {
+    return machine.innermost();
+  }
+}

@@ -1,0 +1,189 @@
+package io.github.multipaxos.node.storage;
+
+import io.github.multipaxos.RejectedException;
+import io.github.multipaxos.RejectionReason;
+import io.github.multipaxos.logging.AsyncLogger;
+import io.github.multipaxos.node.base.FailStop;
+import io.github.multipaxos.node.state.ReplicatedState;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.LongBinaryOperator;
+import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+
+/**
+ * Decides when to take a snapshot: when a caller requests one, or when the log has grown since the
+ * last snapshot by {@code snapshotBytes} and by the size of that snapshot. The second condition
+ * keeps a large state from being written again and again for a little log. At most one snapshot is
+ * written at a time. Any thread may request a snapshot; everything else is done by the thread that
+ * applies decrees.
+ */
+public final class SnapshotSchedule {
+
+  private static final Logger LOG = AsyncLogger.of("io.github.multipaxos.node");
+
+  /**
+   * The minimum number of slots between two calls of {@code storedBytes}, which searches an index
+   * of the log.
+   */
+  private static final int MIN_SIZE_CHECK_INTERVAL = 16;
+
+  /** The assumed upper bound on the log's overhead per slot, in bytes. */
+  private static final int SLOT_OVERHEAD_BYTES = 1 << 15;
+
+  /** A failed snapshot is retried after this fraction of the usual log growth. */
+  private static final int RETRIES_PER_LIMIT = 4;
+
+  private final long everyBytes;
+  private final LongBinaryOperator storedBytes;
+  private final LongSupplier newestBytes;
+  private volatile CompletableFuture<Long> writing = CompletableFuture.completedFuture(0L);
+  private long lastSlot; // the slot of the last snapshot, which may still be in progress
+  private long bytes; // the log space used since that slot
+  private long retryBytes; // after a failure, no snapshot is due before bytes reaches this value
+  private long slotBefore; // lastSlot and bytes when the last snapshot was begun
+  private long bytesBefore;
+  private long sizeCheckSlot; // the slot at which the log was last queried
+  private volatile @Nullable CompletableFuture<Long> requested;
+  private @Nullable RejectedException closed; // guarded by this
+
+  /**
+   * Creates a schedule.
+   *
+   * @param everyBytes the log growth, in bytes, that triggers a snapshot; 0 to take snapshots only
+   *     on request
+   * @param storedBytes returns the size of a range of slots in the log; see {@link
+   *     io.github.multipaxos.spi.DurableLog#storedBytes}
+   * @param newestBytes returns the size of the newest snapshot
+   * @param lastSlot the slot of the last snapshot; 0 if there is none
+   */
+  public SnapshotSchedule(
+      long everyBytes, LongBinaryOperator storedBytes, LongSupplier newestBytes, long lastSlot) {
+    this.everyBytes = everyBytes;
+    this.storedBytes = storedBytes;
+    this.newestBytes = newestBytes;
+    this.lastSlot = lastSlot;
+  }
+
+  /**
+   * Requests a snapshot. Requests are coalesced: the next snapshot that starts serves all waiting
+   * requests.
+   */
+  public synchronized CompletableFuture<Long> request() {
+    if (closed != null) {
+      return CompletableFuture.failedFuture(closed);
+    }
+    CompletableFuture<Long> waiting = requested;
+    if (waiting == null) {
+      waiting = new CompletableFuture<>();
+      requested = waiting;
+    }
+    return waiting.copy();
+  }
+
+  /**
+   * Adds an applied slot to the estimate of how much the log has grown since the last snapshot. The
+   * estimate is the sum of the decrees' sizes in memory, so it is inexact: on disk, a single small
+   * decree takes far more space because of padding, and a large batch takes less. The estimate is
+   * therefore corrected periodically with the size that the log reports. Asking the log for its
+   * size requires an index search, so the correction is rare until the estimate approaches the
+   * snapshot threshold.
+   */
+  public void onApplied(long slot, long decreeBytes) {
+    if (writing.isCompletedExceptionally()) {
+      onFailed();
+    }
+    bytes += decreeBytes;
+    if (everyBytes > 0 && slot - sizeCheckSlot >= sizeCheckInterval()) {
+      sizeCheckSlot = slot;
+      long stored = storedBytes.applyAsLong(lastSlot + 1, slot);
+      bytes = stored > 0 ? stored : bytes;
+    }
+  }
+
+  /**
+   * Schedules the retry of a failed snapshot. The failed snapshot freed no log space, so log growth
+   * is again counted from the last successful snapshot.
+   */
+  private void onFailed() {
+    writing = CompletableFuture.completedFuture(0L);
+    lastSlot = slotBefore;
+    bytes += bytesBefore;
+    retryBytes = bytes + interval() / RETRIES_PER_LIMIT;
+  }
+
+  /** Returns the usual log growth between two snapshots. */
+  private long interval() {
+    return Math.max(everyBytes, newestBytes.getAsLong());
+  }
+
+  /** Returns the log growth at which the next snapshot is due. */
+  private long dueBytes() {
+    return Math.max(interval(), retryBytes);
+  }
+
+  private long sizeCheckInterval() {
+    return Math.max(MIN_SIZE_CHECK_INTERVAL, (dueBytes() - bytes) / SLOT_OVERHEAD_BYTES);
+  }
+
+  /**
+   * Resets the measured log growth, because a peer's snapshot has been installed at {@code slot}.
+   */
+  public void onInstalled(long slot) {
+    lastSlot = slot;
+    slotBefore = slot;
+    bytes = 0;
+    bytesBefore = 0;
+    retryBytes = 0;
+  }
+
+  /** Returns whether a snapshot should be taken now. */
+  public boolean isDue() {
+    // The size of a snapshot is known only when it has been written.
+    return writing.isDone() && (requested != null || (everyBytes > 0 && bytes >= dueBytes()));
+  }
+
+  /**
+   * Captures the state and starts to write the snapshot. A witness fetches a snapshot from its
+   * peers instead.
+   */
+  public void begin(ReplicatedState<?, ?> state, Snapshots snapshots) {
+    slotBefore = lastSlot;
+    bytesBefore = bytes;
+    lastSlot = state.slot();
+    bytes = 0;
+    retryBytes = 0;
+    CompletableFuture<Long> written = take();
+    writing = written;
+    if (state.isWitness()) {
+      snapshots.fetch(written);
+      return;
+    }
+    try {
+      snapshots.write(state.capture(), written);
+    } catch (RuntimeException | Error e) { // the state is unchanged
+      LOG.warn("cannot capture the state machine, the node continues slot={}", state.slot(), e);
+      written.completeExceptionally(
+          new RejectedException(
+              RejectionReason.STORAGE, "the state machine cannot be captured: " + e));
+      if (FailStop.isFatal(e)) {
+        throw e;
+      }
+    }
+  }
+
+  private synchronized CompletableFuture<Long> take() {
+    CompletableFuture<Long> waiting = requested;
+    requested = null;
+    return waiting == null ? new CompletableFuture<>() : waiting;
+  }
+
+  /** Fails the pending snapshot requests and rejects new ones, because the node is closing. */
+  public void close(RejectedException why) {
+    synchronized (this) {
+      closed = why;
+    }
+    take().completeExceptionally(why);
+    writing.completeExceptionally(why);
+  }
+}

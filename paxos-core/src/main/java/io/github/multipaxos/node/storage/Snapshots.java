@@ -1,0 +1,385 @@
+package io.github.multipaxos.node.storage;
+
+import static java.util.stream.Collectors.toSet;
+
+import io.github.multipaxos.RejectedException;
+import io.github.multipaxos.RejectionReason;
+import io.github.multipaxos.logging.AsyncLogger;
+import io.github.multipaxos.message.SnapshotPart;
+import io.github.multipaxos.model.Bytes;
+import io.github.multipaxos.model.NodeId;
+import io.github.multipaxos.model.PartialSnapshot;
+import io.github.multipaxos.model.SnapshotId;
+import io.github.multipaxos.node.base.FailStop;
+import io.github.multipaxos.node.base.StateMachineFailure;
+import io.github.multipaxos.node.base.Ticks;
+import io.github.multipaxos.node.observe.FlightEvents;
+import io.github.multipaxos.node.observe.FlightRecording;
+import io.github.multipaxos.node.state.Checkpoint;
+import io.github.multipaxos.node.state.HistoryCheck;
+import io.github.multipaxos.node.state.ReplicatedState;
+import io.github.multipaxos.protocol.step.Event;
+import io.github.multipaxos.protocol.step.StorageTask;
+import io.github.multipaxos.spi.ShortageException;
+import io.github.multipaxos.spi.SnapshotStore;
+import io.github.multipaxos.spi.Transport;
+import java.io.BufferedOutputStream;
+import java.io.DataInputStream;
+import java.io.DataOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.function.Consumer;
+import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+
+/**
+ * Manages the snapshots of a node: writes them, sends parts of them to peers, stores the parts of a
+ * fetched one, and deletes those that are no longer needed. This work runs on executors, never on
+ * the protocol thread.
+ *
+ * <p>Two snapshots are kept, along with the log after the older one. If the newest one is damaged,
+ * the node falls back to the older one (rule L8). A snapshot that a peer is fetching is not deleted
+ * either.
+ */
+public final class Snapshots {
+
+  private static final Logger LOG = AsyncLogger.of("io.github.multipaxos.node");
+  private static final int RETAINED = 2;
+  private static final int BUFFER_BYTES = 64 << 10;
+
+  /**
+   * The minimum time for which a snapshot is kept for a peer that has stopped requesting parts. The
+   * peer may be restarting, and will then resume its download. If the peer had been downloading for
+   * longer than this minimum, the snapshot is kept for as long as the download had run.
+   */
+  private static final long MIN_PIN_NANOS = 10_000_000_000L;
+
+  private final SnapshotStore store;
+  private final SnapshotDownload download;
+  private final Transport transport;
+  private final FlightRecording recording;
+  private final int partBytes;
+  private final Ticks ticks;
+  private final Executor reader;
+  private final Executor writer;
+  private final Consumer<Event> inbox;
+
+  /**
+   * Snapshots that could not be read. They are ignored but not deleted, because the I/O error may
+   * be transient.
+   */
+  private final Set<SnapshotId> unreadable = ConcurrentHashMap.newKeySet();
+
+  private volatile SnapshotId newest = SnapshotId.NONE;
+  private final Map<NodeId, Pin> pins = new ConcurrentHashMap<>();
+
+  /** Completes when a witness has downloaded the snapshot that it needs to compact its log. */
+  private volatile CompletableFuture<Long> fetched = new CompletableFuture<>();
+
+  /**
+   * A snapshot that a peer is fetching.
+   *
+   * @param firstNanos when the peer first requested a part of it
+   * @param lastNanos when the peer last requested a part of it
+   */
+  private record Pin(SnapshotId snapshot, long firstNanos, long lastNanos) {
+
+    /**
+     * Returns whether the peer's download has timed out, so that it no longer protects the snapshot
+     * from deletion.
+     */
+    boolean isExpired(long nanos) {
+      return nanos - lastNanos >= Math.max(MIN_PIN_NANOS, lastNanos - firstNanos);
+    }
+  }
+
+  /**
+   * Creates the manager of a node that has not restored any snapshot yet.
+   *
+   * @param partBytes the maximum size of the parts that are sent to peers
+   */
+  public Snapshots(
+      SnapshotStore store,
+      Transport transport,
+      FlightRecording recording,
+      int partBytes,
+      Ticks ticks,
+      Executor reader,
+      Executor writer,
+      Consumer<Event> inbox) {
+    this.store = store;
+    this.download = new SnapshotDownload(store, inbox);
+    this.transport = transport;
+    this.recording = recording;
+    this.partBytes = Math.min(partBytes, ReadBacks.RESPONSE_BYTES);
+    this.ticks = ticks;
+    this.reader = reader;
+    this.writer = writer;
+    this.inbox = inbox;
+  }
+
+  /** Returns the newest snapshot, or {@link SnapshotId#NONE}. */
+  public SnapshotId newest() {
+    return newest;
+  }
+
+  /** Returns the snapshots that can be used, newest first. */
+  private List<SnapshotId> readable() throws IOException {
+    return store.list().stream().filter(it -> !unreadable.contains(it)).toList();
+  }
+
+  /**
+   * Restores the newest intact snapshot that is newer than {@code state}. Deletes damaged
+   * snapshots: only two snapshots are kept, and a damaged one would take the place of an intact
+   * one. Keeps a snapshot that fails with an I/O error, because a failing disk would otherwise
+   * cause all snapshots to be deleted.
+   */
+  public void restoreNewest(ReplicatedState<?, ?> state) throws IOException, StateMachineFailure {
+    for (SnapshotId snapshot : readable()) {
+      if (snapshot.slot() <= state.slot()) {
+        return;
+      }
+      Optional<InputStream> in;
+      try {
+        in = store.open(snapshot);
+      } catch (ShortageException e) {
+        throw e; // it may be intact, and can be opened later
+      } catch (IOException e) {
+        LOG.warn("cannot read a snapshot, tries an older one slot={}", snapshot.slot(), e);
+        unreadable.add(snapshot);
+        continue;
+      }
+      if (in.isPresent()) {
+        LOG.info("restores snapshot slot={} bytes={}", snapshot.slot(), snapshot.bytes());
+        state.restore(in.get());
+        newest = snapshot;
+        fetched.complete(snapshot.slot());
+        return;
+      }
+      LOG.warn("deletes a damaged snapshot slot={} bytes={}", snapshot.slot(), snapshot.bytes());
+      store.remove(snapshot);
+    }
+  }
+
+  /**
+   * Writes a snapshot in the background, then completes {@code written} with the last slot that the
+   * snapshot covers. Called by the apply thread.
+   */
+  void write(Checkpoint checkpoint, CompletableFuture<Long> written) {
+    run(writer, () -> writeNow(checkpoint, written), "the node is closing", written);
+  }
+
+  private void writeNow(Checkpoint checkpoint, CompletableFuture<Long> written) {
+    FlightEvents.SnapshotWrite event = recording.snapshotWrite();
+    try {
+      SnapshotId snapshot = store(checkpoint);
+      if (event != null) {
+        event.end(snapshot);
+      }
+      LOG.info("takes snapshot slot={} bytes={}", snapshot.slot(), snapshot.bytes());
+      if (snapshot.slot() > newest.slot()) { // a newer one may have been fetched meanwhile
+        newest = snapshot;
+      }
+      long compactThrough = retain();
+      inbox.accept(new Event.SnapshotTaken(snapshot.slot(), compactThrough));
+      written.complete(snapshot.slot());
+    } catch (IOException | RuntimeException | Error e) { // application code may throw these
+      LOG.warn(
+          "cannot write a snapshot, the node continues slot={} cause={}",
+          checkpoint.slot(),
+          causeOf(e),
+          e);
+      written.completeExceptionally(
+          new RejectedException(
+              RejectionReason.STORAGE,
+              "the snapshot of slot "
+                  + checkpoint.slot()
+                  + " could not be written: "
+                  + causeOf(e)));
+      if (FailStop.isFatal(e)) {
+        throw (Error) e; // ends the thread, which stops the node
+      }
+    }
+  }
+
+  /**
+   * Describes a failure: returns the message of an {@code IOException}, which names the file, or
+   * {@code toString()} of any other exception.
+   */
+  private static String causeOf(Throwable e) {
+    return e instanceof IOException && e.getMessage() != null ? e.getMessage() : e.toString();
+  }
+
+  /**
+   * Fetches a newer snapshot for a witness, which cannot create snapshots (rule L14). Completes
+   * {@code written} with the last slot that the snapshot covers. Called by the apply thread.
+   */
+  void fetch(CompletableFuture<Long> written) {
+    fetched = written;
+    inbox.accept(new Event.SnapshotDue(newest.slot()));
+  }
+
+  /**
+   * Makes a downloaded snapshot the newest one of this witness, so that old snapshots and log
+   * segments can be deleted. The witness does not need to restore the snapshot, because its own
+   * commit index has already reached the snapshot's slot. If the snapshot's {@linkplain
+   * io.github.multipaxos.model.PrefixHash log hash} does not match the local log, the node stops.
+   */
+  public void adopt(SnapshotId snapshot, HistoryCheck history, LongSupplier appliedThrough) {
+    run(
+        writer,
+        () -> {
+          try (InputStream in =
+              store.open(snapshot).orElseThrow(() -> new IOException("damaged"))) {
+            if (history.matches(snapshot, Checkpoint.readFrom(new DataInputStream(in)))) {
+              LOG.info("keeps snapshot slot={} bytes={}", snapshot.slot(), snapshot.bytes());
+              newest = snapshot;
+              // Slots that have not been applied yet must stay in the log.
+              long compactThrough = Math.min(retain(), appliedThrough.getAsLong());
+              inbox.accept(new Event.SnapshotTaken(snapshot.slot(), compactThrough));
+            }
+          } catch (IOException | RuntimeException e) {
+            LOG.warn("cannot keep a fetched snapshot slot={} cause={}", snapshot.slot(), e, e);
+          } finally {
+            fetched.complete(snapshot.slot()); // another one is fetched when the log has grown
+          }
+        },
+        "",
+        null);
+  }
+
+  private SnapshotId store(Checkpoint checkpoint) throws IOException {
+    try (SnapshotStore.Draft draft = store.begin(checkpoint.slot())) {
+      checkpoint.writeTo(
+          new DataOutputStream(new BufferedOutputStream(draft.stream(), BUFFER_BYTES)));
+      return draft.finish();
+    }
+  }
+
+  /**
+   * Deletes the snapshots that are no longer needed, and returns the slot through which the log may
+   * be compacted.
+   */
+  private long retain() throws IOException {
+    List<SnapshotId> all = readable();
+    pins.values().removeIf(pin -> pin.isExpired(ticks.nanos()));
+    Set<SnapshotId> pinned = pins.values().stream().map(Pin::snapshot).collect(toSet());
+    long compactThrough = all.size() < RETAINED ? 0 : all.get(RETAINED - 1).slot();
+    for (int i = RETAINED; i < all.size(); i++) {
+      if (pinned.contains(all.get(i))) {
+        compactThrough = all.get(i).slot(); // the peer will need the log after this slot
+      } else {
+        store.remove(all.get(i));
+      }
+    }
+    return compactThrough;
+  }
+
+  /** Sends a snapshot part to a peer, or stores a received part, on the reader thread. */
+  public void perform(StorageTask task) {
+    if (task instanceof StorageTask.SendPart part) {
+      run(reader, () -> sendPart(part), "", null);
+    } else if (task instanceof StorageTask.StorePart part) {
+      run(reader, () -> download.store(part), "", null);
+    }
+  }
+
+  private static void run(
+      Executor executor, Runnable task, String why, @Nullable CompletableFuture<?> future) {
+    try {
+      executor.execute(task);
+    } catch (RejectedExecutionException e) {
+      if (future != null) {
+        future.completeExceptionally(new RejectedException(RejectionReason.STOPPED, why));
+      }
+    }
+  }
+
+  /**
+   * Sends a part of a snapshot to a peer (rule L9). If the snapshot cannot be read, responds that
+   * no snapshot is available; the node continues, because its log is not affected.
+   */
+  private void sendPart(StorageTask.SendPart request) {
+    try {
+      SnapshotPart part = partFor(request);
+      pin(part.snapshot(), request.to());
+      transport.send(request.to(), part);
+    } catch (IOException | RuntimeException e) {
+      LOG.warn("cannot send a snapshot to={} slot={} cause={}", request.to(), request.slot(), e, e);
+      transport.send(request.to(), new SnapshotPart(SnapshotId.NONE, 0, Bytes.EMPTY));
+    }
+    transport.flush();
+  }
+
+  private void pin(SnapshotId snapshot, NodeId peer) {
+    long now = ticks.nanos();
+    Pin pin = pins.get(peer);
+    boolean isSame = pin != null && pin.snapshot().equals(snapshot);
+    pins.put(peer, new Pin(snapshot, isSame ? pin.firstNanos() : now, now));
+  }
+
+  private SnapshotPart partFor(StorageTask.SendPart request) throws IOException {
+    List<SnapshotId> all = readable();
+    for (SnapshotId snapshot : all) {
+      if (snapshot.slot() == request.slot() && request.offset() < snapshot.bytes()) {
+        Optional<Bytes> part = store.read(snapshot, request.offset(), partBytes);
+        if (part.isPresent()) {
+          return new SnapshotPart(snapshot, request.offset(), part.get());
+        }
+      }
+    }
+    SnapshotId first = all.isEmpty() ? SnapshotId.NONE : all.get(0);
+    Optional<Bytes> part = first.isNone() ? Optional.empty() : store.read(first, 0, partBytes);
+    return part.isPresent()
+        ? new SnapshotPart(first, 0, part.get())
+        : new SnapshotPart(SnapshotId.NONE, 0, Bytes.EMPTY);
+  }
+
+  /**
+   * Prepares to resume the snapshot transfers that were running when the node last stopped.
+   * Protects the oldest snapshot from deletion for a while, because a peer may have been
+   * downloading it. Returns the progress of this node's own interrupted download.
+   */
+  public PartialSnapshot resumeTransfers() throws IOException {
+    List<SnapshotId> all = readable();
+    if (!all.isEmpty()) {
+      pin(all.get(all.size() - 1), NodeId.NOBODY);
+    }
+    return store.incompleteDownload();
+  }
+
+  public SnapshotDownload download() {
+    return download;
+  }
+
+  /**
+   * Deletes the snapshots before a slot. Called after a peer's snapshot was restored. Older
+   * snapshots are then useless, because this node lacks the log entries that follow them.
+   */
+  public void removeBefore(long slot) {
+    run(
+        writer,
+        () -> {
+          try {
+            for (SnapshotId snapshot : store.list()) {
+              if (snapshot.slot() < slot) {
+                store.remove(snapshot);
+              }
+            }
+          } catch (IOException e) {
+            LOG.warn("cannot remove old snapshots before_slot={} cause={}", slot, e, e);
+          }
+        },
+        "",
+        null);
+  }
+}

@@ -1,0 +1,102 @@
+package io.github.multipaxos.protocol.election;
+
+import io.github.multipaxos.model.Membership;
+import io.github.multipaxos.model.NodeId;
+import io.github.multipaxos.protocol.step.ProtocolConfig;
+import java.util.function.Predicate;
+
+/**
+ * Decides when a leader transfers leadership to a member with a higher priority (rule E8).
+ *
+ * <p>The higher-priority member may lose leadership again, for instance because its disk is slow.
+ * To keep leadership from moving back and forth, each transfer doubles the wait before the next
+ * one.
+ */
+final class PreferredLeader {
+
+  /**
+   * How long a higher-priority member must be reachable and caught up before the first transfer to
+   * it, in election timeouts.
+   */
+  private static final int MIN_TIMEOUTS = 3;
+
+  /**
+   * The upper limit of the backoff between repeated transfers to a higher-priority member, in
+   * election timeouts: about an hour by default.
+   */
+  private static final int MAX_TIMEOUTS = 3 << 10;
+
+  /**
+   * The backoff is reset when the time since the last leadership transfer exceeds the current
+   * backoff multiplied by this factor.
+   */
+  private static final int STABLE_WAITS = 4;
+
+  private final Membership membership;
+  private final NodeId self;
+  private final long minTicks;
+  private final long maxTicks;
+  private long waitTicks;
+  private long transferredTick;
+  private NodeId candidate = NodeId.NOBODY;
+  private long sinceTick;
+
+  PreferredLeader(ProtocolConfig config) {
+    this.membership = config.membership();
+    this.self = config.self();
+    this.minTicks = (long) MIN_TIMEOUTS * config.timing().electionTicks();
+    this.maxTicks = (long) MAX_TIMEOUTS * config.timing().electionTicks();
+    this.waitTicks = minTicks;
+  }
+
+  /**
+   * Called when this node becomes the leader. Resets the timer that measures how long a
+   * higher-priority member has been ready to lead.
+   */
+  void onElected() {
+    candidate = NodeId.NOBODY;
+  }
+
+  /**
+   * Returns the member to which leadership should be transferred now; {@link NodeId#NOBODY} if this
+   * node should keep it.
+   *
+   * @param isReady returns whether a member could lead at once
+   */
+  NodeId due(Predicate<NodeId> isReady, long tick) {
+    if (membership.settings().isEmpty()) {
+      return NodeId.NOBODY; // all priorities are equal
+    }
+    NodeId best = best(isReady);
+    if (!best.equals(candidate)) {
+      candidate = best;
+      sinceTick = tick;
+    }
+    if (best.equals(NodeId.NOBODY)) {
+      return NodeId.NOBODY;
+    }
+    if (tick - transferredTick > STABLE_WAITS * waitTicks) {
+      waitTicks = minTicks;
+    }
+    if (tick - sinceTick < waitTicks) {
+      return NodeId.NOBODY;
+    }
+    candidate = NodeId.NOBODY;
+    transferredTick = tick;
+    waitTicks = Math.min(2 * waitTicks, maxTicks);
+    return best;
+  }
+
+  private NodeId best(Predicate<NodeId> isReady) {
+    NodeId best = NodeId.NOBODY;
+    int highest = membership.settings(self).priority();
+    for (var entry : membership.settings().entrySet()) {
+      int priority = entry.getValue().priority();
+      if (priority > highest && isReady.test(entry.getKey())) {
+        best = entry.getKey();
+        highest = priority;
+      }
+    }
+    return best;
+  }
+}

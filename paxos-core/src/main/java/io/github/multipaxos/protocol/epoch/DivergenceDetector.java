@@ -1,0 +1,210 @@
+package io.github.multipaxos.protocol.epoch;
+
+import io.github.multipaxos.collection.SortedMaps;
+import io.github.multipaxos.model.Membership;
+import io.github.multipaxos.model.NodeId;
+import io.github.multipaxos.model.StateHash;
+import io.github.multipaxos.protocol.step.MachineNotice;
+import io.github.multipaxos.protocol.step.Outbox;
+import io.github.multipaxos.protocol.step.ProtocolConfig;
+import io.github.multipaxos.protocol.step.SafetyViolation;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+
+/**
+ * Compares the hashes of the replicas' states, slot by slot (rule L10). The leader collects the
+ * hashes of all followers, and broadcasts the majority's hash. A node stops if its hash {@linkplain
+ * StateHash#contradicts contradicts} the majority's hash, even if it is the leader. Witnesses have
+ * no state and are not counted. If the hashes differ and none of them has a majority, the leader
+ * reports the divergence. The leader then shuts down, unless a reachable voter can still break the
+ * tie. Only the hashes of the latest slots are kept; a lagging node's state is checked once the
+ * node has caught up.
+ */
+public final class DivergenceDetector {
+
+  private static final int MAX_HASHES = 32;
+
+  private final NodeId self;
+  private final Membership membership;
+  private final Outbox outbox;
+  private final long maxUndecidableTicks;
+  private final TreeMap<Long, StateHash> own = new TreeMap<>();
+  private final TreeMap<Long, SortedMap<NodeId, StateHash>> reported = new TreeMap<>();
+  private StateHash newest = StateHash.NONE;
+  private StateHash agreed = StateHash.NONE;
+
+  /** The latest conflicting hashes that no majority has resolved yet. */
+  private SortedMap<NodeId, StateHash> undecided = SortedMaps.empty();
+
+  /** The last tick in which the replicas' state hashes had no unresolved conflict. */
+  private long undecidedTick;
+
+  private boolean isReported;
+
+  /**
+   * The tick from which the shutdown timeout for conflicting state hashes counts. The timeout
+   * restarts in every tick in which there is no conflict, or a reachable voter can still break the
+   * tie.
+   */
+  private long undecidableTick;
+
+  public DivergenceDetector(ProtocolConfig config, Outbox outbox) {
+    this.self = config.self();
+    this.membership = config.membership();
+    this.outbox = outbox;
+    this.maxUndecidableTicks = 2L * config.timing().electionTicks();
+  }
+
+  /** Records the hash of this node's own state, and compares it with the hash of the majority. */
+  public void onHashed(StateHash hash) {
+    newest = hash;
+    own.put(hash.slot(), hash);
+    trim(own);
+    compare();
+    onReported(self, hash);
+  }
+
+  /**
+   * Records a node's hash. Once all non-witness voters have reported a hash for the slot, stops
+   * this node unless a majority of the hashes is consistent with its own.
+   */
+  public void onReported(NodeId from, StateHash hash) {
+    if (hash.slot() <= agreed.slot() || !membership.mayLead(from)) {
+      return;
+    }
+    SortedMap<NodeId, StateHash> hashes =
+        reported.computeIfAbsent(hash.slot(), slot -> new TreeMap<>());
+    hashes.put(from, hash);
+    trim(reported);
+    if (isMajority(hashes, hash::equals)) {
+      onAgreed(hash);
+      return;
+    }
+    StateHash mine = hashes.get(self);
+    if (mine != null
+        && hashes.keySet().equals(membership.leaders())
+        && !isMajority(hashes, other -> !other.contradicts(mine))) {
+      throw new SafetyViolation(
+          "at slot "
+              + hash.slot()
+              + " no majority of the replicas has the same state: "
+              + hashes
+              + "; the state machine is not deterministic: its results or digests differ. Stop"
+              + " all nodes and fix it. Then choose the node whose state is to be kept, replace the"
+              + " snapshot files in the data directories of the other nodes by copies of its own,"
+              + " and start all nodes again");
+    }
+    compareAll(hashes);
+  }
+
+  /**
+   * Records an unresolved conflict in {@link #undecided} if any two of the replicas' state hashes
+   * contradict each other. Called when no hash has a majority.
+   */
+  private void compareAll(SortedMap<NodeId, StateHash> hashes) {
+    boolean isSame =
+        hashes.values().stream().noneMatch(a -> hashes.values().stream().anyMatch(a::contradicts));
+    if (!isSame) {
+      undecided = hashes;
+    }
+  }
+
+  /**
+   * Shuts this node down if it has collected conflicting state hashes as the leader, and the
+   * conflict cannot be resolved. Called on every tick. The leader continues as long as a reachable
+   * replica has yet to report its hash. Once all reachable replicas have reported and no hash has a
+   * majority, the leader shuts down after two election timeouts: its own state may lack
+   * acknowledged commands, so reads could return wrong results. A divergence that lasts for one
+   * election timeout is reported once.
+   *
+   * @param isActive returns whether a voter is reachable
+   */
+  public void onTick(long tick, Predicate<NodeId> isActive) {
+    if (undecided.isEmpty()) {
+      undecidedTick = tick;
+      undecidableTick = tick;
+      isReported = false;
+      return;
+    }
+    if (!isReported && tick - undecidedTick >= maxUndecidableTicks / 2) {
+      isReported = true;
+      outbox.notice(new MachineNotice.StatesDiffer(new TreeMap<>(undecided)));
+    }
+    if (canBeDecided(isActive)) {
+      undecidableTick = tick;
+    } else if (tick - undecidableTick >= maxUndecidableTicks) {
+      throw new SafetyViolation(
+          "the states of the reachable replicas differ, and no majority can be reached to decide: "
+              + undecided
+              + ". Start the missing members; a majority then decides. If that is not possible,"
+              + " find out which data directory has the correct state before you start any node"
+              + " again: a member may have been started with an older copy of its directory");
+    }
+  }
+
+  private boolean canBeDecided(Predicate<NodeId> isActive) {
+    return membership.leaders().stream()
+        .filter(voter -> !undecided.containsKey(voter))
+        .anyMatch(voter -> voter.equals(self) || isActive.test(voter));
+  }
+
+  private boolean isMajority(SortedMap<NodeId, StateHash> hashes, Predicate<StateHash> which) {
+    Set<NodeId> same = new TreeSet<>(hashes.keySet());
+    same.removeIf(node -> !which.test(hashes.get(node)));
+    return membership.isMajorityOfStates(same);
+  }
+
+  /**
+   * Records the state hash on which a majority agrees. Stops this node if its own hash for the same
+   * slot contradicts the majority's hash.
+   */
+  public void onAgreed(StateHash hash) {
+    if (hash.slot() > agreed.slot()) {
+      agreed = hash;
+      undecided = SortedMaps.empty();
+      SortedMaps.removeThrough(reported, hash.slot());
+      compare();
+    }
+  }
+
+  private void compare() {
+    StateHash mine = own.get(agreed.slot());
+    if (mine != null && mine.contradicts(agreed)) {
+      throw new SafetyViolation(
+          "the state of node "
+              + self
+              + " at slot "
+              + agreed.slot()
+              + " differs from that of the majority, hash="
+              + Long.toHexString(mine.hash())
+              + " majority="
+              + Long.toHexString(agreed.hash())
+              + ". Either its state machine is not deterministic, or its memory or disk is faulty:"
+              + " fix that, delete the snapshots in its data directory and restart it; it then"
+              + " learns the state again from its peers. Or it runs a release of the application"
+              + " that changed results or digest(): raise StateMachine.digestVersion() in that"
+              + " release. Or a member was started with an older copy of its data directory: then"
+              + " keep the directory of this node, which may hold acknowledged commands that the"
+              + " others have lost");
+    }
+  }
+
+  private static void trim(TreeMap<Long, ?> map) {
+    while (map.size() > MAX_HASHES) {
+      map.pollFirstEntry();
+    }
+  }
+
+  /** Returns the latest hash of this node's state. */
+  public StateHash newest() {
+    return newest;
+  }
+
+  /** Returns the latest hash on which a majority of the replicas agrees. */
+  public StateHash agreed() {
+    return agreed;
+  }
+}

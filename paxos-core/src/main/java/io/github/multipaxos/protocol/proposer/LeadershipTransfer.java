@@ -1,0 +1,163 @@
+package io.github.multipaxos.protocol.proposer;
+
+import io.github.multipaxos.collection.SortedSets;
+import io.github.multipaxos.message.Message.TimeoutNow;
+import io.github.multipaxos.model.Ballot;
+import io.github.multipaxos.model.NodeId;
+import io.github.multipaxos.protocol.step.MachineNotice;
+import io.github.multipaxos.protocol.step.Notice;
+import io.github.multipaxos.protocol.step.Outbox;
+import io.github.multipaxos.protocol.step.ProtocolConfig;
+import java.util.List;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeSet;
+
+/**
+ * Transfers leadership to another member (rule E5), and selects that member unless the caller names
+ * it. The leader proposes no new commands until the target leads or the transfer is aborted.
+ */
+public final class LeadershipTransfer {
+
+  private final ProtocolConfig config;
+  private final Outbox outbox;
+  private final Ballot ballot;
+  private final PeerProgress peers;
+  private SortedSet<NodeId> isolated = SortedSets.empty();
+  private NodeId target = NodeId.NOBODY;
+  private long endTick;
+  private long requestTick;
+
+  LeadershipTransfer(ProtocolConfig config, Outbox outbox, Ballot ballot, PeerProgress peers) {
+    this.config = config;
+    this.outbox = outbox;
+    this.ballot = ballot;
+    this.peers = peers;
+  }
+
+  /**
+   * Records the members that cannot reach a quorum directly. Target selection avoids these members.
+   */
+  public void onLinks(SortedSet<NodeId> isolated) {
+    this.isolated = isolated;
+  }
+
+  boolean isInProgress() {
+    return !target.equals(NodeId.NOBODY);
+  }
+
+  /**
+   * Starts a leadership transfer. Refuses a named target that is far behind, because the cluster
+   * would have no leader until the target had caught up. This node remains the leader if no other
+   * member can take over.
+   *
+   * @param wanted the target; {@link NodeId#NOBODY} to select the most up-to-date suitable member
+   * @param absent members to exclude if no target is named
+   */
+  public void start(NodeId wanted, Set<NodeId> absent, long tick) {
+    boolean isNamed = !wanted.equals(NodeId.NOBODY);
+    NodeId next = isNamed ? wanted : successor(absent, tick);
+    boolean isOnlyLeader = config.membership().leaders().size() == 1;
+    if (isInProgress() || isOnlyLeader || next.equals(config.self())) {
+      return;
+    }
+    if (isNamed && isFarBehind(next)) {
+      outbox.notice(new Notice.RefusesTransfer(ballot, next, peers.behind(next)));
+    } else if (isNamed && !isPossible(tick)) {
+      outbox.notice(new Notice.CannotBeReplaced(ballot, next));
+    } else if (config.membership().mayLead(next)
+        && peers.isActive(next, tick, config.timing().electionTicks())
+        && isPossible(tick)) {
+      outbox.notice(new Notice.TransfersLeadership(ballot, next));
+      target = next;
+      endTick = tick + 2L * config.timing().electionTicks();
+      requestTick = tick - config.timing().retransmitTicks();
+    } else {
+      outbox.notice(new Notice.KeepsLeading(ballot, next));
+    }
+  }
+
+  /**
+   * Starts a leadership transfer because the local disk is slow. The target is the first node in
+   * {@code faster} that may lead and has direct links to a quorum (rules E6 and E7).
+   */
+  void startForSlowDisk(List<NodeId> faster, long tick) {
+    NodeId next =
+        faster.stream()
+            .filter(it -> config.membership().mayLead(it) && !isolated.contains(it))
+            .findFirst()
+            .orElse(NodeId.NOBODY);
+    if (!isInProgress() && !next.equals(NodeId.NOBODY)) {
+      outbox.notice(new MachineNotice.FindsItsDiskSlow(ballot));
+      start(next, SortedSets.empty(), tick);
+    }
+  }
+
+  /**
+   * Returns whether another member could take over as leader now: that member has responded
+   * recently, has direct links to a quorum, and is not far behind (rule E7).
+   */
+  public boolean hasSuccessor(long tick) {
+    return isPossible(tick) && !bestReadyPeer(SortedSets.empty(), tick).equals(NodeId.NOBODY);
+  }
+
+  /**
+   * Returns whether enough voters are reachable to elect a new leader. With flexible quorums, an
+   * election may need more voters than a commit does (rule M10).
+   */
+  private boolean isPossible(long tick) {
+    return peers.isPrepareQuorumActive(tick, config.timing().electionTicks());
+  }
+
+  private NodeId successor(Set<NodeId> absent, long tick) {
+    NodeId bestReadyPeer = bestReadyPeer(absent, tick);
+    return bestReadyPeer.equals(NodeId.NOBODY)
+        ? peers.mostUpToDate(absent, tick, config.timing().electionTicks())
+        : bestReadyPeer;
+  }
+
+  private NodeId bestReadyPeer(Set<NodeId> absent, long tick) {
+    Set<NodeId> avoided = new TreeSet<>(absent);
+    avoided.addAll(isolated);
+    NodeId mostUpToDate = peers.mostUpToDate(avoided, tick, config.timing().electionTicks());
+    return isFarBehind(mostUpToDate) ? NodeId.NOBODY : mostUpToDate;
+  }
+
+  /**
+   * Returns whether the given member could take over as leader now, by the criteria of {@link
+   * #hasSuccessor}.
+   */
+  public boolean isReady(NodeId node, long tick) {
+    return config.membership().mayLead(node)
+        && !isolated.contains(node)
+        && peers.isActive(node, tick, config.timing().electionTicks())
+        && isPossible(tick)
+        && !isFarBehind(node);
+  }
+
+  private boolean isFarBehind(NodeId node) {
+    return peers.behind(node) > config.limits().maxSlotsBehind();
+  }
+
+  /** Aborts the transfer if it has timed out. */
+  void onTick(long tick) {
+    if (isInProgress() && tick >= endTick) {
+      outbox.notice(new Notice.KeepsLeading(ballot, target));
+      target = NodeId.NOBODY;
+    }
+  }
+
+  /**
+   * Sends {@code TimeoutNow} to the transfer target once no slot is in flight, and again after each
+   * retransmission timeout. Revokes the leader lease before the first message is sent (rule R7).
+   */
+  void sendTimeoutNow(boolean isNothingOpen, Lease lease, long tick) {
+    if (isInProgress()
+        && isNothingOpen
+        && tick - requestTick >= config.timing().retransmitTicks()) {
+      requestTick = tick;
+      lease.revoke();
+      outbox.send(target, new TimeoutNow(ballot));
+    }
+  }
+}

@@ -1,0 +1,25 @@
+package io.github.multipaxos.protocol.step;
+
+import io.github.multipaxos.model.Versions;
+
+/**
+ * This node's settings for rolling upgrades (rule M11).
+ *
+ * @param supported the newest feature level and command version that this node supports
+ * @param delayTicks how long all members must have supported newer versions before the leader
+ *     upgrades the cluster, in ticks; 0 disables automatic upgrades
+ * @param isImmediateWhenNew whether a cluster without any command is upgraded without the delay
+ */
+public record UpgradeTerms(Versions supported, long delayTicks, boolean isImmediateWhenNew) {
+
+  /**
+   * The settings of a node that supports only {@link Versions#FIRST} and never upgrades the
+   * cluster.
+   */
+  public static final UpgradeTerms NONE = new UpgradeTerms(Versions.FIRST, 0);
+
+  /** Creates settings with which a new cluster waits for the delay like any other. */
+  public UpgradeTerms(Versions supported, long delayTicks) {
+    this(supported, delayTicks, false);
+  }
+}

@@ -1,0 +1,231 @@
+package io.github.multipaxos.node.state;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.github.multipaxos.MembershipEdit;
+import io.github.multipaxos.message.Decrees;
+import io.github.multipaxos.message.Fetch;
+import io.github.multipaxos.message.ReadIndexResponse;
+import io.github.multipaxos.message.SnapshotPart;
+import io.github.multipaxos.model.Bytes;
+import io.github.multipaxos.model.ClusterConfiguration;
+import io.github.multipaxos.model.Decree;
+import io.github.multipaxos.model.KnownPeer;
+import io.github.multipaxos.model.NodeId;
+import io.github.multipaxos.model.PrefixHash;
+import io.github.multipaxos.model.SnapshotId;
+import io.github.multipaxos.model.Versions;
+import io.github.multipaxos.node.base.FailStop;
+import io.github.multipaxos.node.peers.KnownCluster;
+import io.github.multipaxos.spi.PeerMemory;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
+import org.junit.jupiter.api.Test;
+
+/** Rules N11 and N12. */
+class StateSourcesTest {
+
+  private static final NodeId ONE = NodeId.of(1);
+  private static final NodeId VOTER = NodeId.of(2);
+  private static final NodeId OTHER = NodeId.of(5);
+  private static final NodeId JOINER = NodeId.of(6);
+  private static final ClusterConfiguration FIRST = ClusterConfiguration.first(List.of(ONE, VOTER));
+  private static final long ID = 0x8000_0001_8000_0002L;
+  private static final ClusterConfiguration UPGRADED =
+      FIRST.upgraded(new Versions(3, 1)).withClusterId(ID);
+
+  private static final PrefixHash SAME = new PrefixHash(1, 10);
+  private static final PrefixHash DIFFERENT = new PrefixHash(1, 11);
+  private static final SnapshotPart PART =
+      new SnapshotPart(new SnapshotId(900, 1, 0), 0, Bytes.utf8("x"));
+
+  private final Notes notes = new Notes();
+  private final FailStop failStop = new FailStop();
+  private KnownCluster cluster;
+  private StateSources sources;
+
+  private void start(NodeId self, ClusterConfiguration first) {
+    PrefixHashes own = new PrefixHashes();
+    own.add(SAME.slot(), SAME.hash());
+    cluster = new KnownCluster(self, notes, first, first.members().isEmpty(), true);
+    sources = new StateSources(cluster, new HistoryCheck(self, () -> own, failStop));
+  }
+
+  /** The peer refers this node to its snapshot. */
+  private boolean takesState(NodeId from, PrefixHash prefix) {
+    return sources.admits(from, new Decrees(2, List.of(), 1_000, 900, prefix));
+  }
+
+  @Test
+  void aVoterTakesNothingFromAnotherNodeWhoseHistoryCannotBeCompared() {
+    start(ONE, FIRST);
+
+    assertThat(takesState(OTHER, PrefixHash.NONE)).isFalse();
+    assertThat(takesState(OTHER, new PrefixHash(512, 3))).isFalse();
+    assertThat(sources.admits(OTHER, PART)).isFalse();
+    assertThat(sources.admits(OTHER, new Fetch(1, 1))).isTrue();
+
+    assertThat(takesState(VOTER, PrefixHash.NONE)).isTrue();
+    assertThat(sources.admits(VOTER, PART)).isTrue();
+  }
+
+  @Test
+  void aMemberWithoutAVoteAndAFormerMemberAreAsCarefulAsAVoter() {
+    ClusterConfiguration added = changed(FIRST, it -> it.addLearner(JOINER.value(), "host:1"));
+    ClusterConfiguration removed = changed(added, it -> it.remove(JOINER.value()));
+    start(JOINER, ClusterConfiguration.UNKNOWN);
+
+    for (ClusterConfiguration next : List.of(added, removed)) {
+      cluster.onConfiguration(next);
+
+      assertThat(takesState(OTHER, PrefixHash.NONE)).isFalse();
+      assertThat(takesState(VOTER, PrefixHash.NONE)).isTrue();
+    }
+  }
+
+  private static ClusterConfiguration changed(
+      ClusterConfiguration now, UnaryOperator<MembershipEdit> edit) {
+    return now.towards(
+        edit.apply(new MembershipEdit(now)).wanted(), ClusterConfiguration.NO_REQUEST);
+  }
+
+  @Test
+  void aJoiningNodeWithStateAndNoIdTakesNothingUncomparedFromAClusterWithAnId() {
+    start(JOINER, ClusterConfiguration.UNKNOWN);
+    assertThat(takesState(ONE, PrefixHash.NONE)).isTrue();
+
+    cluster.onPeer(OTHER, ID);
+
+    assertThat(takesState(OTHER, PrefixHash.NONE)).isFalse();
+    assertThat(takesState(OTHER, SAME)).isTrue();
+  }
+
+  @Test
+  void aVoterTakesTheStateOfAnyNodeThatContinuesItsHistory() {
+    start(ONE, FIRST);
+
+    assertThat(takesState(OTHER, SAME)).isTrue();
+    assertThat(sources.admits(OTHER, PART)).isTrue();
+  }
+
+  @Test
+  void theNoopWithWhichEveryClusterBeginsProvesNothing() {
+    RollingHash hash = new RollingHash();
+    hash.add(1, Decree.Noop.INSTANCE);
+    PrefixHashes own = new PrefixHashes();
+    own.add(1, hash.value());
+    cluster = new KnownCluster(ONE, notes, FIRST, false, true);
+    sources = new StateSources(cluster, new HistoryCheck(ONE, () -> own, failStop));
+
+    assertThat(takesState(OTHER, new PrefixHash(1, hash.value()))).isFalse();
+    assertThat(takesState(VOTER, new PrefixHash(1, hash.value()))).isTrue();
+  }
+
+  @Test
+  void aJoiningNodeTakesNoReadIndexFromTheLeaderOfAnotherCluster() {
+    ReadIndexResponse index = new ReadIndexResponse(1, 1, 4, false);
+    start(JOINER, ClusterConfiguration.UNKNOWN);
+    cluster.onPeer(ONE, ID);
+    cluster.onPeer(OTHER, 0);
+
+    assertThat(sources.admits(OTHER, index)).isFalse();
+    assertThat(sources.admits(ONE, index)).isTrue();
+  }
+
+  @Test
+  void anotherHistoryStopsAVoterOnlyIfAVoterHasIt() {
+    start(ONE, FIRST);
+
+    assertThat(takesState(OTHER, DIFFERENT)).isFalse();
+    assertThat(takesState(OTHER, SAME)).isFalse();
+    assertThat(sources.admits(OTHER, new Fetch(1, 1))).isFalse();
+    assertThat(failStop.reason()).isEmpty();
+
+    assertThat(takesState(VOTER, DIFFERENT)).isFalse();
+    assertThat(failStop.reason()).isPresent();
+  }
+
+  @Test
+  void theSameIdReplacesTheComparison() {
+    start(ONE, FIRST);
+    cluster.onConfiguration(UPGRADED);
+    cluster.onPeer(OTHER, 0);
+    assertThat(takesState(OTHER, PrefixHash.NONE)).isFalse();
+
+    cluster.onPeer(OTHER, ID);
+
+    assertThat(takesState(OTHER, PrefixHash.NONE)).isTrue();
+  }
+
+  @Test
+  void aJoiningNodeKeepsTheFirstIdThatItMeetsAndThenTakesNoOtherState() {
+    start(JOINER, ClusterConfiguration.UNKNOWN);
+    cluster.onPeer(ONE, ID);
+    cluster.onPeer(OTHER, 77);
+
+    start(JOINER, ClusterConfiguration.UNKNOWN);
+
+    assertThat(cluster.id()).isEqualTo(ID);
+    assertThat(takesState(OTHER, PrefixHash.NONE)).isFalse();
+  }
+
+  @Test
+  void aNodeWithStateAdoptsNoId() {
+    start(JOINER, ClusterConfiguration.UNKNOWN);
+    assertThat(takesState(OTHER, PrefixHash.NONE)).isTrue();
+    cluster.onPeer(ONE, ID);
+    assertThat(cluster.id()).isZero();
+
+    start(ONE, FIRST);
+    cluster.onPeer(OTHER, ID);
+    assertThat(cluster.id()).isZero();
+  }
+
+  @Test
+  void theIdOfTheClusterFromWhichThisOneWasRecoveredDoesNotCount() {
+    ClusterConfiguration recovered = UPGRADED.recovered(2, OTHER, 55);
+    start(JOINER, ClusterConfiguration.UNKNOWN);
+    cluster.onPeer(OTHER, recovered.clusterId());
+
+    cluster.onConfiguration(UPGRADED);
+
+    assertThat(cluster.id()).isEqualTo(55);
+    assertThat(FIRST.recovered(2, OTHER, 56).clusterId()).isEqualTo(56);
+  }
+
+  private static final class Notes implements PeerMemory {
+    private final Map<NodeId, KnownPeer> peers = new HashMap<>();
+
+    @Override
+    public Optional<KnownPeer> of(NodeId peer) {
+      return Optional.ofNullable(peers.get(peer));
+    }
+
+    @Override
+    public void put(KnownPeer recorded, Runnable whenDurable) {
+      peers.put(recorded.node(), recorded);
+      whenDurable.run();
+    }
+
+    @Override
+    public boolean isAdmitted() {
+      return true;
+    }
+
+    @Override
+    public void admit(Runnable whenDurable) {
+      whenDurable.run();
+    }
+
+    @Override
+    public boolean isRejected() {
+      return false;
+    }
+
+    @Override
+    public void reject() {}
+  }
+}

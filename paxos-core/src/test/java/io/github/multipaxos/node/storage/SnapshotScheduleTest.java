@@ -1,0 +1,88 @@
+package io.github.multipaxos.node.storage;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.github.multipaxos.RejectedException;
+import io.github.multipaxos.RejectionReason;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Test;
+
+class SnapshotScheduleTest {
+
+  private static final long EVERY_BYTES = 256 << 20;
+  private static final long BLOCK_BYTES = 4096;
+
+  private long bytesOfASlot = BLOCK_BYTES;
+  private int questions = 0;
+  private long snapshotBytes = 0;
+
+  private final SnapshotSchedule schedule =
+      new SnapshotSchedule(EVERY_BYTES, this::storedBytes, () -> snapshotBytes, 0);
+
+  private long storedBytes(long first, long through) {
+    questions++;
+    return (through - first + 1) * bytesOfASlot;
+  }
+
+  /** Applies slots until a snapshot is due, and returns the last slot. */
+  private long applyUntilDue(long decreeBytes) {
+    long slot = 0;
+    while (!schedule.isDue()) {
+      slot++;
+      schedule.onApplied(slot, decreeBytes);
+    }
+    return slot;
+  }
+
+  /** A caller may pass the check for a closed node a moment before the node closes. */
+  @Test
+  void rejectsARequestThatArrivesAfterItWasClosed() {
+    RejectedException stopped = new RejectedException(RejectionReason.STOPPED, "the node closed");
+    CompletableFuture<Long> before = schedule.request();
+
+    schedule.close(stopped);
+
+    assertThat(before).isCompletedExceptionally();
+    assertThat(schedule.request()).isCompletedExceptionally();
+  }
+
+  @Test
+  void isDueWhenLoneWritesFillTheDisk() {
+    long slot = applyUntilDue(100);
+
+    assertThat(slot * BLOCK_BYTES).isBetween(EVERY_BYTES, EVERY_BYTES + 16 * BLOCK_BYTES);
+  }
+
+  @Test
+  void waitsForAsMuchLogAsALargeSnapshotHasBytes() {
+    snapshotBytes = 4 * EVERY_BYTES;
+
+    long slot = applyUntilDue(100);
+
+    assertThat(slot * BLOCK_BYTES).isBetween(snapshotBytes, snapshotBytes + 16 * BLOCK_BYTES);
+  }
+
+  @Test
+  void isNotDueEarlyWhereDecreesTakeLessOfTheDiskThanOfTheHeap() {
+    bytesOfASlot = 5000;
+
+    long slot = applyUntilDue(12_000);
+
+    assertThat(slot * bytesOfASlot).isGreaterThan(EVERY_BYTES * 9 / 10);
+  }
+
+  @Test
+  void seldomAsksTheLogWhileTheLimitIsFar() {
+    long slot = applyUntilDue(100);
+
+    assertThat(slot).isGreaterThan(60_000);
+    assertThat(questions).isLessThan(100);
+  }
+
+  @Test
+  void countsTheDecreesThemselvesWhereTheLogAddsNothing() {
+    bytesOfASlot = 0;
+
+    assertThat(applyUntilDue(1 << 20)).isEqualTo(256);
+  }
+}

@@ -1,0 +1,182 @@
+package io.github.multipaxos.protocol.epoch;
+
+import static io.github.multipaxos.protocol.Samples.ELECTION_TICKS;
+import static io.github.multipaxos.protocol.Samples.NODE_1;
+import static io.github.multipaxos.protocol.Samples.NODE_2;
+import static io.github.multipaxos.protocol.Samples.NODE_3;
+import static io.github.multipaxos.protocol.Samples.NODE_4;
+import static io.github.multipaxos.protocol.Samples.config;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.github.multipaxos.model.StateHash;
+import io.github.multipaxos.protocol.step.MachineNotice;
+import io.github.multipaxos.protocol.step.Outbox;
+import io.github.multipaxos.protocol.step.SafetyViolation;
+import java.util.Map;
+import java.util.TreeMap;
+import org.junit.jupiter.api.Test;
+
+/** Rule L10. */
+class DivergenceDetectorTest {
+
+  private static final StateHash SAME = new StateHash(64, 0, 7);
+  private static final StateHash OTHER = new StateHash(64, 0, 8);
+
+  private final Outbox outbox = new Outbox(NODE_1);
+  private final DivergenceDetector states = new DivergenceDetector(config(1, 3), outbox);
+
+  @Test
+  void reportsTheHashOfAMajority() {
+    states.onHashed(SAME);
+    assertThat(states.agreed()).isEqualTo(StateHash.NONE);
+
+    states.onReported(NODE_3, SAME);
+
+    assertThat(states.agreed()).isEqualTo(SAME);
+    assertThat(states.newest()).isEqualTo(SAME);
+  }
+
+  @Test
+  void findsAMajorityWithoutItself() {
+    states.onReported(NODE_2, SAME);
+    states.onReported(NODE_3, SAME);
+
+    assertThat(states.agreed()).isEqualTo(SAME);
+  }
+
+  @Test
+  void countsEachVoterOnceAndNoOtherNode() {
+    states.onReported(NODE_2, SAME);
+    states.onReported(NODE_2, SAME);
+    states.onReported(NODE_4, SAME);
+
+    assertThat(states.agreed()).isEqualTo(StateHash.NONE);
+  }
+
+  @Test
+  void stopsALeaderWhoseStateIsNotTheMajoritys() {
+    states.onHashed(OTHER);
+    states.onReported(NODE_2, SAME);
+
+    assertThatThrownBy(() -> states.onReported(NODE_3, SAME))
+        .isInstanceOf(SafetyViolation.class)
+        .hasMessageContaining("node 1 at slot 64")
+        .hasMessageContaining("older copy of its data directory");
+  }
+
+  @Test
+  void stopsAFollowerWhoseStateIsNotTheMajoritysInAnyOrder() {
+    states.onHashed(OTHER);
+    assertThatThrownBy(() -> states.onAgreed(SAME)).isInstanceOf(SafetyViolation.class);
+
+    DivergenceDetector behind = new DivergenceDetector(config(1, 3), outbox);
+    behind.onAgreed(SAME);
+    assertThatThrownBy(() -> behind.onHashed(OTHER)).isInstanceOf(SafetyViolation.class);
+  }
+
+  @Test
+  void stopsWhenNoTwoAgree() {
+    states.onHashed(SAME);
+    states.onReported(NODE_2, OTHER);
+
+    assertThatThrownBy(() -> states.onReported(NODE_3, new StateHash(64, 0, 9)))
+        .isInstanceOf(SafetyViolation.class)
+        .hasMessageContaining("no majority");
+  }
+
+  /** The third node is down, so it cannot decide which of the two states is correct. */
+  @Test
+  void reportsOnceThatTwoDifferWhileTheThirdIsAway() {
+    states.onTick(1, NODE_3::equals);
+    states.onHashed(SAME);
+    states.onReported(NODE_2, OTHER);
+    states.onTick(ELECTION_TICKS, NODE_3::equals); // a majority may decide at any moment
+    assertThat(outbox.drain().notices()).isEmpty();
+
+    states.onTick(1 + ELECTION_TICKS, NODE_3::equals);
+    states.onReported(NODE_2, OTHER);
+    states.onTick(9 * ELECTION_TICKS, NODE_3::equals);
+
+    assertThat(outbox.drain().notices())
+        .containsExactly(
+            new MachineNotice.StatesDiffer(new TreeMap<>(Map.of(NODE_1, SAME, NODE_2, OTHER))));
+  }
+
+  /**
+   * The states of two of three nodes differ. A leader must not answer reads for long unless the
+   * third node can decide.
+   */
+  @Test
+  void stopsWhenNoNodeThatCouldDecideIsReachable() {
+    long timeout = 2L * ELECTION_TICKS;
+    states.onTick(1, node -> false);
+    states.onHashed(SAME);
+    states.onReported(NODE_2, OTHER);
+    states.onTick(5 * timeout, NODE_3::equals); // it may have been slow to send its hash
+    states.onTick(6 * timeout - 1, node -> false);
+
+    assertThatThrownBy(() -> states.onTick(6 * timeout, node -> false))
+        .isInstanceOf(SafetyViolation.class)
+        .hasMessageContaining("no majority can be reached");
+  }
+
+  @Test
+  void continuesWhenAMajorityHasDecided() {
+    states.onHashed(SAME);
+    states.onReported(NODE_2, OTHER);
+    states.onReported(NODE_3, SAME);
+
+    states.onTick(100L * ELECTION_TICKS, node -> false);
+
+    assertThat(states.agreed()).isEqualTo(SAME);
+  }
+
+  @Test
+  void reportsNothingWhileStatesAgreeOrCannotBeCompared() {
+    states.onHashed(SAME);
+    states.onReported(NODE_2, new StateHash(64, 2, 9));
+    states.onReported(NODE_3, SAME);
+
+    assertThat(outbox.drain().notices()).isEmpty();
+  }
+
+  @Test
+  void continuesWhenALateHashDiffersFromTheMajority() {
+    states.onHashed(SAME);
+    states.onReported(NODE_2, SAME);
+
+    states.onReported(NODE_3, OTHER); // node 3 will receive the hash of the majority
+
+    assertThat(states.agreed()).isEqualTo(SAME);
+  }
+
+  @Test
+  void comparesOnlyEqualSlots() {
+    states.onHashed(SAME);
+
+    states.onAgreed(new StateHash(128, 0, 9));
+    states.onReported(NODE_2, OTHER);
+
+    assertThat(states.agreed().slot()).isEqualTo(128);
+    assertThatThrownBy(() -> states.onHashed(new StateHash(128, 0, 10)))
+        .isInstanceOf(SafetyViolation.class);
+    assertThat(NODE_1.value()).isEqualTo(1);
+  }
+
+  /** One node already runs a release that has a digest, or another one. */
+  @Test
+  void comparesNoHashesOnDifferentBases() {
+    StateHash upgraded = new StateHash(64, 2, 9);
+    states.onHashed(upgraded);
+    states.onReported(NODE_2, SAME);
+    states.onReported(NODE_3, SAME);
+    assertThat(states.agreed()).isEqualTo(SAME);
+
+    DivergenceDetector leader = new DivergenceDetector(config(1, 3), outbox);
+    leader.onHashed(SAME);
+    leader.onReported(NODE_2, upgraded);
+    leader.onReported(NODE_3, new StateHash(64, 4, 11)); // three releases at once
+    assertThat(leader.agreed()).isEqualTo(StateHash.NONE);
+  }
+}

@@ -1,0 +1,232 @@
+package io.github.multipaxos.node.state;
+
+import static io.github.multipaxos.examples.formats.Values.CLUSTER;
+import static io.github.multipaxos.examples.formats.Values.INCARNATION;
+import static io.github.multipaxos.examples.formats.Values.PLAIN;
+import static io.github.multipaxos.examples.formats.Values.TIME_MILLIS;
+import static io.github.multipaxos.examples.formats.Values.UPGRADED;
+import static io.github.multipaxos.examples.formats.Values.WITH_SETTINGS;
+import static io.github.multipaxos.examples.formats.Values.bytesOf;
+import static io.github.multipaxos.examples.formats.Values.pattern;
+import static io.github.multipaxos.examples.formats.Values.stopSign;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.github.multipaxos.Backup;
+import io.github.multipaxos.Codec;
+import io.github.multipaxos.Moment;
+import io.github.multipaxos.PaxosConfig;
+import io.github.multipaxos.examples.formats.Concatenation;
+import io.github.multipaxos.examples.formats.Format;
+import io.github.multipaxos.model.Bytes;
+import io.github.multipaxos.model.ClusterConfiguration;
+import io.github.multipaxos.model.Command;
+import io.github.multipaxos.model.CommandId;
+import io.github.multipaxos.model.ConfiguredMember;
+import io.github.multipaxos.model.Decree;
+import io.github.multipaxos.model.Members;
+import io.github.multipaxos.model.NodeId;
+import io.github.multipaxos.model.StateHash;
+import io.github.multipaxos.node.base.NodeSettings;
+import io.github.multipaxos.node.base.StateMachineFailure;
+import io.github.multipaxos.node.base.UserCode;
+import java.io.ByteArrayInputStream;
+import java.io.DataOutputStream;
+import java.lang.reflect.Field;
+import java.nio.ByteBuffer;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+/** What a node adds to the data of its application, from classes that only this package can use. */
+public final class NodeFormats {
+
+  /** The number of the algorithm that hashes results. */
+  public static final int HASH_VERSION = ResultHash.VERSION;
+
+  /** More slots than a node keeps all prefix hashes for. */
+  private static final int SLOTS = 5 * 64;
+
+  private static final int CHECKPOINT_SLOT = 300;
+
+  private record Pair(String name, int count) {}
+
+  private NodeFormats() {}
+
+  /** Returns the formats, with their examples. */
+  public static List<Format> all() {
+    List<Format> all = new ArrayList<>(configurations());
+    all.addAll(List.of(checkpoint(), backup(), logHash(), stateHash()));
+    return all;
+  }
+
+  /** Returns the hashes that replicas compute for these results. */
+  public static byte[] hashesOf(List<?> results) {
+    ByteBuffer hashes = ByteBuffer.allocate(Long.BYTES * results.size());
+    results.forEach(result -> hashes.putLong(ResultHash.of(result)));
+    return hashes.array();
+  }
+
+  /** Each of the numbers is written: the lowest that has room for the configuration. */
+  private static List<Format> configurations() {
+    Codec<ClusterConfiguration> codec =
+        Codec.of(
+            it -> it.toBytes().toArray(),
+            bytes -> ClusterConfiguration.of(Bytes.wrap(Codec.bytes().decode(bytes))));
+    Map<Integer, ClusterConfiguration> examples = Map.of(1, PLAIN, 2, WITH_SETTINGS, 3, UPGRADED);
+    Class<?> owner = Format.beside(ClusterConfiguration.class, "ConfigurationFormat");
+    List<Format> formats = new ArrayList<>();
+    for (Field constant : owner.getDeclaredFields()) {
+      if (constant.getType() == byte.class) {
+        int number = Format.number(owner, constant.getName());
+        Format format = new Format("configuration", number).covering(ClusterConfiguration.class);
+        Optional.ofNullable(examples.get(number))
+            .ifPresent(it -> format.value("members-" + number, codec, it));
+        formats.add(format);
+      }
+    }
+    return formats;
+  }
+
+  private static Format checkpoint() {
+    return new Format("checkpoint", Format.number(SnapshotPreamble.class, "VERSION"), HASH_VERSION)
+        .example(
+            "state",
+            () -> {
+              Checkpoint checkpoint = after(CHECKPOINT_SLOT).capture();
+              return bytesOf(out -> checkpoint.writeTo(new DataOutputStream(out)));
+            },
+            NodeFormats::continues);
+  }
+
+  private static void continues(byte[] checkpoint) throws StateMachineFailure {
+    Concatenation machine = new Concatenation();
+    ReplicatedState<String, String> state = stateOf(machine);
+    state.restore(new ByteArrayInputStream(checkpoint));
+
+    assertThat(state.configuration()).isEqualTo(UPGRADED);
+    assertThat(state.moment()).isEqualTo(new Moment(CHECKPOINT_SLOT, TIME_MILLIS + 3_000, 7));
+    assertThat(machine.toString())
+        .isEqualTo(
+            IntStream.rangeClosed(1, CHECKPOINT_SLOT / 10)
+                .mapToObj(it -> 10 * it + ",")
+                .collect(Collectors.joining()));
+    assertThat(state.hasApplied(idIn(20))).isTrue();
+    assertThat(state.hasApplied(idIn(21))).isFalse();
+
+    advance(state, SLOTS);
+    ReplicatedState<String, String> uninterrupted = after(SLOTS);
+    for (long slot = 1; slot <= SLOTS; slot++) {
+      assertThat(state.prefixes().upTo(slot)).isEqualTo(uninterrupted.prefixes().upTo(slot));
+    }
+    assertThat(state.hashed().orElseThrow().contradicts(uninterrupted.hashed().orElseThrow()))
+        .as("the restored replica has diverged")
+        .isFalse();
+  }
+
+  /** Only the header: the rest of a backup is a checkpoint. */
+  private static Format backup() {
+    Backup backup =
+        new Backup(CLUSTER, NodeId.of(3), 5_000, Instant.ofEpochMilli(TIME_MILLIS), 9_000, -44);
+    return new Format("backup", Format.number(Backup.class, "VERSION"))
+        .example(
+            "header",
+            backup::header,
+            it -> assertThat(Backup.readHeader(new ByteArrayInputStream(it))).isEqualTo(backup));
+  }
+
+  /** Snapshots contain this hash of the chosen decrees, and a node with another one stops. */
+  private static Format logHash() {
+    return new Format("log-hash")
+        .mayGrow()
+        .computed("decrees", () -> Codec.longs().encode(after(SLOTS).prefixes().after(SLOTS)));
+  }
+
+  private static Format stateHash() {
+    List<Object> results =
+        Arrays.asList(
+            null,
+            "text",
+            true,
+            'c',
+            -3,
+            INCARNATION,
+            1.5,
+            ConfiguredMember.Kind.VOTER,
+            pattern(40),
+            new long[] {1, 2},
+            new Pair("a", 1),
+            Optional.of("a"),
+            Optional.empty(),
+            IntStream.range(0, 20).boxed().toList(),
+            List.of(List.of(List.of(List.of(List.of("too deep"))))),
+            Set.of("a", "b"),
+            Map.of("a", 1, "b", 2),
+            Bytes.utf8("of a class without a hash"));
+    return new Format("state-hash", HASH_VERSION)
+        .computed("results", () -> hashesOf(results))
+        .computed(
+            "state",
+            () -> {
+              StateHash hash = after(SLOTS).hashed().orElseThrow();
+              ByteBuffer bytes = ByteBuffer.allocate(3 * Long.BYTES);
+              return bytes.putLong(hash.slot()).putLong(hash.basis()).putLong(hash.hash()).array();
+            });
+  }
+
+  private static ReplicatedState<String, String> stateOf(Concatenation machine) {
+    // Applying decrees uses no log, transport, listener or clock.
+    NodeSettings<String, String> settings =
+        new NodeSettings<>(
+            CLUSTER,
+            NodeId.of(1),
+            Members.parse("1=host-a:7001"),
+            false,
+            machine,
+            Codec.strings(),
+            null,
+            null,
+            PaxosConfig.defaults(),
+            null,
+            null);
+    return new ReplicatedState<>(settings, new UserCode(settings), PLAIN);
+  }
+
+  private static ReplicatedState<String, String> after(long slot) throws StateMachineFailure {
+    ReplicatedState<String, String> state = stateOf(new Concatenation());
+    advance(state, slot);
+    return state;
+  }
+
+  private static void advance(ReplicatedState<String, String> state, long throughSlot)
+      throws StateMachineFailure {
+    ReplicatedState.Outcomes<String> noClients =
+        new ReplicatedState.Outcomes<>() {
+          @Override
+          public void applied(CommandId id, String result) {}
+
+          @Override
+          public void skipped(CommandId id) {}
+        };
+    for (long slot = state.slot() + 1; slot <= throughSlot; slot++) {
+      state.apply(slot, decreeIn(slot), noClients);
+    }
+  }
+
+  private static Decree decreeIn(long slot) {
+    if (slot % 10 != 0) {
+      return slot == 55 ? stopSign(UPGRADED) : Decree.Noop.INSTANCE;
+    }
+    Command command = new Command(idIn(slot), Bytes.utf8(slot + ","));
+    return new Decree.CommandBatch(TIME_MILLIS + 10 * slot, 3, List.of(command));
+  }
+
+  private static CommandId idIn(long slot) {
+    return new CommandId(NodeId.of(slot < 100 ? 1 : 2), 11, slot);
+  }
+}
