@@ -171,7 +171,7 @@ final class Options {
       preprocessor = SeveralWords.class,
       description =
           "The log size after which the node takes a snapshot and deletes older log segments, for"
-              + " example 256MiB. Default: ${DEFAULT-VALUE}.")
+              + " example 256MiB; at least the size of the last snapshot. Default: ${DEFAULT-VALUE}.")
   private long snapshotBytes;
 
   @Option(
@@ -218,6 +218,10 @@ final class Options {
     }
     if (port < 0 || port > 65_535) {
       throw new IllegalArgumentException("--port must be 0 to 65535, was " + port);
+    }
+    if (segmentBytes != null && (segmentBytes < 32 << 10 || segmentBytes > 1 << 30)) {
+      throw new IllegalArgumentException(
+          "--segment-size must be from 32KiB to 1GiB, was " + segmentBytes + " bytes");
     }
     if (snapshotBytes < 1 << 10) {
       throw new IllegalArgumentException(

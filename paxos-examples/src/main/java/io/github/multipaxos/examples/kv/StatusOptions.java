@@ -33,7 +33,7 @@ final class StatusOptions {
           "The address to listen on for the status page. Other machines need the password in the"
               + " environment variable "
               + PASSWORD
-              + " to see it, which is sent in clear text. Default: ${DEFAULT-VALUE}.")
+              + " to see it, which only --status-tls encrypts. Default: ${DEFAULT-VALUE}.")
   private String bind = "";
 
   @Option(

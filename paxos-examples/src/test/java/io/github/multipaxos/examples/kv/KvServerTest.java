@@ -70,8 +70,7 @@ class KvServerTest {
         "--timeout    | 500          | add a unit",
         "--timeout    | 0.001 s      | --timeout must be at least one tick of 0.02s, was 0.001s",
         "--snapshot-every | 256      | --snapshot-every must be at least 1KiB, was 256 bytes",
-        "--segment-size | 2GiB       | --segment-size must be a multiple of blockBytes, from 8"
-            + " blocks to",
+        "--segment-size | 2GiB       | --segment-size must be from 32KiB to 1GiB",
         "--lease      | 10s          | --lease must be zero (leases disabled)",
         "--timeout    | 1ms          | --timeout must be at least one tick of 0.02s, was 0.001s",
         "--max-clients | 0           | --max-clients must be at least 1, was 0",

@@ -45,6 +45,7 @@ final class Dialler implements ConnectionEvents {
   private @Nullable Future<?> retry;
   private @Nullable Future<?> backoffReset;
   private int attempts;
+  private Member dialled;
   private boolean closed;
 
   Dialler(
@@ -55,6 +56,7 @@ final class Dialler implements ConnectionEvents {
       Backoff backoff,
       RateLimitedLog log) {
     this.member = member;
+    this.dialled = member;
     this.queue = queue;
     this.link = link;
     this.connections = connections;
@@ -103,12 +105,9 @@ final class Dialler implements ConnectionEvents {
   private void connect() {
     attempts++;
     Member elsewhere = advertised;
-    if (elsewhere == null) {
-      opening = connections.connect(member, attempts, this, this::failed);
-    } else {
-      Member next = attempts % 2 == 0 ? member : elsewhere;
-      opening = connections.connect(next, attempts / 2, this, this::failed);
-    }
+    dialled = elsewhere == null || attempts % 2 == 0 ? member : elsewhere;
+    int attempt = elsewhere == null ? attempts : attempts / 2;
+    opening = connections.connect(dialled, attempt, this, this::failed);
   }
 
   private void failed(Throwable cause) {
@@ -130,7 +129,7 @@ final class Dialler implements ConnectionEvents {
   }
 
   private String address() {
-    return member.host() + ":" + member.port();
+    return dialled.host() + ":" + dialled.port();
   }
 
   private void scheduleRetry() {

@@ -81,9 +81,21 @@ record KeyFile(Path path, String bytes) {
       throw invalid("has a damaged certificate: " + e.getMessage() + "; copy it again", e);
     }
     if (found.isEmpty()) {
-      throw invalid("contains no certificate; give a file with 'BEGIN CERTIFICATE'", null);
+      throw invalid(whyNoCertificate(), null);
     }
     return found.stream().map(X509Certificate.class::cast).distinct().toList();
+  }
+
+  private String whyNoCertificate() {
+    if (bytes.matches(STORE)) {
+      return "is a key store in which Java finds no certificate; export it again with a password, or give the certificates as a PEM file";
+    }
+    // Its trust settings may reject the certificate, so they must not be ignored.
+    return bytes.contains("BEGIN TRUSTED CERTIFICATE")
+        ? "has the trust settings of OpenSSL, which are not supported; remove them with: openssl x509 -in "
+            + path
+            + " -out NEW_FILE"
+        : "contains no certificate; give a file with 'BEGIN CERTIFICATE'";
   }
 
   private static List<Certificate> decode(byte[] der) throws CertificateException {

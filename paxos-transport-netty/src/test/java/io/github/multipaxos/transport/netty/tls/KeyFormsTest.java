@@ -195,6 +195,14 @@ class KeyFormsTest {
   }
 
   @Test
+  void namesTheTrustSettingsOfOpenSsl() throws Exception {
+    String trusted = pem("TRUSTED CERTIFICATE", root.getCertificate().getEncoded());
+
+    assertThatThrownBy(() -> read(write(pem(node, middle), node.getPrivateKeyPEM(), trusted)))
+        .hasMessageContaining("openssl x509 -in");
+  }
+
+  @Test
   void printsNoKeyThatIsGivenInPlaceOfItsPath() {
     String key = pem("PRIVATE KEY", "hunter2".getBytes(UTF_8)).replace('\n', ' ');
 
