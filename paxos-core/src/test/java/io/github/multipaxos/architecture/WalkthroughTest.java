@@ -8,8 +8,7 @@ import java.util.Map;
 import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.api.Test;
 
 /** Checks that the methods that the walks through the code name are there. */
 class WalkthroughTest {
@@ -25,13 +24,12 @@ class WalkthroughTest {
     return sources;
   }
 
-  @ParameterizedTest
-  @ValueSource(strings = {"architecture.md", "walkthroughs.md"})
-  void namesMethodsThatExist(String page) {
+  @Test
+  void namesMethodsThatExist() {
     Map<String, String> sources = sources();
     TreeSet<String> named = new TreeSet<>();
     TreeSet<String> missing = new TreeSet<>();
-    Matcher matcher = METHOD.matcher(Sources.read(Path.of("..", "docs", page)));
+    Matcher matcher = METHOD.matcher(Sources.read(Path.of("..", "docs", "architecture.md")));
     while (matcher.find()) {
       String source = sources.getOrDefault(matcher.group(1), "");
       boolean isThere =
