@@ -93,7 +93,7 @@
 
     <maven.compiler.failOnWarning>true</maven.compiler.failOnWarning>
 
-    <!-- The commit that the API is compared with: see docs/compatibility.md. -->
+    <!-- The commit that the API is compared with: see docs/use/compatibility.md. -->
     <api.baseline>3bd5dd14</api.baseline>
 
     <!-- NullAway checks main code only. The profiles that check nothing replace both by -g, which
@@ -824,7 +824,7 @@
 
     <profile>
       <!-- mvn -Prelease deploy: signs what is published, and writes it to target/central. Uploads and
-           installs nothing: see .ci/release and docs/contributing.md. -->
+           installs nothing: see .ci/release and docs/contribute/contributing.md. -->
       <id>release</id>
       <properties>
         <maven.install.skip>true</maven.install.skip>

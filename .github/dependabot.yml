@@ -18,7 +18,7 @@ updates:
           - org.awaitility:*
           - com.tngtech.archunit:*
           - redis.clients:*
-    # Held back on purpose; docs/dependencies.md says why.
+    # Held back on purpose; docs/contribute/dependencies.md says why.
     ignore:
       - dependency-name: com.google.googlejavaformat:google-java-format
         versions: ['>=1.29']

@@ -2,7 +2,7 @@ name: release
 
 # A tag such as v0.1.0 uploads that version to Maven Central, where a maintainer checks and publishes
 # it. Started by hand, it rehearses with a key of its own and uploads nothing.
-# See docs/contributing.md.
+# See docs/contribute/contributing.md.
 on:
   push:
     tags: ['v*']

@@ -17,21 +17,21 @@ tests:
           - exp_labels: {severity: critical, cluster: "a"}
             exp_annotations:
               summary: "Cluster a answers no commands"
-              runbook: docs/runbook.md#paxosnonodeready
+              runbook: docs/operate/runbook.md#paxosnonodeready
       - alertname: PaxosNoNodeReady
         eval_time: 10m
         exp_alerts:
           - exp_labels: {severity: critical, cluster: "a"}
             exp_annotations:
               summary: "Cluster a answers no commands"
-              runbook: docs/runbook.md#paxosnonodeready
+              runbook: docs/operate/runbook.md#paxosnonodeready
       - alertname: PaxosNoNodeReady
         eval_time: 29m
         exp_alerts:
           - exp_labels: {severity: critical, cluster: "a"}
             exp_annotations:
               summary: "Cluster a answers no commands"
-              runbook: docs/runbook.md#paxosnonodeready
+              runbook: docs/operate/runbook.md#paxosnonodeready
       - {alertname: PaxosNoNodeReady, eval_time: 31m, exp_alerts: []}
       - {alertname: PaxosNoMetrics, eval_time: 29m, exp_alerts: []}
 
@@ -47,21 +47,21 @@ tests:
           - exp_labels: {severity: critical, cluster: "a"}
             exp_annotations:
               summary: "Cluster a answers no commands"
-              runbook: docs/runbook.md#paxosnonodeready
+              runbook: docs/operate/runbook.md#paxosnonodeready
       - alertname: PaxosNoNodeReady
         eval_time: 25h
         exp_alerts:
           - exp_labels: {severity: critical, cluster: "a"}
             exp_annotations:
               summary: "Cluster a answers no commands"
-              runbook: docs/runbook.md#paxosnonodeready
+              runbook: docs/operate/runbook.md#paxosnonodeready
       - alertname: PaxosNoMetrics
         eval_time: 11m
         exp_alerts:
           - exp_labels: {severity: critical}
             exp_annotations:
               summary: "Prometheus has no metrics of any node"
-              runbook: docs/runbook.md#paxosnometrics
+              runbook: docs/operate/runbook.md#paxosnometrics
 
   - name: a retired cluster
     interval: 1m
@@ -85,7 +85,7 @@ tests:
           - exp_labels: {severity: warning, cluster: "a", peer: "5"}
             exp_annotations:
               summary: "No node of cluster a has reached node 5 for 5 minutes"
-              runbook: docs/runbook.md#paxosmemberunreachable
+              runbook: docs/operate/runbook.md#paxosmemberunreachable
 
   - name: a node stops
     interval: 1m
@@ -99,7 +99,7 @@ tests:
           - exp_labels: {severity: critical, cluster: "a", node: "1"}
             exp_annotations:
               summary: "Node 1 of cluster a has stopped or is blocked"
-              runbook: docs/runbook.md#paxosnodestopped
+              runbook: docs/operate/runbook.md#paxosnodestopped
 
   - name: a disk fills
     interval: 1m
@@ -113,7 +113,7 @@ tests:
           - exp_labels: {severity: critical, cluster: "a", node: "1"}
             exp_annotations:
               summary: "Node 1 of cluster a rejects commands for lack of disk space or file descriptors"
-              runbook: docs/runbook.md#paxosstorageshort
+              runbook: docs/operate/runbook.md#paxosstorageshort
 
   - name: a node stays behind
     interval: 1m
@@ -127,7 +127,7 @@ tests:
           - exp_labels: {severity: warning, cluster: "a", node: "1"}
             exp_annotations:
               summary: "Node 1 of cluster a has not been ready for 5 minutes"
-              runbook: docs/runbook.md#paxosnodenotready
+              runbook: docs/operate/runbook.md#paxosnodenotready
 
   - name: a record is damaged
     interval: 1m
@@ -141,7 +141,7 @@ tests:
           - exp_labels: {severity: warning, cluster: "a", node: "1"}
             exp_annotations:
               summary: "Node 1 of cluster a has found damaged records in its log"
-              runbook: docs/runbook.md#paxoslogdamaged
+              runbook: docs/operate/runbook.md#paxoslogdamaged
 
   - name: a certificate gets old
     interval: 1m
@@ -155,7 +155,7 @@ tests:
           - exp_labels: {severity: warning, cluster: "a", node: "1"}
             exp_annotations:
               summary: "The certificate of node 1 of cluster a expires in less than 14 days"
-              runbook: docs/runbook.md#paxoscertificateexpires
+              runbook: docs/operate/runbook.md#paxoscertificateexpires
 
   - name: a voter fails in a, a disk fills in b, and c has only one node
     interval: 1m
@@ -174,11 +174,11 @@ tests:
           - exp_labels: {severity: warning, cluster: "a"}
             exp_annotations:
               summary: "Cluster a stops if one more voter fails"
-              runbook: docs/runbook.md#paxosnosparevoter
+              runbook: docs/operate/runbook.md#paxosnosparevoter
           - exp_labels: {severity: warning, cluster: "b"}
             exp_annotations:
               summary: "Cluster b stops if one more voter fails"
-              runbook: docs/runbook.md#paxosnosparevoter
+              runbook: docs/operate/runbook.md#paxosnosparevoter
 
   - name: the leader changes every minute
     interval: 1m
@@ -192,7 +192,7 @@ tests:
           - exp_labels: {severity: warning, cluster: "a"}
             exp_annotations:
               summary: "Cluster a has changed its leader more than four times in 15 minutes"
-              runbook: docs/runbook.md#paxosleaderchangesoften
+              runbook: docs/operate/runbook.md#paxosleaderchangesoften
 
   - name: one of two disks is slow
     interval: 1m
@@ -210,7 +210,7 @@ tests:
           - exp_labels: {severity: warning, cluster: "a", node: "1"}
             exp_annotations:
               summary: "Node 1 of cluster a needs more than 0.1 s for a sync"
-              runbook: docs/runbook.md#paxosslowdisk
+              runbook: docs/operate/runbook.md#paxosslowdisk
 
   - name: many proposals fail in a, and few in b
     interval: 1m
@@ -227,4 +227,4 @@ tests:
           - exp_labels: {severity: warning, cluster: "a"}
             exp_annotations:
               summary: "More than 1 % of the proposals in cluster a fail"
-              runbook: docs/runbook.md#paxosproposalsfail
+              runbook: docs/operate/runbook.md#paxosproposalsfail

@@ -1,4 +1,4 @@
-# Alert rules for Prometheus. Each has a section in ../runbook.md, and a test in alerts-test.yml.
+# Alert rules for Prometheus. Each has a section in ../operate/runbook.md, and a test in alerts-test.yml.
 groups:
   - name: paxos
     rules:
@@ -17,7 +17,7 @@ groups:
           severity: critical
         annotations:
           summary: "Cluster {{ $labels.cluster }} answers no commands"
-          runbook: docs/runbook.md#paxosnonodeready
+          runbook: docs/operate/runbook.md#paxosnonodeready
 
       - alert: PaxosNoMetrics
         expr: absent(paxos_ready)
@@ -26,7 +26,7 @@ groups:
           severity: critical
         annotations:
           summary: "Prometheus has no metrics of any node"
-          runbook: docs/runbook.md#paxosnometrics
+          runbook: docs/operate/runbook.md#paxosnometrics
 
       - alert: PaxosMemberUnreachable
         expr: max by (cluster, peer) (paxos_peer_connected) == 0
@@ -35,7 +35,7 @@ groups:
           severity: warning
         annotations:
           summary: "No node of cluster {{ $labels.cluster }} has reached node {{ $labels.peer }} for 5 minutes"
-          runbook: docs/runbook.md#paxosmemberunreachable
+          runbook: docs/operate/runbook.md#paxosmemberunreachable
 
       - alert: PaxosNodeStopped
         expr: paxos_live == 0
@@ -44,7 +44,7 @@ groups:
           severity: critical
         annotations:
           summary: "Node {{ $labels.node }} of cluster {{ $labels.cluster }} has stopped or is blocked"
-          runbook: docs/runbook.md#paxosnodestopped
+          runbook: docs/operate/runbook.md#paxosnodestopped
 
       - alert: PaxosStorageShort
         expr: paxos_storage_short == 1
@@ -53,7 +53,7 @@ groups:
           severity: critical
         annotations:
           summary: "Node {{ $labels.node }} of cluster {{ $labels.cluster }} rejects commands for lack of disk space or file descriptors"
-          runbook: docs/runbook.md#paxosstorageshort
+          runbook: docs/operate/runbook.md#paxosstorageshort
 
       - alert: PaxosNodeNotReady
         expr: paxos_ready == 0
@@ -62,7 +62,7 @@ groups:
           severity: warning
         annotations:
           summary: "Node {{ $labels.node }} of cluster {{ $labels.cluster }} has not been ready for 5 minutes"
-          runbook: docs/runbook.md#paxosnodenotready
+          runbook: docs/operate/runbook.md#paxosnodenotready
 
       - alert: PaxosNoSpareVoter
         expr: >-
@@ -73,7 +73,7 @@ groups:
           severity: warning
         annotations:
           summary: "Cluster {{ $labels.cluster }} stops if one more voter fails"
-          runbook: docs/runbook.md#paxosnosparevoter
+          runbook: docs/operate/runbook.md#paxosnosparevoter
 
       - alert: PaxosLeaderChangesOften
         expr: max by (cluster) (increase(paxos_leader_changes_total[15m])) > 4
@@ -81,7 +81,7 @@ groups:
           severity: warning
         annotations:
           summary: "Cluster {{ $labels.cluster }} has changed its leader more than four times in 15 minutes"
-          runbook: docs/runbook.md#paxosleaderchangesoften
+          runbook: docs/operate/runbook.md#paxosleaderchangesoften
 
       - alert: PaxosSlowDisk
         expr: histogram_quantile(0.99, sum by (cluster, node, le) (rate(paxos_log_sync_seconds_bucket[5m]))) > 0.1
@@ -90,7 +90,7 @@ groups:
           severity: warning
         annotations:
           summary: "Node {{ $labels.node }} of cluster {{ $labels.cluster }} needs more than 0.1 s for a sync"
-          runbook: docs/runbook.md#paxosslowdisk
+          runbook: docs/operate/runbook.md#paxosslowdisk
 
       - alert: PaxosLogDamaged
         expr: paxos_log_damaged_records_total > 0
@@ -98,7 +98,7 @@ groups:
           severity: warning
         annotations:
           summary: "Node {{ $labels.node }} of cluster {{ $labels.cluster }} has found damaged records in its log"
-          runbook: docs/runbook.md#paxoslogdamaged
+          runbook: docs/operate/runbook.md#paxoslogdamaged
 
       - alert: PaxosCertificateExpires
         expr: paxos_certificate_valid_seconds < 14 * 86400
@@ -107,7 +107,7 @@ groups:
           severity: warning
         annotations:
           summary: "The certificate of node {{ $labels.node }} of cluster {{ $labels.cluster }} expires in less than 14 days"
-          runbook: docs/runbook.md#paxoscertificateexpires
+          runbook: docs/operate/runbook.md#paxoscertificateexpires
 
       - alert: PaxosProposalsFail
         expr: >
@@ -118,4 +118,4 @@ groups:
           severity: warning
         annotations:
           summary: "More than 1 % of the proposals in cluster {{ $labels.cluster }} fail"
-          runbook: docs/runbook.md#paxosproposalsfail
+          runbook: docs/operate/runbook.md#paxosproposalsfail

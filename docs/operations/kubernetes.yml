@@ -1,4 +1,4 @@
-# Three nodes of kv-server in Kubernetes 1.27 or later. ../deploying.md explains what to prepare and what to do when a
+# Three nodes of kv-server in Kubernetes 1.27 or later. ../operate/deploying.md explains what to prepare and what to do when a
 # volume is lost.
 apiVersion: v1
 kind: ConfigMap
@@ -61,7 +61,7 @@ spec:
   podManagementPolicy: Parallel # no node is ready alone, so the pods must not wait for each other
   updateStrategy:
     # A rolling update ignores the disruption budget, and deletes a pod while another one is down.
-    # ../deploying.md restarts the pods by eviction, which the budget refuses in that case.
+    # ../operate/deploying.md restarts the pods by eviction, which the budget refuses in that case.
     type: OnDelete
     rollingUpdate: null # removes the default from an existing set, which would otherwise refuse the type
   selector:
@@ -105,7 +105,7 @@ spec:
               valueFrom:
                 fieldRef:
                   fieldPath: metadata.name
-            - name: KV_BOOTSTRAP # an empty volume never founds a cluster; ../deploying.md has the very first start
+            - name: KV_BOOTSTRAP # an empty volume never founds a cluster; ../operate/deploying.md has the very first start
               value: "false"
             - name: KV_PASSWORD
               valueFrom:

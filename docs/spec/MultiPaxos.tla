@@ -1,8 +1,8 @@
 ------------------------------- MODULE MultiPaxos -------------------------------
 (***************************************************************************)
 (* What the nodes of this library do, as far as safety depends on it.      *)
-(* "Rule A2" is the rule of that number in docs/protocol.md; words are     *)
-(* those of docs/glossary.md. Time, elections, flow control and clients    *)
+(* "Rule A2" is the rule of that number in docs/internals/protocol.md; words are     *)
+(* those of docs/internals/glossary.md. Time, elections, flow control and clients    *)
 (* are absent: whatever they may decide, some behaviour here does it.      *)
 (*                                                                         *)
 (* How messages are modelled. A message may be lost, repeated, reordered   *)

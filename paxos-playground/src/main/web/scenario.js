@@ -1,4 +1,4 @@
-// Scenarios as text, in the format of docs/scenarios.md, and as links.
+// Scenarios as text, in the format of docs/contribute/scenarios.md, and as links.
 "use strict";
 
 const Scenario = {

@@ -6,8 +6,8 @@ import java.time.Duration;
 
 /**
  * The configuration of one node. Immutable; all values are validated when it is built. {@link
- * #defaults()} suits a local network; {@code docs/configuration.md} explains when to change which
- * setting.
+ * #defaults()} suits a local network; {@code docs/use/configuration.md} explains when to change
+ * which setting.
  *
  * @param tick the resolution of all protocol timers; the other intervals are rounded up to whole
  *     ticks

@@ -13,7 +13,7 @@
  * <p>Read {@code ProtocolCore}, {@code MessageRouter} and {@code StepEnd} first, then {@code
  * Acceptor} (the smallest role, on which safety depends), then {@code Proposer} with its four
  * states, then {@code Learner}. Rules are cited by letter and number, as in {@code
- * docs/protocol.md}.
+ * docs/internals/protocol.md}.
  *
  * <p>Each subpackage uses only those before it: {@code step}, {@code slots}, {@code epoch}, {@code
  * proposer}, {@code requests}, {@code election}, {@code catchup}. This package connects them.

@@ -7,8 +7,8 @@
  * package uses no internals: protocol messages, log records, the protocol core or the node's
  * threads.
  *
- * <p>Read {@link io.github.multipaxos.register.WriteOnceRegister} first. {@code docs/register.md}
- * explains how to use it.
+ * <p>Read {@link io.github.multipaxos.register.WriteOnceRegister} first. {@code
+ * docs/use/register.md} explains how to use it.
  *
  * @since 0.1.0
  */

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 
 /**
  * Checks which classes of the protocol act on the roles. The roles do not know each other, so each
- * of them can be read and tested alone. {@code docs/architecture.md} says the same.
+ * of them can be read and tested alone. {@code docs/internals/architecture.md} says the same.
  */
 class RolesTest {
 

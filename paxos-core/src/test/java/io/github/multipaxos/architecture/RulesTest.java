@@ -19,7 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 class RulesTest {
 
-  private static final Path DOCUMENT = Path.of("..", "docs", "protocol.md");
+  private static final Path DOCUMENT = Path.of("..", "docs", "internals", "protocol.md");
 
   /** A rule is headed by its number in bold, at the beginning of a line. */
   private static final Pattern HEADING = Pattern.compile("(?m)^\\*\\*([A-Z]\\d+)\\*\\*");

@@ -29,7 +29,8 @@ class WalkthroughTest {
     Map<String, String> sources = sources();
     TreeSet<String> named = new TreeSet<>();
     TreeSet<String> missing = new TreeSet<>();
-    Matcher matcher = METHOD.matcher(Sources.read(Path.of("..", "docs", "architecture.md")));
+    Matcher matcher =
+        METHOD.matcher(Sources.read(Path.of("..", "docs", "internals", "architecture.md")));
     while (matcher.find()) {
       String source = sources.getOrDefault(matcher.group(1), "");
       boolean isThere =

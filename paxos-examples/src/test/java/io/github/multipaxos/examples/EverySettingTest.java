@@ -97,7 +97,7 @@ class EverySettingTest {
 
   @Test
   void everyKeyIsDocumented() throws IOException {
-    String page = Files.readString(Path.of("..", "docs", "configuration.md"));
+    String page = Files.readString(Path.of("..", "docs", "use", "configuration.md"));
 
     for (String key : Settings.keys()) {
       assertThat(page.replace("-", "")).containsIgnoringCase("`" + key.replace("-", "") + "`");

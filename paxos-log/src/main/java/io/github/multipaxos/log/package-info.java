@@ -39,8 +39,8 @@
  * <p>The log maintains the following three invariants. Durable records are never truncated or
  * changed; only compaction removes them. A block that contains durable records is never overwritten
  * with different bytes while its segment is part of the log. After a failed write or sync, the log
- * stops, because the content of the disk is unknown. The page {@code docs/storage.md} describes the
- * file formats.
+ * stops, because the content of the disk is unknown. The page {@code docs/internals/storage.md}
+ * describes the file formats.
  *
  * <p>Read {@code engine.LogOpening} first, which connects all parts, then {@code
  * engine.GroupCommit}, the path of every append.

@@ -215,7 +215,7 @@ class NodeMetricsTest {
 
       assertThat(registry.getMeters()).isEmpty();
       assertThat(names).isNotEmpty();
-      assertThat(Files.readString(Path.of("../docs/operations.md"))).contains(names);
+      assertThat(Files.readString(Path.of("../docs/operate/operations.md"))).contains(names);
     }
   }
 

@@ -96,7 +96,7 @@ class OperatorFilesTest {
 
   @Test
   void explainsEachReasonToStopInTheRunbook() throws IOException {
-    String runbook = Files.readString(DOCS.resolve("runbook.md"));
+    String runbook = Files.readString(DOCS.resolve("operate/runbook.md"));
     String stops = runbook.substring(runbook.indexOf("## Errors that stop a node"));
     List<Pattern> explained =
         QUOTED
@@ -114,20 +114,20 @@ class OperatorFilesTest {
   @Test
   void describesEachAlertInTheRunbook() throws IOException {
     String rules = Files.readString(DOCS.resolve("operations/alerts.yml"));
-    String runbook = Files.readString(DOCS.resolve("runbook.md"));
+    String runbook = Files.readString(DOCS.resolve("operate/runbook.md"));
     Matcher alerts = ALERT.matcher(rules);
 
     assertThat(alerts.results()).isNotEmpty();
     for (String alert : namesIn(rules, ALERT)) {
       assertThat(runbook).contains("\n### " + alert + "\n");
       assertThat(rules)
-          .contains("runbook: docs/runbook.md#" + alert.toLowerCase(Locale.ROOT) + "\n");
+          .contains("runbook: docs/operate/runbook.md#" + alert.toLowerCase(Locale.ROOT) + "\n");
     }
   }
 
   @Test
   void quotesOnlyStartErrorsThatExist() throws IOException {
-    String runbook = Files.readString(DOCS.resolve("runbook.md"));
+    String runbook = Files.readString(DOCS.resolve("operate/runbook.md"));
     String section =
         runbook.substring(
             runbook.indexOf("## A node does not start"),

@@ -43,7 +43,7 @@ public final class SnapshotPreamble {
               + ", and this release reads format "
               + VERSION
               + (version < VERSION
-                  ? "; see docs/migrating.md: 'paxos migrate' converts the directories of a FileLog"
+                  ? "; see docs/operate/migrating.md: 'paxos migrate' converts the directories of a FileLog"
                   : "; run the release that wrote it, or a later one"));
     }
     int length = in.readInt();

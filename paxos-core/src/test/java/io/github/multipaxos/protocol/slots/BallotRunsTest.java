@@ -36,7 +36,7 @@ class BallotRunsTest {
     assertThat(numberOf(runs)).isEqualTo(1);
   }
 
-  /** As docs/configuration.md says. Each vote is read with a ballot object of its own. */
+  /** As docs/use/configuration.md says. Each vote is read with a ballot object of its own. */
   @Test
   void takesAboutAHundredBytesForEachRun() {
     long[] growth = new long[BATCHES];

@@ -195,7 +195,7 @@ public final class Demo {
     say("   redis-cli -p 6371 set colour red; redis-cli -p 6372 get colour");
     say("   redis-cli -p 6373 info replication");
     say("   Then open http://localhost:8081/ in a browser, and kill any one of the processes with");
-    say("   kill -9. README.md explains more.");
+    say("   kill -9. paxos-examples/README.md explains more.");
   }
 
   private void heading(String title) {

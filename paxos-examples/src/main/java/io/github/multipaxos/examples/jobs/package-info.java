@@ -1,8 +1,8 @@
 /**
  * A replicated application with commands of its own: a list of jobs.
  *
- * <p>The page {@code docs/embedding.md} shows {@code JobCommand}. A test checks that both are the
- * same.
+ * <p>The page {@code docs/use/embedding.md} shows {@code JobCommand}. A test checks that both are
+ * the same.
  */
 @NullMarked
 package io.github.multipaxos.examples.jobs;

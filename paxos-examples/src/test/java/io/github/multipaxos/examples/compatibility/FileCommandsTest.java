@@ -102,7 +102,9 @@ class FileCommandsTest {
     Files.write(snapshotIn(data), snapshot);
   }
 
-  /** Sets the format in the header of the snapshot, and its checksum; see docs/storage.md. */
+  /**
+   * Sets the format in the header of the snapshot, and its checksum; see docs/internals/storage.md.
+   */
   private static void raiseFormat(Path data) throws IOException {
     ByteBuffer snapshot = ByteBuffer.wrap(Files.readAllBytes(snapshotIn(data)));
     CRC32C checksum = new CRC32C();

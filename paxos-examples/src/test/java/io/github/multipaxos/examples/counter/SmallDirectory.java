@@ -12,7 +12,7 @@ import java.nio.file.Path;
 
 /**
  * A counter with a small data directory. Each release writes one, which is kept among the test
- * resources, because all later releases must read it: see {@code docs/contributing.md}.
+ * resources, because all later releases must read it: see {@code docs/contribute/contributing.md}.
  */
 final class SmallDirectory implements AutoCloseable {
 

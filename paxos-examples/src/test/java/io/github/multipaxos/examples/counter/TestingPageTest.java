@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
  */
 class TestingPageTest {
 
-  private static final Path PAGE = Path.of("..", "docs", "testing-your-application.md");
+  private static final Path PAGE = Path.of("..", "docs", "use", "testing-your-application.md");
   private static final Path SOURCES =
       Path.of("src/test/java/io/github/multipaxos/examples/counter");
   private static final Pattern PRINTED = Pattern.compile("```java\\n(.*?)```", Pattern.DOTALL);

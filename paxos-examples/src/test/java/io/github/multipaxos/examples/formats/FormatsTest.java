@@ -21,7 +21,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** Compares what this release reads and writes with the samples of all formats. */
 class FormatsTest {
 
-  private static final String STEPS = " The steps are in docs/formats.md.";
+  private static final String STEPS = " The steps are in docs/internals/formats.md.";
 
   private static final List<Format> FORMATS =
       Stream.of(

@@ -18,7 +18,9 @@ import org.junit.jupiter.params.provider.MethodSource;
 class DocumentedProceduresIT {
 
   private static final List<Path> PAGES =
-      List.of(Path.of("..", "docs", "members.md"), Path.of("..", "docs", "backup.md"));
+      List.of(
+          Path.of("..", "docs", "operate", "members.md"),
+          Path.of("..", "docs", "operate", "backup.md"));
 
   /** The members with which a procedure begins, unless it starts the first one itself. */
   private static final String FIRST = " --members 1=host-a:7001,2=host-b:7001,3=host-c:7001";

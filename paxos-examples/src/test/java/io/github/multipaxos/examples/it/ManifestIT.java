@@ -78,7 +78,7 @@ class ManifestIT {
             .subject("CN=kv")
             .addExtendedKeyUsage(ExtendedKeyUsage.PKIX_KP_SERVER_AUTH)
             .addExtendedKeyUsage(ExtendedKeyUsage.PKIX_KP_CLIENT_AUTH);
-    String page = Files.readString(DOCS.resolve("deploying.md"));
+    String page = Files.readString(DOCS.resolve("operate/deploying.md"));
     groups(Pattern.compile("dnsNames: \\[([^]]+)]"), page).forEach(builder::addSanDnsName);
     List<String> uris = groups(Pattern.compile("(paxos://default/\\d)"), page);
     assertThat(uris).isNotEmpty();

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
  */
 class EmbeddingPageTest {
 
-  private static final Path PAGE = Path.of("..", "docs", "embedding.md");
+  private static final Path PAGE = Path.of("..", "docs", "use", "embedding.md");
   private static final Path COMMANDS =
       Path.of("src/main/java/io/github/multipaxos/examples/jobs/JobCommand.java");
 

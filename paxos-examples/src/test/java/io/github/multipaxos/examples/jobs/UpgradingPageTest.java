@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 /** Does what the page "Upgrading" says, with two releases of one state machine. */
 class UpgradingPageTest {
 
-  private static final Path PAGE = Path.of("..", "docs", "upgrading.md");
+  private static final Path PAGE = Path.of("..", "docs", "operate", "upgrading.md");
   private static final Path SECOND =
       Path.of("src/test/java/io/github/multipaxos/examples/jobs/next");
   private static final Pattern CODE = Pattern.compile("```java\n(.*?)```", Pattern.DOTALL);

@@ -24,7 +24,7 @@ import picocli.CommandLine.Model.OptionSpec;
 /** Checks that the tables of the documentation list every setting with its default. */
 class ConfigurationPageTest {
 
-  private static final Path DOCS = Path.of("..", "docs");
+  private static final Path ROOT = Path.of("..");
 
   /** A row of a table: the settings in the first column, and their defaults in the second. */
   private static final Pattern ROW = Pattern.compile("\\| (`[^|]+`) \\| ([^|]+) \\|.*");
@@ -32,7 +32,7 @@ class ConfigurationPageTest {
   /** Returns the documented default of each setting. */
   private static Map<String, String> defaults(String page) throws IOException {
     Map<String, String> defaults = new HashMap<>();
-    for (String line : Files.readAllLines(DOCS.resolve(page))) {
+    for (String line : Files.readAllLines(ROOT.resolve(page))) {
       Matcher row = ROW.matcher(line);
       if (row.matches()) {
         String value = row.group(2).replace("`", "");
@@ -57,7 +57,7 @@ class ConfigurationPageTest {
   @ParameterizedTest
   @ValueSource(strings = {"node", "log", "transport"})
   void listsTheDefaultOfEverySetting(String type) throws Exception {
-    Map<String, String> documented = defaults("configuration.md");
+    Map<String, String> documented = defaults("docs/use/configuration.md");
     Record settings = settings(type);
 
     for (RecordComponent setting : settings.getClass().getRecordComponents()) {
@@ -86,7 +86,7 @@ class ConfigurationPageTest {
   @Test
   void listsEveryOptionOfTheServer() throws IOException {
     Map<String, String> documented = new HashMap<>();
-    defaults("kv-server.md")
+    defaults("paxos-examples/README.md")
         .forEach((option, value) -> documented.put(option.split(" ")[0], value));
 
     for (OptionSpec option : KvServer.commandLine().getCommandSpec().options()) {

@@ -100,7 +100,7 @@ class InstallationFilesTest {
 
   @Test
   void startAPodWithAnEmptyVolumeUnderANewId() {
-    ParseResult parsed = parsePod(find(POD, read("deploying.md")).get("kv-2"));
+    ParseResult parsed = parsePod(find(POD, read("operate/deploying.md")).get("kv-2"));
 
     assertThat(parsed.hasMatchedOption("--join")).isTrue();
     assertThat(parsed.<Integer>matchedOptionValue("--id", 0)).isEqualTo(4);
@@ -121,7 +121,7 @@ class InstallationFilesTest {
 
   /** Returns the example of an options file on the page about operations. */
   private static String exampleOptions() {
-    return read("operations.md").replaceFirst("(?s).*\n```\n(--id[^`]+)\n```\n.*", "$1");
+    return read("operate/operations.md").replaceFirst("(?s).*\n```\n(--id[^`]+)\n```\n.*", "$1");
   }
 
   @Test

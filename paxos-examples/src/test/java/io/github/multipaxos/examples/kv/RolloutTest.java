@@ -82,7 +82,7 @@ class RolloutTest {
     all.set(0, pods);
 
     assertThat(mayEvict(all)).isTrue();
-    assertThat(Files.readString(Path.of("../docs/deploying.md")))
+    assertThat(Files.readString(Path.of("../docs/operate/deploying.md")))
         .contains("/pods/$pod/eviction")
         .doesNotContain("kubectl rollout"); // it works only with rolling updates
   }

@@ -32,7 +32,7 @@ import org.slf4j.Logger;
 
 /**
  * Opens a log in several steps. If a step fails, the resources opened by earlier steps are closed.
- * {@code docs/storage.md} explains the order.
+ * {@code docs/internals/storage.md} explains the order.
  */
 final class LogOpening {
 

@@ -26,7 +26,7 @@ import picocli.CommandLine.Spec;
     footer = {
       "",
       "The log of a running node can be inspected; the output may then be slightly out of date. The"
-          + " file formats are described in docs/storage.md."
+          + " file formats are described in docs/internals/storage.md."
     },
     exitCodeListHeading = "%nExit codes:%n",
     exitCodeList = {

@@ -9,7 +9,7 @@ import java.util.function.Consumer;
 /** Changes intact frames, and gives them correct checksums again. */
 public final class ForgedFrame {
 
-  // The offsets of some fields in the header, as in docs/storage.md.
+  // The offsets of some fields in the header, as in docs/internals/storage.md.
   public static final int VERSION_AT = 12;
   public static final int RECORD_VERSION_AT = 14;
   public static final int GROUP_AT = 16;

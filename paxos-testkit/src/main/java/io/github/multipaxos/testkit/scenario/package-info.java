@@ -8,7 +8,7 @@
  * cluster is checked for agreement, whatever the file expects.
  *
  * <p>Read {@link io.github.multipaxos.testkit.scenario.Scenario} first; the format is described in
- * {@code docs/scenarios.md}.
+ * {@code docs/contribute/scenarios.md}.
  */
 @NullMarked
 package io.github.multipaxos.testkit.scenario;

@@ -40,7 +40,9 @@ class PendingMemoryTest {
     return usedBytes() - before;
   }
 
-  /** As docs/configuration.md says. No leader takes the commands, because the others are down. */
+  /**
+   * As docs/use/configuration.md says. No leader takes the commands, because the others are down.
+   */
   @Test
   void isAtMostHalfAKibibyte() throws Exception {
     try (PaxosNode<Long, Long> node =

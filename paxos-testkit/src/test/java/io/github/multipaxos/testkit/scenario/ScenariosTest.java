@@ -50,7 +50,7 @@ class ScenariosTest {
   void eachMembershipRuleHasAFileThatIsNamedAfterItAndCitesIt() throws IOException {
     List<String> rules =
         Pattern.compile("(?m)^\\*\\*(M\\d+)\\*\\*")
-            .matcher(Files.readString(Path.of("../docs/protocol.md")))
+            .matcher(Files.readString(Path.of("../docs/internals/protocol.md")))
             .results()
             .map(heading -> heading.group(1))
             .toList();
@@ -73,7 +73,9 @@ class ScenariosTest {
   void theDocumentationShowsOneAsItIs() throws IOException {
     String shown = Files.readString(DIRECTORY.resolve("election/keeps-what-may-be-chosen.txt"));
 
-    assertThat(Path.of("../docs/scenarios.md")).content().contains("```\n" + shown + "```");
+    assertThat(Path.of("../docs/contribute/scenarios.md"))
+        .content()
+        .contains("```\n" + shown + "```");
   }
 
   @Test

@@ -4,7 +4,7 @@
  * <p>Each node connects to every other node. It sends on the connections that it opened, and
  * receives on those that it accepted. One thread, the event loop, owns all connections, so they
  * need no locks. Other threads put messages into the bounded {@code SendQueue} of a peer, and wake
- * the event loop once per flush. {@code docs/wire.md} describes the wire format.
+ * the event loop once per flush. {@code docs/internals/wire.md} describes the wire format.
  *
  * <p>Read {@link io.github.multipaxos.transport.netty.NettyTransport} first, then {@code
  * Connection}.

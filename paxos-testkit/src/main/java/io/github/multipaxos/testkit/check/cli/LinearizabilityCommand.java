@@ -40,7 +40,7 @@ import picocli.CommandLine.Spec;
       "  {\"process\":3,\"type\":\"ok\",\"op\":\"write\",\"key\":\"k\",\"time\":340}",
       "",
       "with the types invoke, ok, fail (certainly not applied) and info (outcome unknown).",
-      "docs/histories.md describes the format and the models.",
+      "docs/contribute/histories.md describes the format and the models.",
       ""
     },
     exitCodeListHeading = "%nExit codes:%n",

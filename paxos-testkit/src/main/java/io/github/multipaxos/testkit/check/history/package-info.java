@@ -1,6 +1,6 @@
 /**
  * Reads, writes and checks histories in files. A file has one event per line, in JSON. {@code
- * docs/histories.md} describes the format and the models.
+ * docs/contribute/histories.md} describes the format and the models.
  *
  * @since 0.1.0
  */

@@ -211,7 +211,7 @@ class LinearizabilityCommandTest {
   /** What the page shows can be read, and what it speaks of is there. */
   @Test
   void hasAPageWithExamplesThatAreRight() throws IOException {
-    String page = Files.readString(Path.of("../docs/histories.md"));
+    String page = Files.readString(Path.of("../docs/contribute/histories.md"));
     StringBuilder lines = new StringBuilder();
     page.lines().filter(line -> line.startsWith("{")).forEach(it -> lines.append(it).append('\n'));
     HistoryReader reader = new HistoryReader(new StringReader(lines.toString()), "histories.md");
