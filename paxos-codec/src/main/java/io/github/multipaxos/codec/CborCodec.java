@@ -91,7 +91,7 @@ public final class CborCodec<T> implements Codec<T> {
 
   private CborCodec(Class<T> type, Converter<?>... converters) {
     this.type = type;
-    this.stored = TypeResolver.root(type, converters);
+    this.stored = TypeResolver.command(type, converters);
   }
 
   /**

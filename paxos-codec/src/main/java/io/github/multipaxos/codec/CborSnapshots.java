@@ -26,6 +26,10 @@ import java.io.UncheckedIOException;
  * CborCodec}. The bytes are streamed, so their number has no limit. Instances are immutable and
  * thread-safe.
  *
+ * <p>All restored collections are mutable. A plain {@code Set} or {@code Map} has the same order
+ * after every restore, but not the order that it had when it was captured. If {@code apply} depends
+ * on the order, declare it as sorted, or as {@code LinkedHashSet} or {@code LinkedHashMap}.
+ *
  * @param <T> the type of the state
  */
 public final class CborSnapshots<T> {
@@ -35,7 +39,7 @@ public final class CborSnapshots<T> {
 
   private CborSnapshots(Class<T> type, Converter<?>[] converters) {
     this.type = type;
-    this.stored = TypeResolver.root(type, converters);
+    this.stored = TypeResolver.state(type, converters);
   }
 
   /**

@@ -47,9 +47,9 @@ final class CollectionTypes {
   /** Returns the stored form of the type, or null if it is not a supported collection. */
   @SuppressWarnings("JdkObsolete") // the application has chosen LinkedList
   @Nullable StoredType resolve() {
-    if (raw == List.class) {
+    if (raw == List.class && resolver.isReadOnly()) {
       return list(List::copyOf);
-    } else if (raw == ArrayList.class) {
+    } else if (raw == List.class || raw == ArrayList.class) {
       return list(ArrayList::new);
     } else if (raw == LinkedList.class) {
       return list(LinkedList::new);
@@ -80,12 +80,16 @@ final class CollectionTypes {
   }
 
   private StoredType set(KeyOrder order, Supplier<Set<Object>> create) {
-    return new SetType(key(order), order, create, raw == Set.class);
+    return new SetType(key(order), order, create, raw == Set.class && resolver.isReadOnly());
   }
 
   private StoredType map(KeyOrder order, Supplier<Map<Object, Object>> create) {
     return new MapType(
-        key(order), resolver.resolve(arguments[1], place), order, create, raw == Map.class);
+        key(order),
+        resolver.resolve(arguments[1], place),
+        order,
+        create,
+        raw == Map.class && resolver.isReadOnly());
   }
 
   private StoredType key(KeyOrder order) {

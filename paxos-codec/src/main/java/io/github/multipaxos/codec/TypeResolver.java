@@ -27,6 +27,7 @@ final class TypeResolver {
   private final Map<Class<?>, Converter<?>> converters = new HashMap<>();
   private final Map<Class<?>, StoredType> resolved = new HashMap<>();
   private final Set<Class<?>> unfinished = new HashSet<>();
+  private final boolean isReadOnly;
 
   /** A class that contains itself. It is looked up at the first use, when it is finished. */
   private record RecursiveType(Class<?> type, Map<Class<?>, StoredType> resolved)
@@ -52,9 +53,27 @@ final class TypeResolver {
     }
   }
 
-  /** Returns the stored form of the class of a codec. */
-  static StoredType root(Class<?> type, Converter<?>[] converters) {
-    TypeResolver resolver = new TypeResolver();
+  private TypeResolver(boolean isReadOnly) {
+    this.isReadOnly = isReadOnly;
+  }
+
+  /** Returns the stored form of a command, whose List, Set and Map are read as unmodifiable. */
+  static StoredType command(Class<?> type, Converter<?>[] converters) {
+    return root(type, converters, /* isReadOnly= */ true);
+  }
+
+  /** Returns the stored form of a state, whose collections are read as mutable. */
+  static StoredType state(Class<?> type, Converter<?>[] converters) {
+    return root(type, converters, /* isReadOnly= */ false);
+  }
+
+  /** Returns whether a List, Set or Map is read as unmodifiable. */
+  boolean isReadOnly() {
+    return isReadOnly;
+  }
+
+  private static StoredType root(Class<?> type, Converter<?>[] converters, boolean isReadOnly) {
+    TypeResolver resolver = new TypeResolver(isReadOnly);
     for (Converter<?> converter : converters) {
       if (resolver.converters.put(converter.type(), converter) != null) {
         throw rejected(converter.type().getName(), "it has two converters; pass only one");

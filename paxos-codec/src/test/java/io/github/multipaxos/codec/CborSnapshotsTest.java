@@ -16,6 +16,7 @@ import java.util.Collections;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -25,6 +26,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 class CborSnapshotsTest {
 
   record S(TreeMap<String, List<String>> a, long[] b, byte[] c, StringBuilder d) {}
+
+  record Plain(List<String> list, Set<String> set, Map<String, List<String>> map) {}
 
   record Texts(List<String> texts, String last) {}
 
@@ -67,6 +70,39 @@ class CborSnapshotsTest {
     assertThat(restored.b()).containsExactly(1);
     assertThat(restored.c()).containsExactly(2);
     assertThat(restored.d().toString()).isEqualTo("3");
+  }
+
+  private static Plain restored(Plain state) throws IOException {
+    CborSnapshots<Plain> snapshots = CborSnapshots.of(Plain.class);
+    return snapshots.restore(new ByteArrayInputStream(bytes(snapshots.capture(state))));
+  }
+
+  @Test
+  void restoresMutableCollectionsInAFixedOrder() throws IOException {
+    Plain state =
+        restored(
+            new Plain(List.of("z"), Set.of("z", "b"), Map.of("z", List.of(), "b", List.of("1"))));
+
+    state.list().add("a");
+    state.set().add("a");
+    state.map().values().forEach(inner -> inner.add("2"));
+    state.map().put("a", List.of());
+
+    assertThat(state).hasToString("Plain[list=[z, a], set=[b, z, a], map={b=[1, 2], z=[2], a=[]}]");
+  }
+
+  @Test
+  void restoresEmptyCollectionsAsMutableAndDoesNotShareThem() throws IOException {
+    Plain empty = new Plain(List.of(), Set.of(), Map.of());
+    CborSnapshots<Plain> snapshots = CborSnapshots.of(Plain.class);
+    byte[] bytes = bytes(snapshots.capture(empty));
+    Plain first = snapshots.restore(new ByteArrayInputStream(bytes));
+
+    first.list().add("a");
+    first.set().add("a");
+    first.map().put("a", List.of());
+
+    assertThat(snapshots.restore(new ByteArrayInputStream(bytes))).isEqualTo(empty);
   }
 
   @Test
