@@ -81,12 +81,15 @@ record KeyFile(Path path, String bytes) {
       throw invalid("has a damaged certificate: " + e.getMessage() + "; copy it again", e);
     }
     if (found.isEmpty()) {
-      throw invalid(whyNoCertificate(), null);
+      throw invalid(whyNoCertificate(isChain), null);
     }
     return found.stream().map(X509Certificate.class::cast).distinct().toList();
   }
 
-  private String whyNoCertificate() {
+  private String whyNoCertificate(boolean isChain) {
+    if (bytes.matches(STORE) && !isChain) {
+      return "is a key store in which Java finds no trusted certificate, as after 'openssl pkcs12 -export -nokeys'; give the PEM file of the CA instead, or make the store with: keytool -importcert -file CA_FILE -keystore NEW_FILE";
+    }
     if (bytes.matches(STORE)) {
       return "is a key store in which Java finds no certificate; export it again with a password, or give the certificates as a PEM file";
     }
@@ -127,6 +130,11 @@ record KeyFile(Path path, String bytes) {
     if (bytes.matches(STORE)) {
       return storedKey(password);
     }
+    if (isOnlyCertificates()) {
+      throw invalid(
+          "is a certificate, not a key store, and contains no private key; give a PKCS #12 store, or a file with 'BEGIN PRIVATE KEY'",
+          null);
+    }
     if (isDer()) {
       return PrivateKeys.decode(this, binary());
     }
@@ -142,6 +150,17 @@ record KeyFile(Path path, String bytes) {
           null);
     }
     return PrivateKeys.decode(this, keys.get(0).der());
+  }
+
+  private boolean isOnlyCertificates() {
+    if (!isDer()) {
+      return bytes.contains("BEGIN CERTIFICATE-") && !bytes.contains("PRIVATE");
+    }
+    try {
+      return !decode(binary()).isEmpty();
+    } catch (CertificateException e) {
+      return false;
+    }
   }
 
   /** Returns the command that writes the key in the plainest format. */
@@ -175,14 +194,13 @@ record KeyFile(Path path, String bytes) {
       return store;
     } catch (IOException | GeneralSecurityException e) {
       if (!password.reveal().matches("[ -~]*")) {
-        throw invalid(
-            "does not open with this password; it is wrong, or this JDK needs one in ASCII", e);
+        throw invalid("does not open: the password is wrong, or this JDK needs one in ASCII", e);
       }
       if (e.getCause() instanceof UnrecoverableKeyException) {
         throw invalid(
-            "is a key store whose password is "
-                + (password.isEmpty() ? "missing" : "another one")
-                + "; give its password",
+            "does not open: the password is "
+                + (password.isEmpty() ? "missing" : "wrong")
+                + "; give the password of this key store",
             e);
       }
       throw invalid("is a damaged key store; copy it again", e);

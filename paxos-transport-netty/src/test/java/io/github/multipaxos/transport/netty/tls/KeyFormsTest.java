@@ -22,6 +22,7 @@ import java.util.Base64;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.function.UnaryOperator;
+import javax.crypto.spec.SecretKeySpec;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -166,9 +167,35 @@ class KeyFormsTest {
     holds(files, node);
     assertThat(files.toString()).doesNotContain("hunter2");
     assertThatThrownBy(() -> read(KeyFiles.of(file, file, file, Secret.of("hunter3"))))
-        .hasMessage(file + " is a key store whose password is another one; give its password");
+        .hasMessage(
+            file + " does not open: the password is wrong; give the password of this key store");
     assertThatThrownBy(() -> read(new PemFiles(file, file, file)))
         .hasMessageContaining("password is missing");
+  }
+
+  @Test
+  void saysThatACertificateIsNoKeyStore() throws Exception {
+    for (byte[] form : List.of(pem(node).getBytes(UTF_8), node.getCertificate().getEncoded())) {
+      Path file = Files.write(directory.resolve("node.crt"), form);
+
+      assertThatThrownBy(() -> read(KeyFiles.of(file, file, file, Secret.of("hunter2"))))
+          .hasMessageStartingWith(file + " is a certificate, not a key store");
+    }
+  }
+
+  /** Java sees no certificate in this store, as in one that OpenSSL has exported without keys. */
+  @Test
+  void saysHowToMakeATrustStore() throws Exception {
+    PemFiles files = write(pem(node, middle), node.getPrivateKeyPEM());
+    KeyStore store = KeyStore.getInstance("PKCS12");
+    store.load(null, null);
+    store.setKeyEntry("a", new SecretKeySpec(new byte[16], "AES"), new char[0], null);
+    try (OutputStream out = Files.newOutputStream(files.authorities())) {
+      store.store(out, new char[0]);
+    }
+
+    assertThatThrownBy(() -> read(files))
+        .hasMessageContainingAll("-nokeys", "the PEM file", "keytool -importcert");
   }
 
   @Test
