@@ -305,6 +305,7 @@ public final class PaxosNode<C, R> implements AutoCloseable {
     private TimeSource time = TimeSource.SYSTEM;
     private boolean isJoining;
     private boolean isExisting;
+    private boolean hasSettings;
     private @Nullable NodeId self;
     private @Nullable Members members;
     private @Nullable DurableLog log;
@@ -409,6 +410,7 @@ public final class PaxosNode<C, R> implements AutoCloseable {
      * @throws IllegalArgumentException if a value is invalid
      */
     public Builder<C, R> settings(Settings settings) {
+      hasSettings = true;
       settings.get("id", it -> (int) Values.number(it, 1, Integer.MAX_VALUE)).ifPresent(this::self);
       cluster = settings.get("cluster", ClusterId::new).orElse(cluster);
       isJoining = settings.get("join", Values::bool).orElse(isJoining);
@@ -457,8 +459,9 @@ public final class PaxosNode<C, R> implements AutoCloseable {
      * @throws IllegalStateException if a node was already started with this state machine object
      */
     public PaxosNode<C, R> start() throws IOException {
-      NodeId id = required(self, "self(…)");
-      Members all = required(members, "members(…)");
+      NodeId id = required(self, hasSettings ? "the setting id" : "self(…)");
+      Members all =
+          required(members, hasSettings ? "the setting members or join-as" : "members(…)");
       DurableLog disk = required(log, "log(…)");
       Transport network = required(transport, "transport(…)");
       NodeSettings<C, R> settings =

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Properties;
+import java.util.StringJoiner;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.regex.Matcher;
@@ -39,6 +40,12 @@ public final class Settings {
 
   private static final Pattern QUOTED = Pattern.compile("([\"'])(.*)\\1", Pattern.DOTALL);
 
+  /** What follows the prefix in the key of one member: an index in a list, or an id. */
+  private static final Pattern MEMBER = Pattern.compile("(?i)members[._\\[]+([0-9]+)[\\]_]?");
+
+  /** Begins the key under which one member is kept. */
+  private static final String MEMBER_KEY = "members.";
+
   private final Map<String, Given> byKey = new TreeMap<>();
   private final Pattern ownKey;
 
@@ -61,7 +68,10 @@ public final class Settings {
   }
 
   /**
-   * Returns the settings whose keys begin with a prefix, and ignores other keys.
+   * Returns the settings whose keys begin with a prefix, and ignores other keys. It also ignores
+   * the variables that Kubernetes sets for a Service, and {@code PAXOS_ENDPOINT}. Members may have
+   * a key each: {@code members[0]} with {@code id=host:port}, or {@code members.1} with {@code
+   * host:port}.
    *
    * @param values a map or {@link Properties}. Values count as their text; a collection counts as a
    *     list with commas, and the keys of a nested map continue the outer key, as in YAML
@@ -109,7 +119,13 @@ public final class Settings {
 
   private Optional<String> keyOf(String name) {
     Matcher own = ownKey.matcher(name);
-    return own.matches() ? SettingKeys.find(own.group(1)) : Optional.empty();
+    if (!own.matches()) {
+      return Optional.empty();
+    }
+    Matcher member = MEMBER.matcher(own.group(1));
+    return member.matches()
+        ? Optional.of(MEMBER_KEY + member.group(1))
+        : SettingKeys.find(own.group(1));
   }
 
   private void add(String spelt, @Nullable Object value) {
@@ -128,15 +144,52 @@ public final class Settings {
     if (!own.matches() || name.isEmpty() || name.startsWith("#")) {
       return;
     }
+    if (ForeignVariables.contains(name, text, own.start(1) > 0)) {
+      return;
+    }
     String key = keyOf(name).orElseThrow(() -> unknown(name, own.start(1), text));
     if (text.isBlank()) {
       throw new IllegalArgumentException(name + " has no value; give it one, or leave it out");
     }
     Given other = byKey.put(key, new Given(name, text));
     if (other != null && !other.text().equals(text)) {
-      throw new IllegalArgumentException(
-          other.name() + " and " + name + " give one setting two values; remove one of them");
+      throw twoValues(other.name(), name);
     }
+    Given list = byKey.get("members");
+    if (list != null && !memberKeys().isEmpty()) {
+      throw twoValues(list.name(), memberKeys().get(0).getValue().name());
+    }
+  }
+
+  private static IllegalArgumentException twoValues(String one, String other) {
+    return new IllegalArgumentException(
+        one + " and " + other + " give one setting two values; remove one of them");
+  }
+
+  private List<Map.Entry<String, Given>> memberKeys() {
+    return byKey.entrySet().stream().filter(it -> it.getKey().startsWith(MEMBER_KEY)).toList();
+  }
+
+  /**
+   * Joins the members that have a key each. Only the value tells an index from an id, because
+   * Spring writes both with brackets, and binds both with a dot.
+   */
+  private Given joinedMembers() {
+    StringJoiner names = new StringJoiner(", ");
+    StringJoiner lines = new StringJoiner("\n");
+    for (Map.Entry<String, Given> member : memberKeys()) {
+      String text = bare(member.getValue().text());
+      String number = member.getKey().substring(MEMBER_KEY.length());
+      names.add(member.getValue().name());
+      lines.add(text.contains("=") ? text : number + "=" + text);
+    }
+    return new Given(names.toString(), lines.toString());
+  }
+
+  private static String bare(String value) {
+    String text = value.replaceAll("\\h", " ").strip();
+    Matcher quoted = QUOTED.matcher(text);
+    return quoted.matches() ? quoted.group(2) : text;
   }
 
   private static String text(@Nullable Object value) {
@@ -169,10 +222,8 @@ public final class Settings {
     return given(key)
         .map(
             given -> {
-              String text = given.text().replaceAll("\\h", " ").strip();
-              Matcher quoted = QUOTED.matcher(text);
               try {
-                return parser.apply(quoted.matches() ? quoted.group(2) : text);
+                return parser.apply(bare(given.text()));
               } catch (IllegalArgumentException e) {
                 throw key.endsWith("password")
                     ? new IllegalArgumentException(given.name() + " is not valid")
@@ -239,7 +290,9 @@ public final class Settings {
     if (!SettingKeys.ALL.contains(key)) {
       throw new IllegalArgumentException(key + " is not one of Settings.keys()");
     }
-    return Optional.ofNullable(byKey.get(key));
+    return key.equals("members") && !memberKeys().isEmpty()
+        ? Optional.of(joinedMembers())
+        : Optional.ofNullable(byKey.get(key));
   }
 
   /** Returns the keys that are given, without their values. */

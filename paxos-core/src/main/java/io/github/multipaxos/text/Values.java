@@ -199,7 +199,8 @@ public final class Values {
 
   /**
    * Parses an address to listen on, and resolves it: a host and a port, which is 0 if it is left
-   * out. An IPv6 address needs brackets, because its last group could be a port.
+   * out. An IPv6 address needs brackets, because its last group could be a port. A port alone is
+   * refused, because it does not say who may connect.
    */
   public static InetSocketAddress address(String text) {
     Matcher address = ADDRESS.matcher(clean(text));
@@ -208,7 +209,20 @@ public final class Values {
     if (!matches || port > 65_535) {
       throw refusal("an address such as 10.0.0.1, 10.0.0.1:7001 or [fd00::1]:7001", text, "");
     }
-    return new InetSocketAddress(address.group(address.group(1) == null ? 2 : 1), port);
+    String host = address.group(address.group(1) == null ? 2 : 1);
+    // The JDK reads a number as an IPv4 address. Below 2^24, only 0 is one that can be bound.
+    if (host.matches("0*[1-9][0-9]{0,7}") && Integer.parseInt(host) < 1 << 24) {
+      String shown = port != 0 ? "" + port : Integer.parseInt(host) > 65_535 ? "7001" : host;
+      throw refusal(
+          "a host and a port",
+          text,
+          "; write 127.0.0.1:"
+              + shown
+              + " for this machine only, or 0.0.0.0:"
+              + shown
+              + " for all interfaces");
+    }
+    return new InetSocketAddress(host, port);
   }
 
   /** Returns what all spellings of a name have in common. */

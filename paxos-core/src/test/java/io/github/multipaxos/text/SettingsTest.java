@@ -13,6 +13,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Properties;
 import org.junit.jupiter.api.Test;
@@ -55,6 +56,49 @@ class SettingsTest {
   }
 
   @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "p.members[0]=1=a:1;p.members[1]=2=b:1",
+        "p.members.0=1=a:1;p.members.1=2=b:1",
+        "p.members.1=a:1 # the first;p.members.2='b:1'",
+        "p.members[1]=a:1;p.members[2]=b:1",
+        "P_MEMBERS_0_=1=a:1;P_MEMBERS_1=2=b:1"
+      })
+  void readsMembersThatHaveAKeyEach(String lines) throws IOException {
+    assertThat(read(lines.replace(';', '\n'), "p").get("members", Members::parse))
+        .contains(Members.parse("1=a:1,2=b:1"));
+  }
+
+  @Test
+  void readsMembersFromANestedMap() {
+    Settings settings = Settings.of(Map.of("members", Map.of(1, "a:1", "2", "[::1]:1")));
+
+    assertThat(settings.get("members", Members::parse)).contains(Members.parse("1=a:1,2=[::1]:1"));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "PORT, tcp://10.0.0.1:7001",
+    "SERVICE_HOST, fd00::1",
+    "SERVICE_PORT, 7001",
+    "SERVICE_PORT_STATUS_PAGE, 8081",
+    "PORT_7001_TCP, tcp://10.0.0.1:7001",
+    "PORT_7001_TCP_ADDR, 10.0.0.1",
+    "PORT_7001_TCP_PORT, 7001",
+    "PORT_53_UDP_PROTO, udp",
+    "HEADLESS_SERVICE_HOST, 10.0.0.1",
+    "MEMBERS_1_PORT, tcp://[fd00::1]:7001",
+    "ENDPOINT, 127.0.0.1:8081"
+  })
+  void ignoresTheVariablesOfKubernetesAndOfTheCommand(String name, String value) {
+    String bound = name.toLowerCase(Locale.ROOT).replace('_', '.');
+
+    assertThat(Settings.of(Map.of("PAXOS_" + name, value, "PAXOS_ID", "1"), "paxos"))
+        .hasToString("Settings[id]");
+    assertThat(Settings.of(Map.of(bound, value, "id", "1"))).hasToString("Settings[id]");
+  }
+
+  @ParameterizedTest
   @ValueSource(strings = {"\uFEFFid=1", "\uFEFF# a comment\r\nid=1", "\uFEFF\r\nid=1"})
   void readsPropertiesWithDefaultsAndAByteOrderMark(String text) throws IOException {
     Properties defaults = new Properties();
@@ -80,6 +124,14 @@ class SettingsTest {
           p.id=1;P_ID=2                | p.id and P_ID give one setting two values
           p.id=1;p.id=2                | two values
           p.members=1=a:7001,;2=b:7001 | member 2 is on a line of its own
+          p.members.1=a:1;p.members.1=b:1 | two values
+          p.members[0]=1=a:1;p.members=2=b:1 | p.members and p.members[0] give one setting two values
+          p.members[0]=                | p.members[0] has no value
+          P_PORT=7001                  | unknown setting 'P_PORT'
+          P_SERVICE_HOSTS=10.0.0.1     | unknown setting
+          P_HEADLESS_TICK=1s           | unknown setting
+          p.service.host=10.0.0.1      | unknown setting
+          p.endpoint=a:1               | unknown setting
           p.data=C:\\data              | p.data: the path has lost a backslash
           p.data=~/data                | write the path in full
           p.data=/data # the volume    | write the path in full

@@ -45,8 +45,8 @@ class ValuesTest {
           bool     | true     | true;TRUE;Yes;on;1
           bool     | false    | false;False;no;OFF;0
           word     | HALF_UP  | HALF_UP;half-up;halfUp;Half up
-          address  | 7001     | 127.0.0.1:7001;[::1]:7001
-          address  | 0        | 127.0.0.1;[::]
+          address  | 7001     | 127.0.0.1:7001;[::1]:7001;0:7001
+          address  | 0        | 127.0.0.1;[::];0;2130706433
           """)
   void readsOrdinaryForms(String kind, String value, String forms) {
     for (String form : forms.split(";", -1)) {
@@ -88,6 +88,9 @@ class ValuesTest {
           bool     | maybe        | true or false
           word     | half         | half-up or half-down
           address  | fd00::1:7001 | [fd00::1]:7001
+          address  | 24201    | write 127.0.0.1:24201 for this machine only, or 0.0.0.0:24201
+          address  | 70001    | write 127.0.0.1:7001
+          address  | 1:7002   | write 127.0.0.1:7002
           address  | 127.0.0.1:65536 | an address such as
           """)
   void namesTheCauseOfARefusal(String kind, String text, String cause) {

@@ -20,6 +20,7 @@ import io.github.multipaxos.testkit.Stateless;
 import io.github.multipaxos.testkit.memory.MemoryDisk;
 import io.github.multipaxos.testkit.memory.MemoryLog;
 import io.github.multipaxos.testkit.memory.MemoryNetwork;
+import io.github.multipaxos.text.Settings;
 import io.github.multipaxos.transport.netty.Loopback;
 import io.github.multipaxos.transport.netty.NettyTransport;
 import java.io.IOException;
@@ -77,6 +78,16 @@ class StartTest {
         .hasMessageContaining("node 2 is not among the members");
     assertThatThrownBy(() -> complete().joinsAs(4, "host-d")).hasMessageContaining("host:port");
     assertThat(disk.boot()).isZero();
+  }
+
+  @Test
+  void namesTheSettingThatIsMissing() {
+    PaxosNode.Builder<Long, Long> builder = PaxosNode.builder(new Echo(), Codec.longs());
+
+    assertThatThrownBy(() -> builder.settings(Settings.of(Map.of())).start())
+        .hasMessageContaining("needs the setting id,");
+    assertThatThrownBy(() -> builder.settings(Settings.of(Map.of("id", 1))).start())
+        .hasMessageContaining("needs the setting members");
   }
 
   @Test
