@@ -296,6 +296,7 @@ final class Options {
               + (heapBytes >> 20)
               + " MiB; set it lower, or raise java -Xmx");
     }
+    requireNoPort("--bind", bind, "--port");
     if (new InetSocketAddress(bind, port)
         .isUnresolved()) { // not an invalid option: it may resolve later
       throw new IllegalStateException(
@@ -303,6 +304,14 @@ final class Options {
     }
     int most = descriptors.maxClients(maxClients == null ? 0 : maxClients);
     return new ClientOptions(bind, port, most, memoryBytes);
+  }
+
+  /** Refuses a port in place of an address, which the JDK would read as an IP address. */
+  static void requireNoPort(String option, String address, String portOption) {
+    if (address.matches("[1-9][0-9]{0,4}")) {
+      throw new IllegalArgumentException(
+          option + " takes an address such as 0.0.0.0; give the port with " + portOption);
+    }
   }
 
   NettyOptions transport() {

@@ -57,6 +57,7 @@ final class StatusOptions {
     if (port < 0 || port > 65_535) {
       throw new IllegalArgumentException("--status-port must be 0 to 65535, was " + port);
     }
+    Options.requireNoPort("--status-bind", bind, "--status-port");
     return Optional.of(
         new OperationsOptions(
             new InetSocketAddress(bind, port),

@@ -70,6 +70,7 @@ class KvServerTest {
         "--timeout    | 500          | add a unit",
         "--timeout    | 0.001 s      | --timeout must be at least one tick of 0.02s, was 0.001s",
         "--snapshot-every | 256      | --snapshot-every must be at least 1KiB, was 256 bytes",
+        "--bind       | 6379         | give the port with --port",
         "--segment-size | 2GiB       | --segment-size must be from 32KiB to 1GiB",
         "--lease      | 10s          | --lease must be zero (leases disabled)",
         "--timeout    | 1ms          | --timeout must be at least one tick of 0.02s, was 0.001s",

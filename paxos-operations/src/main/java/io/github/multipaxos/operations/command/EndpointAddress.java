@@ -39,6 +39,9 @@ record EndpointAddress(String scheme, Member place) {
     if (!scheme.equals("http") && !scheme.equals("https")) {
       throw malformed(scheme + "://" + address);
     }
+    if (address.matches("[0-9]{1,5}")) { // a port, which the JDK would read as an IP address
+      throw malformed(address);
+    }
     boolean hasPort = address.contains(":") && !address.endsWith("]");
     String port = hasPort ? "" : scheme.equals("http") ? ":80" : ":443";
     try {

@@ -2,6 +2,7 @@ package io.github.multipaxos.operations.command;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.github.multipaxos.operations.OperationsOptions;
 import io.github.multipaxos.operations.OperationsServer;
@@ -58,6 +59,12 @@ class EndpointTest {
   void refusesWhatIsNoAddress(String address) {
     assertThat(terminal.run("status", "--endpoint", address)).isEqualTo(64);
     assertThat(terminal.err()).startsWith("--endpoint must look like").doesNotContain("hunter2");
+  }
+
+  @Test
+  void refusesAPortWithoutAHost() {
+    assertThatThrownBy(() -> EndpointAddress.parse("8081", false))
+        .hasMessageStartingWith("--endpoint must look like");
   }
 
   @Test
