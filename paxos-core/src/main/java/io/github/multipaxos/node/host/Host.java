@@ -117,7 +117,7 @@ final class Host<C, R> implements StepLoop.Steps {
     ProtocolConfig protocol = settings.protocolConfig(identity, ticks);
     FoundingGuard founding =
         new FoundingGuard(settings, identity, found.position()::get, failStop, this::deliver);
-    links = PeerLinks.of(settings, identity, protocol.timing(), founding);
+    links = PeerLinks.of(settings, identity, protocol.timing(), founding, found.noops().areAll());
     if (!links.admission().isAdmitted()) {
       found.state().awaitAdmission();
     }

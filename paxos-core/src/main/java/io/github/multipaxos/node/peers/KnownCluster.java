@@ -15,6 +15,12 @@ import java.util.concurrent.ConcurrentHashMap;
  */
 public final class KnownCluster {
 
+  /** Stands for a number of no-ops if there is more than no-ops, so that no proof covers it. */
+  public static final long STATE = Long.MAX_VALUE;
+
+  /** A leader's first proposal is a no-op, so this many no-ops begin the log of every cluster. */
+  private static final long COMMON_NOOPS = 1;
+
   private final NodeId self;
   private final PeerMemory notes;
   private final boolean areIdsExchanged;
@@ -22,27 +28,29 @@ public final class KnownCluster {
   private final Map<NodeId, Long> peerIds = new ConcurrentHashMap<>();
   private volatile ClusterConfiguration configuration;
   private volatile long id;
-  private boolean mayAdopt;
+  private volatile boolean isIdPending;
+  private long noops;
   private volatile boolean wasMember;
 
   /**
    * Starts with the id that the notes have, if any.
    *
    * @param first the configuration from this node's settings
-   * @param mayAdopt whether this node joins, and has nothing in its log
+   * @param noops the last slot in the log, if this node joins and holds nothing but no-ops;
+   *     otherwise {@link #STATE}
    * @param areIdsExchanged whether the transport tells the ids of the peers
    */
   public KnownCluster(
       NodeId self,
       PeerMemory notes,
       ClusterConfiguration first,
-      boolean mayAdopt,
+      long noops,
       boolean areIdsExchanged) {
     this.self = self;
     this.notes = notes;
     this.configuration = first;
-    this.mayAdopt = mayAdopt;
-    this.beganEmpty = mayAdopt;
+    this.noops = noops;
+    this.beganEmpty = noops != STATE;
     this.wasMember = first.members().containsKey(self);
     this.areIdsExchanged = areIdsExchanged;
     this.id = notes.of(NodeId.NOBODY).map(KnownPeer::incarnation).orElse(0L);
@@ -67,7 +75,7 @@ public final class KnownCluster {
     // A joining node that begins empty may pass configurations of the predecessor, with higher ids.
     wasMember |= next.members().containsKey(self) || (!beganEmpty && self.value() <= next.lastId());
     if (next.clusterId() != 0 && next.members().containsKey(self) && take(next.clusterId(), true)) {
-      store(next.clusterId());
+      store(next.clusterId(), () -> {});
     }
   }
 
@@ -80,9 +88,25 @@ public final class KnownCluster {
     if (peerId != 0) {
       peerIds.put(peer, peerId);
       if (take(peerId, false)) {
-        store(peerId);
+        store(peerId, () -> {});
       }
     }
+  }
+
+  /**
+   * Records that the log of a peer begins with that many no-ops, and adopts its id if this node has
+   * no id and holds nothing beyond them. No peer is trusted until the id is durable.
+   */
+  public void onFirstNoops(NodeId peer, long peerNoops) {
+    long peerId = peerIds.getOrDefault(peer, 0L);
+    synchronized (this) {
+      if (id != 0 || peerId == 0 || noops > peerNoops) {
+        return;
+      }
+      isIdPending = true;
+      id = peerId;
+    }
+    store(peerId, () -> isIdPending = false);
   }
 
   /** Returns whether this node is in that epoch, and so knows who may lead it. */
@@ -92,23 +116,25 @@ public final class KnownCluster {
 
   /** Changes the id if it may, and returns whether it did. */
   private synchronized boolean take(long next, boolean isFromLog) {
-    boolean changes = id != next && (isFromLog || (id == 0 && mayAdopt));
+    boolean changes = id != next && (isFromLog || (id == 0 && noops <= COMMON_NOOPS));
     id = changes ? next : id;
     return changes;
   }
 
   /** Holds no lock, because a store may run its callbacks while it holds a lock of its own. */
-  private void store(long next) {
-    notes.put(new KnownPeer(NodeId.NOBODY, next, 0, 0, LogPosition.NONE), () -> {});
+  private void store(long next, Runnable whenDurable) {
+    notes.put(new KnownPeer(NodeId.NOBODY, next, 0, 0, LogPosition.NONE), whenDurable);
   }
 
   /**
    * Returns whether this node may take decrees or a snapshot from a peer without comparing their
-   * histories. If so, it has state from now on, and takes its id only from its own log.
+   * histories. If so, it counts as holding what is offered from now on.
+   *
+   * @param offered the last slot offered if all decrees are no-ops; otherwise {@link #STATE}
    */
-  public synchronized boolean trust(NodeId peer) {
-    boolean isTrusted = knows(peer);
-    mayAdopt &= !isTrusted;
+  public synchronized boolean trust(NodeId peer, long offered) {
+    boolean isTrusted = knows(peer) && !isIdPending;
+    noops = isTrusted ? Math.max(noops, offered) : noops;
     return isTrusted;
   }
 

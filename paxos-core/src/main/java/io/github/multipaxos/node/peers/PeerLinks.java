@@ -2,7 +2,6 @@ package io.github.multipaxos.node.peers;
 
 import io.github.multipaxos.model.ClusterConfiguration;
 import io.github.multipaxos.model.Identity;
-import io.github.multipaxos.model.LogPosition;
 import io.github.multipaxos.node.base.NodeSettings;
 import io.github.multipaxos.protocol.step.ProtocolTiming;
 import io.github.multipaxos.spi.DurableLog;
@@ -25,24 +24,30 @@ public record PeerLinks(
     VotingAdmission admission,
     FoundingGuard founding) {
 
-  /** Creates the links of a node whose log is open. Does not start the transport. */
+  /**
+   * Creates the links of a node whose log is open. Does not start the transport.
+   *
+   * @param hasOnlyNoops whether the log holds no decree other than no-ops, and has lost none
+   */
   public static PeerLinks of(
-      NodeSettings<?, ?> settings, Identity identity, ProtocolTiming timing, FoundingGuard founding)
+      NodeSettings<?, ?> settings,
+      Identity identity,
+      ProtocolTiming timing,
+      FoundingGuard founding,
+      boolean hasOnlyNoops)
       throws IOException {
     DurableLog log = settings.log();
     VotingAdmission admission =
         new VotingAdmission(identity, log.firstEpoch().voters(), log.peers());
     NamedDirectories directories = new NamedDirectories(log.peers());
-    boolean joinsEmpty =
-        log.firstEpoch().voters().isEmpty()
-            && identity.opened().equals(LogPosition.NONE)
-            && log.snapshots().list().isEmpty();
+    boolean joinsWithoutState =
+        log.firstEpoch().voters().isEmpty() && hasOnlyNoops && log.snapshots().list().isEmpty();
     KnownCluster cluster =
         new KnownCluster(
             settings.self(),
             log.peers(),
             settings.firstConfiguration(),
-            joinsEmpty,
+            joinsWithoutState ? identity.opened().slot() : KnownCluster.STATE,
             settings.transport().exchangesClusterIds());
     RelayTransport relays =
         new RelayTransport(

@@ -53,7 +53,7 @@ public final class HistoryCheck {
    */
   boolean isContinuedBy(NodeId peer, Decrees decrees) {
     PeerHash peerHash = new PeerHash(peer, decrees.prefix());
-    if (peerHash.prefix().slot() > own.get().newest()) {
+    if (isAhead(peerHash.prefix())) {
       deferred.compareAndSet(null, peerHash);
       return !refersToSnapshot(decrees);
     }
@@ -105,9 +105,17 @@ public final class HistoryCheck {
       return Verdict.DIFFERENT;
     }
     // Every cluster begins with the no-ops of its first leaders.
-    boolean isCommon =
-        theirs.slot() <= MOST_FIRST_NOOPS && hash == RollingHash.ofNoops(theirs.slot());
-    return isCommon ? Verdict.UNKNOWN : Verdict.SAME;
+    return coversOnlyNoops(theirs) ? Verdict.UNKNOWN : Verdict.SAME;
+  }
+
+  /** Returns whether the hash is that of a log with nothing but no-ops. */
+  static boolean coversOnlyNoops(PrefixHash prefix) {
+    return prefix.slot() <= MOST_FIRST_NOOPS && prefix.hash() == RollingHash.ofNoops(prefix.slot());
+  }
+
+  /** Returns whether the hash covers slots that this node has not applied. */
+  boolean isAhead(PrefixHash theirs) {
+    return theirs.slot() > own.get().newest();
   }
 
   /** Stops the node if a peer of its own cluster has another history, and returns false then. */

@@ -5,10 +5,12 @@ import io.github.multipaxos.message.Decrees;
 import io.github.multipaxos.message.Message;
 import io.github.multipaxos.message.ReadIndexResponse;
 import io.github.multipaxos.message.SnapshotPart;
+import io.github.multipaxos.model.Decree;
 import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.node.peers.KnownCluster;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicReference;
 import org.slf4j.Logger;
 
 /**
@@ -24,6 +26,11 @@ public final class StateSources {
   private final HistoryCheck history;
   private final Map<NodeId, HistoryCheck.Verdict> verdicts = new ConcurrentHashMap<>();
 
+  /** Where the latest decrees ended, if they were admitted by a comparison of histories. */
+  private final AtomicReference<Sequel> sequel = new AtomicReference<>();
+
+  private record Sequel(NodeId peer, long firstSlot) {}
+
   public StateSources(KnownCluster cluster, HistoryCheck history) {
     this.cluster = cluster;
     this.history = history;
@@ -32,13 +39,12 @@ public final class StateSources {
   /** Returns whether the protocol may see the message. */
   public boolean admits(NodeId from, Message message) {
     if (message instanceof Decrees decrees) {
-      return cluster.trust(from)
-          ? history.isContinuedBy(from, decrees)
-          : offersNothing(decrees) || verify(from, decrees);
+      return admitsDecrees(from, decrees);
     }
     // The read index of another cluster says nothing about what this one has acknowledged.
     if (message instanceof SnapshotPart || message instanceof ReadIndexResponse) {
-      return cluster.trust(from) || verdicts.get(from) == HistoryCheck.Verdict.SAME;
+      return cluster.trust(from, KnownCluster.STATE)
+          || verdicts.get(from) == HistoryCheck.Verdict.SAME;
     }
     if (message instanceof Message.Heartbeat heartbeat
         && cluster.isIn(heartbeat.ballot().epoch())
@@ -47,7 +53,46 @@ public final class StateSources {
     }
     return verdicts.isEmpty()
         || verdicts.get(from) != HistoryCheck.Verdict.DIFFERENT
-        || cluster.trust(from);
+        || cluster.trust(from, KnownCluster.STATE);
+  }
+
+  private boolean admitsDecrees(NodeId from, Decrees decrees) {
+    if (cluster.id() == 0
+        && !cluster.knows(from)
+        && HistoryCheck.coversOnlyNoops(decrees.prefix())) {
+      cluster.onFirstNoops(from, decrees.prefix().slot());
+    }
+    if (cluster.trust(from, noopsThrough(decrees))) {
+      if (!decrees.decrees().isEmpty()) {
+        sequel.set(null);
+      }
+      return history.isContinuedBy(from, decrees);
+    }
+    // A peer that is known, but not trusted, waits for the id to become durable.
+    return offersNothing(decrees) || (!cluster.knows(from) && verify(from, decrees));
+  }
+
+  private static long noopsThrough(Decrees decrees) {
+    if (decrees.decrees().isEmpty()) {
+      return 0;
+    }
+    boolean areNoops = decrees.decrees().stream().allMatch(Decree.Noop.class::isInstance);
+    return areNoops ? endOf(decrees) - 1 : KnownCluster.STATE;
+  }
+
+  private static long endOf(Decrees decrees) {
+    return decrees.firstSlot() + decrees.decrees().size();
+  }
+
+  /**
+   * Returns whether an answer was sent ahead, and begins where the peer's admitted one ends. The
+   * two are then as good as one longer answer. An earlier verdict alone would not do: the peer may
+   * share only the beginning of this node's history.
+   */
+  private boolean isSequel(NodeId from, Decrees decrees) {
+    return !decrees.decrees().isEmpty()
+        && history.isAhead(decrees.prefix())
+        && new Sequel(from, decrees.firstSlot()).equals(sequel.get());
   }
 
   private static boolean offersNothing(Decrees decrees) {
@@ -59,7 +104,8 @@ public final class StateSources {
     if (before == HistoryCheck.Verdict.DIFFERENT) {
       return false;
     }
-    HistoryCheck.Verdict now = history.judge(decrees.prefix());
+    HistoryCheck.Verdict now =
+        isSequel(from, decrees) ? HistoryCheck.Verdict.SAME : history.judge(decrees.prefix());
     if (now == HistoryCheck.Verdict.DIFFERENT) {
       LOG.error(
           "ignores peer={}: it has another history than this node, and is not a voter here. If it is"
@@ -76,6 +122,9 @@ public final class StateSources {
     }
     if (before == null || now != HistoryCheck.Verdict.UNKNOWN) {
       verdicts.put(from, now);
+    }
+    if (now == HistoryCheck.Verdict.SAME) {
+      sequel.set(new Sequel(from, endOf(decrees)));
     }
     return now == HistoryCheck.Verdict.SAME;
   }

@@ -10,8 +10,10 @@ import java.util.function.Consumer;
  * @param state the state of the protocol core, restored from the records
  * @param position the highest durable ballot and slot
  * @param damage counts the damaged and missing records
+ * @param noops tells whether the log holds more than no-ops
  */
-public record FoundRecords(RecoveredState state, DurablePosition position, LogDamage damage)
+public record FoundRecords(
+    RecoveredState state, DurablePosition position, LogDamage damage, FoundNoops noops)
     implements Consumer<LogRecord> {
 
   /**
@@ -20,7 +22,7 @@ public record FoundRecords(RecoveredState state, DurablePosition position, LogDa
    * @param votesBytes the memory budget for votes above the commit index (rule A9)
    */
   public FoundRecords(long votesBytes) {
-    this(new RecoveredState(votesBytes), new DurablePosition(), new LogDamage());
+    this(new RecoveredState(votesBytes), new DurablePosition(), new LogDamage(), new FoundNoops());
   }
 
   @Override
@@ -28,5 +30,6 @@ public record FoundRecords(RecoveredState state, DurablePosition position, LogDa
     state.add(record);
     position.found(record);
     damage.onReplayed(record);
+    noops.onReplayed(record);
   }
 }

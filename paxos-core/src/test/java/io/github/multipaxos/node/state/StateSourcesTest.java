@@ -18,11 +18,14 @@ import io.github.multipaxos.model.Versions;
 import io.github.multipaxos.node.base.FailStop;
 import io.github.multipaxos.node.peers.KnownCluster;
 import io.github.multipaxos.spi.PeerMemory;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.Executor;
 import java.util.function.UnaryOperator;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
 /** Rules N11 and N12. */
@@ -37,6 +40,7 @@ class StateSourcesTest {
   private static final ClusterConfiguration UPGRADED =
       FIRST.upgraded(new Versions(3, 1)).withClusterId(ID);
 
+  private static final Decree NOOP = Decree.Noop.INSTANCE;
   private static final PrefixHash SAME = new PrefixHash(1, 10);
   private static final PrefixHash DIFFERENT = new PrefixHash(1, 11);
   private static final SnapshotPart PART =
@@ -48,15 +52,98 @@ class StateSourcesTest {
   private StateSources sources;
 
   private void start(NodeId self, ClusterConfiguration first) {
+    start(self, first, first.members().isEmpty() ? 0 : KnownCluster.STATE);
+  }
+
+  private void start(NodeId self, ClusterConfiguration first, long noops) {
     PrefixHashes own = new PrefixHashes();
-    own.add(SAME.slot(), SAME.hash());
-    cluster = new KnownCluster(self, notes, first, first.members().isEmpty(), true);
+    if (noops == 0 || noops == KnownCluster.STATE) {
+      own.add(SAME.slot(), SAME.hash());
+    } else {
+      LongStream.rangeClosed(1, noops).forEach(slot -> own.add(slot, RollingHash.ofNoops(slot)));
+    }
+    cluster = new KnownCluster(self, notes, first, noops, true);
     sources = new StateSources(cluster, new HistoryCheck(self, () -> own, failStop));
   }
 
-  /** The peer refers this node to its snapshot. */
   private boolean takesState(NodeId from, PrefixHash prefix) {
-    return sources.admits(from, new Decrees(2, List.of(), 1_000, 900, prefix));
+    return takes(from, 2, prefix, new Decree.StopSign(UPGRADED, ONE));
+  }
+
+  private boolean takes(NodeId from, long firstSlot, PrefixHash prefix, Decree... decrees) {
+    return sources.admits(from, new Decrees(firstSlot, List.of(decrees), 1_000, 1, prefix));
+  }
+
+  private static PrefixHash noops(long slots) {
+    return new PrefixHash(slots, RollingHash.ofNoops(slots));
+  }
+
+  @Test
+  void theFirstNoopIsNoState() {
+    start(JOINER, ClusterConfiguration.UNKNOWN);
+    assertThat(takes(ONE, 1, PrefixHash.NONE, NOOP)).isTrue();
+    assertThat(takes(ONE, 2, PrefixHash.NONE)).isTrue();
+
+    cluster.onPeer(ONE, ID);
+
+    assertThat(takesState(ONE, PrefixHash.NONE)).isTrue();
+  }
+
+  @Test
+  void aJoiningNodeWithNoopsAdoptsTheIdOfAPeerThatHasThemAll() {
+    start(JOINER, ClusterConfiguration.UNKNOWN, 3);
+    cluster.onPeer(OTHER, 77);
+    cluster.onPeer(ONE, ID);
+
+    assertThat(takes(OTHER, 4, PrefixHash.NONE, NOOP)).isFalse();
+    assertThat(takes(OTHER, 4, noops(2), NOOP)).isFalse();
+    assertThat(takes(OTHER, 4, new PrefixHash(3, 5), NOOP)).isFalse();
+    assertThat(takes(ONE, 4, noops(3), NOOP)).isTrue();
+
+    assertThat(cluster.id()).isEqualTo(ID);
+    cluster.onPeer(VOTER, 78);
+    assertThat(takes(VOTER, 5, noops(4), NOOP)).isFalse();
+  }
+
+  @Test
+  void decreesThatAreAdmittedButNotAppliedCountAgainstTheNoopsOfAPeer() {
+    start(JOINER, ClusterConfiguration.UNKNOWN, 2);
+    cluster.onPeer(OTHER, ID);
+
+    assertThat(takes(ONE, 3, noops(2), NOOP)).isTrue();
+    assertThat(takes(OTHER, 3, noops(2), NOOP)).isFalse();
+
+    assertThat(sources.admits(ONE, PART)).isTrue();
+    assertThat(takes(OTHER, 4, noops(3), NOOP)).isFalse();
+  }
+
+  @Test
+  void anAdoptedIdIsDurableBeforeAnyDecreeIsTaken() {
+    start(JOINER, ClusterConfiguration.UNKNOWN, 2);
+    cluster.onPeer(ONE, ID);
+    List<Runnable> syncs = new ArrayList<>();
+    notes.disk = syncs::add;
+
+    assertThat(takes(ONE, 3, noops(2), NOOP)).isFalse();
+    syncs.forEach(Runnable::run);
+    assertThat(takes(ONE, 3, noops(2), NOOP)).isTrue();
+  }
+
+  @Test
+  void anAnswerSentAheadIsTakenOnlyIfItContinuesAComparedOne() {
+    start(ONE, FIRST);
+    assertThat(takes(OTHER, 3, new PrefixHash(2, 7), NOOP)).isFalse();
+    assertThat(takes(OTHER, 2, SAME, NOOP)).isTrue();
+
+    assertThat(takes(OTHER, 4, new PrefixHash(3, 7), NOOP)).isFalse();
+    assertThat(takes(JOINER, 3, new PrefixHash(2, 7), NOOP)).isFalse();
+    assertThat(takes(OTHER, 3, PrefixHash.NONE, NOOP)).isFalse();
+    assertThat(takes(OTHER, 3, new PrefixHash(2, 7))).isFalse();
+    assertThat(takes(OTHER, 3, new PrefixHash(2, 7), NOOP)).isTrue();
+    assertThat(takes(OTHER, 4, new PrefixHash(3, 7), NOOP)).isTrue();
+
+    assertThat(takes(VOTER, 2, SAME, NOOP)).isTrue();
+    assertThat(takes(OTHER, 5, new PrefixHash(4, 7), NOOP)).isFalse();
   }
 
   @Test
@@ -117,7 +204,7 @@ class StateSourcesTest {
     hash.add(1, Decree.Noop.INSTANCE);
     PrefixHashes own = new PrefixHashes();
     own.add(1, hash.value());
-    cluster = new KnownCluster(ONE, notes, FIRST, false, true);
+    cluster = new KnownCluster(ONE, notes, FIRST, KnownCluster.STATE, true);
     sources = new StateSources(cluster, new HistoryCheck(ONE, () -> own, failStop));
 
     assertThat(takesState(OTHER, new PrefixHash(1, hash.value()))).isFalse();
@@ -198,6 +285,7 @@ class StateSourcesTest {
 
   private static final class Notes implements PeerMemory {
     private final Map<NodeId, KnownPeer> peers = new HashMap<>();
+    private Executor disk = Runnable::run;
 
     @Override
     public Optional<KnownPeer> of(NodeId peer) {
@@ -207,7 +295,7 @@ class StateSourcesTest {
     @Override
     public void put(KnownPeer recorded, Runnable whenDurable) {
       peers.put(recorded.node(), recorded);
-      whenDurable.run();
+      disk.execute(whenDurable);
     }
 
     @Override

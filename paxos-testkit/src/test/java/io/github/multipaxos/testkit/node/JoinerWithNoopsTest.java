@@ -1,0 +1,116 @@
+package io.github.multipaxos.testkit.node;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.github.multipaxos.MembershipEdit;
+import io.github.multipaxos.PaxosConfig;
+import io.github.multipaxos.model.ClusterConfiguration;
+import io.github.multipaxos.model.Decree;
+import io.github.multipaxos.model.Identity;
+import io.github.multipaxos.model.Members;
+import io.github.multipaxos.model.NodeId;
+import io.github.multipaxos.record.LogRecord;
+import io.github.multipaxos.spi.ForwardingTransport;
+import io.github.multipaxos.spi.PeerMemory;
+import io.github.multipaxos.spi.Transport;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.UnaryOperator;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Rule N12: node 4 learns the first slots, and is down while the cluster gets its id. */
+class JoinerWithNoopsTest {
+
+  private static final Duration SETTLED = Duration.ofSeconds(10);
+
+  private final SteppedCluster cluster =
+      new SteppedCluster(
+          3, PaxosConfig.builder().tick(Duration.ofMillis(50)).upgradeDelay(Duration.ZERO).build());
+
+  JoinerWithNoopsTest() throws IOException {
+    cluster.pass(SETTLED);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"1, 0", "1, 200", "2, 0"})
+  void joinsAfterARestart(int noops, int laterCommands) throws IOException {
+    for (int i = 1; i < noops; i++) {
+      int leader = cluster.leader();
+      cluster.kill(leader);
+      cluster.pass(SETTLED);
+      cluster.start(leader);
+    }
+    assertThat(learnAndStop()).hasSize(noops).containsOnly(Decree.Noop.INSTANCE);
+    long id = change(MembershipEdit::upgrade).clusterId();
+    write(laterCommands);
+
+    restartAmongPeersWith(id);
+
+    assertThat(change(to -> to.add(4, "memory:4")).isVoter(NodeId.of(4))).isTrue();
+    assertThat(cluster.node(4).status().members().clusterId()).isEqualTo(id);
+  }
+
+  @Test
+  void aCommandInTheLogKeepsItFromAdoptingAnId() throws IOException {
+    write(1);
+    assertThat(learnAndStop()).hasSize(2);
+
+    restartAmongPeersWith(77);
+
+    assertThat(cluster.disk(4).peers().of(NodeId.NOBODY)).isEmpty();
+  }
+
+  private void write(int commands) {
+    for (int i = 0; i < commands; i++) {
+      CompletableFuture<Long> write = cluster.propose(1, i, SETTLED);
+      cluster.pass(Duration.ofMillis(100));
+      assertThat(write).isCompleted();
+    }
+  }
+
+  private List<Decree> learnAndStop() throws IOException {
+    cluster.start(4, SteppedCluster.members(4), true);
+    cluster.pass(SETTLED);
+    cluster.kill(4);
+    return cluster.disk(4).durableRecords().stream()
+        .filter(LogRecord.Learnt.class::isInstance)
+        .map(record -> ((LogRecord.Learnt) record).decree())
+        .toList();
+  }
+
+  private ClusterConfiguration change(UnaryOperator<MembershipEdit> edit) {
+    CompletableFuture<ClusterConfiguration> change =
+        cluster.node(1).changeMembers(now -> edit.apply(new MembershipEdit(now)).wanted());
+    cluster.pass(SETTLED);
+    assertThat(change).isCompleted();
+    return change.join();
+  }
+
+  private void restartAmongPeersWith(long id) throws IOException {
+    cluster.wrapTransport(4, transport -> presenting(transport, id));
+    cluster.start(4, SteppedCluster.members(4), true);
+    cluster.pass(SETTLED);
+  }
+
+  private static Transport presenting(Transport transport, long id) {
+    return new ForwardingTransport(transport) {
+      @Override
+      public boolean exchangesClusterIds() {
+        return true;
+      }
+
+      @Override
+      public void start(Identity self, Members members, PeerMemory notes, Receiver receiver)
+          throws IOException {
+        for (int peer = 1; peer <= 3; peer++) {
+          receiver.presented(NodeId.of(peer), id);
+        }
+        super.start(self, members, notes, receiver);
+      }
+    };
+  }
+}
