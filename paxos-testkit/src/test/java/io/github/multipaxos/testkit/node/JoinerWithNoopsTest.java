@@ -13,6 +13,7 @@ import io.github.multipaxos.record.LogRecord;
 import io.github.multipaxos.spi.ForwardingTransport;
 import io.github.multipaxos.spi.PeerMemory;
 import io.github.multipaxos.spi.Transport;
+import io.github.multipaxos.testkit.memory.MemoryDisk;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -27,23 +28,26 @@ class JoinerWithNoopsTest {
 
   private static final Duration SETTLED = Duration.ofSeconds(10);
 
-  private final SteppedCluster cluster =
-      new SteppedCluster(
-          3, PaxosConfig.builder().tick(Duration.ofMillis(50)).upgradeDelay(Duration.ZERO).build());
+  private static final PaxosConfig CONFIG =
+      PaxosConfig.builder().tick(Duration.ofMillis(50)).upgradeDelay(Duration.ZERO).build();
 
-  JoinerWithNoopsTest() throws IOException {
+  private SteppedCluster cluster;
+
+  private void startWith(int noops) throws IOException {
+    cluster = new SteppedCluster(3, CONFIG);
     cluster.pass(SETTLED);
-  }
-
-  @ParameterizedTest
-  @CsvSource({"1, 0", "1, 200", "2, 0"})
-  void joinsAfterARestart(int noops, int laterCommands) throws IOException {
     for (int i = 1; i < noops; i++) {
       int leader = cluster.leader();
       cluster.kill(leader);
       cluster.pass(SETTLED);
       cluster.start(leader);
     }
+  }
+
+  @ParameterizedTest
+  @CsvSource({"1, 0", "1, 200", "2, 0"})
+  void joinsAfterARestart(int noops, int laterCommands) throws IOException {
+    startWith(noops);
     assertThat(learnAndStop()).hasSize(noops).containsOnly(Decree.Noop.INSTANCE);
     long id = change(MembershipEdit::upgrade).clusterId();
     write(laterCommands);
@@ -55,12 +59,18 @@ class JoinerWithNoopsTest {
   }
 
   @Test
-  void aCommandInTheLogKeepsItFromAdoptingAnId() throws IOException {
+  void aCommandInTheLogKeepsItOutOfAClusterWithANoopInThatSlot() throws IOException {
+    startWith(1);
     write(1);
     assertThat(learnAndStop()).hasSize(2);
+    MemoryDisk used = cluster.disk(4);
+    startWith(2);
+    cluster.disk(4); // makes room for the swap
+    cluster.swapDisk(4, used);
 
-    restartAmongPeersWith(77);
+    restartAmongPeersWith(change(MembershipEdit::upgrade).clusterId());
 
+    assertThat(cluster.node(4).status().members().clusterId()).isZero();
     assertThat(cluster.disk(4).peers().of(NodeId.NOBODY)).isEmpty();
   }
 
