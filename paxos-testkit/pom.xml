@@ -99,6 +99,7 @@
               <createDependencyReducedPom>false</createDependencyReducedPom>
               <artifactSet>
                 <includes>
+                  <include>io.github.multipaxos:paxos-core</include>
                   <include>io.github.multipaxos:paxos-testkit</include>
                   <include>com.fasterxml.jackson.core:jackson-core</include>
                   <include>info.picocli:picocli</include>
@@ -116,6 +117,12 @@
                     implementation="org.apache.maven.plugins.shade.resource.ApacheNoticeResourceTransformer" />
               </transformers>
               <filters>
+                <filter>
+                  <artifact>io.github.multipaxos:paxos-core</artifact>
+                  <includes>
+                    <include>io/github/multipaxos/logging/Progress*</include>
+                  </includes>
+                </filter>
                 <filter>
                   <artifact>io.github.multipaxos:paxos-testkit</artifact>
                   <includes>
