@@ -30,6 +30,7 @@ final class IncomingSnapshot {
   private final ClusterId cluster;
   private SnapshotId snapshot = SnapshotId.NONE;
   private long bytes;
+  private long syncedBytes;
 
   IncomingSnapshot(StorageDirectory directory, ClusterId cluster) {
     this.directory = directory;
@@ -91,6 +92,9 @@ final class IncomingSnapshot {
         file.write(part.buffer(), SnapshotHeader.BYTES + offset);
       }
       bytes += part.size();
+      if (bytes - syncedBytes >= FileSnapshotStore.SYNC_BYTES) {
+        sync(false);
+      }
     }
     return bytes;
   }
@@ -106,6 +110,7 @@ final class IncomingSnapshot {
     }
     snapshot = next;
     bytes = 0;
+    syncedBytes = 0;
   }
 
   PartialSnapshot received() {
@@ -129,22 +134,26 @@ final class IncomingSnapshot {
     }
   }
 
-  /**
-   * Syncs the complete snapshot, ends the transfer, and returns the name of the file.
-   *
-   * <p>Deletes the file if the sync fails: the operating system may then mark pages as clean
-   * although they never reached the disk, so no later sync of this file can be trusted.
-   */
+  /** Syncs the complete snapshot, ends the transfer, and returns the name of the file. */
   String finish() throws IOException {
     String name = name(snapshot);
-    try (StorageFile file = directory.openFile(name)) {
-      file.force(true);
+    sync(true);
+    snapshot = SnapshotId.NONE;
+    bytes = 0;
+    return name;
+  }
+
+  /**
+   * Deletes the file if the sync fails: the operating system may then mark pages as clean although
+   * they never reached the disk, so no later sync of this file can be trusted.
+   */
+  private void sync(boolean withMetadata) throws IOException {
+    try (StorageFile file = directory.openFile(name(snapshot))) {
+      file.force(withMetadata);
     } catch (IOException e) {
       discard();
       throw e;
     }
-    snapshot = SnapshotId.NONE;
-    bytes = 0;
-    return name;
+    syncedBytes = bytes;
   }
 }

@@ -77,6 +77,42 @@ class FileSnapshotStoreTest {
   }
 
   @Test
+  void syncsEachLargeDownloadAsItGrows() throws IOException {
+    Bytes part = Bytes.wrap(new byte[(int) FileSnapshotStore.SYNC_BYTES / 2]);
+    SnapshotStore store = open(directory);
+    for (long slot = 7; slot <= 8; slot++) {
+      SnapshotId large = new SnapshotId(slot, 4L * part.size(), 0);
+      String name = LogFormat.snapshotName(slot) + LogFormat.PARTIAL;
+
+      store.assemble(large, 0, part);
+      assertThat(directory.unsynced(name)).isNotEmpty();
+      store.assemble(large, part.size(), part);
+      assertThat(directory.unsynced(name)).isEmpty();
+      store.assemble(large, 2L * part.size(), part);
+      assertThat(directory.unsynced(name)).isNotEmpty();
+    }
+  }
+
+  @Test
+  void discardsADownloadWhoseSyncFailsHalfWay() throws IOException {
+    Bytes part = Bytes.wrap(new byte[(int) FileSnapshotStore.SYNC_BYTES]);
+    SnapshotStore store = open(directory);
+    List<String> before = directory.list();
+    directory.fault(
+        operation -> {
+          if (operation.startsWith("force") && operation.endsWith(LogFormat.PARTIAL)) {
+            throw new IOException("Input/output error");
+          }
+        });
+
+    assertThatThrownBy(() -> store.assemble(new SnapshotId(7, 2L * part.size(), 0), 0, part))
+        .hasMessage("Input/output error");
+
+    assertThat(store.incompleteDownload().bytes()).isZero();
+    assertThat(directory.list()).isEqualTo(before);
+  }
+
+  @Test
   void aDraftIsNowhereBeforeItIsFinishedAndLeavesNothingIfItNeverIs() throws IOException {
     SnapshotStore store = open(directory);
     List<String> before = directory.list();
