@@ -1,6 +1,7 @@
 package io.github.multipaxos.testkit.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.github.multipaxos.NodeStatus;
 import io.github.multipaxos.SnapshotTransfer;
@@ -11,6 +12,7 @@ import io.github.multipaxos.message.SnapshotRequest;
 import io.github.multipaxos.model.NodeId;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
@@ -124,28 +126,33 @@ class SnapshotTransferTest {
       cluster.isolate(AWAY);
       write(cluster.testMember(1), 100);
       logs.compact(List.of(cluster.testMember(1), cluster.testMember(2)));
-      Observations<SnapshotPart> parts = new Observations<>();
+      TestMember<Journal> away = cluster.testMember(3);
+      Observations<SnapshotRequest> requests = new Observations<>();
       cluster
           .network()
           .loseIf(
               sent -> {
-                if (sent.message() instanceof SnapshotPart part) {
-                  parts.add(part);
-                  return parts.size() > 5 && cluster.testMember(3).disk().boot() == 1;
+                if (sent.message() instanceof SnapshotRequest request) {
+                  requests.add(request);
                 }
-                return false;
+                return sent.message() instanceof SnapshotPart part
+                    && part.offset() >= 1000
+                    && away.disk().boot() == 1;
               });
       cluster.network().healAll();
-      parts.await("half a transfer", all -> all.size() > 5);
+      SnapshotTransfer half =
+          await()
+              .until(
+                  () -> away.node().status().transfer().filter(it -> it.bytes() == 1000),
+                  Optional::isPresent)
+              .orElseThrow();
 
-      cluster.testMember(3).losePower();
-      int before = parts.size();
-      cluster.testMember(3).restart();
+      away.losePower();
+      int before = requests.size();
+      away.restart();
       Journals.stabilize(cluster);
 
-      List<SnapshotPart> after = parts.all().subList(before, parts.size());
-      assertThat(after.get(0).snapshot()).isEqualTo(parts.all().get(0).snapshot());
-      assertThat(after.get(0).offset()).isGreaterThanOrEqualTo(4 * 200);
+      assertThat(requests.all().get(before)).isEqualTo(new SnapshotRequest(half.slot(), 1000));
     }
   }
 
