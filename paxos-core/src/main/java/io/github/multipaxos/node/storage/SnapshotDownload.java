@@ -41,6 +41,7 @@ public final class SnapshotDownload {
       bytes = store.assemble(request.snapshot(), request.offset(), request.part());
       if (bytes == request.snapshot().bytes()) {
         configuration = configurationOf(request.snapshot());
+        failure = null;
       }
       isFailed = bytes == 0 && request.part().size() > 0;
     } catch (IOException | RuntimeException e) {
@@ -59,9 +60,9 @@ public final class SnapshotDownload {
   }
 
   /**
-   * Returns why a part could not be stored, until the node has caught up with that snapshot. The
-   * success of a later part proves nothing, because each attempt begins with the first part again.
-   * Called by any thread.
+   * Returns why a part could not be stored, until a whole snapshot is stored or the node has caught
+   * up with that one. The success of a later part proves nothing, because each attempt begins with
+   * the first part again. Called by any thread.
    */
   public Optional<String> failure(long chosenThrough) {
     return Optional.ofNullable(failure)
