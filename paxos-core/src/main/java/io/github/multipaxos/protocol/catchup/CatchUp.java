@@ -37,6 +37,13 @@ final class CatchUp {
   private long targetSlot;
   private NodeId source = NodeId.NOBODY;
 
+  /**
+   * Whether the peers are being asked in turn, because one did not help. A growing commit index
+   * then does not change the source: the turn would restart behind the leader with each heartbeat,
+   * and never get past a dead peer.
+   */
+  private boolean isSearching;
+
   /** The peer from which a snapshot is being downloaded. */
   private NodeId snapshotSource = NodeId.NOBODY;
 
@@ -111,13 +118,13 @@ final class CatchUp {
 
   /**
    * Records a peer's commit index, and makes the peer the catch-up source if that index is the
-   * highest so far or there is no source yet.
+   * highest so far and no search is under way, or if there is no source yet.
    */
   void onPrefix(NodeId peer, long chosenThrough) {
     boolean isFurthest = chosenThrough > targetSlot;
     targetSlot = Math.max(targetSlot, chosenThrough);
     boolean isPeer = peers.contains(peer); // messages of this node to itself arrive here too
-    if (isPeer && (isFurthest || source.equals(NodeId.NOBODY))) {
+    if (isPeer && ((isFurthest && !isSearching) || source.equals(NodeId.NOBODY))) {
       source = peer;
     }
   }
@@ -128,6 +135,7 @@ final class CatchUp {
    * reach a newer configuration.
    */
   void onPrefixNeeded(NodeId peer, long chosenThrough) {
+    isSearching &= chosenThrough <= targetSlot;
     onPrefix(peer, chosenThrough);
     skipsGracePeriod = true;
   }
@@ -168,6 +176,7 @@ final class CatchUp {
           first <= chosenThrough + 1 && first + response.decrees().size() > chosenThrough + 1;
       if (isRequested || helps) {
         source = isRequested && peers.contains(from) ? from : source;
+        isSearching = false;
         isPausing = false;
         skipsGracePeriod = true;
         lacking.clear();
@@ -200,6 +209,7 @@ final class CatchUp {
     skipsGracePeriod = false;
     if (peers.indexOf(source) == peers.size() - 1) {
       isPausing = true;
+      isSearching = true;
     } else {
       rotate();
     }
@@ -228,6 +238,7 @@ final class CatchUp {
     watchSnapshot(chosenThrough);
     if (chosenThrough >= targetSlot || peers.isEmpty() || snapshots.isCatchingUp()) {
       decrees.reset();
+      isSearching &= chosenThrough < targetSlot; // a snapshot's source keeps the log after it
       isPausing = false;
       skipsGracePeriod = false;
       return;
@@ -289,6 +300,7 @@ final class CatchUp {
   }
 
   private void rotate() {
+    isSearching = true;
     int next = peers.indexOf(source) + 1;
     source = peers.isEmpty() ? NodeId.NOBODY : peers.get(next % peers.size());
   }

@@ -6,6 +6,7 @@ import io.github.multipaxos.model.Membership;
 import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.model.PartialSnapshot;
 import io.github.multipaxos.model.SnapshotId;
+import io.github.multipaxos.protocol.step.AbandonsTransfer;
 import io.github.multipaxos.protocol.step.Notice;
 import io.github.multipaxos.protocol.step.Outbox;
 import io.github.multipaxos.protocol.step.ProtocolConfig;
@@ -304,6 +305,7 @@ final class SnapshotFetch {
     refill(tick);
     boolean isOverdue = window.expire(tick);
     if (isOverdue && storing == 0 && ++unanswered >= MAX_UNANSWERED) {
+      outbox.notice(new AbandonsTransfer(source, snapshot, offset));
       end();
     } else if (partBytes > 0) {
       fillWindow(tick);

@@ -23,6 +23,8 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Rules L5 and L9. */
 class CatchUpTest {
@@ -68,6 +70,40 @@ class CatchUpTest {
     }
 
     assertThat(asked).containsExactly(NODE_2, NODE_3, NODE_2, NODE_3);
+  }
+
+  /**
+   * One letter for each of the nodes 2 to 5: it is Dead, has Nothing, has compacted its log and
+   * sends no snapshot (Mute), or has a Snapshot. Each live node is tried as the busy leader.
+   */
+  @ParameterizedTest
+  @ValueSource(strings = {"SDDN", "SNNN", "NSDD", "DDSN", "SDMD", "MDDS", "MMSM", "DNDS", "DSND"})
+  void reachesTheOnlyPeerThatCanHelpWhileTheLeadersPrefixKeepsGrowing(String peers) {
+    for (int leader = 2; leader <= 5; leader++) {
+      if (peers.charAt(leader - 2) != 'D') {
+        assertThat(asksForTheSnapshot(peers, NodeId.of(leader))).as("leader %s", leader).isTrue();
+      }
+    }
+  }
+
+  private boolean asksForTheSnapshot(String peers, NodeId leader) {
+    SnapshotFetch download = new SnapshotFetch(outbox, config(1, 5), PartialSnapshot.NONE);
+    CatchUp lagging = new CatchUp(outbox, config(1, 5), download, 0);
+    List<NodeId> ids = List.of(NODE_2, NODE_3, NodeId.of(4), NodeId.of(5));
+    for (long tick = 0; tick < 200L * RETRANSMIT_TICKS; tick++) {
+      lagging.onPrefix(leader, 5000 + tick);
+      lagging.requestMissing(0, Long.MAX_VALUE, tick);
+      for (Envelope<Message> request : outbox.drain().messages()) {
+        char kind = peers.charAt(ids.indexOf(request.to()));
+        if (request.message() instanceof Fetch && kind != 'D') {
+          Decrees none = new Decrees(1, List.of(), kind == 'N' ? 0 : 5000, kind == 'N' ? 1 : 100);
+          lagging.onDecrees(request.to(), none, 0, tick);
+        } else if (kind == 'S') {
+          return true;
+        }
+      }
+    }
+    return false;
   }
 
   @Test

@@ -21,6 +21,7 @@ import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.model.PartialSnapshot;
 import io.github.multipaxos.model.SnapshotId;
 import io.github.multipaxos.protocol.Samples;
+import io.github.multipaxos.protocol.step.AbandonsTransfer;
 import io.github.multipaxos.protocol.step.Effects;
 import io.github.multipaxos.protocol.step.Notice;
 import io.github.multipaxos.protocol.step.Outbox;
@@ -241,8 +242,9 @@ class SnapshotFetchTest {
     State.ASKED_ON.reach(this);
     long tick = NOW;
     while (fetch.isInProgress()) {
-      pursue(++tick);
+      fetch.requestNextPart(++tick);
     }
+    assertThat(outbox.drain().notices()).containsExactly(new AbandonsTransfer(NODE_2, FIVE, PART));
 
     fetch.begin(NODE_3, tick);
 
