@@ -457,6 +457,22 @@ class SnapshotsTest {
         .containsExactly(new Event.PartStored(nine, 4, false), new Event.PartStored(nine, 0, true));
   }
 
+  /** The commit index that a status shows may be older than the state that was restored. */
+  @Test
+  void reportsAFailedDownloadUntilAWholeSnapshotIsStored() throws Exception {
+    take(3);
+    SnapshotId three = snapshots.newest();
+    Bytes content = store.read(three, 0, (int) three.bytes()).orElseThrow();
+    store.fill(true);
+    snapshots.perform(new StorageTask.StorePart(three, 0, content));
+    store.fill(false);
+    assertThat(snapshots.download().failure(0).orElseThrow()).contains("no space left");
+
+    snapshots.perform(new StorageTask.StorePart(three, 0, content));
+
+    assertThat(snapshots.download().failure(0)).isEmpty();
+  }
+
   /** The protocol requests no further part before it knows whether this one was stored. */
   @Test
   void reportsThatAPartIsNotStoredWhateverTheStoreThrows() {
