@@ -58,6 +58,7 @@ final class LivenessPhase<C, R> {
   private final List<SimulatedNode<C, R>> others = new ArrayList<>();
   private final List<SimulatedNode<C, R>> forgetful = new ArrayList<>();
   private boolean hasBrokenLinks;
+  private boolean isWriting;
 
   LivenessPhase(
       World<C, R> world,
@@ -80,6 +81,8 @@ final class LivenessPhase<C, R> {
       }
     }
     chooseCore();
+    isWriting = true;
+    keepWriting();
     long electionNanos = world.config().electionTimeout().toNanos();
     long catchUpNanos = MOST_TRANSFERS * world.transferNanos();
     runner.until(
@@ -89,6 +92,7 @@ final class LivenessPhase<C, R> {
         this::hasLeader,
         () -> "no leader in " + describe());
     answer(runner, ANSWER_TIMEOUTS * electionNanos + catchUpNanos);
+    isWriting = false;
     runner.until(
         AGREEMENT_TIMEOUT.toNanos() + catchUpNanos,
         this::agrees,
@@ -316,6 +320,21 @@ final class LivenessPhase<C, R> {
         .flatMap(process -> process.node().status().leader())
         .filter(node.id()::equals)
         .isPresent();
+  }
+
+  /** Keeps the commit index growing: a node must catch up under load too, beside dead peers. */
+  private void keepWriting() {
+    if (isWriting) {
+      replicas().stream()
+          .filter(SimulatedNode::isLeading)
+          .flatMap(node -> node.process().stream())
+          .forEach(
+              process -> {
+                C command = world.plan().application().command().apply(random);
+                clients.propose(CHECKER, process, command, PROPOSAL_TIMEOUT, isOk -> {});
+              });
+      world.timeline().after(world.config().heartbeat().toNanos(), this::keepWriting);
+    }
   }
 
   private void answer(Runner runner, long nanos) {
