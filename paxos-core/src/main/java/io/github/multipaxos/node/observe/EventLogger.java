@@ -3,6 +3,7 @@ package io.github.multipaxos.node.observe;
 import io.github.multipaxos.NodeEvent;
 import io.github.multipaxos.logging.AsyncLogger;
 import io.github.multipaxos.model.NodeId;
+import io.github.multipaxos.protocol.step.AbandonsTransfer;
 import io.github.multipaxos.protocol.step.AwaitsUpgrade;
 import io.github.multipaxos.protocol.step.MachineNotice;
 import io.github.multipaxos.protocol.step.Notice;
@@ -38,6 +39,7 @@ public final class EventLogger {
         || notice instanceof Notice.AwaitsVotes
         || notice instanceof Notice.AwaitsVoters
         || notice instanceof AwaitsUpgrade
+        || notice instanceof AbandonsTransfer
         || notice instanceof MachineNotice.ClockDiffers
         || notice instanceof Notice.Ignores) {
       return Level.WARN;
