@@ -4,11 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import redis.clients.jedis.Jedis;
 
 /** Tests the start and the end of a server process. */
+@Tag("full")
 class ServerProcessIT {
 
   /** The exit code of a JVM after SIGTERM: 128 + 15. */

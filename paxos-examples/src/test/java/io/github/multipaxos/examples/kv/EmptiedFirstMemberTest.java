@@ -26,11 +26,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
 
 /** Rules N13 and N14 with the options of the server, real sockets and real files. */
+@Tag("full")
 class EmptiedFirstMemberTest {
 
   private static final Duration MAX_WAIT = Duration.ofMinutes(1);

@@ -19,9 +19,11 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests a log with very many segments. */
+@Tag("full")
 class ManySegmentsTest {
 
   private static final Duration MAX_WAIT = Duration.ofSeconds(60);

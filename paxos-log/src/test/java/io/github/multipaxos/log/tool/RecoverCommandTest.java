@@ -45,12 +45,14 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
 
 /** Each cluster has four or five members, of which one or two are left. */
+@Tag("full")
 class RecoverCommandTest {
 
   private static final Set<NodeId> VOTERS =

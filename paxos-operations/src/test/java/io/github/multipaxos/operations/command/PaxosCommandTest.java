@@ -26,6 +26,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Runs each subcommand that needs a running node. */
+@Tag("full")
 class PaxosCommandTest {
 
   private static final Duration MAX_WAIT = Duration.ofSeconds(60);
@@ -95,7 +96,6 @@ class PaxosCommandTest {
   }
 
   @Test
-  @Tag("full")
   void showsForWhichMembersAChangeWaits() throws InterruptedException {
     Thread late =
         new Thread(
@@ -150,7 +150,6 @@ class PaxosCommandTest {
   }
 
   @Test
-  @Tag("full")
   void reportsTheRemovalOfTheContactedNodeAsProgress() {
     cluster
         .network()

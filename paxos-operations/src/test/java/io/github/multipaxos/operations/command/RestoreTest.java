@@ -22,10 +22,12 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Backs up a running node whose log is in files, and runs a new cluster from the backup. */
+@Tag("full")
 class RestoreTest {
 
   private static final long HOUR = 3_600_000;

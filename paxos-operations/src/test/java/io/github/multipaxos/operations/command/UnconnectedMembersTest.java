@@ -10,9 +10,11 @@ import java.io.IOException;
 import java.time.Duration;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** An operator who has only the command finds out why members are not connected. */
+@Tag("full")
 class UnconnectedMembersTest {
 
   private static final Duration MAX_WAIT = Duration.ofSeconds(60);
