@@ -2,6 +2,7 @@ package io.github.multipaxos.message;
 
 import io.github.multipaxos.model.Ballot;
 import io.github.multipaxos.model.Command;
+import io.github.multipaxos.model.CommandList;
 import java.util.List;
 
 /**
@@ -13,17 +14,22 @@ import java.util.List;
  * @param commands at least one command, in the order in which the sender's clients proposed them
  */
 public record Forward(Ballot ballot, List<Command> commands) implements Message.Client {
-  /** Takes an unmodifiable copy of the commands. */
+  /** Copies the commands, unless they are a {@link CommandList}. */
   public Forward {
-    commands = List.copyOf(commands);
+    commands = CommandList.copyOf(commands);
+  }
+
+  /**
+   * Returns {@link #commands}, with access to their flat form.
+   *
+   * @since 0.1.0
+   */
+  public CommandList commandList() {
+    return (CommandList) commands;
   }
 
   @Override
   public long bytes() {
-    long bytes = 64;
-    for (Command command : commands) {
-      bytes += command.bytes();
-    }
-    return bytes;
+    return 64 + commandList().bytes();
   }
 }

@@ -64,6 +64,11 @@ public final class Bytes {
     target.put(array, offset, size);
   }
 
+  /** Returns a view of {@code length} bytes from {@code start} on, which the caller has checked. */
+  Bytes slice(int start, int length) {
+    return new Bytes(array, offset + start, length);
+  }
+
   /** Updates a checksum with all bytes. */
   public void addTo(Checksum checksum) {
     checksum.update(array, offset, size);

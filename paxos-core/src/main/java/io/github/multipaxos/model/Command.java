@@ -16,6 +16,15 @@ public record Command(CommandId id, Bytes payload) {
 
   /** Returns the approximate size of this command on the heap, for memory limits. */
   public long bytes() {
-    return OVERHEAD_BYTES + payload.size();
+    return bytes(1, payload.size());
+  }
+
+  /**
+   * Returns the sum of {@link #bytes()} over commands whose payloads have the given total length.
+   *
+   * @since 0.1.0
+   */
+  public static long bytes(int commands, long payloadBytes) {
+    return (long) commands * OVERHEAD_BYTES + payloadBytes;
   }
 }

@@ -15,11 +15,11 @@ public sealed interface Decree permits Decree.CommandBatch, Decree.Noop, Decree.
   final class CommandBatch implements Decree {
     private final long clockMillis;
     private final long elapsedMillis;
-    private final List<Command> commands;
+    private final CommandList commands;
     private final long bytes;
 
     /**
-     * Copies the list and checks that it is not empty.
+     * Copies the commands, unless they are a {@link CommandList}, and checks that there is one.
      *
      * @param clockMillis the time that a quorum of wall clocks had reached when the leader created
      *     the batch, in milliseconds since the Unix epoch (rule T1)
@@ -30,15 +30,11 @@ public sealed interface Decree permits Decree.CommandBatch, Decree.Noop, Decree.
     public CommandBatch(long clockMillis, long elapsedMillis, List<Command> commands) {
       this.clockMillis = clockMillis;
       this.elapsedMillis = elapsedMillis;
-      this.commands = List.copyOf(commands);
+      this.commands = CommandList.copyOf(commands);
       if (this.commands.isEmpty()) {
         throw new IllegalArgumentException("a batch must contain at least one command");
       }
-      long sum = 128; // the batch, its list and the entry that holds it
-      for (Command command : this.commands) {
-        sum += command.bytes();
-      }
-      this.bytes = sum; // cached, because every queue needs it
+      this.bytes = 128 + this.commands.bytes(); // the batch, its list and the entry that holds it
     }
 
     /**
@@ -80,6 +76,15 @@ public sealed interface Decree permits Decree.CommandBatch, Decree.Noop, Decree.
 
     /** Returns the commands in the order in which they are applied. */
     public List<Command> commands() {
+      return commands;
+    }
+
+    /**
+     * Returns {@link #commands}, with access to their flat form.
+     *
+     * @since 0.1.0
+     */
+    public CommandList commandList() {
       return commands;
     }
 

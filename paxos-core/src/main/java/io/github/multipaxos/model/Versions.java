@@ -18,10 +18,10 @@ public record Versions(int level, int commands) {
 
   /**
    * The newest feature level that this release supports. Level 2 added the application's command
-   * version to the cluster configuration, and level 3 the {@linkplain
-   * ClusterConfiguration#clusterId id of the cluster}.
+   * version to the cluster configuration, level 3 the {@linkplain ClusterConfiguration#clusterId id
+   * of the cluster}, and level 4 {@linkplain #hasFlatBatches flat batches}.
    */
-  public static final int NEWEST_LEVEL = 3;
+  public static final int NEWEST_LEVEL = 4;
 
   /** The command version of a witness, which applies no commands and so supports every version. */
   public static final int ANY_COMMANDS = Integer.MAX_VALUE;
@@ -33,6 +33,8 @@ public record Versions(int level, int commands) {
 
   /** The level from which a cluster has an id. */
   static final int ID_LEVEL = 3;
+
+  private static final int FLAT_LEVEL = 4;
 
   /**
    * Checks that both versions are at least 1, and that the command version is 1 at feature level 1,
@@ -65,6 +67,16 @@ public record Versions(int level, int commands) {
    */
   public boolean supports(Versions used) {
     return level >= used.level && commands >= used.commands;
+  }
+
+  /**
+   * Returns whether a cluster that uses these versions sends, stores and hashes commands in their
+   * {@linkplain CommandList flat form}.
+   *
+   * @since 0.1.0
+   */
+  public boolean hasFlatBatches() {
+    return level >= FLAT_LEVEL;
   }
 
   /** Returns the newest versions that both this and {@code other} support. */
