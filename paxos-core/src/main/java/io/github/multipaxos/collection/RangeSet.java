@@ -61,6 +61,24 @@ public final class RangeSet {
     return true;
   }
 
+  /**
+   * Adds the numbers from {@code first} to {@code last} if they are above all numbers of the set,
+   * and returns whether they are.
+   */
+  public boolean addAbove(long first, long last) {
+    boolean hasNumbers = topThrough >= topFirst;
+    if (hasNumbers && first <= topThrough) {
+      return false;
+    }
+    if (hasNumbers && first - 1 == topThrough) {
+      topThrough = last;
+      isTopStale = true;
+    } else {
+      add(first, last);
+    }
+    return true;
+  }
+
   /** Adds the numbers from {@code firstNumber} to {@code lastNumber}, both included. */
   public void add(long firstNumber, long lastNumber) {
     flushTopRange();
@@ -180,7 +198,6 @@ public final class RangeSet {
 
   /** Returns the number of ranges. */
   public int count() {
-    flushTopRange();
     return throughByFirst.size();
   }
 

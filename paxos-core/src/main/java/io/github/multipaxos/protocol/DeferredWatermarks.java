@@ -5,7 +5,7 @@ import io.github.multipaxos.message.Message;
 import io.github.multipaxos.message.Message.Accept;
 import io.github.multipaxos.message.Message.Chosen;
 import io.github.multipaxos.message.Message.Heartbeat;
-import io.github.multipaxos.model.Command;
+import io.github.multipaxos.model.CommandRun;
 import io.github.multipaxos.model.Decree;
 import io.github.multipaxos.model.Decree.CommandBatch;
 import io.github.multipaxos.model.NodeId;
@@ -16,8 +16,9 @@ import java.util.List;
 /**
  * Delays commit index announcements that no follower urgently needs. These announcements are {@code
  * Chosen} messages, also called watermarks. If another proposal follows soon, the commit index is
- * piggybacked on its {@code Accept}. Otherwise the announcement is sent at the next tick. When
- * commands arrive one at a time, this saves one message to each peer per command.
+ * piggybacked on its {@code Accept}. Otherwise the announcement is sent when the host finds the
+ * node idle, and at the next tick at the latest. When commands arrive one at a time, this saves one
+ * message to each peer per command.
  *
  * <p>Delaying or dropping an announcement is safe, because the protocol tolerates the loss of any
  * message.
@@ -47,6 +48,15 @@ final class DeferredWatermarks {
     return isDue && !deferred.isEmpty() ? release(messages) : messages;
   }
 
+  boolean isEmpty() {
+    return deferred.isEmpty();
+  }
+
+  /** Removes and returns the announcements that were held back. */
+  List<Envelope<Message>> takeAll() {
+    return release(List.of());
+  }
+
   private static boolean areAllWatermarks(List<Envelope<Message>> messages) {
     for (Envelope<Message> envelope : messages) {
       if (!(envelope.message() instanceof Chosen)) {
@@ -73,8 +83,8 @@ final class DeferredWatermarks {
     if (!(decree instanceof CommandBatch batch)) {
       return false;
     }
-    for (Command command : batch.commands()) {
-      if (!command.id().origin().equals(self)) {
+    for (CommandRun run : batch.commandList().runs()) {
+      if (!run.origin().equals(self)) {
         return false;
       }
     }

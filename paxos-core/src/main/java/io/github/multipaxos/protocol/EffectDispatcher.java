@@ -102,6 +102,18 @@ public final class EffectDispatcher {
     }
   }
 
+  /** Returns whether an announcement of the commit index is held back. */
+  public boolean isAnnouncementHeld() {
+    return watermarks != null && !watermarks.isEmpty();
+  }
+
+  /** Sends the announcement that is held back, if any. */
+  public void announce() {
+    if (watermarks != null) {
+      send(watermarks.takeAll());
+    }
+  }
+
   private void send(List<Envelope<Message>> messages) {
     if (!messages.isEmpty()) {
       for (Envelope<Message> envelope : messages) {

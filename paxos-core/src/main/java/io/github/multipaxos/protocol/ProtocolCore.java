@@ -63,7 +63,7 @@ public final class ProtocolCore {
         new Acceptor(outbox, clock, recovered, config.limits().pageBytes(), config.timing());
     this.learner = new Learner(config, outbox, recovered);
     acceptor.enter(epoch.configuration().epoch()); // the epoch's promise may have been lost
-    this.clients = new ClientRequests(config, outbox);
+    this.clients = new ClientRequests(config, outbox, epoch);
     this.roles = beginEpoch();
     this.retainedLog =
         new RetainedLog(

@@ -75,6 +75,17 @@ class DeferredWatermarksTest {
   }
 
   @Test
+  void releasesAWatermarkOnceWhenTheNodeIsIdle() {
+    hold(5, 7);
+    assertThat(announcements.isEmpty()).isFalse();
+
+    assertThat(announcements.takeAll()).isEqualTo(chosen(7));
+
+    assertThat(announcements.isEmpty()).isTrue();
+    assertThat(pass(6, List.of())).isEmpty();
+  }
+
+  @Test
   void dropsAWatermarkThatTheNextProposalCarries() {
     hold(5, 7);
     List<Envelope<Message>> accepts = toPeers(new Accept(BALLOT, 8, OWN, 7));

@@ -4,8 +4,8 @@ import io.github.multipaxos.OutcomeUnknownException;
 import io.github.multipaxos.PaxosException;
 import io.github.multipaxos.UnknownOutcomeReason;
 import io.github.multipaxos.logging.AsyncLogger;
-import io.github.multipaxos.model.Command;
 import io.github.multipaxos.model.CommandId;
+import io.github.multipaxos.model.CommandRun;
 import io.github.multipaxos.model.Decree;
 import io.github.multipaxos.model.Identity;
 import io.github.multipaxos.model.SnapshotId;
@@ -30,6 +30,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.stream.LongStream;
 import org.slf4j.Logger;
 
 /**
@@ -285,9 +286,9 @@ public final class Applier<C, R> implements ReplicatedState.Outcomes<R> {
     List<Long> sequences = new ArrayList<>();
     for (Decree decree : decrees) {
       if (decree instanceof Decree.CommandBatch batch) {
-        for (Command command : batch.commands()) {
-          if (isOwn(command.id())) {
-            sequences.add(command.id().sequence());
+        for (CommandRun run : batch.commandList().runs()) {
+          if (isOwn(run)) {
+            LongStream.rangeClosed(run.firstSequence(), run.lastSequence()).forEach(sequences::add);
           }
         }
       }
@@ -355,23 +356,26 @@ public final class Applier<C, R> implements ReplicatedState.Outcomes<R> {
   }
 
   @Override
-  public void applied(CommandId id, R result) {
-    if (isOwn(id)) {
-      PendingOperation<R> operation = proposals.take(id.sequence());
-      if (operation != null) {
-        callbacks.run(() -> operation.complete(result));
+  public void applied(CommandRun run, int index, R result) {
+    PendingOperation<R> operation = isOwn(run) ? proposals.take(run.firstSequence() + index) : null;
+    if (operation != null) {
+      callbacks.begin();
+      try {
+        operation.complete(result);
+      } finally {
+        callbacks.end();
       }
     }
   }
 
   @Override
-  public void skipped(CommandId id) {
-    if (isOwn(id)) {
-      proposals.fail(id.sequence(), Applier::resultLost);
+  public void skipped(CommandRun run, int index) {
+    if (isOwn(run)) {
+      proposals.fail(run.firstSequence() + index, Applier::resultLost);
     }
   }
 
-  private boolean isOwn(CommandId id) {
-    return id.origin().equals(self.node()) && id.boot() == self.boot();
+  private boolean isOwn(CommandRun run) {
+    return run.origin().equals(self.node()) && run.boot() == self.boot();
   }
 }

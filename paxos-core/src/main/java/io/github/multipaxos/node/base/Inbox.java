@@ -6,6 +6,7 @@ import io.github.multipaxos.protocol.step.Event;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -36,10 +37,10 @@ public final class Inbox {
    * reversed the list.
    */
   private static final class QueuedEvent {
-    private final Event event;
+    private final Supplier<Event> event;
     private @Nullable QueuedEvent next;
 
-    private QueuedEvent(Event event) {
+    private QueuedEvent(Supplier<Event> event) {
       this.event = event;
     }
   }
@@ -58,6 +59,15 @@ public final class Inbox {
   }
 
   public void put(Event event) {
+    putWithoutWaking(() -> event);
+    wake();
+  }
+
+  /**
+   * Reserves a place for an event that the consumer asks for when it gets there. The caller must
+   * then call {@link #wake}.
+   */
+  public void putWithoutWaking(Supplier<Event> event) {
     QueuedEvent put = new QueuedEvent(event);
     QueuedEvent before = newest.get();
     put.next = before;
@@ -65,6 +75,9 @@ public final class Inbox {
       before = newest.get();
       put.next = before;
     }
+  }
+
+  public void wake() {
     wakeup.run();
   }
 
@@ -81,7 +94,7 @@ public final class Inbox {
       return null;
     }
     oldest = put.next;
-    return put.event;
+    return put.event.get();
   }
 
   private static @Nullable QueuedEvent reversed(@Nullable QueuedEvent newestFirst) {

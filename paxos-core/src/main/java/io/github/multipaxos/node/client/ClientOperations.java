@@ -9,10 +9,8 @@ import io.github.multipaxos.PaxosException;
 import io.github.multipaxos.RejectedException;
 import io.github.multipaxos.RejectionReason;
 import io.github.multipaxos.UnknownOutcomeReason;
-import io.github.multipaxos.model.Bytes;
 import io.github.multipaxos.model.ClusterConfiguration;
 import io.github.multipaxos.model.Command;
-import io.github.multipaxos.model.CommandId;
 import io.github.multipaxos.model.Identity;
 import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.node.base.Inbox;
@@ -62,6 +60,7 @@ public final class ClientOperations<C, R> {
   private final PaxosConfig config;
   private final Ticks ticks;
   private final Inbox inbox;
+  private final ProposalQueue<R> queue;
   private final Supplier<SortedSet<NodeId>> awaited;
   private final UserCode userCode;
   private final EndListener proposalEnds;
@@ -99,6 +98,7 @@ public final class ClientOperations<C, R> {
     this.limiter = limiter;
     this.proposals = new PendingOperations<>(limiter);
     this.reads = new PendingOperations<>(limiter);
+    this.queue = new ProposalQueue<>(self, config.batchBytes(), proposals, inbox);
   }
 
   /**
@@ -138,10 +138,7 @@ public final class ClientOperations<C, R> {
     long now = ticks.nanos(); // read once, because reading the clock is expensive
     PendingOperation<R> operation =
         new PendingOperation<>(bytes, now, timeout, userCode, proposalEnds);
-    long sequence = proposals.add(operation);
-    CommandId id = new CommandId(self.node(), self.boot(), sequence);
-    long deadlineTick = ticks.at(now) + ticks.of(timeout);
-    inbox.put(new Event.Proposed(new Command(id, Bytes.wrap(payload)), deadlineTick));
+    queue.add(operation, payload, ticks.at(now) + ticks.of(timeout));
     return operation.future();
   }
 
@@ -332,9 +329,10 @@ public final class ClientOperations<C, R> {
   /** Rejects an event left in the inbox at shutdown if it is a proposal; ignores other events. */
   public void reject(Event event, String why) {
     if (event instanceof Event.Proposed proposed) {
-      proposals.fail(
-          proposed.command().id().sequence(),
-          () -> new RejectedException(RejectionReason.STOPPED, why));
+      for (Command command : proposed.commands()) {
+        proposals.fail(
+            command.id().sequence(), () -> new RejectedException(RejectionReason.STOPPED, why));
+      }
     }
   }
 

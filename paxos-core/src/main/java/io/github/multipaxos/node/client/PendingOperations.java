@@ -28,7 +28,7 @@ public final class PendingOperations<O extends PendingOperation<?>> {
   // All three are powers of two.
   private static final int FIRST_LENGTH = 16;
   private static final int GROWTH = 8;
-  private static final int MAX_LENGTH = 1 << 13;
+  private static final int MAX_LENGTH = 1 << 16;
 
   private final OperationLimiter limiter;
   private final AtomicLong lastNumber = new AtomicLong();

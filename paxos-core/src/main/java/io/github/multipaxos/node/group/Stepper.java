@@ -108,6 +108,16 @@ public final class Stepper {
     epochs.afterStep(core, effects, tick);
   }
 
+  /** Returns whether followers have not been told the commit index, to save a message. */
+  public boolean isAnnouncementHeld() {
+    return dispatcher.isAnnouncementHeld();
+  }
+
+  /** Tells the followers the commit index, because no proposal has come to carry it. */
+  public void announce() {
+    dispatcher.announce();
+  }
+
   public boolean hasEvents() {
     return !inbox.isEmpty();
   }

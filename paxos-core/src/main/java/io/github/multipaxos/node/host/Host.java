@@ -187,6 +187,16 @@ final class Host<C, R> implements StepLoop.Steps {
   }
 
   @Override
+  public boolean isAnnouncementHeld() {
+    return stepper.isAnnouncementHeld();
+  }
+
+  @Override
+  public void announce() {
+    stepper.announce();
+  }
+
+  @Override
   public void lastStep() {
     stepper.lastStep();
     updateLinks();

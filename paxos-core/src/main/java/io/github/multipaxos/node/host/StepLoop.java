@@ -6,7 +6,6 @@ import io.github.multipaxos.node.base.Ticks;
 import io.github.multipaxos.protocol.step.SafetyViolation;
 import java.time.Duration;
 import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledFuture;
@@ -21,6 +20,13 @@ import org.jspecify.annotations.Nullable;
  */
 final class StepLoop {
 
+  /**
+   * How long a leader waits for a proposal that could carry its commit index to the followers. It
+   * is long enough for a caller to wake up and propose again, and short enough for idle followers
+   * to apply a command within a millisecond.
+   */
+  private static final long ANNOUNCE_NANOS = 200_000;
+
   private final FailStop failStop;
   private final AtomicBoolean isAwake = new AtomicBoolean();
   private final CountDownLatch hasEnded = new CountDownLatch(1);
@@ -28,6 +34,7 @@ final class StepLoop {
   private volatile @Nullable ScheduledFuture<?> ticking;
   private volatile @Nullable Thread thread;
   private volatile boolean isClosed;
+  private @Nullable ScheduledFuture<?> announcing; // used by the protocol thread only
 
   /** The work of the protocol thread. */
   interface Steps {
@@ -40,11 +47,17 @@ final class StepLoop {
     /** Processes the events that are waiting, and lets the protocol's timers advance. */
     void step();
 
+    /** Returns whether the commit index waits for a proposal to carry it to the followers. */
+    boolean isAnnouncementHeld();
+
+    /** Sends the commit index by itself. */
+    void announce();
+
     /** Fails the proposals and reads that the protocol has not finished. No step follows. */
     void lastStep();
   }
 
-  private record Started(Executor executor, Runnable onWakeup) {}
+  private record Started(ScheduledExecutorService executor, Runnable onWakeup) {}
 
   StepLoop(FailStop failStop) {
     this.failStop = failStop;
@@ -122,6 +135,39 @@ final class StepLoop {
       steps.lastStep();
     } else {
       steps.step();
+      scheduleAnnouncement(steps);
+    }
+  }
+
+  private void scheduleAnnouncement(Steps steps) {
+    Started now = started;
+    if (!steps.isAnnouncementHeld()) {
+      cancelAnnouncement();
+    } else if (announcing == null && now != null && !steps.hasEvents()) {
+      try {
+        announcing =
+            now.executor().schedule(() -> announce(steps), ANNOUNCE_NANOS, TimeUnit.NANOSECONDS);
+      } catch (RejectedExecutionException e) {
+        steps.announce(); // the executor is ending
+      }
+    }
+  }
+
+  private void announce(Steps steps) {
+    announcing = null;
+    try {
+      if (!failStop.hasFailed()) {
+        steps.announce();
+      }
+    } catch (Throwable e) {
+      failStop.onError("protocol", e);
+    }
+  }
+
+  private void cancelAnnouncement() {
+    if (announcing != null) {
+      announcing.cancel(false);
+      announcing = null;
     }
   }
 
@@ -130,6 +176,7 @@ final class StepLoop {
     if (timer != null) {
       timer.cancel(false);
     }
+    cancelAnnouncement();
     hasEnded.countDown();
   }
 

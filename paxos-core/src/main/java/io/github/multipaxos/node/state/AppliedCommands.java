@@ -2,6 +2,7 @@ package io.github.multipaxos.node.state;
 
 import io.github.multipaxos.collection.RangeSet;
 import io.github.multipaxos.model.CommandId;
+import io.github.multipaxos.model.CommandRun;
 import io.github.multipaxos.model.NodeId;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
@@ -38,18 +39,41 @@ public final class AppliedCommands {
    * it has been applied before or is too old.
    */
   boolean add(CommandId id) {
-    BootCommands latest = byOrigin.get(id.origin());
-    if (latest == null || latest.boot < id.boot()) {
-      latest = new BootCommands(id.boot(), new RangeSet());
-      byOrigin.put(id.origin(), latest);
-    }
+    BootCommands latest = latestOf(id.origin(), id.boot());
     if (latest.boot > id.boot() || !latest.sequences.add(id.sequence())) {
       return false;
     }
+    limitRanges(latest);
+    return true;
+  }
+
+  /**
+   * Records a run, as {@link #add} would for each command, if it is newer than all applied commands
+   * of its origin. Otherwise changes nothing, and returns false.
+   */
+  boolean addIfNewest(CommandRun run) {
+    BootCommands latest = latestOf(run.origin(), run.boot());
+    if (latest.boot > run.boot()
+        || !latest.sequences.addAbove(run.firstSequence(), run.lastSequence())) {
+      return false;
+    }
+    limitRanges(latest);
+    return true;
+  }
+
+  private BootCommands latestOf(NodeId origin, long boot) {
+    BootCommands latest = byOrigin.get(origin);
+    if (latest == null || latest.boot < boot) {
+      latest = new BootCommands(boot, new RangeSet());
+      byOrigin.put(origin, latest);
+    }
+    return latest;
+  }
+
+  private static void limitRanges(BootCommands latest) {
     if (latest.sequences.count() > MAX_RANGES) {
       latest.sequences.closeLowestGap();
     }
-    return true;
   }
 
   /** Returns whether the command has been applied, or is too old to be applied. */

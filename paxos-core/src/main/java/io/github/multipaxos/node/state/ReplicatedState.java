@@ -4,8 +4,8 @@ import io.github.multipaxos.Codec;
 import io.github.multipaxos.Moment;
 import io.github.multipaxos.StateMachine;
 import io.github.multipaxos.model.ClusterConfiguration;
-import io.github.multipaxos.model.Command;
 import io.github.multipaxos.model.CommandId;
+import io.github.multipaxos.model.CommandRun;
 import io.github.multipaxos.model.Decree;
 import io.github.multipaxos.model.Decree.CommandBatch;
 import io.github.multipaxos.model.NodeId;
@@ -65,13 +65,13 @@ public final class ReplicatedState<C, R> {
   /** Receives the outcome of each command. */
   public interface Outcomes<R> {
     /** Called with the result of a command after it has been applied. */
-    void applied(CommandId id, R result);
+    void applied(CommandRun run, int index, R result);
 
     /**
      * Called for a command that is skipped, because it is a duplicate or is too old to be checked
      * for duplicates.
      */
-    void skipped(CommandId id);
+    void skipped(CommandRun run, int index);
   }
 
   /** Returns the last slot applied. Called by any thread. */
@@ -103,20 +103,27 @@ public final class ReplicatedState<C, R> {
     if (decree instanceof CommandBatch batch) {
       timeMillis = Math.max(timeMillis + batch.elapsedMillis(), batch.clockMillis()); // rule T2
       Moment at = at(next);
-      for (Command command : batch.commands()) {
-        if (!applied.add(command.id())) { // rule C6
-          outcomes.skipped(command.id());
-        } else if (!isWitness) {
-          outcomes.applied(command.id(), apply(command, at));
-        }
+      for (CommandRun run : batch.commandList().runs()) {
+        apply(run, at, outcomes);
       }
     } else if (decree instanceof Decree.StopSign sign) {
       requireSupport(sign.next());
       configuration = sign.next();
     }
-    hash.add(next, decree);
+    hash.add(next, decree, configuration.versions());
     prefixes.add(next, hash.value());
     slot = next;
+  }
+
+  private void apply(CommandRun run, Moment at, Outcomes<R> outcomes) throws StateMachineFailure {
+    boolean areAllNew = applied.addIfNewest(run);
+    for (int index = 0; index < run.size(); index++) {
+      if (!areAllNew && !applied.add(run.id(index))) { // rule C6
+        outcomes.skipped(run, index);
+      } else if (!isWitness) {
+        outcomes.applied(run, index, apply(run, index, at));
+      }
+    }
   }
 
   /**
@@ -131,16 +138,16 @@ public final class ReplicatedState<C, R> {
     }
   }
 
-  private C decode(Command command, long next) throws StateMachineFailure {
+  private C decode(CommandRun run, int index, long next) throws StateMachineFailure {
     try {
-      return codec.decode(command.payload().buffer());
+      return codec.decode(run.payload(index));
     } catch (Throwable e) {
       rethrowFatal(e);
       throw new StateMachineFailure(
           "the codec could not decode the command at slot "
               + next
               + ", command "
-              + command.id()
+              + run.id(index)
               + "; change decode() to accept what encode() returned, then restart the node: "
               + e,
           e);
@@ -154,8 +161,8 @@ public final class ReplicatedState<C, R> {
     }
   }
 
-  private R apply(Command command, Moment at) throws StateMachineFailure {
-    C decoded = decode(command, at.slot());
+  private R apply(CommandRun run, int index, Moment at) throws StateMachineFailure {
+    C decoded = decode(run, index, at.slot());
     try {
       R result = machine.apply(decoded, at);
       results.add(result);
@@ -166,7 +173,7 @@ public final class ReplicatedState<C, R> {
           "the state machine threw at slot "
               + at.slot()
               + ", command "
-              + command.id()
+              + run.id(index)
               + ", and its state is unknown; fix the state machine, then restart the node: "
               + e,
           e);

@@ -1,7 +1,9 @@
 package io.github.multipaxos.node.state;
 
+import io.github.multipaxos.model.Bytes;
 import io.github.multipaxos.model.Command;
 import io.github.multipaxos.model.Decree;
+import io.github.multipaxos.model.Versions;
 import java.util.zip.CRC32C;
 
 /**
@@ -22,6 +24,7 @@ final class RollingHash {
     value = to;
   }
 
+  /** Adds a decree as the levels below 4 do: command by command. */
   void add(long slot, Decree decree) {
     add(slot);
     if (decree instanceof Decree.CommandBatch batch) {
@@ -38,6 +41,24 @@ final class RollingHash {
       crc.reset();
       sign.next().toBytes().addTo(crc);
       add(crc.getValue());
+    }
+  }
+
+  /**
+   * Adds a decree as the given versions require. They are those of the configuration in effect at
+   * the slot, and therefore the same on every replica.
+   */
+  void add(long slot, Decree decree, Versions used) {
+    if (used.hasFlatBatches() && decree instanceof Decree.CommandBatch batch) {
+      add(slot);
+      add(batch.clockMillis());
+      add(batch.elapsedMillis());
+      Bytes commands = batch.commandList().encoded();
+      crc.reset();
+      commands.addTo(crc);
+      add((long) commands.size() << Integer.SIZE | crc.getValue());
+    } else {
+      add(slot, decree);
     }
   }
 

@@ -1,7 +1,7 @@
 package io.github.multipaxos.protocol.requests;
 
 import io.github.multipaxos.model.Ballot;
-import io.github.multipaxos.model.Command;
+import io.github.multipaxos.model.CommandRun;
 import io.github.multipaxos.protocol.step.ProtocolConfig;
 import java.util.ArrayList;
 import java.util.List;
@@ -24,7 +24,7 @@ final class Batcher {
 
   /** A batch being filled. */
   private static final class OpenBatch {
-    private final List<Command> commands = new ArrayList<>();
+    private final List<CommandRun> runs = new ArrayList<>(2);
     private long bytes;
   }
 
@@ -36,7 +36,7 @@ final class Batcher {
   }
 
   /** Returns the commands for this leader's next slot; empty if none are queued. */
-  List<Command> forSlot(Ballot ballot, long tick) {
+  List<CommandRun> forSlot(Ballot ballot, long tick) {
     OpenBatch batch = new OpenBatch();
     isForwardedFirst = !isForwardedFirst;
     if (isForwardedFirst) {
@@ -46,7 +46,7 @@ final class Batcher {
       takeOwn(batch, ballot, tick);
       takeForwarded(batch);
     }
-    return batch.commands;
+    return batch.runs;
   }
 
   /**
@@ -55,35 +55,40 @@ final class Batcher {
    * in flight are limited because the transport drops messages when its send queue is full, and
    * retransmitting a command takes far longer than holding it back here.
    */
-  List<Command> forLeader(Ballot ballot, long tick) {
+  List<CommandRun> forLeader(Ballot ballot, long tick) {
     OpenBatch batch = new OpenBatch();
     if (proposals.inFlightBytes() < windowBytes) {
       takeOwn(batch, ballot, tick);
     }
-    return batch.commands;
+    return batch.runs;
   }
 
   private void takeOwn(OpenBatch batch, Ballot ballot, long tick) {
-    while (fits(batch, proposals.peekWaiting())) {
-      add(batch, proposals.submit(ballot, tick));
+    int count = fitting(batch, proposals.peekWaiting());
+    while (count > 0) {
+      add(batch, proposals.submit(count, ballot, tick));
+      count = fitting(batch, proposals.peekWaiting());
     }
   }
 
   private void takeForwarded(OpenBatch batch) {
-    Command next = forwardedCommands.peek();
-    while (fits(batch, next)) {
-      add(batch, next);
-      forwardedCommands.remove();
-      next = forwardedCommands.peek();
+    int count = fitting(batch, forwardedCommands.peek());
+    while (count > 0) {
+      add(batch, forwardedCommands.remove(count));
+      count = fitting(batch, forwardedCommands.peek());
     }
   }
 
-  private boolean fits(OpenBatch batch, @Nullable Command next) {
-    return next != null && (batch.commands.isEmpty() || batch.bytes + next.bytes() <= batchBytes);
+  /** Returns how many of the next commands fit. The first command of a batch always does. */
+  private int fitting(OpenBatch batch, @Nullable CommandRun next) {
+    if (next == null) {
+      return 0;
+    }
+    return Math.max(batch.runs.isEmpty() ? 1 : 0, next.countWithin(batchBytes - batch.bytes));
   }
 
-  private static void add(OpenBatch batch, Command command) {
-    batch.commands.add(command);
-    batch.bytes += command.bytes();
+  private static void add(OpenBatch batch, CommandRun run) {
+    batch.runs.add(run);
+    batch.bytes += run.bytes();
   }
 }

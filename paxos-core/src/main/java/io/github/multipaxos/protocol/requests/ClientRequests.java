@@ -4,7 +4,9 @@ import io.github.multipaxos.message.Forward;
 import io.github.multipaxos.message.ReadIndexResponse;
 import io.github.multipaxos.message.Refused;
 import io.github.multipaxos.model.Ballot;
-import io.github.multipaxos.model.Command;
+import io.github.multipaxos.model.CommandList;
+import io.github.multipaxos.model.CommandRun;
+import io.github.multipaxos.protocol.epoch.CurrentEpoch;
 import io.github.multipaxos.protocol.epoch.VoterClocks;
 import io.github.multipaxos.protocol.proposer.Leadership;
 import io.github.multipaxos.protocol.proposer.Lease;
@@ -28,10 +30,12 @@ public final class ClientRequests {
   private final Reads leasedReads;
   private final ForwardedCommands forwardedCommands;
   private final Batcher batcher;
+  private final CurrentEpoch epoch;
   private Ballot recoveredIn = Ballot.NONE;
 
-  public ClientRequests(ProtocolConfig config, Outbox outbox) {
+  public ClientRequests(ProtocolConfig config, Outbox outbox, CurrentEpoch epoch) {
     this.config = config;
+    this.epoch = epoch;
     this.outbox = outbox;
     this.proposals = new Proposals(outbox, config);
     this.reads = new Reads(outbox, config, false);
@@ -41,7 +45,7 @@ public final class ClientRequests {
   }
 
   public void onProposed(Event.Proposed proposed) {
-    proposals.onProposed(proposed.command(), proposed.deadlineTick());
+    proposals.onProposed(proposed.commands(), proposed.deadlineTick());
   }
 
   /**
@@ -125,11 +129,11 @@ public final class ClientRequests {
    */
   public void propose(Leadership leadership, VoterClocks clocks, long chosenThrough, long tick) {
     while (leadership.hasRoom(chosenThrough)) {
-      List<Command> commands = batcher.forSlot(leadership.ballot(), tick);
+      List<CommandRun> commands = batcher.forSlot(leadership.ballot(), tick);
       if (commands.isEmpty()) {
         return;
       }
-      leadership.propose(clocks.batch(commands), chosenThrough, tick);
+      leadership.propose(clocks.batch(join(commands)), chosenThrough, tick);
     }
   }
 
@@ -138,14 +142,19 @@ public final class ClientRequests {
    * ones (rule C2).
    */
   public void forward(Ballot leader, long tick) {
-    List<Command> commands = batcher.forLeader(leader, tick);
+    List<CommandRun> commands = batcher.forLeader(leader, tick);
     while (!commands.isEmpty()) {
-      outbox.send(leader.node(), new Forward(leader, commands));
+      outbox.send(leader.node(), new Forward(leader, join(commands)));
       commands = batcher.forLeader(leader, tick);
     }
     proposals
         .overdue(leader, tick, config.limits().batchBytes())
-        .forEach(overdue -> outbox.send(leader.node(), new Forward(leader, overdue)));
+        .forEach(overdue -> outbox.send(leader.node(), new Forward(leader, join(overdue))));
+  }
+
+  /** The list stays flat only once no member can return to a release that cannot read it. */
+  private CommandList join(List<CommandRun> runs) {
+    return CommandList.join(runs, epoch.configuration().versions().hasFlatBatches());
   }
 
   /** Requests a read index from the leader, which may be this node itself. */

@@ -6,6 +6,8 @@ import io.github.multipaxos.message.Refused;
 import io.github.multipaxos.model.Ballot;
 import io.github.multipaxos.model.Command;
 import io.github.multipaxos.model.CommandId;
+import io.github.multipaxos.model.CommandList;
+import io.github.multipaxos.model.CommandRun;
 import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.protocol.step.Outbox;
 import java.util.ArrayDeque;
@@ -33,7 +35,7 @@ public final class ForwardedCommands {
 
   private final Outbox outbox;
   private final long backlogBytes;
-  private final Deque<Command> backlog = new ArrayDeque<>();
+  private final Deque<CommandRun> backlog = new ArrayDeque<>();
   private final TreeMap<Origin, RangeSet> seen = new TreeMap<>();
   private Ballot ballot = Ballot.NONE;
   private boolean isLeading;
@@ -64,8 +66,8 @@ public final class ForwardedCommands {
   public void end() {
     isLeading = false;
     SortedMap<NodeId, List<CommandId>> byOrigin = new TreeMap<>();
-    for (Command command : backlog) {
-      byOrigin.computeIfAbsent(command.id().origin(), node -> new ArrayList<>()).add(command.id());
+    for (CommandRun run : backlog) {
+      addIds(run, byOrigin.computeIfAbsent(run.origin(), node -> new ArrayList<>()));
     }
     byOrigin.forEach((node, ids) -> refuse(node, ballot, ids, Refused.Cause.NOT_LEADING));
     backlog.clear();
@@ -79,30 +81,49 @@ public final class ForwardedCommands {
       return;
     }
     List<CommandId> refused = new ArrayList<>();
-    for (Command command : forward.commands()) {
-      if (isFirstCopy(command.id()) && !tryEnqueue(command)) {
-        refused.add(command.id());
+    for (CommandRun run : forward.commandList().runs()) {
+      RangeSet known =
+          seen.computeIfAbsent(new Origin(run.origin(), run.boot()), key -> new RangeSet());
+      if (hasRoomFor(run) && known.addAbove(run.firstSequence(), run.lastSequence())) {
+        enqueue(run);
+      } else {
+        enqueueEach(run, known, refused);
       }
     }
     refuse(from, ballot, refused, isLeading ? Refused.Cause.OVERLOADED : Refused.Cause.NOT_LEADING);
   }
 
   /**
-   * Records a command id, and returns false if it is a duplicate. Only the first copy of a command
-   * is queued or refused; retransmissions are ignored (rule C2).
+   * Handles a run that may contain duplicates, or does not fit. Only the first copy of a command is
+   * queued or refused; retransmissions are ignored (rule C2).
    */
-  private boolean isFirstCopy(CommandId id) {
-    Origin origin = new Origin(id.origin(), id.boot());
-    return seen.computeIfAbsent(origin, key -> new RangeSet()).add(id.sequence());
+  private void enqueueEach(CommandRun run, RangeSet known, List<CommandId> refused) {
+    for (int index = 0; index < run.size(); index++) {
+      if (known.add(run.firstSequence() + index)) {
+        CommandRun one = run.slice(index, index + 1);
+        if (hasRoomFor(one)) {
+          // A copy, because a view would keep more bytes in memory than the backlog counts.
+          enqueue(CommandList.join(List.of(one), false).runs().get(0));
+        } else {
+          refused.add(one.id(0));
+        }
+      }
+    }
   }
 
-  private boolean tryEnqueue(Command command) {
-    if (!isLeading || bytes + command.bytes() > backlogBytes) {
-      return false;
+  private boolean hasRoomFor(CommandRun run) {
+    return isLeading && bytes + run.bytes() <= backlogBytes;
+  }
+
+  private void enqueue(CommandRun run) {
+    backlog.add(run);
+    bytes += run.bytes();
+  }
+
+  private static void addIds(CommandRun run, List<CommandId> ids) {
+    for (int index = 0; index < run.size(); index++) {
+      ids.add(run.id(index));
     }
-    backlog.add(command);
-    bytes += command.bytes();
-    return true;
   }
 
   private void refuse(
@@ -113,13 +134,19 @@ public final class ForwardedCommands {
     }
   }
 
-  /** Returns the command that has waited longest, or null. */
-  @Nullable Command peek() {
+  /** Returns the commands that have waited longest, or null. */
+  @Nullable CommandRun peek() {
     return backlog.peek();
   }
 
-  /** Removes the command that has waited longest. */
-  void remove() {
-    bytes -= backlog.remove().bytes();
+  /** Removes and returns the first {@code count} commands of {@link #peek}. */
+  CommandRun remove(int count) {
+    CommandRun run = backlog.remove();
+    if (count < run.size()) {
+      backlog.addFirst(run.slice(count, run.size()));
+    }
+    CommandRun removed = run.slice(0, count);
+    bytes -= removed.bytes();
+    return removed;
   }
 }

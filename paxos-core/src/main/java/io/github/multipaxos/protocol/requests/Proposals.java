@@ -2,25 +2,22 @@ package io.github.multipaxos.protocol.requests;
 
 import io.github.multipaxos.message.Refused;
 import io.github.multipaxos.model.Ballot;
-import io.github.multipaxos.model.Command;
 import io.github.multipaxos.model.CommandId;
+import io.github.multipaxos.model.CommandList;
+import io.github.multipaxos.model.CommandRun;
 import io.github.multipaxos.model.Decree;
 import io.github.multipaxos.model.NodeId;
+import io.github.multipaxos.protocol.requests.PendingRuns.Pending;
 import io.github.multipaxos.protocol.step.Outbox;
-import io.github.multipaxos.protocol.step.Outcome;
 import io.github.multipaxos.protocol.step.Outcome.Rejected;
 import io.github.multipaxos.protocol.step.Outcome.RejectedCode;
 import io.github.multipaxos.protocol.step.Outcome.Unknown;
 import io.github.multipaxos.protocol.step.Outcome.UnknownCode;
 import io.github.multipaxos.protocol.step.ProtocolConfig;
 import io.github.multipaxos.protocol.step.ProtocolTiming;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Deque;
 import java.util.List;
-import java.util.SortedMap;
-import java.util.TreeMap;
-import java.util.function.Predicate;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -34,20 +31,14 @@ import org.jspecify.annotations.Nullable;
 public final class Proposals {
 
   private static final long NOTHING_LOST = -1;
+  private static final long NO_PROBE = Long.MIN_VALUE;
 
   private final Outbox outbox;
   private final NodeId self;
   private final long boot;
   private final int retransmitTicks;
   private final ProtocolTiming timing;
-  private final SequenceMap<Pending> bySequence = new SequenceMap<>();
-  private final Deque<Pending> waiting = new ArrayDeque<>();
-
-  /**
-   * Commands to resubmit after a leader change, by sequence number. They are sent before the new
-   * commands in {@link #waiting}.
-   */
-  private final SortedMap<Long, Pending> retries = new TreeMap<>();
+  private final PendingRuns runs = new PendingRuns();
 
   private long earliestDeadline = Long.MAX_VALUE;
 
@@ -55,10 +46,10 @@ public final class Proposals {
   private long overdueTick = Long.MAX_VALUE;
 
   /**
-   * The newest retransmitted command, used to detect message loss: once it is committed, older
-   * commands that are still pending count as lost.
+   * The sequence number of the newest retransmitted command, used to detect message loss: once it
+   * is committed, older commands that are still pending count as lost.
    */
-  private @Nullable Pending probe;
+  private long probe = NO_PROBE;
 
   /** The tick in which {@link #probe} was last sent before its retransmission. */
   private long probeTick;
@@ -72,30 +63,6 @@ public final class Proposals {
    */
   private long lostThroughTick = NOTHING_LOST;
 
-  private long inFlightBytes;
-
-  private static final class Pending {
-    private final Command command;
-    private final long deadlineTick;
-    private Ballot submittedIn = Ballot.NONE;
-    private long sentTick;
-    private boolean mayBeProposed;
-    private boolean isDone;
-
-    private Pending(Command command, long deadlineTick) {
-      this.command = command;
-      this.deadlineTick = deadlineTick;
-    }
-
-    private boolean isWaiting() {
-      return submittedIn.equals(Ballot.NONE);
-    }
-
-    private long sequence() {
-      return command.id().sequence();
-    }
-  }
-
   public Proposals(Outbox outbox, ProtocolConfig config) {
     this.outbox = outbox;
     this.self = config.self();
@@ -104,36 +71,30 @@ public final class Proposals {
     this.retransmitTicks = config.timing().retransmitTicks();
   }
 
-  public void onProposed(Command command, long deadlineTick) {
-    Pending pending = new Pending(command, deadlineTick);
-    bySequence.add(pending.sequence(), pending);
-    waiting.add(pending);
+  public void onProposed(CommandList commands, long deadlineTick) {
+    for (CommandRun run : commands.runs()) {
+      runs.add(run, deadlineTick);
+    }
     earliestDeadline = Math.min(earliestDeadline, deadlineTick);
   }
 
-  /** Returns the next command to submit, or null: retries first, then new commands in order. */
-  @Nullable Command peekWaiting() {
-    if (!retries.isEmpty()) {
-      return retries.get(retries.firstKey()).command;
-    }
-    while (!waiting.isEmpty() && waiting.peek().isDone) {
-      waiting.remove();
-    }
-    Pending next = waiting.peek();
-    return next == null ? null : next.command;
+  /** Returns the next commands to submit, or null. Retries come first, because they are older. */
+  @Nullable CommandRun peekWaiting() {
+    Pending next = runs.firstWaiting();
+    return next == null ? null : next.run();
   }
 
   /**
-   * Dequeues the next waiting command, marks it as submitted to the leader of {@code ballot}, and
-   * returns it. Call only after {@link #peekWaiting} has returned a command.
+   * Marks the first {@code count} commands of {@link #peekWaiting} as submitted to the leader of
+   * {@code ballot}, and returns them.
    */
-  public Command submit(Ballot ballot, long tick) {
-    Pending pending = retries.isEmpty() ? waiting.remove() : retries.remove(retries.firstKey());
-    pending.submittedIn = ballot;
+  public CommandRun submit(int count, Ballot ballot, long tick) {
+    Pending pending = Objects.requireNonNull(runs.firstWaiting());
+    runs.keepFirst(pending, count);
+    runs.submit(pending, ballot);
     pending.sentTick = tick;
     overdueTick = Math.min(overdueTick, tick + retransmitTicks);
-    inFlightBytes += pending.command.bytes();
-    return pending.command;
+    return pending.run();
   }
 
   /**
@@ -141,14 +102,7 @@ public final class Proposals {
    * chosen, in bytes.
    */
   long inFlightBytes() {
-    return inFlightBytes;
-  }
-
-  /** Stops counting the command in {@link #inFlightBytes}. */
-  private void releaseBytes(Pending pending) {
-    if (!pending.isWaiting()) {
-      inFlightBytes -= pending.command.bytes();
-    }
+    return runs.inFlightBytes();
   }
 
   /**
@@ -157,26 +111,26 @@ public final class Proposals {
    */
   void onChosen(Decree decree) {
     if (decree instanceof Decree.CommandBatch batch) {
-      for (Command command : batch.commands()) {
-        CommandId id = command.id();
-        if (id.origin().equals(self) && id.boot() == boot) {
-          onApplied(id.sequence());
+      for (CommandRun run : batch.commandList().runs()) {
+        if (run.origin().equals(self) && run.boot() == boot) {
+          forget(run.firstSequence(), run.lastSequence());
         }
       }
     }
   }
 
-  /** Stops tracking a command that has been chosen or applied. */
+  /** Stops tracking a command that has been applied. */
   void onApplied(long sequence) {
-    Pending pending = bySequence.remove(sequence);
-    if (pending != null) {
-      if (pending == probe) {
-        probe = null;
+    forget(sequence, sequence);
+  }
+
+  private void forget(long first, long last) {
+    for (Pending pending : runs.isolate(first, last)) {
+      if (pending.run().firstSequence() <= probe && probe <= pending.run().lastSequence()) {
+        probe = NO_PROBE;
         lostThroughTick = probeTick;
       }
-      releaseBytes(pending);
-      pending.isDone = true;
-      retries.remove(sequence);
+      runs.remove(pending);
     }
   }
 
@@ -186,46 +140,38 @@ public final class Proposals {
    */
   void onRefused(Refused refused) {
     for (CommandId id : refused.ids()) {
-      Pending pending = id.boot() == boot ? bySequence.get(id.sequence()) : null;
-      if (pending != null && pending.submittedIn.equals(refused.ballot())) {
-        switch (refused.reason()) {
-          case OVERLOADED -> fail(pending, RejectedCode.OVERLOADED, UnknownCode.LEADER_CHANGED);
-          case NOT_LEADING -> requeue(pending);
-          case UNKNOWN_BALLOT -> {
-            pending.mayBeProposed = true;
-            requeue(pending);
-          }
+      if (id.boot() == boot) {
+        runs.isolate(id.sequence(), id.sequence()).forEach(pending -> onRefused(pending, refused));
+      }
+    }
+  }
+
+  private void onRefused(Pending pending, Refused refused) {
+    if (pending.submittedIn().equals(refused.ballot())) {
+      switch (refused.reason()) {
+        case OVERLOADED -> fail(pending, RejectedCode.OVERLOADED, UnknownCode.LEADER_CHANGED);
+        case NOT_LEADING -> runs.requeue(pending);
+        case UNKNOWN_BALLOT -> {
+          pending.mayBeProposed = true;
+          runs.requeue(pending);
         }
       }
     }
   }
 
-  private void requeue(Pending pending) {
-    releaseBytes(pending);
-    pending.submittedIn = Ballot.NONE;
-    retries.put(pending.sequence(), pending);
-  }
-
   /**
-   * Reports the failure of a command that is not known to be chosen. The command is rejected only
-   * if no leader can have proposed it; otherwise its outcome is unknown (rules C1 and C3).
+   * Reports the failure of commands that are not known to be chosen. They are rejected only if no
+   * leader can have proposed them; otherwise their outcome is unknown (rules C1 and C3).
    */
   private void fail(Pending pending, RejectedCode ifCertain, UnknownCode otherwise) {
     boolean isOverloaded = ifCertain == RejectedCode.OVERLOADED;
     boolean isCertain = (pending.isWaiting() || isOverloaded) && !pending.mayBeProposed;
-    fail(
-        pending,
-        isCertain
-            ? new Rejected(pending.sequence(), ifCertain)
-            : new Unknown(pending.sequence(), otherwise));
-  }
-
-  private void fail(Pending pending, Outcome outcome) {
-    releaseBytes(pending);
-    pending.isDone = true;
-    bySequence.remove(pending.sequence());
-    retries.remove(pending.sequence());
-    outbox.outcome(outcome);
+    runs.remove(pending);
+    for (int index = 0; index < pending.run().size(); index++) {
+      long sequence = pending.run().firstSequence() + index;
+      outbox.outcome(
+          isCertain ? new Rejected(sequence, ifCertain) : new Unknown(sequence, otherwise));
+    }
   }
 
   /**
@@ -235,10 +181,10 @@ public final class Proposals {
    * already committed and are not retried.
    */
   void onRecovered(Ballot ballot) {
-    for (Pending pending : bySequence.values()) {
-      if (!pending.isWaiting() && pending.submittedIn.isBelow(ballot)) {
+    for (Pending pending : runs.all()) {
+      if (!pending.isWaiting() && pending.submittedIn().isBelow(ballot)) {
         pending.mayBeProposed = true;
-        requeue(pending);
+        runs.requeue(pending);
       }
     }
   }
@@ -248,31 +194,24 @@ public final class Proposals {
     if (tick < earliestDeadline) {
       return;
     }
-    failAll(pending -> pending.deadlineTick <= tick, RejectedCode.DEADLINE, UnknownCode.DEADLINE);
-    waiting.removeIf(pending -> pending.isDone); // only drained while there is a leader
     earliestDeadline = Long.MAX_VALUE;
-    for (Pending pending : bySequence.values()) {
-      earliestDeadline = Math.min(earliestDeadline, pending.deadlineTick);
+    for (Pending pending : runs.all()) {
+      if (pending.deadlineTick() <= tick) {
+        fail(pending, RejectedCode.DEADLINE, UnknownCode.DEADLINE);
+      } else {
+        earliestDeadline = Math.min(earliestDeadline, pending.deadlineTick());
+      }
     }
   }
 
   /** Fails all commands, because the node is closing. */
   void close() {
-    failAll(pending -> true, RejectedCode.STOPPED, UnknownCode.STOPPED);
-    waiting.clear();
-  }
-
-  private void failAll(Predicate<Pending> which, RejectedCode ifCertain, UnknownCode otherwise) {
-    for (Pending pending : bySequence.values()) {
-      if (which.test(pending)) {
-        fail(pending, ifCertain, otherwise);
-      }
-    }
+    runs.all().forEach(pending -> fail(pending, RejectedCode.STOPPED, UnknownCode.STOPPED));
   }
 
   /**
-   * Returns commands to be forwarded again to the leader of {@code ballot}, in batches of about
-   * {@code batchBytes}. The leader ignores duplicates (rule C2).
+   * Returns commands to be forwarded again to the leader of {@code ballot}, in batches of at most
+   * {@code batchBytes}, or of one command. The leader ignores duplicates (rule C2).
    *
    * <p>A command is overdue if it is not chosen one retransmission interval after it was sent. It
    * may still be queued at the leader, or may have been lost. To avoid needless traffic, only the
@@ -280,7 +219,7 @@ public final class Proposals {
    * older pending command is considered lost, because the leader handles commands in arrival order.
    * The lost commands are then forwarded again at once.
    */
-  public List<List<Command>> overdue(Ballot ballot, long tick, long batchBytes) {
+  public List<List<CommandRun>> overdue(Ballot ballot, long tick, long batchBytes) {
     boolean areLost = lostThroughTick != NOTHING_LOST;
     if (!areLost && tick < Math.max(overdueTick, nextProbeTick)) {
       return List.of();
@@ -294,17 +233,16 @@ public final class Proposals {
     } else if (!batches.isEmpty()) {
       batches = batches.subList(batches.size() - 1, batches.size());
       List<Pending> newest = batches.get(0);
-      probe = newest.get(newest.size() - 1);
-      probeTick = probe.sentTick;
+      Pending last = newest.get(newest.size() - 1);
+      probe = last.run().lastSequence();
+      probeTick = last.sentTick;
       overdueTick = tick + retransmitTicks; // the older ones wait for its answer
-      long bytes = newest.stream().mapToLong(pending -> pending.command.bytes()).sum();
+      long bytes = newest.stream().mapToLong(pending -> pending.run().bytes()).sum();
       nextProbeTick =
           tick + Math.min(timing.slowLineTicks(10 * bytes), 4L * timing.electionTicks());
     }
     batches.forEach(batch -> batch.forEach(pending -> pending.sentTick = tick));
-    return batches.stream()
-        .map(batch -> batch.stream().map(pending -> pending.command).toList())
-        .toList();
+    return batches.stream().map(batch -> batch.stream().map(Pending::run).toList()).toList();
   }
 
   /**
@@ -314,21 +252,21 @@ public final class Proposals {
    */
   private List<List<Pending>> sentThrough(long throughTick, Ballot ballot, long batchBytes) {
     List<List<Pending>> batches = new ArrayList<>();
-    long bytes = batchBytes;
-    for (Pending pending : bySequence.values()) {
-      if (!pending.submittedIn.equals(ballot)) {
+    long bytes = 0;
+    for (Pending pending : runs.all()) {
+      if (!pending.submittedIn().equals(ballot)) {
         continue;
       }
       if (pending.sentTick > throughTick) {
         overdueTick = Math.min(overdueTick, pending.sentTick + retransmitTicks);
         continue;
       }
-      if (bytes >= batchBytes) {
+      if (batches.isEmpty() || bytes + pending.run().bytes() > batchBytes) {
         batches.add(new ArrayList<>());
         bytes = 0;
       }
       batches.get(batches.size() - 1).add(pending);
-      bytes += pending.command.bytes();
+      bytes += pending.run().bytes();
     }
     return batches;
   }

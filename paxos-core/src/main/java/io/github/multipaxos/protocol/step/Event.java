@@ -6,6 +6,7 @@ import io.github.multipaxos.message.Message;
 import io.github.multipaxos.message.Message.Prepare;
 import io.github.multipaxos.model.ClusterConfiguration;
 import io.github.multipaxos.model.Command;
+import io.github.multipaxos.model.CommandList;
 import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.model.SnapshotId;
 import io.github.multipaxos.model.StateHash;
@@ -44,13 +45,18 @@ public sealed interface Event {
   record Received(NodeId from, Message message) implements Event {}
 
   /**
-   * A client of this node proposes a command.
+   * Clients of this node propose commands.
    *
-   * @param command the command; its id consists of this node's id, its boot count and an unused
+   * @param commands the commands; each id consists of this node's id, its boot count and an unused
    *     sequence number
-   * @param deadlineTick the tick in which the operation times out
+   * @param deadlineTick the tick in which the operations time out
    */
-  record Proposed(Command command, long deadlineTick) implements Event {}
+  record Proposed(CommandList commands, long deadlineTick) implements Event {
+    /** Proposes a single command. */
+    public Proposed(Command command, long deadlineTick) {
+      this(CommandList.copyOf(List.of(command)), deadlineTick);
+    }
+  }
 
   /** A client of this node requests a read. */
   sealed interface ClientRead extends Event {

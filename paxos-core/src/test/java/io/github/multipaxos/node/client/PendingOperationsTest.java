@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 class PendingOperationsTest {
 
   /** Many more operations than places, so that most numbers find their place taken. */
-  private static final int MANY = 30_000;
+  private static final int MANY = 160_000;
 
   private final OperationLimiter limiter =
       new OperationLimiter(MANY, Long.MAX_VALUE, Duration.ofMillis(1));
@@ -75,7 +75,7 @@ class PendingOperationsTest {
     for (int i = 0; i < MANY / 2; i++) {
       pending.add(acquired());
     }
-    assertThat(pending.capacity()).isEqualTo(8192);
+    assertThat(pending.capacity()).isEqualTo(65_536);
   }
 
   @Test

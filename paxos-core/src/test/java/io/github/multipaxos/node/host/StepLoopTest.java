@@ -34,6 +34,10 @@ class StepLoopTest {
   private final ScheduledExecutorService executor = Executors.newSingleThreadScheduledExecutor();
   private final AtomicInteger lastSteps = new AtomicInteger();
 
+  private final AtomicInteger announcements = new AtomicInteger();
+  private final AtomicInteger stepsThatHold = new AtomicInteger();
+
+  private boolean isHeld;
   private boolean isTickDue = true;
   private RuntimeException thrown = null;
 
@@ -52,9 +56,21 @@ class StepLoopTest {
     public void step() {
       turns.add(Thread.currentThread());
       inbox.drainTo(NodeId.of(1), new ArrayList<>());
+      isHeld = stepsThatHold.getAndDecrement() > 0;
       if (thrown != null) {
         throw thrown;
       }
+    }
+
+    @Override
+    public boolean isAnnouncementHeld() {
+      return isHeld;
+    }
+
+    @Override
+    public void announce() {
+      isHeld = false;
+      announcements.incrementAndGet();
     }
 
     @Override
@@ -92,6 +108,20 @@ class StepLoopTest {
 
     await().until(inbox::isEmpty);
     assertThat(new TreeSet<>(turns.stream().map(Thread::getId).toList())).hasSize(1);
+  }
+
+  @Test
+  void announcesTheCommitIndexWithoutWaitingForATick() {
+    isTickDue = false;
+    stepsThatHold.set(1);
+    start();
+    await().until(() -> announcements.get() == 1);
+
+    stepsThatHold.set(1);
+    inbox.put(new Event.Admitted());
+
+    await().until(() -> announcements.get() == 2);
+    assertThat(turns).hasSize(2);
   }
 
   @Test

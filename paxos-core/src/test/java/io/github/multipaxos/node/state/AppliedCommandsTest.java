@@ -3,6 +3,8 @@ package io.github.multipaxos.node.state;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.multipaxos.model.CommandId;
+import io.github.multipaxos.model.CommandList;
+import io.github.multipaxos.model.CommandRun;
 import io.github.multipaxos.model.NodeId;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -10,6 +12,8 @@ import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.util.Collections;
+import java.util.Random;
 import org.junit.jupiter.api.Test;
 
 /** Rule C6. */
@@ -41,6 +45,30 @@ class AppliedCommandsTest {
     assertThat(applied.add(id(1, 1, 5))).isFalse();
     assertThat(applied.add(id(1, 1, 4))).isTrue();
     assertThat(applied.add(id(2, 1, 5))).isTrue();
+  }
+
+  @Test
+  void recordsARunAsItRecordsItsCommands() {
+    Random random = new Random(1);
+    AppliedCommands oneByOne = new AppliedCommands();
+    int wholeRuns = 0;
+    for (int i = 0; i < 1000; i++) {
+      CommandId first =
+          id(1 + random.nextInt(2), (i + random.nextInt(20)) / 200, i + random.nextInt(12));
+      CommandRun run =
+          CommandList.numbered(first, Collections.nCopies(1 + random.nextInt(4), new byte[0]))
+              .runs()
+              .get(0);
+
+      boolean areAllNew = applied.addIfNewest(run);
+
+      wholeRuns += areAllNew ? 1 : 0;
+      for (int index = 0; index < run.size(); index++) {
+        assertThat(areAllNew || applied.add(run.id(index))).isEqualTo(oneByOne.add(run.id(index)));
+      }
+      assertThat(written(applied)).isEqualTo(written(oneByOne));
+    }
+    assertThat(wholeRuns).isBetween(100, 900);
   }
 
   @Test

@@ -7,6 +7,7 @@ import io.github.multipaxos.model.Bytes;
 import io.github.multipaxos.model.ClusterConfiguration;
 import io.github.multipaxos.model.Command;
 import io.github.multipaxos.model.CommandId;
+import io.github.multipaxos.model.CommandRun;
 import io.github.multipaxos.model.Decree;
 import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.node.base.NodeSettings;
@@ -43,10 +44,10 @@ public class CheckpointTest {
   /** No client waits for the outcome. */
   public static final class NoClients implements ReplicatedState.Outcomes<String> {
     @Override
-    public void applied(CommandId id, String result) {}
+    public void applied(CommandRun run, int index, String result) {}
 
     @Override
-    public void skipped(CommandId id) {}
+    public void skipped(CommandRun run, int index) {}
   }
 
   private void apply(ReplicatedState<String, String> to, long slot, Decree decree)
@@ -56,13 +57,13 @@ public class CheckpointTest {
         decree,
         new ReplicatedState.Outcomes<>() {
           @Override
-          public void applied(CommandId id, String result) {
-            outcomes.add(id.sequence() + ":" + result);
+          public void applied(CommandRun run, int index, String result) {
+            outcomes.add(run.id(index).sequence() + ":" + result);
           }
 
           @Override
-          public void skipped(CommandId id) {
-            outcomes.add(id.sequence() + " passed over");
+          public void skipped(CommandRun run, int index) {
+            outcomes.add(run.id(index).sequence() + " passed over");
           }
         });
   }

@@ -8,6 +8,7 @@ import io.github.multipaxos.StateMachine;
 import io.github.multipaxos.model.Bytes;
 import io.github.multipaxos.model.Command;
 import io.github.multipaxos.model.CommandId;
+import io.github.multipaxos.model.CommandRun;
 import io.github.multipaxos.model.Decree;
 import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.model.StateHash;
@@ -104,10 +105,10 @@ class DivergenceTest {
   private static ReplicatedState.Outcomes<Object> noClients() {
     return new ReplicatedState.Outcomes<>() {
       @Override
-      public void applied(CommandId id, Object result) {}
+      public void applied(CommandRun run, int index, Object result) {}
 
       @Override
-      public void skipped(CommandId id) {}
+      public void skipped(CommandRun run, int index) {}
     };
   }
 

@@ -5,17 +5,23 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.github.multipaxos.model.Bytes;
 import io.github.multipaxos.model.Command;
 import io.github.multipaxos.model.CommandId;
+import io.github.multipaxos.model.CommandList;
 import io.github.multipaxos.model.Decree;
 import io.github.multipaxos.model.Decree.CommandBatch;
 import io.github.multipaxos.model.NodeId;
+import io.github.multipaxos.model.Versions;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class RollingHashTest {
 
   private static final Command RED = command(1, 1, 1, "red");
   private static final Command BLUE = command(1, 1, 2, "blue");
+
+  private Versions used = new Versions(3, 1);
 
   private static Command command(int node, long boot, long sequence, String text) {
     return new Command(new CommandId(NodeId.of(node), boot, sequence), Bytes.utf8(text));
@@ -26,10 +32,10 @@ class RollingHashTest {
   }
 
   /** Returns the hash over these decrees, in slots from 1 on. */
-  private static long over(Decree... decrees) {
+  private long over(Decree... decrees) {
     RollingHash hash = new RollingHash();
     for (int i = 0; i < decrees.length; i++) {
-      hash.add(i + 1, decrees[i]);
+      hash.add(i + 1, decrees[i], used);
     }
     return hash.value();
   }
@@ -42,8 +48,10 @@ class RollingHashTest {
         .isEqualTo(over(batch(9, RED), Decree.Noop.INSTANCE, batch(9, BLUE)));
   }
 
-  @Test
-  void differsWhereAnythingDiffers() {
+  @ParameterizedTest
+  @ValueSource(ints = {3, 4})
+  void differsWhereAnythingDiffers(int level) {
+    used = new Versions(level, 1);
     List<Long> hashes = new ArrayList<>();
     hashes.add(over());
     hashes.add(over(batch(9, RED), batch(9, BLUE)));
@@ -61,6 +69,19 @@ class RollingHashTest {
     hashes.add(over(batch(9, RED), batch(9, RED)));
 
     assertThat(hashes).doesNotHaveDuplicates();
+  }
+
+  @Test
+  void dependsOnTheLevelAndNotOnHowABatchHasTravelled() {
+    CommandList commands = CommandList.copyOf(List.of(RED, BLUE));
+    Decree rebuilt = new CommandBatch(9, 0, commands);
+    Decree flat = new CommandBatch(9, 0, CommandList.decode(commands.encoded()));
+    long before = over(rebuilt);
+    assertThat(over(flat)).isEqualTo(before);
+
+    used = new Versions(4, 1);
+
+    assertThat(over(flat)).isEqualTo(over(rebuilt)).isNotEqualTo(before);
   }
 
   @Test

@@ -13,11 +13,13 @@ import io.github.multipaxos.message.Message.Accept;
 import io.github.multipaxos.message.Message.Prepare;
 import io.github.multipaxos.message.Message.Promise;
 import io.github.multipaxos.model.Ballot;
+import io.github.multipaxos.model.CommandList;
 import io.github.multipaxos.model.Decree;
 import io.github.multipaxos.protocol.Samples;
 import io.github.multipaxos.protocol.Solo;
 import io.github.multipaxos.protocol.requests.Proposals;
 import io.github.multipaxos.protocol.step.Outbox;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** Rule P11: a large message is not repeated while a slow line may still carry it. */
@@ -85,8 +87,8 @@ class SlowLineRetransmissionTest {
   void forwardsALargeCommandAgainOnlyRarely() {
     Proposals proposals = new Proposals(new Outbox(NODE_1), Samples.config(1, 3));
     Ballot leader = ballot(1, 2);
-    proposals.onProposed(command(1, 1, 256 << 10), 1000);
-    proposals.submit(leader, 0);
+    proposals.onProposed(CommandList.copyOf(List.of(command(1, 1, 256 << 10))), 1000);
+    proposals.submit(1, leader, 0);
     int repeats = 0;
 
     for (long tick = 1; tick <= 8 * ELECTION_TICKS; tick++) {

@@ -11,6 +11,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.github.multipaxos.message.Forward;
 import io.github.multipaxos.model.Ballot;
 import io.github.multipaxos.model.Command;
+import io.github.multipaxos.model.CommandList;
+import io.github.multipaxos.model.CommandRun;
 import io.github.multipaxos.protocol.Samples;
 import io.github.multipaxos.protocol.step.Outbox;
 import io.github.multipaxos.protocol.step.ProtocolConfig;
@@ -27,9 +29,11 @@ class BatcherTest {
   private final Batcher batcher = new Batcher(config(1, 3), proposals, forwardedCommands);
 
   private void own(Command... commands) {
-    for (Command command : commands) {
-      proposals.onProposed(command, 100);
-    }
+    proposals.onProposed(CommandList.copyOf(List.of(commands)), 100);
+  }
+
+  private static List<Command> commands(List<CommandRun> runs) {
+    return CommandList.join(runs, false);
   }
 
   private void forwarded(Command... commands) {
@@ -39,8 +43,8 @@ class BatcherTest {
 
   @Test
   void returnsNothingIfNoCommandWaits() {
-    assertThat(batcher.forSlot(BALLOT, 0)).isEmpty();
-    assertThat(batcher.forLeader(BALLOT, 0)).isEmpty();
+    assertThat(commands(batcher.forSlot(BALLOT, 0))).isEmpty();
+    assertThat(commands(batcher.forLeader(BALLOT, 0))).isEmpty();
   }
 
   /** A batch has 312 bytes. A command of 36 bytes takes 156, one of 37 bytes takes 157. */
@@ -48,18 +52,19 @@ class BatcherTest {
   void fillsABatchExactlyUpToItsLimit() {
     own(command(1, 1, 36), command(1, 2, 36), command(1, 3, 36), command(1, 4, 37));
 
-    assertThat(batcher.forLeader(BALLOT, 0)).containsExactly(command(1, 1, 36), command(1, 2, 36));
-    assertThat(batcher.forLeader(BALLOT, 0)).containsExactly(command(1, 3, 36));
-    assertThat(batcher.forLeader(BALLOT, 0)).containsExactly(command(1, 4, 37));
-    assertThat(batcher.forLeader(BALLOT, 0)).isEmpty();
+    assertThat(commands(batcher.forLeader(BALLOT, 0)))
+        .containsExactly(command(1, 1, 36), command(1, 2, 36));
+    assertThat(commands(batcher.forLeader(BALLOT, 0))).containsExactly(command(1, 3, 36));
+    assertThat(commands(batcher.forLeader(BALLOT, 0))).containsExactly(command(1, 4, 37));
+    assertThat(commands(batcher.forLeader(BALLOT, 0))).isEmpty();
   }
 
   @Test
   void givesACommandLargerThanABatchByItself() {
     own(command(1, 1, 5000), command(1, 2));
 
-    assertThat(batcher.forSlot(BALLOT, 0)).containsExactly(command(1, 1, 5000));
-    assertThat(batcher.forSlot(BALLOT, 0)).containsExactly(command(1, 2));
+    assertThat(commands(batcher.forSlot(BALLOT, 0))).containsExactly(command(1, 1, 5000));
+    assertThat(commands(batcher.forSlot(BALLOT, 0))).containsExactly(command(1, 2));
   }
 
   @Test
@@ -67,10 +72,10 @@ class BatcherTest {
     own(command(1, 1), command(1, 2), command(1, 3));
     forwarded(command(2, 1), command(2, 2), command(2, 3));
 
-    assertThat(batcher.forSlot(BALLOT, 0)).containsExactly(command(2, 1), command(2, 2));
-    assertThat(batcher.forSlot(BALLOT, 0)).containsExactly(command(1, 1), command(1, 2));
-    assertThat(batcher.forSlot(BALLOT, 0)).containsExactly(command(2, 3), command(1, 3));
-    assertThat(batcher.forSlot(BALLOT, 0)).isEmpty();
+    assertThat(commands(batcher.forSlot(BALLOT, 0))).containsExactly(command(2, 1), command(2, 2));
+    assertThat(commands(batcher.forSlot(BALLOT, 0))).containsExactly(command(1, 1), command(1, 2));
+    assertThat(commands(batcher.forSlot(BALLOT, 0))).containsExactly(command(2, 3), command(1, 3));
+    assertThat(commands(batcher.forSlot(BALLOT, 0))).isEmpty();
   }
 
   @Test
@@ -78,8 +83,8 @@ class BatcherTest {
     forwarded(command(2, 1));
     own(command(1, 1));
 
-    assertThat(batcher.forLeader(BALLOT, 0)).containsExactly(command(1, 1));
-    assertThat(batcher.forLeader(BALLOT, 0)).isEmpty();
+    assertThat(commands(batcher.forLeader(BALLOT, 0))).containsExactly(command(1, 1));
+    assertThat(commands(batcher.forLeader(BALLOT, 0))).isEmpty();
   }
 
   @Test
@@ -90,12 +95,13 @@ class BatcherTest {
       own(command(1, sequence, 36));
     }
 
-    assertThat(careful.forLeader(BALLOT, 0)).hasSize(2);
-    assertThat(careful.forLeader(BALLOT, 0)).hasSize(2);
-    assertThat(careful.forLeader(BALLOT, 0)).isEmpty();
+    assertThat(commands(careful.forLeader(BALLOT, 0))).hasSize(2);
+    assertThat(commands(careful.forLeader(BALLOT, 0))).hasSize(2);
+    assertThat(commands(careful.forLeader(BALLOT, 0))).isEmpty();
     proposals.onChosen(batch(command(1, 2, 36)));
 
-    assertThat(careful.forLeader(BALLOT, 0)).containsExactly(command(1, 5, 36), command(1, 6, 36));
-    assertThat(careful.forLeader(BALLOT, 0)).isEmpty();
+    assertThat(commands(careful.forLeader(BALLOT, 0)))
+        .containsExactly(command(1, 5, 36), command(1, 6, 36));
+    assertThat(commands(careful.forLeader(BALLOT, 0))).isEmpty();
   }
 }

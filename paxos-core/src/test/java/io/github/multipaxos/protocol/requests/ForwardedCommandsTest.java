@@ -40,9 +40,8 @@ class ForwardedCommandsTest {
 
   private List<Command> takeAll() {
     List<Command> taken = new ArrayList<>();
-    for (Command next = forwardedCommands.peek(); next != null; next = forwardedCommands.peek()) {
-      taken.add(next);
-      forwardedCommands.remove();
+    while (forwardedCommands.peek() != null) {
+      taken.add(forwardedCommands.remove(1).command(0));
     }
     return taken;
   }
@@ -139,7 +138,7 @@ class ForwardedCommandsTest {
     forwardedCommands.begin(BALLOT);
     forward(NODE_2, BALLOT, command(2, 1), command(2, 2));
     forward(NODE_3, BALLOT, command(3, 1));
-    forwardedCommands.remove(); // proposed
+    forwardedCommands.remove(1); // proposed
 
     forwardedCommands.end();
 

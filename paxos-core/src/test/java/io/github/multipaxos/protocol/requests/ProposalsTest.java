@@ -16,6 +16,8 @@ import io.github.multipaxos.model.Ballot;
 import io.github.multipaxos.model.Bytes;
 import io.github.multipaxos.model.Command;
 import io.github.multipaxos.model.CommandId;
+import io.github.multipaxos.model.CommandList;
+import io.github.multipaxos.model.CommandRun;
 import io.github.multipaxos.protocol.step.Outbox;
 import io.github.multipaxos.protocol.step.Outcome;
 import io.github.multipaxos.protocol.step.Outcome.Rejected;
@@ -41,13 +43,28 @@ class ProposalsTest {
   private final Proposals proposals = new Proposals(outbox, config(1, 3));
 
   private void proposed(long sequence, long deadlineTick) {
-    proposals.onProposed(command(1, sequence), deadlineTick);
+    proposals.onProposed(CommandList.copyOf(List.of(command(1, sequence))), deadlineTick);
+  }
+
+  private Command next() {
+    CommandRun run = proposals.peekWaiting();
+    return run == null ? null : run.command(0);
+  }
+
+  private Command submit(Ballot ballot, long tick) {
+    return proposals.submit(1, ballot, tick).command(0);
+  }
+
+  private List<List<Command>> overdue(Ballot ballot, long tick, long batchBytes) {
+    return proposals.overdue(ballot, tick, batchBytes).stream()
+        .<List<Command>>map(runs -> CommandList.join(runs, false))
+        .toList();
   }
 
   private void given(long sequence, long deadlineTick) {
     proposed(sequence, deadlineTick);
-    assertThat(proposals.peekWaiting()).isEqualTo(command(1, sequence));
-    assertThat(proposals.submit(BALLOT, 0)).isEqualTo(command(1, sequence));
+    assertThat(next()).isEqualTo(command(1, sequence));
+    assertThat(submit(BALLOT, 0)).isEqualTo(command(1, sequence));
   }
 
   private void refused(Ballot ballot, long boot, long sequence, Refused.Cause reason) {
@@ -64,18 +81,18 @@ class ProposalsTest {
     proposed(1, 100);
     proposed(2, 100);
 
-    assertThat(proposals.peekWaiting()).isEqualTo(command(1, 1));
-    proposals.submit(BALLOT, 0);
-    assertThat(proposals.peekWaiting()).isEqualTo(command(1, 2));
-    proposals.submit(BALLOT, 0);
-    assertThat(proposals.peekWaiting()).isNull();
+    assertThat(next()).isEqualTo(command(1, 1));
+    submit(BALLOT, 0);
+    assertThat(next()).isEqualTo(command(1, 2));
+    submit(BALLOT, 0);
+    assertThat(next()).isNull();
   }
 
   /** A cluster without a quorum answers every command at its deadline, perhaps for hours. */
   @Test
   void keepsNoCommandInMemoryAfterItsDeadline() {
     proposed(1, 1000);
-    WeakReference<Command> expired = proposedOutOfReach();
+    WeakReference<CommandRun> expired = proposedOutOfReach();
 
     proposals.expire(10);
 
@@ -85,13 +102,13 @@ class ProposalsTest {
               System.gc();
               return expired.get() == null;
             });
-    assertThat(proposals.peekWaiting()).isEqualTo(command(1, 1));
+    assertThat(next()).isEqualTo(command(1, 1));
   }
 
-  private WeakReference<Command> proposedOutOfReach() {
-    Command command = command(1, 2);
-    proposals.onProposed(command, 10);
-    return new WeakReference<>(command);
+  private WeakReference<CommandRun> proposedOutOfReach() {
+    CommandList commands = CommandList.copyOf(List.of(command(1, 2)));
+    proposals.onProposed(commands, 10);
+    return new WeakReference<>(commands.runs().get(0));
   }
 
   @Test
@@ -132,7 +149,7 @@ class ProposalsTest {
 
     proposals.onChosen(batch(command(1, 1)));
 
-    assertThat(proposals.peekWaiting()).isEqualTo(command(1, 2));
+    assertThat(next()).isEqualTo(command(1, 2));
   }
 
   @Test
@@ -165,12 +182,12 @@ class ProposalsTest {
     refused(BALLOT, BOOT, 1, reason);
 
     assertThat(outcomes()).isEqualTo(expected);
-    assertThat(proposals.peekWaiting()).isEqualTo(waitsAgain ? command(1, 1) : null);
+    assertThat(next()).isEqualTo(waitsAgain ? command(1, 1) : null);
     refused(BALLOT, BOOT, 1, reason);
     assertThat(outcomes()).isEmpty();
     if (waitsAgain) {
-      proposals.submit(BALLOT, 0);
-      assertThat(proposals.peekWaiting()).isNull();
+      submit(BALLOT, 0);
+      assertThat(next()).isNull();
     }
   }
 
@@ -201,13 +218,13 @@ class ProposalsTest {
   void isNotMisledByALateRefusalOfAnEarlierBallot() {
     given(1, 100);
     refused(BALLOT, BOOT, 1, Refused.Cause.NOT_LEADING);
-    proposals.peekWaiting();
-    proposals.submit(ballot(5, 3), 0);
+    next();
+    submit(ballot(5, 3), 0);
 
     refused(BALLOT, BOOT, 1, Refused.Cause.NOT_LEADING);
     refused(BALLOT, BOOT, 1, Refused.Cause.OVERLOADED);
 
-    assertThat(proposals.peekWaiting()).isNull();
+    assertThat(next()).isNull();
     assertThat(outcomes()).isEmpty();
   }
 
@@ -223,9 +240,9 @@ class ProposalsTest {
     proposals.onRecovered(ballot(4, 3));
 
     assertThat(outcomes()).isEmpty();
-    assertThat(proposals.peekWaiting()).isEqualTo(command(1, 1));
-    proposals.submit(ballot(4, 3), 0);
-    assertThat(proposals.peekWaiting()).isEqualTo(command(1, 2));
+    assertThat(next()).isEqualTo(command(1, 1));
+    submit(ballot(4, 3), 0);
+    assertThat(next()).isEqualTo(command(1, 2));
   }
 
   /**
@@ -239,7 +256,7 @@ class ProposalsTest {
   void neverRejectsWhatAnEarlierLeaderMayHaveProposed(Refused.Cause reason) {
     given(1, 100);
     proposals.onRecovered(ballot(4, 3));
-    proposals.submit(ballot(4, 3), 0);
+    submit(ballot(4, 3), 0);
 
     refused(ballot(4, 3), BOOT, 1, reason);
     proposals.expire(100);
@@ -254,7 +271,7 @@ class ProposalsTest {
 
     proposals.onChosen(batch(command(1, 1)));
 
-    assertThat(proposals.peekWaiting()).isNull();
+    assertThat(next()).isNull();
     proposals.expire(100);
     assertThat(outcomes()).isEmpty();
   }
@@ -272,10 +289,10 @@ class ProposalsTest {
     assertThat(outcomes())
         .containsExactly(
             new Unknown(1, UnknownCode.DEADLINE), new Rejected(2, RejectedCode.DEADLINE));
-    assertThat(proposals.peekWaiting()).isEqualTo(command(1, 3));
+    assertThat(next()).isEqualTo(command(1, 3));
     proposals.expire(11);
     assertThat(outcomes()).containsExactly(new Rejected(3, RejectedCode.DEADLINE));
-    assertThat(proposals.peekWaiting()).isNull();
+    assertThat(next()).isNull();
   }
 
   @Test
@@ -288,7 +305,7 @@ class ProposalsTest {
     assertThat(outcomes())
         .containsExactly(
             new Unknown(1, UnknownCode.STOPPED), new Rejected(2, RejectedCode.STOPPED));
-    assertThat(proposals.peekWaiting()).isNull();
+    assertThat(next()).isNull();
   }
 
   @Test
@@ -297,12 +314,11 @@ class ProposalsTest {
     given(2, 100);
     proposed(3, 100);
 
-    assertThat(proposals.overdue(BALLOT, RETRANSMIT_TICKS - 1, 1000)).isEmpty();
+    assertThat(overdue(BALLOT, RETRANSMIT_TICKS - 1, 1000)).isEmpty();
     long later = 2L * RETRANSMIT_TICKS;
-    assertThat(proposals.overdue(BALLOT, later, 1000))
-        .containsExactly(List.of(command(1, 1), command(1, 2)));
-    assertThat(proposals.overdue(BALLOT, later + 1, 1000)).isEmpty();
-    assertThat(proposals.overdue(ballot(5, 3), 2 * later, 1000)).isEmpty();
+    assertThat(overdue(BALLOT, later, 1000)).containsExactly(List.of(command(1, 1), command(1, 2)));
+    assertThat(overdue(BALLOT, later + 1, 1000)).isEmpty();
+    assertThat(overdue(ballot(5, 3), 2 * later, 1000)).isEmpty();
   }
 
   @Test
@@ -310,11 +326,10 @@ class ProposalsTest {
     given(1, 100);
     proposed(2, 100);
     proposals.onChosen(batch(command(1, 1)));
-    proposals.submit(BALLOT, 1);
+    submit(BALLOT, 1);
 
-    assertThat(proposals.overdue(BALLOT, RETRANSMIT_TICKS, 1000)).isEmpty();
-    assertThat(proposals.overdue(BALLOT, RETRANSMIT_TICKS + 1, 1000))
-        .containsExactly(List.of(command(1, 2)));
+    assertThat(overdue(BALLOT, RETRANSMIT_TICKS, 1000)).isEmpty();
+    assertThat(overdue(BALLOT, RETRANSMIT_TICKS + 1, 1000)).containsExactly(List.of(command(1, 2)));
   }
 
   /** They may all wait at the leader, which then gets two copies of one batch, not of a window. */
@@ -325,7 +340,7 @@ class ProposalsTest {
     }
 
     for (long tick = RETRANSMIT_TICKS; tick <= 5L * RETRANSMIT_TICKS; tick += RETRANSMIT_TICKS) {
-      assertThat(proposals.overdue(BALLOT, tick, 200)).containsExactly(List.of(command(1, 5)));
+      assertThat(overdue(BALLOT, tick, 300)).containsExactly(List.of(command(1, 5)));
     }
   }
 
@@ -335,16 +350,16 @@ class ProposalsTest {
     for (long sequence = 1; sequence <= 5; sequence++) {
       given(sequence, 100);
     }
-    proposals.overdue(BALLOT, RETRANSMIT_TICKS, 200);
+    overdue(BALLOT, RETRANSMIT_TICKS, 300);
     proposed(6, 100);
-    proposals.submit(BALLOT, RETRANSMIT_TICKS); // its answer is not due yet
+    submit(BALLOT, RETRANSMIT_TICKS); // its answer is not due yet
 
     proposals.onChosen(batch(command(1, 5)));
 
-    assertThat(proposals.overdue(BALLOT, RETRANSMIT_TICKS, 200))
+    assertThat(overdue(BALLOT, RETRANSMIT_TICKS, 300))
         .containsExactly(
             List.of(command(1, 1), command(1, 2)), List.of(command(1, 3), command(1, 4)));
-    assertThat(proposals.overdue(BALLOT, RETRANSMIT_TICKS, 200)).isEmpty();
+    assertThat(overdue(BALLOT, RETRANSMIT_TICKS, 300)).isEmpty();
   }
 
   static Stream<Consumer<Proposals>> endsOfAllThatWasGiven() {

@@ -21,11 +21,13 @@ import io.github.multipaxos.model.Bytes;
 import io.github.multipaxos.model.ClusterConfiguration;
 import io.github.multipaxos.model.Command;
 import io.github.multipaxos.model.CommandId;
+import io.github.multipaxos.model.CommandRun;
 import io.github.multipaxos.model.ConfiguredMember;
 import io.github.multipaxos.model.Decree;
 import io.github.multipaxos.model.Members;
 import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.model.StateHash;
+import io.github.multipaxos.model.Versions;
 import io.github.multipaxos.node.base.NodeSettings;
 import io.github.multipaxos.node.base.StateMachineFailure;
 import io.github.multipaxos.node.base.UserCode;
@@ -144,7 +146,24 @@ public final class NodeFormats {
   private static Format logHash() {
     return new Format("log-hash")
         .mayGrow()
-        .computed("decrees", () -> Codec.longs().encode(after(SLOTS).prefixes().after(SLOTS)));
+        .computed("decrees", () -> Codec.longs().encode(after(SLOTS).prefixes().after(SLOTS)))
+        .computed("flat-batches", NodeFormats::hashAcrossLevel4);
+  }
+
+  private static byte[] hashAcrossLevel4() throws StateMachineFailure {
+    ReplicatedState<String, String> state = after(100);
+    ClusterConfiguration next = UPGRADED.upgraded(new Versions(4, UPGRADED.versions().commands()));
+    state.apply(101, stopSign(next), new NoClients());
+    advance(state, SLOTS);
+    return Codec.longs().encode(state.prefixes().after(SLOTS));
+  }
+
+  private static final class NoClients implements ReplicatedState.Outcomes<String> {
+    @Override
+    public void applied(CommandRun run, int index, String result) {}
+
+    @Override
+    public void skipped(CommandRun run, int index) {}
   }
 
   private static Format stateHash() {
@@ -205,16 +224,8 @@ public final class NodeFormats {
 
   private static void advance(ReplicatedState<String, String> state, long throughSlot)
       throws StateMachineFailure {
-    ReplicatedState.Outcomes<String> noClients =
-        new ReplicatedState.Outcomes<>() {
-          @Override
-          public void applied(CommandId id, String result) {}
-
-          @Override
-          public void skipped(CommandId id) {}
-        };
     for (long slot = state.slot() + 1; slot <= throughSlot; slot++) {
-      state.apply(slot, decreeIn(slot), noClients);
+      state.apply(slot, decreeIn(slot), new NoClients());
     }
   }
 

@@ -1,0 +1,97 @@
+package io.github.multipaxos.node.client;
+
+import io.github.multipaxos.model.Command;
+import io.github.multipaxos.model.CommandId;
+import io.github.multipaxos.model.CommandList;
+import io.github.multipaxos.model.Identity;
+import io.github.multipaxos.node.base.Inbox;
+import io.github.multipaxos.protocol.step.Event;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Numbers the proposals of all threads, and passes them to the protocol thread in runs. A run is
+ * one event of the inbox, which further proposals join until the protocol thread takes it. It then
+ * becomes a {@link CommandList}, which is usually the batch of a slot.
+ *
+ * @param <R> the result type
+ */
+final class ProposalQueue<R> {
+  private final Identity self;
+  private final long batchBytes;
+  private final PendingOperations<PendingOperation<R>> proposals;
+  private final Inbox inbox;
+
+  private @Nullable OpenRun open; // guarded by this
+
+  ProposalQueue(
+      Identity self,
+      long batchBytes,
+      PendingOperations<PendingOperation<R>> proposals,
+      Inbox inbox) {
+    this.self = self;
+    this.batchBytes = batchBytes;
+    this.proposals = proposals;
+    this.inbox = inbox;
+  }
+
+  private final class OpenRun implements Supplier<Event> {
+    private final long firstSequence;
+    private final long deadlineTick;
+    private final List<byte[]> payloads = new ArrayList<>();
+    private long bytes;
+
+    private OpenRun(long firstSequence, long deadlineTick) {
+      this.firstSequence = firstSequence;
+      this.deadlineTick = deadlineTick;
+    }
+
+    @Override
+    public Event get() {
+      close(this);
+      CommandId first = new CommandId(self.node(), self.boot(), firstSequence);
+      return new Event.Proposed(CommandList.numbered(first, payloads), deadlineTick);
+    }
+  }
+
+  /** Makes an operation pending, and queues its command. Called by any thread. */
+  void add(PendingOperation<R> operation, byte[] payload, long deadlineTick) {
+    if (addToRun(operation, payload, deadlineTick)) {
+      inbox.wake(); // outside the lock, which the protocol thread needs at once
+    }
+  }
+
+  /**
+   * Returns whether the command begins a run. One lock covers numbering and queuing, so that the
+   * sequence numbers of a run are consecutive, and runs are in the order of their numbers.
+   */
+  private synchronized boolean addToRun(
+      PendingOperation<R> operation, byte[] payload, long deadlineTick) {
+    long sequence = proposals.add(operation);
+    long bytes = Command.bytes(1, payload.length);
+    OpenRun run = open;
+    boolean isNew = false;
+    if (run == null
+        || run.deadlineTick != deadlineTick
+        || run.bytes + bytes > batchBytes
+        || run.firstSequence + run.payloads.size() != sequence) { // after an OutOfMemoryError
+      run = new OpenRun(sequence, deadlineTick);
+      isNew = true;
+    }
+    run.payloads.add(payload);
+    run.bytes += bytes;
+    if (isNew) {
+      inbox.putWithoutWaking(run);
+      open = run;
+    }
+    return isNew;
+  }
+
+  private synchronized void close(OpenRun run) {
+    if (open == run) {
+      open = null;
+    }
+  }
+}
