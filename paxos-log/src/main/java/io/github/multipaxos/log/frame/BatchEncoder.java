@@ -68,6 +68,8 @@ public final class BatchEncoder {
   public static final class BufferedFrame {
     private final int start;
     private final SlotRanges slots = new SlotRanges();
+    // The oldest format that has all its records, so that a node can go back to an earlier release.
+    private short recordVersion = RecordCodec.OLDEST_VERSION;
     private int recordCount;
     private int payloadBytes;
     private int paddedBytes;
@@ -128,6 +130,8 @@ public final class BatchEncoder {
     maxima.add(record);
     compacts |= record instanceof Compacted;
     newest().recordCount++;
+    newest().recordVersion =
+        (short) Math.max(newest().recordVersion, RecordCodec.versionOf(record));
     if (record instanceof Voted voted) {
       newest().slots.add(voted.slot());
     } else if (record instanceof Learnt learnt) {
@@ -251,7 +255,7 @@ public final class BatchEncoder {
     FrameHeader header =
         new FrameHeader(
             FrameHeader.VERSION,
-            RecordCodec.VERSION,
+            frame.recordVersion,
             0,
             frame.payloadBytes,
             frame.recordCount,

@@ -76,15 +76,15 @@ public record FrameHeader(
 
   /** Returns why this release cannot read the frame; null if it can. */
   public @Nullable String unsupportedReason() {
-    return unsupportedReason(RecordCodec.VERSION);
+    return unsupportedReason(RecordCodec.OLDEST_VERSION, RecordCodec.VERSION);
   }
 
-  /** Returns why a reader of the given record format cannot read the frame; null if it can. */
-  public @Nullable String unsupportedReason(short knownRecords) {
+  /** Returns why a reader of the given record formats cannot read the frame; null if it can. */
+  public @Nullable String unsupportedReason(short oldestRecords, short newestRecords) {
     if (version != VERSION) {
-      return unsupported("is", version, VERSION);
-    } else if (recordVersion != knownRecords) {
-      return unsupported("has records", recordVersion, knownRecords);
+      return unsupported("is", version, VERSION, VERSION);
+    } else if (recordVersion < oldestRecords || recordVersion > newestRecords) {
+      return unsupported("has records", recordVersion, oldestRecords, newestRecords);
     } else if (group != 0) {
       return "frame "
           + sequence
@@ -95,15 +95,15 @@ public record FrameHeader(
     return null;
   }
 
-  private String unsupported(String what, int found, int known) {
+  private String unsupported(String what, int found, int oldest, int newest) {
     return "frame "
         + sequence
         + " "
         + what
         + " in format "
         + found
-        + ", but this release supports format "
-        + known;
+        + ", but this release supports "
+        + (oldest == newest ? "format " + newest : "formats " + oldest + " to " + newest);
   }
 
   /** Returns the length of the frame without its padding. */

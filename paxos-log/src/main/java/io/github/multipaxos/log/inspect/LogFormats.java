@@ -17,20 +17,27 @@ import java.nio.ByteBuffer;
  * @param identity the layout of the identity file
  * @param hasVoters whether the identity file lists the initial voters
  * @param peers the layout of the peers file
- * @param recordVersion the format version that frames state for their records
- * @param records decodes records of that version
+ * @param oldestRecords the lowest format version that frames may state for their records
+ * @param newestRecords the highest such version
+ * @param records decodes records of those versions
  */
 public record LogFormats(
     DualCopyFile.Layout<IdentityCopy> identity,
     boolean hasVoters,
     DualCopyFile.Layout<PeersCopy> peers,
-    short recordVersion,
+    short oldestRecords,
+    short newestRecords,
     RecordReader records) {
 
   /** The formats that this release writes. */
   public static final LogFormats CURRENT =
       new LogFormats(
-          IdentityFile.LAYOUT, true, PeersFile.LAYOUT, RecordCodec.VERSION, RecordCodec::read);
+          IdentityFile.LAYOUT,
+          true,
+          PeersFile.LAYOUT,
+          RecordCodec.OLDEST_VERSION,
+          RecordCodec.VERSION,
+          RecordCodec::read);
 
   /** Decodes the records of a frame. */
   @FunctionalInterface

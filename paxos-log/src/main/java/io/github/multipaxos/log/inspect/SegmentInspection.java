@@ -87,8 +87,11 @@ final class SegmentInspection {
   private boolean step() throws IOException {
     ScannedFrame frame = reader.frame(at);
     FrameHeader found = frame.header();
+    LogFormats formats = context.formats();
     String unsupported =
-        found == null ? null : found.unsupportedReason(context.formats().recordVersion());
+        found == null
+            ? null
+            : found.unsupportedReason(formats.oldestRecords(), formats.newestRecords());
     if (found != null && unsupported != null) {
       skipUnsupported(found, unsupported);
     } else if (found != null && frame.condition() == Integrity.INTACT) {

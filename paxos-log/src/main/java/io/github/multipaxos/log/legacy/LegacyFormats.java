@@ -19,6 +19,7 @@ public final class LegacyFormats {
           false,
           readBy(PeersFile.LAYOUT, LegacyPeers::read),
           LegacyRecords.VERSION,
+          LegacyRecords.VERSION,
           LegacyRecords::read);
 
   private LegacyFormats() {}

@@ -4,6 +4,8 @@ import io.github.multipaxos.model.Bytes;
 import io.github.multipaxos.model.ClusterConfiguration;
 import io.github.multipaxos.model.Command;
 import io.github.multipaxos.model.CommandId;
+import io.github.multipaxos.model.CommandList;
+import io.github.multipaxos.model.CommandRun;
 import io.github.multipaxos.model.Decree;
 import io.github.multipaxos.model.Decree.CommandBatch;
 import io.github.multipaxos.model.Decree.Noop;
@@ -13,7 +15,7 @@ import java.nio.ByteBuffer;
 import java.util.List;
 
 /**
- * Encodes and decodes decrees for the log. Type codes 4 and above are reserved for new kinds of
+ * Encodes and decodes decrees for the log. Type codes 5 and above are reserved for new kinds of
  * decrees.
  */
 final class DecreeCodec {
@@ -21,19 +23,24 @@ final class DecreeCodec {
   private static final byte NOOP = 1;
   private static final byte COMMAND_BATCH = 2;
   private static final byte STOP_SIGN = 3;
+  private static final byte FLAT_BATCH = 4;
 
   private static final int BATCH_BYTES = 1 + 8 + 8 + 4;
   private static final int COMMAND_BYTES = 4 + 8 + 8 + 4; // without the payload
 
   private DecreeCodec() {}
 
+  /** Returns whether the decree is written as a flat batch, which record format 3 added. */
+  static boolean isFlat(Decree decree) {
+    return decree instanceof CommandBatch batch && batch.commandList().staysFlat();
+  }
+
   static long bytes(Decree decree) {
     if (decree instanceof CommandBatch batch) {
-      long bytes = BATCH_BYTES;
-      for (Command command : batch.commands()) {
-        bytes += COMMAND_BYTES + command.payload().size();
-      }
-      return bytes;
+      CommandList commands = batch.commandList();
+      return commands.staysFlat()
+          ? (long) BATCH_BYTES + commands.encoded().size()
+          : BATCH_BYTES + (long) COMMAND_BYTES * commands.size() + commands.payloadBytes();
     } else if (decree instanceof StopSign sign) {
       return 1 + 4 + 4 + sign.next().toBytes().size();
     }
@@ -42,11 +49,7 @@ final class DecreeCodec {
 
   static void write(Decree decree, ByteBuffer to) {
     if (decree instanceof CommandBatch batch) {
-      to.put(COMMAND_BATCH).putLong(batch.clockMillis()).putLong(batch.elapsedMillis());
-      to.putInt(batch.commands().size());
-      for (Command command : batch.commands()) {
-        write(command, to);
-      }
+      writeBatch(batch, to);
     } else if (decree instanceof Noop) {
       to.put(NOOP);
     } else if (decree instanceof StopSign sign) {
@@ -58,11 +61,27 @@ final class DecreeCodec {
     }
   }
 
-  private static void write(Command command, ByteBuffer to) {
-    CommandId id = command.id();
-    to.putInt(id.origin().value()).putLong(id.boot()).putLong(id.sequence());
-    to.putInt(command.payload().size());
-    command.payload().copyTo(to);
+  private static void writeBatch(CommandBatch batch, ByteBuffer to) {
+    CommandList commands = batch.commandList();
+    to.put(commands.staysFlat() ? FLAT_BATCH : COMMAND_BATCH);
+    to.putLong(batch.clockMillis()).putLong(batch.elapsedMillis());
+    if (commands.staysFlat()) {
+      to.putInt(commands.encoded().size());
+      commands.encoded().copyTo(to);
+    } else {
+      to.putInt(commands.size());
+      for (CommandRun run : commands.runs()) {
+        writeCommands(run, to);
+      }
+    }
+  }
+
+  private static void writeCommands(CommandRun run, ByteBuffer to) {
+    for (int i = 0; i < run.size(); i++) {
+      ByteBuffer payload = run.payload(i);
+      to.putInt(run.origin().value()).putLong(run.boot()).putLong(run.firstSequence() + i);
+      to.putInt(payload.remaining()).put(payload);
+    }
   }
 
   static Decree read(ByteBuffer from) throws MalformedRecordException {
@@ -70,6 +89,9 @@ final class DecreeCodec {
     return switch (type) {
       case NOOP -> Noop.INSTANCE;
       case COMMAND_BATCH -> readBatch(from);
+      case FLAT_BATCH ->
+          new CommandBatch(
+              from.getLong(), from.getLong(), CommandList.decode(readBytes(from, "batch")));
       case STOP_SIGN -> {
         NodeId successor = NodeId.of(from.getInt());
         yield new StopSign(ClusterConfiguration.of(readBytes(from, "configuration")), successor);

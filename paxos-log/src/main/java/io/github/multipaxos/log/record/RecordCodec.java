@@ -23,10 +23,13 @@ import java.nio.ByteBuffer;
 public final class RecordCodec {
 
   /**
-   * The format version of records. It must be increased whenever the encoding changes in a way that
-   * an older release would misread.
+   * The newest format version of records, which added flat batches. It must be increased whenever
+   * the encoding changes in a way that an older release would misread.
    */
-  public static final short VERSION = 2;
+  public static final short VERSION = 3;
+
+  /** The oldest format version that {@link #read} accepts. It has every record but flat batches. */
+  public static final short OLDEST_VERSION = 2;
 
   private static final byte PROMISED = 1;
   private static final byte VOTED = 2;
@@ -40,6 +43,14 @@ public final class RecordCodec {
   private static final int SLOT_BYTES = 8;
 
   private RecordCodec() {}
+
+  /** Returns the oldest format version that has the bytes that {@link #write} writes. */
+  public static short versionOf(LogRecord record) {
+    boolean isFlat =
+        (record instanceof Voted voted && DecreeCodec.isFlat(voted.vote().decree()))
+            || (record instanceof Learnt learnt && DecreeCodec.isFlat(learnt.decree()));
+    return isFlat ? VERSION : OLDEST_VERSION;
+  }
 
   /** Returns the number of bytes that {@link #write} writes. */
   public static long bytes(LogRecord record) {

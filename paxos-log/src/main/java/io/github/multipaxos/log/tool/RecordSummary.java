@@ -58,7 +58,7 @@ record RecordSummary(
   private static String textOf(Decree decree) {
     if (decree instanceof CommandBatch batch) {
       int count = batch.commands().size();
-      long bytes = batch.commands().stream().mapToLong(it -> it.payload().size()).sum();
+      long bytes = batch.commandList().payloadBytes();
       return "batch of "
           + TextFormat.count(count, "command")
           + ", "

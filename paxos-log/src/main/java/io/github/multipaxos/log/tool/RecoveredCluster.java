@@ -4,6 +4,9 @@ import io.github.multipaxos.log.engine.OpenLog;
 import io.github.multipaxos.log.inspect.LogFrame;
 import io.github.multipaxos.log.inspect.LogVisitor;
 import io.github.multipaxos.logging.Progress;
+import io.github.multipaxos.model.CommandList;
+import io.github.multipaxos.model.Decree;
+import io.github.multipaxos.model.Decree.CommandBatch;
 import io.github.multipaxos.record.LogRecord;
 import io.github.multipaxos.spi.SnapshotStore;
 import java.io.BufferedOutputStream;
@@ -63,7 +66,19 @@ record RecoveredCluster(SurvivingHistory history, Consumer<String> progress)
   void copyTo(SnapshotStore snapshots, Consumer<LogRecord> log) throws IOException {
     copySnapshot(snapshots, log);
     copyRecords(log);
-    history.adopted().forEach((slot, decree) -> log.accept(new LogRecord.Learnt(slot, decree)));
+    history.adopted().forEach((slot, it) -> log.accept(new LogRecord.Learnt(slot, atLevel(it))));
+  }
+
+  /**
+   * Returns the decree in a form that the level of the new cluster allows. After damage, the
+   * history may have a vote of a later epoch without the stop sign that finalized an upgrade.
+   */
+  private Decree atLevel(Decree decree) {
+    if (decree instanceof CommandBatch batch && !history.members().versions().hasFlatBatches()) {
+      CommandList commands = CommandList.join(batch.commandList().runs(), false);
+      return new CommandBatch(batch.clockMillis(), batch.elapsedMillis(), commands);
+    }
+    return decree;
   }
 
   private void copySnapshot(SnapshotStore snapshots, Consumer<LogRecord> log) throws IOException {

@@ -277,7 +277,7 @@ class LogInspectionTest {
     List<Consumer<ByteBuffer>> changes =
         List.of(
             frame -> frame.putShort(ForgedFrame.VERSION_AT, (short) 3),
-            frame -> frame.putShort(ForgedFrame.RECORD_VERSION_AT, (short) 3),
+            frame -> frame.putShort(ForgedFrame.RECORD_VERSION_AT, (short) 4),
             frame -> frame.putInt(ForgedFrame.GROUP_AT, 7));
     for (Consumer<ByteBuffer> change : changes) {
       RecordingVisitor seen = afterChange(change);

@@ -52,9 +52,9 @@ class UnsupportedFormatTest {
 
   @Test
   void recordsOfALaterVersion() {
-    change(frame -> frame.putShort(ForgedFrame.RECORD_VERSION_AT, (short) 3));
+    change(frame -> frame.putShort(ForgedFrame.RECORD_VERSION_AT, (short) 4));
 
-    assertRefused("format 3", "use the release that wrote it");
+    assertRefused("format 4", "formats 2 to 3", "use the release that wrote it");
   }
 
   @Test
