@@ -65,6 +65,7 @@ function select(what) {
   show();
   if (selected) {
     at("actions").querySelector("button")?.focus();
+    at("actions").scrollIntoView({ block: "nearest" });
   }
 }
 
@@ -118,12 +119,14 @@ function show(isAnimated = false) {
   Ballots.assignColours(run.results);
   showStory();
   const messages = Traffic.of(run, isValuesOnly());
-  Slots.draw(at("slots"), view, run.before, isValuesOnly());
+  Slots.draw(at("slots"), view, run.before, isValuesOnly(), run.violation);
   update(at("actions"), actions(view));
   at("actions").setAttribute("aria-label", selected.startsWith("node") ? "Actions of " + selected : "Actions");
   update(at("flight"), flight(messages.filter((message) => message.fate === "flying")));
   update(at("script"), script());
-  Stage.draw(at("stage"), { view, messages, requests: Client.requests(run), isValuesOnly: isValuesOnly(), isAnimated, selected }, select);
+  Stage.draw(at("stage"), {
+    view, messages, requests: Client.requests(run), isInLesson: isInLesson(), isValuesOnly: isValuesOnly(), isAnimated, selected,
+  }, select);
   at("script").scrollTop = (at("script").querySelector(".current")?.offsetTop || 0) - 60;
   restoreFocus();
   requestAnimationFrame(() => setTimeout(() => run.prepareNext()));
@@ -333,7 +336,7 @@ document.addEventListener("keydown", (event) => {
   if (event.target.closest("input, select, .scroll") || event.altKey || event.ctrlKey || event.metaKey) {
     return;
   }
-  const move = { ArrowRight: "next", ArrowLeft: "back", Home: "first", p: "play", Escape: "deselect" }[event.key];
+  const move = { ArrowRight: "next", ArrowLeft: "back", Home: "first", p: "play", P: "play", Escape: "deselect" }[event.key];
   if (move && at(move)) {
     event.preventDefault();
     at(move).click();

@@ -5,8 +5,10 @@ const Slots = {
   maxColumns: 12,
 
   /** Draws the table, marks the cells that differ from the view before, and scrolls to them. */
-  draw(area, view, before, isValuesOnly) {
-    update(area, [Slots.table(view, before, isValuesOnly)]);
+  draw(area, view, before, isValuesOnly, violation) {
+    update(area, [Slots.table(view, before, isValuesOnly, Slots.conflict(violation))]);
+    area.classList.remove("tight");
+    area.classList.toggle("tight", area.scrollWidth > area.clientWidth);
     const changed = [...area.querySelectorAll(".changed")];
     const right = Math.max(...changed.map((cell) => cell.offsetLeft + cell.offsetWidth));
     area.scrollLeft = changed.length > 0 ? right - area.clientWidth + 1 : area.scrollWidth;
@@ -20,7 +22,13 @@ const Slots = {
     return view.nodes.filter((node) => node.role !== "down" && node.chosenThrough >= slot).map((node) => node.id);
   },
 
-  table(view, before, isValuesOnly) {
+  /** Returns the "slot" in which a violation of agreement was found, and the "lines" that say who applied what. */
+  conflict(violation) {
+    const found = /in slot (\d+), node (\d+) has applied (\[.*\]) and node (\d+) applies (\[.*\])/.exec(violation || "");
+    return found && { slot: Number(found[1]), lines: [2, 4].map((i) => `${found[i]}: ${valueName(found[i + 1])}`) };
+  },
+
+  table(view, before, isValuesOnly, conflict) {
     const votes = Slots.votes(view).filter((vote) => !isValuesOnly || vote.decree !== "[noop]");
     const slots = [...new Set(votes.map((vote) => vote.slot))].sort((a, b) => a - b).slice(-Slots.maxColumns);
     const ballots = [...new Set(votes.map((vote) => vote.ballot))].filter(Boolean).sort(Ballots.compare).reverse();
@@ -37,6 +45,9 @@ const Slots = {
       return cell(JSON.stringify(now) !== JSON.stringify(then) && now.length > 0, ...Slots.tally(now, view));
     }));
     const applied = row(make("span", { class: "quiet" }, "applied by"), (slot) => {
+      if (slot === conflict?.slot) {
+        return cell(true, ...conflict.lines.map((line) => make("span", { class: "applied conflict" }, line)));
+      }
       const by = Slots.appliers(view, slot);
       return cell(by.some((id) => !Slots.appliers(before, slot).includes(id)),
           make("span", { class: by.length ? "applied" : "quiet" }, by.join(" ") || "–"));

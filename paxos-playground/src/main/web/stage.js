@@ -78,12 +78,14 @@ const Stage = {
 
   /**
    * Draws a scene: the "view" of the cluster, the "messages" of Traffic, the "requests" of Client,
-   * whether it "isValuesOnly" and "isAnimated", and what is "selected".
+   * whether it "isInLesson", "isValuesOnly" and "isAnimated", and what is "selected".
    */
   draw(stage, scene, select) {
     const { view, messages } = scene;
     const places = Stage.places(view.nodes);
-    const byImportance = [...messages].sort((a, b) => b.isAbout - a.isAbout);
+    // Heartbeats pile up in a lesson, and would bury what its text is about. They stay in the list.
+    const isDrawn = (message) => message.isAbout || !scene.isInLesson || !message.kind.startsWith("Heartbeat");
+    const byImportance = messages.filter(isDrawn).sort((a, b) => b.isAbout - a.isAbout);
     update(stage, [
       Stage.links(view, places, scene.requests),
       Stage.client(scene.requests),

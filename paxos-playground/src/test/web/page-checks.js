@@ -57,6 +57,7 @@ function layoutProblems() {
     ...all("td.changed").filter((it) => !isIn(box(it), columns)),
   ].map((it) => `not on the screen: ${it.id || it.className}`).concat(
     boxes.some((a) => boxes.some((b) => a !== b && overlap(a, b))) ? ["overlap"] : [],
+    at("slots").scrollLeft > 0 ? ["the first slot is cut off"] : [],
     highlight && all(".message.about").length === 0 ? [`no message matches "${highlight}"`] : [],
     all(".fact b, .name").some((it) => it.scrollWidth > it.clientWidth + 1) ? ["a card is too narrow"] : []);
 }
@@ -124,6 +125,22 @@ const checks = {
     expectTexts("[data-node='2'] .fact", "promised ballot 1.2; accepted x=blue; applied –");
     visit("#lesson=11&step=7");
     expectTexts("[data-node='2'] .warning", "promise not saved");
+  },
+
+  tableSaysWhoAppliedWhatWhenNodesDisagree() {
+    visit("#lesson=12&step=10");
+    expectTexts(".conflict", "1: x=red; 3: noop");
+    press("#back");
+    expectTexts(".conflict", "");
+  },
+
+  lessonsKeepHeartbeatsOffTheStageUntilTheVisitorTakesOver() {
+    visit("#lesson=11&step=15");
+    expect(!texts(".message").includes("Heartbeat"), "a heartbeat is drawn");
+    expectText("stage", "more in the list");
+    expectText("flight", "Heartbeat");
+    type("show 1");
+    expectText("stage", "Heartbeat");
   },
 
   clientHearsFromItsNodeOnly() {
@@ -201,6 +218,13 @@ const checks = {
     type("show all");
     press("#copy-text");
     expect(paxos.play(clipboard) === clipboard, "the copied scenario has a different output");
+  },
+
+  showsAllActionsOfASelectedNode() {
+    visit("#lesson=5&step=2");
+    press("[data-node='2']");
+    const last = at("deselect").getBoundingClientRect();
+    expect(document.elementFromPoint(last.left + 5, last.bottom - 5) === at("deselect"), "the last action cannot be seen");
   },
 
   keepsTheFocus() {
