@@ -12,6 +12,7 @@
  *       and stores the parts of snapshots that peers send.
  *   <li>The snapshots thread writes snapshots, and deletes the older snapshots and log segments
  *       that they supersede.
+ *   <li>A backup thread passes one backup to its receiver.
  *   <li>The events thread calls the listener.
  *   <li>The watchdog thread fails operations whose deadline has passed while the protocol thread
  *       was stuck, reports application code that blocks another thread, and shuts the node down.
