@@ -2,6 +2,7 @@ package io.github.multipaxos.benchmarks.child;
 
 import io.github.multipaxos.benchmarks.limit.Limit;
 import io.github.multipaxos.benchmarks.paxos.Paxos;
+import io.github.multipaxos.benchmarks.paxos.PaxosFollower;
 import io.github.multipaxos.benchmarks.paxos.PaxosMetrics;
 import io.github.multipaxos.benchmarks.paxos.PaxosSpin;
 import io.github.multipaxos.benchmarks.paxos.PaxosTls;
@@ -28,7 +29,13 @@ public final class Systems {
   public static SortedMap<String, ReplicatedSystem> all() {
     SortedMap<String, ReplicatedSystem> systems = new TreeMap<>();
     for (ReplicatedSystem each :
-        List.of(new Limit(), new Paxos(), new PaxosMetrics(), new PaxosSpin(), new PaxosTls())) {
+        List.of(
+            new Limit(),
+            new Paxos(),
+            new PaxosFollower(),
+            new PaxosMetrics(),
+            new PaxosSpin(),
+            new PaxosTls())) {
       systems.put(each.name(), each);
     }
     for (ReplicatedSystem each : ServiceLoader.load(ReplicatedSystem.class)) {

@@ -10,6 +10,12 @@ import java.util.List;
 /** This library: {@code PaxosNode} with {@code FileLog} and {@code NettyTransport}. */
 public class Paxos implements ReplicatedSystem {
 
+  /** The system property of a replica process with the size of its snapshots, in MiB. */
+  public static final String STATE_PROPERTY = "paxos.stateMebibytes";
+
+  /** The system property that turns the snapshots of a replica process off. */
+  public static final String KEEP_LOG_PROPERTY = "paxos.keepLog";
+
   @Override
   public String name() {
     return "paxos";

@@ -35,13 +35,17 @@ final class PaxosReplica implements ReplicaAdapter {
   }
 
   static PaxosReplica start(ReplicaPlacement placement, NettyOptions network) throws IOException {
-    CommandCounter counter = new CommandCounter();
+    CommandCounter counter = new CommandCounter(Long.getLong(Paxos.STATE_PROPERTY, 0) << 20);
+    PaxosConfig.Builder config = PaxosConfig.builder().closeTimeout(Duration.ZERO);
+    if (Boolean.getBoolean(Paxos.KEEP_LOG_PROPERTY)) {
+      config.snapshotBytes(0);
+    }
     PaxosNode<byte[], Long> node =
         PaxosNode.builder(counter, CommandCounter.codec())
             .cluster("benchmark")
             .self(placement.id())
             .members(members(placement))
-            .config(PaxosConfig.builder().closeTimeout(Duration.ZERO).build())
+            .config(config.build())
             .log(FileLog.in(placement.directory(), log(placement.durability())))
             .transport(NettyTransport.create(network))
             .start();

@@ -19,6 +19,11 @@ public final class PaxosSpin extends Paxos {
   }
 
   @Override
+  public boolean spins() {
+    return true;
+  }
+
+  @Override
   NettyOptions network() {
     return NettyOptions.builder().spin(SPIN).build();
   }

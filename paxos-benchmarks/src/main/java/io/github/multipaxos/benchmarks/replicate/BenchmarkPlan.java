@@ -7,6 +7,7 @@ import io.github.multipaxos.benchmarks.system.ReplicatedSystem;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * The measurements to run.
@@ -25,7 +26,8 @@ record BenchmarkPlan(
    * The settings of a measurement.
    *
    * @param nodes the number of replicas
-   * @param warmupSeconds the duration of the load before the measurement starts
+   * @param warmupSeconds the duration of the warm-up of new processes
+   * @param settleSeconds the duration of a load before its measurement starts
    * @param seconds the duration of the measurement
    * @param readPercent the percentage of operations that are linearizable reads
    * @param from the role of the replica that receives the operations
@@ -39,6 +41,7 @@ record BenchmarkPlan(
   record Setting(
       int nodes,
       double warmupSeconds,
+      double settleSeconds,
       double seconds,
       int readPercent,
       TargetRole from,
@@ -55,6 +58,9 @@ record BenchmarkPlan(
       require(
           warmupSeconds >= 0 && warmupSeconds <= 600,
           "--warmup must be 0 to 600 seconds, was " + warmupSeconds);
+      require(
+          settleSeconds >= 0 && settleSeconds <= 600,
+          "--settle must be 0 to 600 seconds, was " + settleSeconds);
       require(
           seconds > 0 && seconds <= 3600,
           "--seconds must be more than 0 and at most 3600, was " + seconds);
@@ -82,7 +88,7 @@ record BenchmarkPlan(
 
   BenchmarkPlan {
     systems = List.copyOf(systems);
-    loads = List.copyOf(loads);
+    loads = loads.stream().distinct().toList();
     require(repeats >= 1 && repeats <= 1000, "--repeat must be 1 to 1000, was " + repeats);
     require(
         systems.stream().map(ReplicatedSystem::name).distinct().count() == systems.size(),
@@ -120,9 +126,21 @@ record BenchmarkPlan(
     return names.stream().map(Systems::named).toList();
   }
 
-  /** Returns the total number of measurements. */
+  /** Returns {@code limit} if there are other systems to compare with it. */
+  Optional<ReplicatedSystem> reference() {
+    return systems.stream()
+        .filter(it -> systems.size() > 1 && it.name().equals(Systems.LIMIT))
+        .findFirst();
+  }
+
+  /** Returns the systems without the {@link #reference}. */
+  List<ReplicatedSystem> compared() {
+    return systems.stream().filter(it -> !reference().equals(Optional.of(it))).toList();
+  }
+
+  /** Returns the number of measurements, without those of the {@link #reference}. */
   int measurements() {
-    return systems.size() * loads.size() * repeats;
+    return compared().size() * loads.size() * repeats;
   }
 
   private static void require(boolean condition, String message) {

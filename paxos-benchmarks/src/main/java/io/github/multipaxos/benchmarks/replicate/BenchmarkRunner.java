@@ -1,5 +1,6 @@
 package io.github.multipaxos.benchmarks.replicate;
 
+import io.github.multipaxos.benchmarks.child.Systems;
 import io.github.multipaxos.benchmarks.report.BenchmarkRun;
 import io.github.multipaxos.benchmarks.report.BenchmarkRun.Figures;
 import io.github.multipaxos.benchmarks.report.LoadParameters;
@@ -7,13 +8,18 @@ import io.github.multipaxos.benchmarks.system.ReplicatedSystem;
 import io.github.multipaxos.logging.Progress;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.function.Consumer;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Runs all measurements of a plan. Alternates between the systems for each load of each repeat, so
- * that background activity of the machine affects all systems equally.
+ * Runs all measurements of a plan, one system after the other. The speed of a machine drifts, so
+ * {@code limit} stays up and is measured as close as possible to each measurement of another
+ * system.
  */
 final class BenchmarkRunner {
 
@@ -21,39 +27,125 @@ final class BenchmarkRunner {
 
   private final BenchmarkPlan plan;
   private final Progress progress;
-
-  BenchmarkRunner(BenchmarkPlan plan, Progress progress) {
-    this.plan = plan;
-    this.progress = progress;
-  }
+  private final Function<ReplicatedSystem, MeasuredSystem> systems;
+  private final Consumer<List<BenchmarkRun>> results;
+  private final List<BenchmarkRun> runs = new ArrayList<>();
+  private final Map<LoadParameters, Integer> limitRepeats = new HashMap<>();
 
   /**
-   * Runs all measurements.
+   * Creates a runner for one use.
    *
-   * @param each receives every run immediately, so that results are kept if a later run fails
-   * @return all successful runs; failed runs are reported as progress only
+   * @param results receives all runs so far after each change, so that an interruption loses none
    */
-  List<BenchmarkRun> run(Consumer<BenchmarkRun> each) throws IOException, InterruptedException {
-    List<BenchmarkRun> runs = new ArrayList<>();
-    for (int repeat = 1; repeat <= plan.repeats(); repeat++) {
+  BenchmarkRunner(
+      BenchmarkPlan plan,
+      Progress progress,
+      Function<ReplicatedSystem, MeasuredSystem> systems,
+      Consumer<List<BenchmarkRun>> results) {
+    this.plan = plan;
+    this.progress = progress;
+    this.systems = systems;
+    this.results = results;
+  }
+
+  /** Runs all measurements and returns the successful ones. Failures are reported as progress. */
+  List<BenchmarkRun> run() throws IOException, InterruptedException {
+    try (MeasuredSystem limit = plan.reference().map(systems).orElse(null)) {
+      for (ReplicatedSystem system : plan.compared()) {
+        if (limit != null && system.spins()) {
+          measureBetween(system, limit);
+        } else {
+          measureAll(system, limit);
+        }
+      }
+    }
+    return List.copyOf(runs);
+  }
+
+  /** Compares a system with the mean rate of {@code limit} before its start and after its end. */
+  private void measureBetween(ReplicatedSystem system, MeasuredSystem limit)
+      throws IOException, InterruptedException {
+    int first = runs.size();
+    measureHalfOfRepeats(limit);
+    measureAll(system, null);
+    measureHalfOfRepeats(limit);
+    List<BenchmarkRun> these = runs.subList(first, runs.size());
+    List<BenchmarkRun> limits = these.stream().filter(run -> isLimit(run.system())).toList();
+    these.replaceAll(
+        run -> {
+          double limitRate =
+              limits.stream()
+                  .filter(other -> other.load().equals(run.load()))
+                  .mapToDouble(other -> other.figures().operationsPerSecond())
+                  .average()
+                  .orElse(Double.NaN);
+          return compared(run.system(), run.load(), run.repeat(), run.figures(), limitRate);
+        });
+    results.accept(runs);
+  }
+
+  private void measureHalfOfRepeats(MeasuredSystem limit) throws IOException, InterruptedException {
+    for (int repeat = 1; repeat <= plan.repeats(); repeat += 2) {
       for (LoadParameters load : plan.loads()) {
-        for (ReplicatedSystem system : plan.systems()) {
-          String name = "repeat " + repeat + ", " + load + ", " + system.name();
+        measureLimit(limit, load);
+      }
+    }
+  }
+
+  private void measureAll(ReplicatedSystem system, @Nullable MeasuredSystem limit)
+      throws IOException, InterruptedException {
+    try (MeasuredSystem measured = systems.apply(system)) {
+      for (int repeat = 1; repeat <= plan.repeats(); repeat++) {
+        for (LoadParameters load : plan.loads()) {
           progress.beginStep();
-          Consumer<String> report = doing -> progress.report(name + " " + doing);
           try {
-            Measurement measurement = new Measurement(system, load, plan.setting(), report);
-            BenchmarkRun run = new BenchmarkRun(system.name(), load, repeat, measurement.run());
-            runs.add(run);
-            each.accept(run);
-            report.accept(result(run.figures()));
+            measured.prepare(load); // first, so that no warm-up separates the pair
+            double limitRate = limit == null ? Double.NaN : measureLimit(limit, load);
+            measure(system.name(), measured, load, repeat, limitRate);
           } catch (FailedRunException e) {
-            report.accept("failed: " + e.getMessage());
+            report(system.name(), load, repeat, "failed: " + e.getMessage());
           }
         }
       }
     }
-    return runs;
+  }
+
+  /** Returns the rate of {@code limit}, or NaN if the measurement fails. */
+  private double measureLimit(MeasuredSystem limit, LoadParameters load)
+      throws IOException, InterruptedException {
+    int repeat = limitRepeats.merge(load, 1, Integer::sum);
+    try {
+      limit.prepare(load);
+      return measure(Systems.LIMIT, limit, load, repeat, Double.NaN);
+    } catch (FailedRunException e) {
+      report(Systems.LIMIT, load, repeat, "failed: " + e.getMessage());
+      return Double.NaN;
+    }
+  }
+
+  private double measure(
+      String name, MeasuredSystem system, LoadParameters load, int repeat, double limitRate)
+      throws IOException, InterruptedException, FailedRunException {
+    report(name, load, repeat, "measuring");
+    Figures figures = system.measure(load);
+    runs.add(compared(name, load, repeat, figures, limitRate));
+    results.accept(runs);
+    report(name, load, repeat, result(figures));
+    return figures.operationsPerSecond();
+  }
+
+  private static BenchmarkRun compared(
+      String name, LoadParameters load, int repeat, Figures figures, double limitRate) {
+    double ofLimit = isLimit(name) ? 1 : figures.operationsPerSecond() / limitRate;
+    return new BenchmarkRun(name, load, repeat, figures, ofLimit);
+  }
+
+  private static boolean isLimit(String name) {
+    return name.equals(Systems.LIMIT);
+  }
+
+  private void report(String name, LoadParameters load, int repeat, String doing) {
+    progress.report("repeat " + repeat + ", " + load + ", " + name + " " + doing);
   }
 
   /** Returns a one-line summary of a run. */

@@ -6,9 +6,9 @@ import io.github.multipaxos.benchmarks.report.BenchmarkRun.Figures;
 import io.github.multipaxos.benchmarks.report.LoadParameters;
 import io.github.multipaxos.benchmarks.system.ReplicatedSystem;
 import java.io.IOException;
-import java.util.function.Consumer;
+import java.util.Optional;
 
-/** Measures one system under one load, once, in new processes. */
+/** Measures one system under one load, once, in processes that are running. */
 final class Measurement {
 
   private static final double NANOS = 1e9;
@@ -22,93 +22,101 @@ final class Measurement {
   /** The time for which the follower runs between two suspensions. */
   private static final double RESUMED_SECONDS = 0.3;
 
-  /** The minimum window during the warm-up. A higher load triggers JIT compilation earlier. */
-  private static final int WARMUP_WINDOW = 256;
+  /** How often to wait for the operations in flight, ten seconds each time. */
+  private static final int DRAINS = 6;
 
+  private final ProcessCluster cluster;
   private final ReplicatedSystem system;
   private final LoadParameters load;
   private final Setting setting;
-  private final Consumer<String> progress;
 
   Measurement(
-      ReplicatedSystem system, LoadParameters load, Setting setting, Consumer<String> progress) {
+      ProcessCluster cluster, ReplicatedSystem system, LoadParameters load, Setting setting) {
+    this.cluster = cluster;
     this.system = system;
     this.load = load;
     this.setting = setting;
-    this.progress = progress;
   }
 
-  /** Runs the measurement. Takes about as long as the configured warm-up and measurement. */
-  Figures run() throws IOException, InterruptedException, FailedRunException {
-    if (setting.readPercent() > 0 && !system.reads()) {
-      throw new FailedRunException(
-          system.name() + " has no linearizable reads; remove it from --systems or omit --reads");
+  /** Returns whether a measurement of a system kills or suspends one of its processes. */
+  static boolean injectsFault(ReplicatedSystem system, Setting setting) {
+    return setting.fault() == InjectedFault.LEADER_KILLED
+        ? system.elects() && system.forwards()
+        : setting.fault().slowsFollower() && system.catchesUp();
+  }
+
+  /** Applies the load without a fault, and discards the results. */
+  void warmUp(double seconds) throws InterruptedException, FailedRunException {
+    ReplicaProcess driver = drive(driven(cluster.awaitLeader()));
+    Totals.of(cluster); // the first requests load classes, which a measurement must not count
+    driver.call(Line.of("mark"), "marked");
+    pause(seconds);
+    driver.call(Line.of("collect"), "figures");
+    drain(driver);
+  }
+
+  /** Runs the measurement. Returns nothing if the leader changed without an injected fault. */
+  Optional<Figures> run() throws IOException, InterruptedException, FailedRunException {
+    int leader = cluster.awaitLeader();
+    int driven = driven(leader);
+    ReplicaProcess driver = drive(driven);
+    pause(setting.settleSeconds());
+    Totals before = Totals.of(cluster);
+    long allocatedBefore = allocatedBytes(driver);
+    driver.call(Line.of("mark"), "marked");
+    measure(leader, driven);
+    Line figures = driver.call(Line.of("collect"), "figures");
+    cluster.resume();
+    long allocated = allocatedBytes(driver) - allocatedBefore;
+    Totals after = Totals.of(cluster);
+    if (injectsFault(system, setting)) {
+      driver.call(Line.of("drain"), "draining"); // no load follows, so the rest does no harm
+    } else {
+      drain(driver);
+      if (cluster.awaitLeader() != leader) {
+        return Optional.empty();
+      }
     }
-    progress.accept("starting");
-    try (ProcessCluster cluster = ProcessCluster.start(system, setting)) {
-      int leader = cluster.awaitLeader();
-      int driven = driven(leader);
-      ReplicaProcess driver = cluster.host(driven);
-      warmUp(driver, driven);
-      progress.accept("measuring");
-      Totals before = Totals.of(cluster);
-      long allocatedBefore = allocatedBytes(driver);
-      driver.call(Line.of("mark"), "marked");
-      measure(cluster, leader, driven);
-      Line figures = driver.call(Line.of("collect"), "figures");
-      cluster.resume();
-      long allocated = allocatedBytes(driver) - allocatedBefore;
-      Totals after = Totals.of(cluster);
-      driver.call(Line.of("drain"), "draining");
-      return figures(figures, before, after, allocated);
-    }
+    return Optional.of(figures(figures, before, after, allocated));
   }
 
   private int driven(int leader) {
-    if (setting.from() == TargetRole.LEADER || !system.forwards()) {
-      return leader;
-    }
-    return leader % setting.nodes() + 1;
+    boolean isAtFollower = setting.from() == TargetRole.FOLLOWER || system.isDrivenAtFollower();
+    return isAtFollower && system.forwards() ? leader % setting.nodes() + 1 : leader;
   }
 
-  private void warmUp(ReplicaProcess driver, int driven)
-      throws InterruptedException, FailedRunException {
-    progress.accept("warming up");
-    if (setting.warmupSeconds() > 0 && load.window() < WARMUP_WINDOW) {
-      drive(driver, driven, WARMUP_WINDOW);
-      pause(setting.warmupSeconds() / 2);
-      driver.call(Line.of("drain"), "draining");
-      drive(driver, driven, load.window());
-      pause(setting.warmupSeconds() / 2);
-    } else {
-      drive(driver, driven, load.window());
-      pause(setting.warmupSeconds());
-    }
-  }
-
-  private void drive(ReplicaProcess driver, int driven, int window)
-      throws InterruptedException, FailedRunException {
+  private ReplicaProcess drive(int driven) throws InterruptedException, FailedRunException {
     Line request =
         Line.of("drive")
             .with("id", driven)
             .with("payload", load.payloadBytes())
-            .with("window", window)
+            .with("window", load.window())
             .with("reads", setting.readPercent());
+    ReplicaProcess driver = cluster.host(driven);
     driver.call(request, "driving");
+    return driver;
   }
 
-  private void measure(ProcessCluster cluster, int leader, int driven)
-      throws IOException, InterruptedException {
-    InjectedFault fault = setting.fault();
-    if (fault == InjectedFault.LEADER_KILLED && system.elects() && system.forwards()) {
+  private static void drain(ReplicaProcess driver) throws InterruptedException, FailedRunException {
+    for (int attempt = 0; attempt < DRAINS; attempt++) {
+      if (driver.call(Line.of("drain"), "draining").count("left") == 0) {
+        return;
+      }
+    }
+    throw new FailedRunException("operations were still in flight a minute after the load ended");
+  }
+
+  private void measure(int leader, int driven)
+      throws IOException, InterruptedException, FailedRunException {
+    if (!injectsFault(system, setting)) {
+      pause(setting.seconds());
+    } else if (setting.fault() == InjectedFault.LEADER_KILLED) {
       pause(setting.seconds() / 2);
       cluster.host(leader).kill();
       pause(setting.seconds() / 2);
-    } else if (fault.slowsFollower() && system.catchesUp()) {
-      boolean resumesBriefly = fault == InjectedFault.FOLLOWER_BEHIND;
-      measureBesideSlow(cluster.host(slow(leader, driven)), resumesBriefly);
     } else {
-      pause(setting.seconds());
+      boolean resumesBriefly = setting.fault() == InjectedFault.FOLLOWER_BEHIND;
+      measureBesideSlow(cluster.host(slow(leader, driven)), resumesBriefly);
     }
   }
 
@@ -126,7 +134,7 @@ final class Measurement {
    * does not start to catch up before the results are collected.
    */
   private void measureBesideSlow(ReplicaProcess follower, boolean resumesBriefly)
-      throws IOException, InterruptedException {
+      throws IOException, InterruptedException, FailedRunException {
     follower.suspend();
     double leftSeconds = setting.seconds();
     while (resumesBriefly && leftSeconds > BEHIND_SECONDS + RESUMED_SECONDS) {
@@ -139,8 +147,12 @@ final class Measurement {
     pause(leftSeconds);
   }
 
-  private static void pause(double seconds) throws InterruptedException {
-    Thread.sleep(Math.round(seconds * 1000));
+  /** Waits, and watches the disk, because some systems never truncate their log. */
+  private void pause(double seconds) throws InterruptedException, FailedRunException {
+    for (long left = Math.round(seconds * 1000); left > 0; left -= 1000) {
+      cluster.requireDiskSpace();
+      Thread.sleep(Math.min(left, 1000));
+    }
   }
 
   private static long allocatedBytes(ReplicaProcess driver)

@@ -6,6 +6,7 @@ import io.github.multipaxos.benchmarks.line.TemporaryDirectory;
 import io.github.multipaxos.benchmarks.replicate.BenchmarkPlan.Setting;
 import io.github.multipaxos.benchmarks.system.ReplicatedSystem;
 import io.github.multipaxos.transport.netty.Loopback;
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -21,6 +22,7 @@ final class ProcessCluster implements AutoCloseable {
 
   private static final Duration LEADER_TIMEOUT = Duration.ofSeconds(30);
   private static final long PAUSE_MILLIS = 50;
+  private static final long RESERVED_BYTES = 2L << 30;
 
   private final String system;
   private final List<ReplicaProcess> processes = new ArrayList<>();
@@ -122,6 +124,20 @@ final class ProcessCluster implements AutoCloseable {
     }
     throw new FailedRunException(
         "no replica of " + system + " became leader within " + LEADER_TIMEOUT.toSeconds() + " s");
+  }
+
+  /** Fails before the disk is full: at 2 GiB, or at a twentieth of a small disk. */
+  void requireDiskSpace() throws FailedRunException {
+    File disk = directory.toFile();
+    long free = disk.getUsableSpace();
+    if (free < Math.min(RESERVED_BYTES, disk.getTotalSpace() / 20)) {
+      throw new FailedRunException(
+          "only "
+              + (free >> 20)
+              + " MiB are free in "
+              + directory
+              + "; use a larger --directory, or a smaller --seconds or --repeat");
+    }
   }
 
   /** Returns the process that hosts a replica. */

@@ -13,7 +13,6 @@ import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
@@ -29,8 +28,10 @@ import picocli.CommandLine.Spec;
     name = "replicate",
     sortOptions = false,
     description =
-        "Starts replica processes of several systems in turn, keeps a fixed number of operations in"
-            + " flight at one replica, and reports throughput and latency.",
+        "Starts and warms up the replica processes of several systems in turn, keeps a fixed number"
+            + " of operations in flight at one replica, and reports throughput and latency. limit"
+            + " is measured before each measurement of another system; if that system spins while"
+            + " idle, before it starts and after it ends.",
     footerHeading = "%nExit codes: 0 success, 1 all measurements failed, 2 invalid options.%n")
 public final class ReplicateCommand implements Callable<Integer> {
 
@@ -99,15 +100,14 @@ public final class ReplicateCommand implements Callable<Integer> {
 
   private List<BenchmarkRun> measure(BenchmarkPlan plan) throws IOException, InterruptedException {
     PrintWriter err = given().commandLine().getErr();
-    List<BenchmarkRun> soFar = new ArrayList<>();
-    BenchmarkRunner campaign =
-        new BenchmarkRunner(plan, Progress.of(plan.measurements(), "measurements", err::println));
+    Progress progress = Progress.of(plan.measurements(), "measurements", err::println);
     List<BenchmarkRun> runs =
-        campaign.run(
-            run -> {
-              soFar.add(run);
-              write(soFar);
-            });
+        new BenchmarkRunner(
+                plan,
+                progress,
+                system -> new WarmProcesses(system, plan, progress::report),
+                this::write)
+            .run();
     report(plan, runs);
     return runs;
   }
@@ -119,7 +119,7 @@ public final class ReplicateCommand implements Callable<Integer> {
       out.println(system.name() + ": " + system.settings());
     }
     out.println();
-    Table.lines(Summary.of(runs, Systems.LIMIT)).forEach(out::println);
+    Table.lines(Summary.of(runs)).forEach(out::println);
     out.flush();
   }
 
@@ -130,7 +130,7 @@ public final class ReplicateCommand implements Callable<Integer> {
         Files.write(csv, Csv.lines(runs));
       }
       if (chart != null) {
-        Files.writeString(chart, Chart.svg(Summary.of(runs, Systems.LIMIT), Systems.LIMIT));
+        Files.writeString(chart, Chart.svg(Summary.of(runs), Systems.LIMIT));
       }
     } catch (IOException e) {
       throw new IllegalArgumentException("cannot write " + e.getMessage(), e);

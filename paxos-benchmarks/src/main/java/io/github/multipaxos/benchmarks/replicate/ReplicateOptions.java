@@ -1,9 +1,12 @@
 package io.github.multipaxos.benchmarks.replicate;
 
 import io.github.multipaxos.benchmarks.child.Systems;
+import io.github.multipaxos.benchmarks.paxos.Paxos;
 import io.github.multipaxos.benchmarks.replicate.BenchmarkPlan.Setting;
+import io.github.multipaxos.benchmarks.report.LoadParameters;
 import io.github.multipaxos.benchmarks.system.DurabilityMode;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
@@ -28,18 +31,26 @@ final class ReplicateOptions {
   @Option(
       names = "--payload",
       split = ",",
-      defaultValue = "128",
       paramLabel = "BYTES",
-      description = "The size of each command. Default: ${DEFAULT-VALUE}.")
+      description = "The size of each command. Default: 128.")
   private List<Integer> payloads = List.of();
 
   @Option(
       names = "--window",
       split = ",",
-      defaultValue = "1,16,256,4096",
       paramLabel = "COUNT",
-      description = "The number of operations in flight. Default: ${DEFAULT-VALUE}.")
+      description = "The number of operations in flight. Default: 1,16,256,4096.")
   private List<Integer> windows = List.of();
+
+  @Option(
+      names = "--loads",
+      split = ",",
+      converter = LoadConverter.class,
+      paramLabel = "BYTESxCOUNT",
+      description =
+          "Pairs of payload and window, such as 128x1,16x4096, instead of all combinations of"
+              + " --payload and --window.")
+  private List<LoadParameters> loads = List.of();
 
   @Option(
       names = "--seconds",
@@ -50,12 +61,21 @@ final class ReplicateOptions {
 
   @Option(
       names = "--warmup",
-      defaultValue = "6",
+      defaultValue = "45",
       paramLabel = "TIME",
       description =
-          "The duration of the warm-up in seconds. If the window is small, half of the warm-up uses"
-              + " a window of 256. Default: ${DEFAULT-VALUE}.")
+          "The seconds of warm-up for the processes of each system, which then serve all loads and"
+              + " repeats; at most 10 for limit. With a fault, each measurement has new processes."
+              + " Default: ${DEFAULT-VALUE}.")
   private double warmupSeconds;
+
+  @Option(
+      names = "--settle",
+      defaultValue = "0.5",
+      paramLabel = "TIME",
+      description =
+          "The seconds for which a load runs before each measurement. Default: ${DEFAULT-VALUE}.")
+  private double settleSeconds;
 
   @Option(
       names = "--repeat",
@@ -116,6 +136,17 @@ final class ReplicateOptions {
               + " not for limit.")
   private InjectedFault slowFollower = InjectedFault.NONE;
 
+  @Option(
+      names = "--state",
+      paramLabel = "MIB",
+      description = "The size of the snapshots of the paxos systems in MiB. Default: only a count.")
+  private int stateMebibytes;
+
+  @Option(
+      names = "--keep-log",
+      description = "The paxos systems take no snapshots, so their log grows with each repeat.")
+  private boolean keepsLog;
+
   @Option(names = "--in-one-jvm", description = "Run all replicas of a system in one process.")
   private boolean isInOneJvm;
 
@@ -151,17 +182,48 @@ final class ReplicateOptions {
         new Setting(
             nodes,
             warmupSeconds,
+            settleSeconds,
             seconds,
             readPercent,
             from,
             durability,
             isInOneJvm,
             fault(),
-            jvm.isBlank() ? List.of() : List.of(jvm.strip().split("\\s+")),
+            jvmOptions(),
             runDirectory,
             memoryDirectory);
-    return new BenchmarkPlan(
-        BenchmarkPlan.systems(systems), BenchmarkPlan.loads(payloads, windows), repeats, setting);
+    return new BenchmarkPlan(BenchmarkPlan.systems(systems), loads(), repeats, setting);
+  }
+
+  private List<LoadParameters> loads() {
+    if (loads.isEmpty()) {
+      return BenchmarkPlan.loads(
+          payloads.isEmpty() ? List.of(128) : payloads,
+          windows.isEmpty() ? List.of(1, 16, 256, 4096) : windows);
+    }
+    if (!payloads.isEmpty() || !windows.isEmpty()) {
+      throw new IllegalArgumentException("--loads replaces --payload and --window; omit them");
+    }
+    return loads;
+  }
+
+  private List<String> jvmOptions() {
+    if (stateMebibytes < 0) {
+      throw new IllegalArgumentException("--state must be 0 or more MiB, was " + stateMebibytes);
+    }
+    if (stateMebibytes > 0 && keepsLog) {
+      throw new IllegalArgumentException(
+          "--state sizes the snapshots that --keep-log turns off; omit one of them");
+    }
+    List<String> options =
+        new ArrayList<>(jvm.isBlank() ? List.of() : List.of(jvm.strip().split("\\s+")));
+    if (stateMebibytes > 0) {
+      options.add("-D" + Paxos.STATE_PROPERTY + "=" + stateMebibytes);
+    }
+    if (keepsLog) {
+      options.add("-D" + Paxos.KEEP_LOG_PROPERTY + "=true");
+    }
+    return options;
   }
 
   private InjectedFault fault() {
@@ -189,7 +251,7 @@ final class ReplicateOptions {
         warmupSeconds,
         Runtime.getRuntime().availableProcessors(),
         Runtime.version().feature(),
-        jvm);
+        String.join(" ", jvmOptions()));
   }
 
   /** The names of the systems that this build supports. */
@@ -197,6 +259,19 @@ final class ReplicateOptions {
     @Override
     public java.util.Iterator<String> iterator() {
       return Systems.all().keySet().iterator();
+    }
+  }
+
+  /** Parses the values of {@code --loads}. */
+  static final class LoadConverter implements ITypeConverter<LoadParameters> {
+    @Override
+    public LoadParameters convert(String text) {
+      if (!text.matches("[0-9]{1,9}x[0-9]{1,9}")) {
+        throw new TypeConversionException(
+            "expected a payload in bytes and a window, such as 128x16, was '" + text + "'");
+      }
+      String[] parts = text.split("x", 2);
+      return new LoadParameters(Integer.parseInt(parts[0]), Integer.parseInt(parts[1]));
     }
   }
 

@@ -3,7 +3,8 @@
  * and reports throughput and latency.
  *
  * <p>Start with {@link io.github.multipaxos.benchmarks.replicate.ReplicateCommand}. {@code
- * BenchmarkRunner} interleaves the systems, and {@code Measurement} runs one measurement.
+ * BenchmarkRunner} orders the measurements, {@code WarmProcesses} keeps the processes of a system,
+ * and {@code Measurement} runs one measurement.
  */
 @NullMarked
 package io.github.multipaxos.benchmarks.replicate;

@@ -7,8 +7,11 @@ package io.github.multipaxos.benchmarks.report;
  * @param load the load on the system
  * @param repeat the number of the repeat, starting at 1
  * @param figures the results
+ * @param ofLimit the rate as a fraction of that of {@code limit} at about the same time; NaN if
+ *     that was not measured
  */
-public record BenchmarkRun(String system, LoadParameters load, int repeat, Figures figures) {
+public record BenchmarkRun(
+    String system, LoadParameters load, int repeat, Figures figures, double ofLimit) {
 
   /**
    * The results of a run.
@@ -24,7 +27,7 @@ public record BenchmarkRun(String system, LoadParameters load, int repeat, Figur
    * @param allocatedBytesEach bytes allocated per operation in the process that receives the load
    * @param writtenBytesEach bytes that each replica process wrote to disk per operation, including
    *     preallocated files; NaN if unknown
-   * @param peakBytes the highest resident memory of any replica process
+   * @param peakBytes the highest resident memory of any replica process since its start
    * @param longestGapMillis the longest time without a completed proposal
    * @param failed the number of operations that failed or have an unknown outcome
    */

@@ -13,8 +13,7 @@ import java.util.function.ToDoubleFunction;
  * @param system the name of the system
  * @param load the load on the system
  * @param runs the runs, ordered by repeat
- * @param ratio the throughput relative to the reference system in the same repeat; empty if the
- *     reference system was not measured
+ * @param ratio the throughput relative to {@code limit}; empty if that was not measured
  */
 public record Summary(
     String system, LoadParameters load, List<BenchmarkRun> runs, Optional<Spread> ratio) {
@@ -24,12 +23,8 @@ public record Summary(
     runs = List.copyOf(runs);
   }
 
-  /**
-   * Summarizes runs, ordered by load, then by the order in which the systems were measured.
-   *
-   * @param reference the name of the reference system
-   */
-  public static List<Summary> of(List<BenchmarkRun> runs, String reference) {
+  /** Summarizes runs, ordered by load, then by the order in which the systems were measured. */
+  public static List<Summary> of(List<BenchmarkRun> runs) {
     SortedMap<LoadParameters, List<String>> systems = new TreeMap<>();
     for (BenchmarkRun run : runs) {
       List<String> names = systems.computeIfAbsent(run.load(), load -> new ArrayList<>());
@@ -38,24 +33,14 @@ public record Summary(
       }
     }
     List<Summary> summaries = new ArrayList<>();
-    systems.forEach(
-        (load, names) -> names.forEach(name -> summaries.add(of(runs, load, name, reference))));
+    systems.forEach((load, names) -> names.forEach(name -> summaries.add(of(runs, load, name))));
     return summaries;
   }
 
-  private static Summary of(
-      List<BenchmarkRun> runs, LoadParameters load, String system, String reference) {
+  private static Summary of(List<BenchmarkRun> runs, LoadParameters load, String system) {
     List<BenchmarkRun> own = select(runs, load, system);
-    List<Double> ratios = new ArrayList<>();
-    for (BenchmarkRun run : own) {
-      select(runs, load, reference).stream()
-          .filter(other -> other.repeat() == run.repeat())
-          .findFirst()
-          .ifPresent(
-              other ->
-                  ratios.add(
-                      run.figures().operationsPerSecond() / other.figures().operationsPerSecond()));
-    }
+    List<Double> ratios =
+        own.stream().map(BenchmarkRun::ofLimit).filter(it -> !it.isNaN()).toList();
     Optional<Spread> ratio = ratios.isEmpty() ? Optional.empty() : Optional.of(Spread.of(ratios));
     return new Summary(system, load, own, ratio);
   }

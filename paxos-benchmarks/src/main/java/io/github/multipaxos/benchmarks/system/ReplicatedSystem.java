@@ -44,6 +44,16 @@ public interface ReplicatedSystem {
     return true;
   }
 
+  /** Returns whether operations begin at a follower, whatever {@code --from} says. */
+  default boolean isDrivenAtFollower() {
+    return false;
+  }
+
+  /** Returns whether idle replicas use so much CPU time that they disturb other measurements. */
+  default boolean spins() {
+    return false;
+  }
+
   /**
    * Starts a replica. Returns when it accepts connections, possibly before a leader is elected.
    *

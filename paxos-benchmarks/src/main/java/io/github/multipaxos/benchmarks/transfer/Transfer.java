@@ -1,9 +1,9 @@
 package io.github.multipaxos.benchmarks.transfer;
 
-import io.github.multipaxos.Codec;
 import io.github.multipaxos.PaxosConfig;
 import io.github.multipaxos.PaxosNode;
 import io.github.multipaxos.benchmarks.line.TemporaryDirectory;
+import io.github.multipaxos.benchmarks.paxos.CommandCounter;
 import io.github.multipaxos.log.Durability;
 import io.github.multipaxos.log.FileLog;
 import io.github.multipaxos.log.FileLogOptions;
@@ -32,7 +32,6 @@ record Transfer(boolean isSnapshot, long bytesPerSecond, Duration roundTrip, lon
 
   private static final int COMMAND_BYTES = 64 << 10;
   private static final int PENDING_COMMANDS = 64;
-  private static final Codec<byte[]> CODEC = Codec.of(command -> command, bytes -> new byte[0]);
   private static final Duration PATIENCE = Duration.ofSeconds(60);
 
   /**
@@ -85,7 +84,7 @@ record Transfer(boolean isSnapshot, long bytesPerSecond, Duration roundTrip, lon
             .snapshotBytes(0)
             .transferBytesPerSecond(2 * bytesPerSecond)
             .build();
-    return PaxosNode.builder(new SizedState(dataBytes), CODEC)
+    return PaxosNode.builder(new CommandCounter(dataBytes), CommandCounter.codec())
         .cluster("transfer")
         .config(config)
         .log(

@@ -27,6 +27,11 @@ public class Aeron implements ReplicatedSystem {
   }
 
   @Override
+  public boolean spins() {
+    return true;
+  }
+
+  @Override
   public int portsPerReplica() {
     return AeronPorts.COUNT;
   }

@@ -14,14 +14,17 @@ class SystemsTest {
   void hasEachSystemUnderItsName() {
     Map<String, ReplicatedSystem> all = Systems.all();
 
-    assertThat(all).containsKeys("limit", "paxos", "paxos-metrics", "paxos-spin", "paxos-tls");
+    assertThat(all)
+        .containsKeys(
+            "limit", "paxos", "paxos-follower", "paxos-metrics", "paxos-spin", "paxos-tls");
     assertThat(all).allSatisfy((name, system) -> assertThat(system.name()).isEqualTo(name));
   }
 
   @Test
   void supportsEitherAllAdaptersOrNone() {
     Set<String> adapters = new TreeSet<>(Systems.all().keySet());
-    adapters.removeAll(Set.of("limit", "paxos", "paxos-metrics", "paxos-spin", "paxos-tls"));
+    adapters.removeAll(
+        Set.of("limit", "paxos", "paxos-follower", "paxos-metrics", "paxos-spin", "paxos-tls"));
 
     assertThat(adapters).isIn(Set.of(), new TreeSet<>(Systems.PEERS));
   }

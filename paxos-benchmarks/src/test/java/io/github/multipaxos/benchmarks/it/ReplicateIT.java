@@ -69,12 +69,14 @@ class ReplicateIT {
 
     Process replicate =
         start(
-            "--window",
-            "16",
+            "--loads",
+            "128x16,1024x4",
             "--warmup",
             "0.2",
+            "--settle",
+            "0.1",
             "--seconds",
-            "1",
+            "0.5",
             "--repeat",
             "1",
             "--csv",
@@ -92,10 +94,12 @@ class ReplicateIT {
         .contains("| 128 B, W=16     | limit  |")
         .contains("| 128 B, W=16     | paxos  |");
     List<String> runs = Files.readAllLines(csv);
-    assertThat(runs).hasSize(3);
+    assertThat(runs).hasSize(5);
+    assertThat(told).containsOnlyOnce("limit starting").containsOnlyOnce("paxos starting");
+    assertThat(runs.get(4)).startsWith("paxos,1024,4,1,");
     assertThat(runs.get(1)).startsWith("limit,128,16,1,");
     assertThat(runs.get(2)).startsWith("paxos,128,16,1,");
-    for (String run : runs.subList(1, 3)) {
+    for (String run : runs.subList(1, 5)) {
       assertThat(Double.parseDouble(run.split(",")[4])).as(run).isGreaterThan(10);
     }
     assertThat(chart).content().contains("<svg").contains("paxos");

@@ -2,10 +2,115 @@ package io.github.multipaxos.benchmarks.replicate;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.multipaxos.benchmarks.report.BenchmarkRun;
 import io.github.multipaxos.benchmarks.report.BenchmarkRun.Figures;
+import io.github.multipaxos.benchmarks.report.LoadParameters;
+import io.github.multipaxos.logging.Progress;
+import java.nio.file.Path;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Queue;
 import org.junit.jupiter.api.Test;
+import picocli.CommandLine;
 
 class BenchmarkRunnerTest {
+
+  private static final int FAILS = 0;
+
+  private final List<String> events = new ArrayList<>();
+  private final Queue<Integer> rates = new ArrayDeque<>();
+  private List<BenchmarkRun> written = List.of();
+
+  /** Reports the next of the rates, whichever system it stands for. */
+  private final class Scripted implements MeasuredSystem {
+    private final String name;
+    private boolean isStarted;
+
+    Scripted(String name) {
+      this.name = name;
+    }
+
+    @Override
+    public void prepare(LoadParameters load) {
+      if (!isStarted) {
+        events.add("+" + name);
+      }
+      isStarted = true;
+    }
+
+    @Override
+    public Figures measure(LoadParameters load) throws FailedRunException {
+      events.add(name + "/" + load.window());
+      int rate = rates.remove();
+      if (rate == FAILS) {
+        throw new FailedRunException("scripted");
+      }
+      return new Figures(rate, 0, 1, 1, 1, 1, 0, 0, 0, 0, 0, 0);
+    }
+
+    @Override
+    public void close() {
+      events.add("-" + name);
+    }
+  }
+
+  /** Returns the fractions of all runs but those of limit. */
+  private List<Double> run(String arguments, Integer... measured) throws Exception {
+    rates.addAll(List.of(measured));
+    BenchmarkPlan plan =
+        CommandLine.populateCommand(new ReplicateOptions(), arguments.split(" "))
+            .plan(Path.of("unused"), Path.of("unused"));
+    List<BenchmarkRun> runs =
+        new BenchmarkRunner(
+                plan,
+                Progress.of(plan.measurements(), "measurements", line -> {}),
+                system -> new Scripted(system.name()),
+                soFar -> written = List.copyOf(soFar))
+            .run();
+    assertThat(written).isEqualTo(runs);
+    return runs.stream()
+        .filter(run -> !run.system().equals("limit"))
+        .map(BenchmarkRun::ofLimit)
+        .toList();
+  }
+
+  @Test
+  void comparesEachMeasurementWithTheLimitBeforeIt() throws Exception {
+    List<Double> fractions =
+        run("--systems paxos,limit,paxos-tls --loads 8x1 --repeat 2", 10, 5, 20, 5, 40, 4, 50, 40);
+
+    assertThat(fractions).containsExactly(0.5, 0.25, 0.1, 0.8);
+    assertThat(String.join(" ", events))
+        .isEqualTo(
+            "+paxos +limit limit/1 paxos/1 limit/1 paxos/1 -paxos"
+                + " +paxos-tls limit/1 paxos-tls/1 limit/1 paxos-tls/1 -paxos-tls -limit");
+  }
+
+  @Test
+  void measuresLimitOnlyWhileNoSystemSpins() throws Exception {
+    List<Double> fractions =
+        run("--systems limit,paxos-spin --loads 8x1,8x2 --repeat 1", 10, 100, 5, 100, 30, 300);
+
+    assertThat(fractions).containsExactly(0.25, 0.5);
+    assertThat(String.join(" ", events))
+        .isEqualTo(
+            "+limit limit/1 limit/2 +paxos-spin paxos-spin/1 paxos-spin/2 -paxos-spin"
+                + " limit/1 limit/2 -limit");
+  }
+
+  @Test
+  void continuesAfterAFailure() throws Exception {
+    assertThat(run("--loads 8x1 --repeat 3", FAILS, 5, 10, FAILS, 20, 5))
+        .containsExactly(Double.NaN, 0.25);
+  }
+
+  @Test
+  void measuresLimitAlone() throws Exception {
+    run("--systems limit --window 1,2 --repeat 1", 10, 20);
+
+    assertThat(events).containsExactly("+limit", "limit/1", "limit/2", "-limit");
+  }
 
   private static String result(double compilerShare, long failed) {
     return BenchmarkRunner.result(

@@ -43,6 +43,12 @@ class ReplicateOptionsTest {
           --window 1048576 --payload 1024 | exceeds 256 MiB in flight
           --seconds 0                     | --seconds must be more than 0 and at most 3600
           --warmup -1                     | --warmup must be 0 to 600 seconds
+          --settle -1                     | --settle must be 0 to 600 seconds
+          --loads 128x1,128               | such as 128x16, was '128'
+          --loads 128x0                   | window must be 1 to 1048576, was 0
+          --loads 128x1 --window 4        | --loads replaces --payload and --window
+          --state -1                      | --state must be 0 or more MiB, was -1
+          --state 1 --keep-log            | omit one of them
           --repeat 0                      | --repeat must be 1 to 1000, was 0
           --reads 101                     | --reads must be 0 to 100 per cent, was 101
           --durability disk               | expected fsync or none, was 'disk'
@@ -68,7 +74,14 @@ class ReplicateOptionsTest {
 
   @ParameterizedTest
   @ValueSource(
-      strings = {"--help", "replicate --help", "replica --help", "open --help", "reopen --help"})
+      strings = {
+        "--help",
+        "replicate --help",
+        "replica --help",
+        
+        "open --help",
+        "reopen --help"
+      })
   void printsHelpForEveryCommand(String arguments) {
     assertThat(execute(arguments.split(" "))).isZero();
 

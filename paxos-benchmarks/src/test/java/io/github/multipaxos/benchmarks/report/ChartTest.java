@@ -17,7 +17,7 @@ import org.xml.sax.InputSource;
 class ChartTest {
 
   private static Document draw(List<BenchmarkRun> runs) throws Exception {
-    String svg = Chart.svg(Summary.of(runs, "limit"), "limit");
+    String svg = Chart.svg(Summary.of(runs), "limit");
     return DocumentBuilderFactory.newInstance()
         .newDocumentBuilder()
         .parse(new InputSource(new StringReader(svg)));
@@ -31,11 +31,11 @@ class ChartTest {
   void drawsABarPerSystemAndLoadExceptForTheReference() throws Exception {
     List<BenchmarkRun> runs =
         List.of(
-            run("limit", SMALL, 1, 100),
-            run("paxos", SMALL, 1, 75),
-            run("other", SMALL, 1, 50),
-            run("limit", LARGE, 1, 100),
-            run("paxos", LARGE, 1, 25));
+            run("limit", SMALL, 1, 100, 1),
+            run("paxos", SMALL, 1, 75, 0.75),
+            run("other", SMALL, 1, 50, 0.5),
+            run("limit", LARGE, 1, 100, 1),
+            run("paxos", LARGE, 1, 25, 0.25));
 
     Document chart = draw(runs);
 
@@ -50,7 +50,8 @@ class ChartTest {
 
   @Test
   void scalesToSystemsThatAreFasterThanTheReference() throws Exception {
-    Document chart = draw(List.of(run("limit", SMALL, 1, 100), run("paxos", SMALL, 1, 190)));
+    Document chart =
+        draw(List.of(run("limit", SMALL, 1, 100, 1), run("paxos", SMALL, 1, 190, 1.9)));
 
     NodeList bars = chart.getElementsByTagName("rect");
     assertThat(number(bars, 1, "height")).isEqualTo(228);

@@ -16,13 +16,13 @@ class CsvTest {
     try {
       Locale.setDefault(Locale.GERMANY);
 
-      List<String> lines = Csv.lines(List.of(run("paxos", LARGE, 2, 1234.56)));
+      List<String> lines = Csv.lines(List.of(run("paxos", LARGE, 2, 1234.56, 0.75)));
 
       assertThat(lines)
           .hasSize(2)
           .last()
           .isEqualTo(
-              "paxos,16384,4096,2,1234.6,12.5,100.0,200.0,300.0,0.1235,0.063,599.0,4096.0,3145728,1.5,7");
+              "paxos,16384,4096,2,1234.6,12.5,100.0,200.0,300.0,0.1235,0.063,599.0,4096.0,3145728,1.5,7,0.750");
     } finally {
       Locale.setDefault(before);
     }

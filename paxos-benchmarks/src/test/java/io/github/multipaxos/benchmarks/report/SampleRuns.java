@@ -10,6 +10,11 @@ final class SampleRuns {
 
   static BenchmarkRun run(
       String system, LoadParameters load, int repeat, double operationsPerSecond) {
+    return run(system, load, repeat, operationsPerSecond, Double.NaN);
+  }
+
+  static BenchmarkRun run(
+      String system, LoadParameters load, int repeat, double operationsPerSecond, double ofLimit) {
     return new BenchmarkRun(
         system,
         load,
@@ -26,6 +31,7 @@ final class SampleRuns {
             4096,
             3 << 20,
             1.5,
-            7));
+            7),
+        ofLimit);
   }
 }

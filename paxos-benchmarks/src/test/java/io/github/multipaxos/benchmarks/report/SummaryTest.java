@@ -11,17 +11,17 @@ import org.junit.jupiter.api.Test;
 class SummaryTest {
 
   @Test
-  void comparesRunsOfTheSameRepeat() {
+  void spreadsTheRatiosOfAllRepeats() {
     List<BenchmarkRun> runs =
         List.of(
-            run("limit", SMALL, 1, 100),
-            run("paxos", SMALL, 1, 80),
+            run("limit", SMALL, 1, 100, 1),
+            run("paxos", SMALL, 1, 80, 0.8),
             run("limit", SMALL, 2, 1000),
-            run("paxos", SMALL, 2, 500),
+            run("paxos", SMALL, 2, 500, 0.5),
             run("limit", SMALL, 3, 10),
-            run("paxos", SMALL, 3, 6));
+            run("paxos", SMALL, 3, 6, 0.6));
 
-    List<Summary> summaries = Summary.of(runs, "limit");
+    List<Summary> summaries = Summary.of(runs);
 
     assertThat(summaries).extracting(Summary::system).containsExactly("limit", "paxos");
     assertThat(summaries.get(0).ratio()).hasValue(new Spread(1, 1, 1));
@@ -35,11 +35,11 @@ class SummaryTest {
     List<BenchmarkRun> runs =
         List.of(
             run("limit", LARGE, 1, 50),
-            run("paxos", LARGE, 1, 10),
+            run("paxos", LARGE, 1, 10, 0.2),
             run("limit", SMALL, 1, 50),
-            run("paxos", SMALL, 1, 40));
+            run("paxos", SMALL, 1, 40, 0.8));
 
-    List<Summary> summaries = Summary.of(runs, "limit");
+    List<Summary> summaries = Summary.of(runs);
 
     assertThat(summaries).extracting(Summary::load).containsExactly(SMALL, SMALL, LARGE, LARGE);
     assertThat(summaries.get(1).ratio().orElseThrow().median()).isEqualTo(0.8);
@@ -49,16 +49,17 @@ class SummaryTest {
   @Test
   void omitsTheRatioOfARepeatWithoutTheReference() {
     List<BenchmarkRun> runs =
-        List.of(run("paxos", SMALL, 1, 1), run("limit", SMALL, 2, 10), run("paxos", SMALL, 2, 5));
+        List.of(
+            run("paxos", SMALL, 1, 1), run("limit", SMALL, 2, 10), run("paxos", SMALL, 2, 5, 0.5));
 
-    List<Summary> summaries = Summary.of(runs, "limit");
+    List<Summary> summaries = Summary.of(runs);
 
     assertThat(summaries.get(0).ratio()).hasValue(new Spread(0.5, 0.5, 0.5));
   }
 
   @Test
   void hasNoRatioWithoutAReference() {
-    List<Summary> summaries = Summary.of(List.of(run("paxos", SMALL, 1, 5)), "limit");
+    List<Summary> summaries = Summary.of(List.of(run("paxos", SMALL, 1, 5)));
 
     assertThat(summaries.get(0).ratio()).isEmpty();
   }

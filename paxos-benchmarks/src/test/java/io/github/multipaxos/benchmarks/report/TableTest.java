@@ -15,11 +15,11 @@ class TableTest {
     List<BenchmarkRun> runs =
         List.of(
             run("limit", LARGE, 1, 1_000_000),
-            run("paxos", LARGE, 1, 250_000),
+            run("paxos", LARGE, 1, 250_000, 0.25),
             run("limit", LARGE, 2, 1_000_000),
-            run("paxos", LARGE, 2, 750_000));
+            run("paxos", LARGE, 2, 750_000, 0.75));
 
-    List<String> lines = Table.lines(Summary.of(runs, "limit"));
+    List<String> lines = Table.lines(Summary.of(runs));
 
     assertThat(lines).hasSize(4);
     assertThat(lines.get(0)).contains("| bytes/op | disk B/op |");
@@ -33,7 +33,7 @@ class TableTest {
   @Test
   void linesUp() {
     List<String> lines =
-        Table.lines(Summary.of(List.of(run("paxos", SMALL, 1, 5), run("x", LARGE, 1, 5)), "limit"));
+        Table.lines(Summary.of(List.of(run("paxos", SMALL, 1, 5), run("x", LARGE, 1, 5))));
 
     assertThat(lines).extracting(String::length).containsOnly(lines.get(0).length());
   }
@@ -44,7 +44,7 @@ class TableTest {
         new BenchmarkRun.Figures(1, 0, 1, 1, 1, Double.NaN, Double.NaN, 0, Double.NaN, 0, 0, 0);
 
     List<String> lines =
-        Table.lines(Summary.of(List.of(new BenchmarkRun("paxos", SMALL, 1, figures)), "limit"));
+        Table.lines(Summary.of(List.of(new BenchmarkRun("paxos", SMALL, 1, figures, Double.NaN))));
 
     assertThat(lines.get(2)).doesNotContain("NaN");
   }
