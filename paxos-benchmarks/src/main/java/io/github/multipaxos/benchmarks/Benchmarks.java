@@ -1,6 +1,7 @@
 package io.github.multipaxos.benchmarks;
 
 import io.github.multipaxos.benchmarks.child.ReplicaCommand;
+import io.github.multipaxos.benchmarks.lag.LagCommand;
 import io.github.multipaxos.benchmarks.line.Commands;
 import io.github.multipaxos.benchmarks.open.OpenCommand;
 import io.github.multipaxos.benchmarks.open.ReopenCommand;
@@ -17,14 +18,15 @@ import picocli.CommandLine.Spec;
     name = "benchmarks",
     subcommands = {
       ReplicateCommand.class,
+      LagCommand.class,
       OpenCommand.class,
       TransferCommand.class,
       ReplicaCommand.class,
       ReopenCommand.class
     },
     description =
-        "Measures the throughput and latency of replicated commands, the time to open a log,"
-            + " and catch-up over slow lines.")
+        "Measures the throughput and latency of replicated commands, the lag of followers, the"
+            + " time to open a log, and catch-up over slow lines.")
 public final class Benchmarks implements Runnable {
 
   @CommandLine.Option(names = "--help", usageHelp = true, description = "Print this help and exit.")
@@ -47,6 +49,6 @@ public final class Benchmarks implements Runnable {
   @Override
   public void run() {
     throw new ParameterException(
-        spec.commandLine(), "missing command; use replicate, open, transfer or --help");
+        spec.commandLine(), "missing command; use replicate, lag, open, transfer or --help");
   }
 }
