@@ -1,14 +1,11 @@
 package io.github.multipaxos.benchmarks.micro;
 
 import io.github.multipaxos.Codec;
-import io.github.multipaxos.Moment;
 import io.github.multipaxos.PaxosNode;
-import io.github.multipaxos.Snapshot;
-import io.github.multipaxos.StateMachine;
+import io.github.multipaxos.benchmarks.paxos.StatelessMachine;
 import io.github.multipaxos.transport.netty.Loopback;
 import io.github.multipaxos.transport.netty.NettyTransport;
 import java.io.IOException;
-import java.io.InputStream;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -38,27 +35,12 @@ public class LoneNodeBenchmark {
   private @Nullable TemporaryLog directory;
   private @Nullable PaxosNode<byte[], Boolean> node;
 
-  private static final class NoOpStateMachine implements StateMachine<byte[], Boolean> {
-    @Override
-    public Boolean apply(byte[] command, Moment at) {
-      return Boolean.TRUE;
-    }
-
-    @Override
-    public Snapshot snapshot() {
-      return out -> {};
-    }
-
-    @Override
-    public void restore(InputStream in) {}
-  }
-
   /** Starts the node and waits until it is the leader. */
   @Setup
   public void start() throws IOException {
     directory = new TemporaryLog();
     node =
-        PaxosNode.builder(new NoOpStateMachine(), Codec.of(bytes -> bytes, bytes -> NOT_LOOKED_AT))
+        PaxosNode.builder(new StatelessMachine(), Codec.of(bytes -> bytes, bytes -> NOT_LOOKED_AT))
             .self(1)
             .members(Loopback.members(1))
             .log(directory.log())

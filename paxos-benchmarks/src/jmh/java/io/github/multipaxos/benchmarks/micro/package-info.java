@@ -1,4 +1,4 @@
-/** JMH benchmarks of single components, without network or disk. */
+/** JMH benchmarks of single components, and of the allocation of whole nodes. */
 @NullMarked
 package io.github.multipaxos.benchmarks.micro;
 
