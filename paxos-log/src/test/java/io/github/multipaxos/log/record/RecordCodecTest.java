@@ -34,12 +34,13 @@ class RecordCodecTest {
 
   static Stream<LogRecord> records() {
     Ballot highest = new Ballot(Long.MAX_VALUE, NodeId.of(Integer.MAX_VALUE));
-    Decree batch =
+    Decree.CommandBatch batch =
         new Decree.CommandBatch(
             -1,
             12,
             List.of(
                 new Command(new CommandId(NodeId.of(1), 2, 3), Bytes.utf8("x=red")),
+                new Command(new CommandId(NodeId.of(1), 2, 4), Bytes.utf8("y=blue")),
                 new Command(new CommandId(NodeId.of(9), Long.MAX_VALUE, -7), Bytes.EMPTY),
                 new Command(
                     new CommandId(NodeId.NOBODY, 0, 0),
@@ -62,6 +63,8 @@ class RecordCodecTest {
         new LogRecord.Voted(1, new Vote(ballot(7), Decree.Noop.INSTANCE)),
         new LogRecord.Voted(Long.MAX_VALUE, new Vote(highest, batch)),
         new LogRecord.Learnt(2, batch),
+        new LogRecord.Voted(6, new Vote(highest, TestRecords.flat(batch))),
+        new LogRecord.Learnt(7, TestRecords.flat(batch)),
         new LogRecord.Learnt(3, Decree.Noop.INSTANCE),
         new LogRecord.ChosenThrough(0),
         new LogRecord.ChosenThrough(Long.MAX_VALUE));
@@ -115,6 +118,27 @@ class RecordCodecTest {
                 + "726564");
   }
 
+  @Test
+  void writesTheDocumentedBytesOfAFlatBatch() {
+    LogRecord record = new LogRecord.Learnt(258, TestRecords.flat("red"));
+
+    String hex = HexFormat.of().formatHex(encoded(record).array());
+
+    assertThat(hex)
+        .isEqualTo(
+            "00000045" // length
+                + "03" // Learnt
+                + "0000000000000102" // slot
+                + "04" // flat CommandBatch
+                + "0000018bcfe56800" // time of a quorum of clocks
+                + "0000000000000000" // elapsed time
+                + "00000027" // length of the list
+                + "0000000100000001" // one command in one run
+                + "000000010000000000000004000000000000000500000001" // the run
+                + "00000003" // where the payload ends
+                + "726564");
+  }
+
   @ParameterizedTest
   @MethodSource("records")
   void refusesEveryPrefix(LogRecord record) {
@@ -140,7 +164,12 @@ class RecordCodecTest {
     commands.putInt(4 + 1 + 8 + 1 + 16, Integer.MAX_VALUE);
     ByteBuffer payload = encoded(new LogRecord.Learnt(1, TestRecords.decree("red")));
     payload.putInt(4 + 1 + 8 + 1 + 16 + 4 + 20, Integer.MAX_VALUE);
+    ByteBuffer flat = encoded(new LogRecord.Learnt(1, TestRecords.flat("red")));
+    flat.putInt(4 + 1 + 8 + 1 + 16, Integer.MAX_VALUE);
 
+    assertThatThrownBy(() -> RecordCodec.read(flat))
+        .isInstanceOf(MalformedRecordException.class)
+        .hasMessageContaining("batch of 2147483647 bytes");
     assertThatThrownBy(() -> RecordCodec.read(commands))
         .isInstanceOf(MalformedRecordException.class)
         .hasMessageContaining("batch of 2147483647 commands");

@@ -1,6 +1,7 @@
 package io.github.multipaxos.log.tool;
 
 import static io.github.multipaxos.log.fixture.TestRecords.decree;
+import static io.github.multipaxos.log.fixture.TestRecords.flat;
 import static io.github.multipaxos.log.fixture.TestRecords.learnt;
 import static io.github.multipaxos.log.fixture.TestRecords.voted;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -8,6 +9,7 @@ import static org.assertj.core.api.Assumptions.assumeThat;
 
 import io.github.multipaxos.log.FileLog;
 import io.github.multipaxos.log.fixture.CheckedLog;
+import io.github.multipaxos.log.fixture.TestRecords;
 import io.github.multipaxos.log.format.LogFormat;
 import io.github.multipaxos.model.Ballot;
 import io.github.multipaxos.model.ClusterConfiguration;
@@ -21,6 +23,7 @@ import io.github.multipaxos.model.Identity;
 import io.github.multipaxos.model.KnownPeer;
 import io.github.multipaxos.model.LogPosition;
 import io.github.multipaxos.model.NodeId;
+import io.github.multipaxos.model.Versions;
 import io.github.multipaxos.model.Vote;
 import io.github.multipaxos.model.VoterSettings;
 import io.github.multipaxos.node.state.SnapshotPreamble;
@@ -443,6 +446,41 @@ class RecoverCommandTest {
 
     open(directory.resolve("new"), decrees);
     assertThat(decrees).containsExactly(sign, decree("two"));
+  }
+
+  @Test
+  void keepsTheFlatBatchesOfAnUpgradedCluster() throws IOException {
+    ClusterConfiguration upgraded =
+        ClusterConfiguration.first(VOTERS).completed(node -> 1).withVersions(new Versions(4, 1));
+    StopSign sign = new StopSign(upgraded, NodeId.of(1));
+    Path left =
+        survivor(
+            2,
+            new LogRecord.Learnt(1, sign),
+            new LogRecord.Learnt(2, flat("two")),
+            new LogRecord.ChosenThrough(2),
+            new LogRecord.Voted(3, new Vote(Ballot.lowestOf(1), flat("three"))));
+    List<Decree> decrees = new ArrayList<>();
+
+    assertThat(write(directory.resolve("new"), left, "--keep-unproved")).as("%s", err).isZero();
+
+    RecoveredState state = open(directory.resolve("new"), decrees);
+    assertThat(state.configuration().orElseThrow().versions().level()).isEqualTo(4);
+    assertThat(decrees).containsExactly(sign, decree("two"), decree("three"));
+    assertThat(decrees).map(TestRecords::staysFlat).containsExactly(false, true, true);
+  }
+
+  /** The survivor has a vote of the upgraded cluster, but not the stop sign of the upgrade. */
+  @Test
+  void writesNoFlatBatchForAClusterBelowLevel4() throws IOException {
+    Path left = survivor(2, new LogRecord.Voted(1, new Vote(Ballot.lowestOf(1), flat("one"))));
+    List<Decree> decrees = new ArrayList<>();
+
+    assertThat(write(directory.resolve("new"), left, "--keep-unproved")).as("%s", err).isZero();
+
+    RecoveredState state = open(directory.resolve("new"), decrees);
+    assertThat(state.configuration().orElseThrow().versions().level()).isEqualTo(3);
+    assertThat(decrees).containsExactly(decree("one")).noneMatch(TestRecords::staysFlat);
   }
 
   /** Unconfirmed directories prove nothing by what they lack, but their votes were cast. */
