@@ -5,12 +5,14 @@ import io.github.multipaxos.model.Bytes;
 import io.github.multipaxos.model.ClusterConfiguration;
 import io.github.multipaxos.model.Command;
 import io.github.multipaxos.model.CommandId;
+import io.github.multipaxos.model.CommandList;
 import io.github.multipaxos.model.ConfiguredMember;
 import io.github.multipaxos.model.Decree;
 import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.model.Versions;
 import io.github.multipaxos.model.Vote;
 import io.github.multipaxos.record.LogRecord;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;
@@ -106,7 +108,23 @@ final class SampleRecords {
         new Decree.StopSign(configuration(), NodeId.of(Integer.MAX_VALUE)),
         new Decree.StopSign(
             configuration().withVersions(new Versions(2, Integer.MAX_VALUE - 1)), NodeId.of(1)),
-        decreeOfBytes(1 << 20));
+        decreeOfBytes(1 << 20),
+        flat(List.of(new Command(smallest, Bytes.EMPTY))),
+        flat(
+            List.of(
+                new Command(smallest, Bytes.wrap(everyByte)),
+                new Command(new CommandId(NodeId.of(1), 1, 2), Bytes.EMPTY),
+                new Command(new CommandId(NodeId.of(1), 1, 3), Bytes.wrap(everyByte, 17, 256)),
+                new Command(largest, Bytes.utf8("another run")))));
+  }
+
+  /** Returns a batch whose list stays flat, and whose bytes are only a part of an array. */
+  private static Decree flat(List<Command> commands) {
+    Bytes encoded = CommandList.copyOf(commands).encoded();
+    ByteBuffer around = ByteBuffer.allocate(encoded.size() + 2).position(1);
+    encoded.copyTo(around);
+    return new Decree.CommandBatch(
+        HUGE, 7, CommandList.decode(Bytes.wrap(around.array(), 1, encoded.size())));
   }
 
   /** Returns a configuration with members of every kind, and with extreme values. */
