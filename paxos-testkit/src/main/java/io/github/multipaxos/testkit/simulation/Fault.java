@@ -89,7 +89,8 @@ public enum Fault {
   MEMBERSHIP_CHANGE,
   /**
    * Nodes run different releases, and are restarted with newer and older ones. The cluster is
-   * upgraded a second after all members support more.
+   * upgraded a second after all members support more. Some logs and transports write flat lists
+   * command by command, as custom ones may.
    */
   UPGRADE,
   /** Links carry few bytes per second, at least 20 kB. */

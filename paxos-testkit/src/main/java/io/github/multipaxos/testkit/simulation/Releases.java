@@ -1,5 +1,6 @@
 package io.github.multipaxos.testkit.simulation;
 
+import io.github.multipaxos.message.Message;
 import io.github.multipaxos.model.Decree;
 import io.github.multipaxos.model.Decree.Noop;
 import io.github.multipaxos.model.Decree.StopSign;
@@ -8,23 +9,32 @@ import io.github.multipaxos.model.Versions;
 import io.github.multipaxos.record.LogRecord;
 import io.github.multipaxos.record.LogRecord.Learnt;
 import io.github.multipaxos.record.LogRecord.Voted;
+import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
  * The release that each node runs, as in a rolling upgrade. With {@link Fault#UPGRADE} the first
- * one is drawn, and nodes are restarted with newer and older ones; otherwise all run the newest.
+ * one is drawn, and nodes are restarted with newer and older ones; otherwise all run the newest. In
+ * some of these runs, nodes also have a log or a transport that writes command by command.
  */
 final class Releases {
 
   /** The share of newest releases among those that are drawn, so that most runs reach them. */
   private static final double NEW = 0.7;
 
+  /** The share of runs in which logs and transports may lose that a list stays flat. */
+  private static final double CUSTOM = 0.4;
+
   private final Faults faults;
   private final Versions newest;
   private final RandomSource random;
   private final Coverage coverage;
   private final SortedMap<NodeId, Versions> running = new TreeMap<>();
+
+  // The nodes whose logs and transports write command by command, as bits of EpochHistory.bit.
+  private final long customLogs;
+  private final long customTransports;
 
   /**
    * Creates an instance without nodes.
@@ -36,6 +46,9 @@ final class Releases {
     this.coverage = coverage;
     this.faults = faults;
     this.random = random;
+    boolean hasCustom = faults.has(Fault.UPGRADE) && random.chance(CUSTOM);
+    this.customLogs = hasCustom ? random.nextLong() : 0;
+    this.customTransports = hasCustom ? random.nextLong() : 0;
   }
 
   /** Returns what the node's release supports. */
@@ -47,14 +60,18 @@ final class Releases {
     return random.chance(NEW)
         ? newest
         : Versions.supported(
-            (int) random.between(1, 2), (int) random.between(1, newest.commands()));
+            (int) random.between(1, newest.level() - 1),
+            (int) random.between(1, newest.commands()));
   }
 
   /**
    * Returns whether the node's release can read a record. The first level has no configurations of
-   * upgraded clusters, whether they are chosen or not.
+   * upgraded clusters, whether they are chosen or not. The levels below 4 have no flat batches.
    */
   boolean canRead(NodeId node, LogRecord record) {
+    if (FlatLists.areIn(record)) {
+      return of(node).hasFlatBatches();
+    }
     Decree decree = Noop.INSTANCE;
     if (record instanceof Voted voted) {
       decree = voted.vote().decree();
@@ -64,6 +81,25 @@ final class Releases {
     return of(node).level() > 1
         || !(decree instanceof StopSign sign)
         || sign.next().versions().equals(Versions.FIRST);
+  }
+
+  /** Returns records as the node's log keeps them. */
+  List<LogRecord> stored(NodeId node, List<LogRecord> records) {
+    if ((customLogs & EpochHistory.bit(node)) == 0
+        || records.stream().noneMatch(FlatLists::areIn)) {
+      return records;
+    }
+    coverage.mark("flat list stored command by command");
+    return records.stream().map(FlatLists::plain).toList();
+  }
+
+  /** Returns a message as the node's transport writes it. */
+  Message sent(NodeId node, Message message) {
+    if ((customTransports & EpochHistory.bit(node)) == 0 || !FlatLists.areIn(message)) {
+      return message;
+    }
+    coverage.mark("flat list sent command by command");
+    return FlatLists.plain(message);
   }
 
   /** Installs another release, newer or older, for the next start of the node. */

@@ -44,7 +44,7 @@ final class WatchedTransport extends ForwardingTransport {
     }
     world.trace().add(node, to, message);
     if (!world.linkFaults().isSelectedForLoss(to, message)) {
-      super.send(to, message);
+      super.send(to, world.releases().sent(node, message));
     }
   }
 
@@ -59,6 +59,13 @@ final class WatchedTransport extends ForwardingTransport {
         message,
         from,
         version);
+    SimulationFailure.require(
+        world.releases().of(node).hasFlatBatches() || !FlatLists.areIn(message),
+        "I24",
+        "node %s receives %s from %s, whose flat list its release cannot read",
+        node,
+        message,
+        from);
   }
 
   private void onSend(NodeId to, Message message) {
@@ -69,6 +76,9 @@ final class WatchedTransport extends ForwardingTransport {
   private void check(Message message) {
     world.votingRights().requireMaySay(node, message);
     memory.requireDurable(message);
+    if (FlatLists.areIn(message)) {
+      world.epochs().requireFlatBatches(node, message);
+    }
     if (message instanceof Accept accept) {
       world.global().onAccept(node, accept.ballot(), accept.slot(), accept.decree());
       requireChosenThrough(accept.chosenThrough());

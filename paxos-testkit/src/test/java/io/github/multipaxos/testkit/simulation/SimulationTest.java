@@ -115,7 +115,8 @@ class SimulationTest {
     Faults faults = Faults.none().with(Fault.UPGRADE, 1);
 
     assertThat(marksOfSeeds(tier, faults))
-        .contains("notice EntersEpoch", "older release refused", "fault UPGRADE");
+        .contains("notice EntersEpoch", "older release refused", "fault UPGRADE")
+        .contains("flat list stored command by command", "flat list sent command by command");
   }
 
   /** A transfer takes seconds, during which commands are chosen and other transfers begin. */
