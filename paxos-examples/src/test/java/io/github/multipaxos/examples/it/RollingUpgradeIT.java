@@ -2,11 +2,21 @@ package io.github.multipaxos.examples.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.multipaxos.log.file.ReadOnlyDirectory;
+import io.github.multipaxos.log.inspect.LogFrame;
+import io.github.multipaxos.log.inspect.LogInspection;
+import io.github.multipaxos.log.inspect.LogVisitor;
+import io.github.multipaxos.log.record.RecordCodec;
 import io.github.multipaxos.model.Versions;
+import io.github.multipaxos.record.LogRecord;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 import org.awaitility.Awaitility;
 import org.awaitility.core.ConditionTimeoutException;
@@ -90,12 +100,44 @@ class RollingUpgradeIT {
                     .containsOnly(Integer.toString(level)));
   }
 
+  /** Returns the formats that the records in the log of a running node need. */
+  private static Set<Short> recordFormats(KvProcess node) {
+    Set<Short> formats = new TreeSet<>();
+    LogVisitor visitor =
+        new LogVisitor() {
+          @Override
+          public void record(LogFrame frame, long offset, LogRecord record) {
+            formats.add(RecordCodec.versionOf(record));
+          }
+        };
+    try {
+      LogInspection.of(new ReadOnlyDirectory(node.data()), true).walk(visitor);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+    return formats;
+  }
+
+  /**
+   * Lets clients work, and checks that all logs have flat batches from level 4 on, and none before.
+   */
+  private static void assertLogsHaveLevel(KvCluster cluster, KvWorkload workload, int level) {
+    CrashIT.awaitProgress(workload, 200);
+    short newest =
+        new Versions(level, 1).hasFlatBatches() ? RecordCodec.VERSION : RecordCodec.OLDEST_VERSION;
+    for (KvProcess node : cluster.nodes()) {
+      Awaitility.await("record format " + newest + " on node " + node.id())
+          .atMost(Duration.ofSeconds(60))
+          .untilAsserted(() -> assertThat(recordFormats(node)).last().isEqualTo(newest));
+    }
+  }
+
   @Test
   void usesWhatAllMembersHaveSupportedForTheDelay() {
     try (KvCluster cluster = KvCluster.start(3, directory, "--upgrade-delay", "2s");
         KvWorkload workload = KvWorkload.start(cluster, 4)) {
       awaitLevel(cluster, Versions.NEWEST_LEVEL);
-      CrashIT.awaitProgress(workload, 200);
+      assertLogsHaveLevel(cluster, workload, Versions.NEWEST_LEVEL);
 
       cluster.nodes().forEach(KvProcess::kill);
       cluster.startAll();
@@ -149,6 +191,7 @@ class RollingUpgradeIT {
     restart(joined, current, workload);
     lead(joined, second, workload);
     restart(second, current, workload);
+    assertLogsHaveLevel(cluster, workload, earlierLevel);
 
     // Back. Under a leader of this release, the members change for nodes of the earlier one.
     restart(first, earlier, workload);
@@ -159,10 +202,12 @@ class RollingUpgradeIT {
 
     cluster.nodes().forEach(node -> restart(node, current, workload));
     awaitLevel(cluster, earlierLevel);
+    assertLogsHaveLevel(cluster, workload, earlierLevel);
     assertThat(finalizeUpgrade(cluster, second)).isEqualTo(Versions.NEWEST_LEVEL);
     assertThat(cluster.nodes().stream().map(it -> KvCluster.info(it).get("cluster_id")).distinct())
         .singleElement()
         .isNotEqualTo("0000000000000000");
+    assertLogsHaveLevel(cluster, workload, Versions.NEWEST_LEVEL);
 
     joined.terminate();
     start(joined, earlier);
