@@ -49,7 +49,9 @@ import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
 
-/** Starts nodes on the data directories and the backup that running nodes of 3bd5dd14 wrote. */
+/**
+ * Starts nodes on the data directories and the backup that running nodes of earlier commits wrote.
+ */
 class StoredClustersTest {
 
   private static final PaxosConfig CONFIG =
@@ -170,6 +172,26 @@ class StoredClustersTest {
         .extracting(ConfiguredMember::settings)
         .containsExactly(
             new VoterSettings(false, 1, 5), VoterSettings.DEFAULT, VoterSettings.WITNESS);
+  }
+
+  /**
+   * The cluster has added the numbers 1 to 400, and was upgraded to level 4 after the first 100.
+   * Only node 1 has a snapshot, and node 3 was stopped halfway.
+   */
+  @Test
+  void aClusterContinuesWithBatchesOfBothForms() throws IOException {
+    Sample.at("flat-log/directories/upgraded.zip").unpackInto(directory);
+    Members members = Loopback.members(3);
+
+    for (int id = 1; id <= 3; id++) {
+      start("flat", id, members, Instant.EPOCH);
+    }
+
+    long total = 400 * 401 / 2;
+    for (Node node : running) {
+      assertThat(node.apply(new Update.Add(Blob.utf8("total"), 1))).isEqualTo(Reply.of(++total));
+      assertThat(node.paxos().status().members().versions().hasFlatBatches()).isTrue();
+    }
   }
 
   /** Some of the values are in a snapshot, the others in the log after it. */

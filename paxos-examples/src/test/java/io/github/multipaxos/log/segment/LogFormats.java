@@ -4,9 +4,11 @@ import static io.github.multipaxos.examples.formats.Values.BALLOT;
 import static io.github.multipaxos.examples.formats.Values.BATCH;
 import static io.github.multipaxos.examples.formats.Values.BOOTS;
 import static io.github.multipaxos.examples.formats.Values.CLUSTER;
+import static io.github.multipaxos.examples.formats.Values.COMMANDS;
 import static io.github.multipaxos.examples.formats.Values.INCARNATION;
 import static io.github.multipaxos.examples.formats.Values.LOWER_BALLOT;
 import static io.github.multipaxos.examples.formats.Values.POSITION;
+import static io.github.multipaxos.examples.formats.Values.TIME_MILLIS;
 import static io.github.multipaxos.examples.formats.Values.UPGRADED;
 import static io.github.multipaxos.examples.formats.Values.pattern;
 import static io.github.multipaxos.examples.formats.Values.stopSign;
@@ -34,6 +36,9 @@ import io.github.multipaxos.log.record.RecordMaxima;
 import io.github.multipaxos.log.snapshot.FileSnapshotStore;
 import io.github.multipaxos.log.snapshot.SnapshotHeader;
 import io.github.multipaxos.model.Bytes;
+import io.github.multipaxos.model.Command;
+import io.github.multipaxos.model.CommandId;
+import io.github.multipaxos.model.CommandList;
 import io.github.multipaxos.model.Decree;
 import io.github.multipaxos.model.Epoch;
 import io.github.multipaxos.model.KnownPeer;
@@ -67,18 +72,28 @@ public final class LogFormats {
   private static final String SEGMENT = "segment-000000000001.log";
   private static final String SNAPSHOT = "snapshot-0000000000000005000.bin";
 
-  private static final List<LogRecord> IN_SEGMENT =
-      List.of(
-          new LogRecord.Promised(BALLOT),
-          new LogRecord.Voted(301, new Vote(BALLOT, BATCH)),
-          new LogRecord.Compacted(100),
-          new LogRecord.Learnt(302, BATCH));
+  private static final Decree FLAT_BATCH = flatBatch();
 
   private LogFormats() {}
 
   /** Returns the formats, with their examples. */
   public static List<Format> all() {
-    return List.of(identity(), peers(), records(), segment(), snapshot());
+    return List.of(
+        identity(),
+        peers(),
+        records(),
+        flatRecords(),
+        segment(RecordCodec.OLDEST_VERSION, BATCH),
+        segment(RecordCodec.VERSION, FLAT_BATCH),
+        snapshot());
+  }
+
+  /** Returns a batch that stays flat, with a run of one command and a run of two. */
+  private static Decree flatBatch() {
+    List<Command> commands = new ArrayList<>(COMMANDS);
+    commands.add(new Command(new CommandId(NodeId.of(1), 12, (1L << 33) + 1), Bytes.utf8("next")));
+    return new Decree.CommandBatch(
+        TIME_MILLIS, 250, CommandList.decode(CommandList.copyOf(commands).encoded()));
   }
 
   private static Format identity() {
@@ -124,7 +139,7 @@ public final class LogFormats {
 
   private static Format records() {
     Codec<LogRecord> codec = Codec.of(LogFormats::write, LogFormats::read);
-    return new Format("records", RecordCodec.VERSION)
+    return new Format("records", RecordCodec.OLDEST_VERSION)
         .covering(LogRecord.class, LogRecord.Reached.class, LogRecord.Lost.class)
         .values(
             codec,
@@ -135,6 +150,14 @@ public final class LogFormats {
             new LogRecord.Installed(304),
             new LogRecord.Compacted(305))
         .value("Learnt-stop-sign", codec, new LogRecord.Learnt(306, stopSign(UPGRADED)));
+  }
+
+  /** Format 3 has the records of format 2, and these. */
+  private static Format flatRecords() {
+    Codec<LogRecord> codec = Codec.of(LogFormats::write, LogFormats::read);
+    return new Format("records", RecordCodec.VERSION)
+        .value("Voted-flat", codec, new LogRecord.Voted(301, new Vote(BALLOT, FLAT_BATCH)))
+        .value("Learnt-flat", codec, new LogRecord.Learnt(302, FLAT_BATCH));
   }
 
   private static byte[] write(LogRecord record) {
@@ -151,11 +174,11 @@ public final class LogFormats {
     }
   }
 
-  private static Format segment() {
+  private static Format segment(int recordVersion, Decree last) {
     int header = Format.number(SegmentHeader.class, "VERSION");
     SegmentHeader later = new SegmentHeader(OWNER, 7, SEGMENT_BYTES, BLOCK_BYTES, 9_216, 33);
-    return new Format("segment", header, FrameHeader.VERSION, RecordCodec.VERSION)
-        .example(SEGMENT, LogFormats::writeSegment, LogFormats::replays)
+    return new Format("segment", header, FrameHeader.VERSION, recordVersion)
+        .example(SEGMENT, () -> writeSegment(last), bytes -> replays(bytes, last))
         .example(
             "later-header",
             () -> Codec.bytes().decode(later.encode()),
@@ -166,13 +189,21 @@ public final class LogFormats {
             });
   }
 
+  private static List<LogRecord> inSegment(Decree last) {
+    return List.of(
+        new LogRecord.Promised(BALLOT),
+        new LogRecord.Voted(301, new Vote(BALLOT, BATCH)),
+        new LogRecord.Compacted(100),
+        new LogRecord.Learnt(302, last));
+  }
+
   /** Writes a batch of several sectors, and a fence. */
-  private static byte[] writeSegment() {
+  private static byte[] writeSegment(Decree last) {
     SegmentHeader header = new SegmentHeader(OWNER, 1, SEGMENT_BYTES, BLOCK_BYTES, 0, 1);
     ByteBuffer file = ByteBuffer.allocate(SEGMENT_BYTES);
     file.put(header.encodeBlock());
     BatchEncoder encoder = new BatchEncoder(OWNER, BLOCK_BYTES, new RecordMaxima());
-    IN_SEGMENT.forEach(encoder::add);
+    inSegment(last).forEach(encoder::add);
     file.put(encoder.seal(header.firstFrame(), 1, header.firstFrame()));
     encoder.clear();
     encoder.addFence();
@@ -181,7 +212,7 @@ public final class LogFormats {
     return file.array();
   }
 
-  private static void replays(byte[] segment) throws IOException {
+  private static void replays(byte[] segment, Decree last) throws IOException {
     List<LogRecord> replayed = new ArrayList<>();
     CompletableFuture<String> failure = new CompletableFuture<>();
     FileLogOptions options =
@@ -193,8 +224,8 @@ public final class LogFormats {
       Files.write(scratch.path().resolve(SEGMENT), segment);
       log.open(CLUSTER, OWNER.node(), VOTERS, replayed::add, (why, cause) -> failure.complete(why));
 
-      assertThat(replayed).isEqualTo(IN_SEGMENT);
-      assertThat(log.read(301, 302, Long.MAX_VALUE)).containsExactly(BATCH, BATCH);
+      assertThat(replayed).isEqualTo(inSegment(last));
+      assertThat(log.read(301, 302, Long.MAX_VALUE)).containsExactly(BATCH, last);
     }
     assertThat(failure).isNotDone();
   }
