@@ -5,6 +5,7 @@ import io.github.multipaxos.model.Bytes;
 import io.github.multipaxos.model.ClusterId;
 import io.github.multipaxos.model.Command;
 import io.github.multipaxos.model.CommandId;
+import io.github.multipaxos.model.CommandList;
 import io.github.multipaxos.model.Decree;
 import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.model.Vote;
@@ -42,6 +43,10 @@ public class LogBenchmark {
   @Param({"1", "64"})
   private int commands;
 
+  /** Whether a batch is written in its flat form, as from level 4 on, or command by command. */
+  @Param({"true", "false"})
+  private boolean flat;
+
   private final Ballot ballot = new Ballot(7, NodeId.of(1));
   private Decree decree = Decree.Noop.INSTANCE;
   private @Nullable TemporaryLog directory;
@@ -55,7 +60,8 @@ public class LogBenchmark {
       Bytes payload = Bytes.wrap(new byte[PAYLOAD_BYTES]);
       batch.add(new Command(new CommandId(NodeId.of(1), 1, i), payload));
     }
-    decree = new Decree.CommandBatch(1_700_000_000_000L, 0, batch);
+    CommandList list = CommandList.join(CommandList.copyOf(batch).runs(), flat);
+    decree = new Decree.CommandBatch(1_700_000_000_000L, 0, list);
     directory = new TemporaryLog();
     slot = 0;
     log()
