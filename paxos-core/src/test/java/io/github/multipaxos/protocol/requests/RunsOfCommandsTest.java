@@ -67,7 +67,7 @@ class RunsOfCommandsTest {
         case 2, 3, 4 -> seen.add(CommandList.join(batcher.forLeader(ballot, tick), false));
         case 5 -> pass(some, isWhole, it -> proposals.onChosen(new Decree.CommandBatch(0, 0, it)));
         case 6 -> {
-          Refused.Cause cause = Refused.Cause.values()[random.nextInt(3)];
+          Refused.Cause cause = List.of(Refused.Cause.values()).get(random.nextInt(3));
           proposals.onRefused(new Refused(ballot, some.stream().map(Command::id).toList(), cause));
         }
         case 7 -> proposals.onRecovered(ballot(++counter, 2));
