@@ -67,6 +67,9 @@
     <netty.version>4.2.18.Final</netty.version>
     <!-- Frameworks choose the version of Netty. The transport is also tested with this one. -->
     <netty.oldest>4.1.112.Final</netty.oldest>
+    <!-- The transport is generated for and compiled against the oldest protobuf-java that it
+         supports. It is also tested with the newest, which all other modules use. -->
+    <protobuf.oldest>3.25.5</protobuf.oldest>
     <protobuf.version>4.36.2</protobuf.version>
     <logback.version>1.6.6</logback.version>
     <micrometer.version>1.18.0</micrometer.version>

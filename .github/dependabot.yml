@@ -26,6 +26,8 @@ updates:
         versions: ['>=13']
       - dependency-name: com.google.errorprone:error_prone_core
         versions: ['>=2.43']
+      - dependency-name: com.google.protobuf:protobuf-java
+        update-types: ['version-update:semver-major']
       - dependency-name: io.github.ascopes:protobuf-maven-plugin
         versions: ['>=4']
       - dependency-name: org.codehaus.mojo:flatten-maven-plugin

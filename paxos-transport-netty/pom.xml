@@ -31,8 +31,8 @@
     <dependency>
       <groupId>com.google.protobuf</groupId>
       <artifactId>protobuf-java</artifactId>
-      <!-- The library uses only constants of the generated classes, and the tests compare with them. -->
-      <scope>provided</scope>
+      <!-- Generated classes that are compiled against 4 fail verification on 3.25. -->
+      <version>${protobuf.oldest}</version>
     </dependency>
     <!-- Name only artifacts that Netty 4.1 has too. Its BOM would leave any other at 4.2. -->
     <dependency>
@@ -92,6 +92,15 @@
             <arg>-Xdoclint/package:-io.github.multipaxos.transport.netty.proto</arg>
           </compilerArgs>
         </configuration>
+        <executions>
+          <execution>
+            <id>default-testCompile</id>
+            <configuration>
+              <!-- A test counts allocated bytes, and the module does not require jdk.management. -->
+              <useModulePath>false</useModulePath>
+            </configuration>
+          </execution>
+        </executions>
       </plugin>
       <plugin>
         <artifactId>maven-surefire-plugin</artifactId>
@@ -132,22 +141,42 @@
               </additionalClasspathDependencies>
             </configuration>
           </execution>
+          <execution>
+            <id>newest-protobuf</id>
+            <goals>
+              <goal>test</goal>
+            </goals>
+            <configuration>
+              <includes>
+                <include>ProtobufRuntimeTest</include>
+                <include>FrameDecoderTest</include>
+                <include>PartLimitTest</include>
+              </includes>
+              <forkCount>1</forkCount>
+              <reportNameSuffix>newest-protobuf</reportNameSuffix>
+              <systemPropertyVariables>
+                <protobuf.expected>${protobuf.version}</protobuf.expected>
+              </systemPropertyVariables>
+              <classpathDependencyExcludes>
+                <exclude>com.google.protobuf:protobuf-java</exclude>
+              </classpathDependencyExcludes>
+              <additionalClasspathDependencies>
+                <dependency>
+                  <groupId>com.google.protobuf</groupId>
+                  <artifactId>protobuf-java</artifactId>
+                  <version>${protobuf.version}</version>
+                </dependency>
+              </additionalClasspathDependencies>
+            </configuration>
+          </execution>
         </executions>
-      </plugin>
-      <plugin>
-        <artifactId>maven-jar-plugin</artifactId>
-        <configuration>
-          <excludes>
-            <exclude>io/github/multipaxos/transport/netty/proto/**</exclude>
-          </excludes>
-        </configuration>
       </plugin>
       <!-- Fetches the protoc of this platform from Maven Central. -->
       <plugin>
         <groupId>io.github.ascopes</groupId>
         <artifactId>protobuf-maven-plugin</artifactId>
         <configuration>
-          <protocVersion>${protobuf.version}</protocVersion>
+          <protocVersion>${protobuf.oldest}</protocVersion>
           <sourceDirectories>
             <sourceDirectory>src/main/proto</sourceDirectory>
           </sourceDirectories>

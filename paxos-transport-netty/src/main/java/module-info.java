@@ -2,6 +2,7 @@
 @SuppressWarnings("module") // the test kit is compiled later
 module io.github.multipaxos.transport.netty {
   requires transitive io.github.multipaxos.core;
+  requires com.google.protobuf;
   requires io.netty.buffer;
   requires io.netty.codec;
   requires io.netty.common;
@@ -9,7 +10,6 @@ module io.github.multipaxos.transport.netty {
   requires transitive io.netty.transport;
   requires io.netty.transport.classes.epoll;
   requires org.slf4j;
-  requires static com.google.protobuf; // only its constants, which the compiler inlines
   requires static org.jspecify;
 
   exports io.github.multipaxos.transport.netty;

@@ -5,6 +5,7 @@ import io.github.multipaxos.model.Ballot;
 import io.github.multipaxos.model.Bytes;
 import io.github.multipaxos.model.Command;
 import io.github.multipaxos.model.CommandId;
+import io.github.multipaxos.model.CommandList;
 import io.github.multipaxos.model.Decree;
 import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.transport.netty.wire.EncodedFrame;
@@ -38,6 +39,10 @@ public class CodecBenchmark {
   @Param({"1", "64"})
   private int commands;
 
+  /** Whether the commands are one field, as from level 4 on, or one field each. */
+  @Param({"true", "false"})
+  private boolean flat;
+
   private final FrameReader reader = new FrameReader(MAX_BODY_BYTES);
   private final FrameDecoder decoder = new FrameDecoder(MAX_BODY_BYTES);
   private final ByteBuffer buffer = ByteBuffer.allocateDirect(1 << 20);
@@ -53,7 +58,8 @@ public class CodecBenchmark {
       Bytes payload = Bytes.wrap(new byte[PAYLOAD_BYTES]);
       batch.add(new Command(new CommandId(node, 1, 1_000_000L + i), payload));
     }
-    Decree decree = new Decree.CommandBatch(1_700_000_000_000L, 0, batch);
+    CommandList list = CommandList.join(CommandList.copyOf(batch).runs(), flat);
+    Decree decree = new Decree.CommandBatch(1_700_000_000_000L, 0, list);
     frame =
         new Frame.MessageFrame(new Message.Accept(new Ballot(7, node), 123_456, decree, 123_455));
     encoded = EncodedFrame.of(frame).toArray();

@@ -35,6 +35,9 @@ import io.github.multipaxos.message.SnapshotRequest;
 import io.github.multipaxos.message.SupportedVersions;
 import io.github.multipaxos.model.Ballot;
 import io.github.multipaxos.model.Bytes;
+import io.github.multipaxos.model.CommandId;
+import io.github.multipaxos.model.CommandList;
+import io.github.multipaxos.model.CommandRun;
 import io.github.multipaxos.model.Decree;
 import io.github.multipaxos.model.Identity;
 import io.github.multipaxos.model.NodeId;
@@ -146,6 +149,21 @@ final class WireFormats {
     named.put("Decrees-upgraded", new Decrees(301, List.of(upgrade), 310));
     named.put("MembershipRequest-upgraded", new MembershipRequest(BALLOT, UPGRADED));
     named.put("Relayed-upgraded", new Relayed(NodeId.of(3), -41, NodeId.of(4), 2, accept));
+
+    // Flat lists need version 4. The second command continues the run of the first.
+    CommandList run =
+        CommandList.numbered(
+            new CommandId(NodeId.of(4), 11, 500), List.of(pattern(3), pattern(130)));
+    List<CommandRun> runs = new ArrayList<>(run.runs());
+    runs.addAll(CommandList.copyOf(COMMANDS).runs());
+    CommandList flat = CommandList.join(runs, true);
+    Decree batch = new Decree.CommandBatch(TIME_MILLIS, 250, flat);
+    named.put("Accept-flat", new Message.Accept(BALLOT, 301, batch, 299));
+    named.put("Promise-flat", promise(batch));
+    named.put("Decrees-flat", new Decrees(301, List.of(BATCH, batch), 310));
+    named.put("Forward-flat", new Forward(BALLOT, flat));
+    named.put(
+        "Relayed-flat", new Relayed(NodeId.of(3), -41, NodeId.of(4), 2, new Forward(BALLOT, flat)));
     return named;
   }
 

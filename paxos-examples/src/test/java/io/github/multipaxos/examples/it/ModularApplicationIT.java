@@ -2,6 +2,7 @@ package io.github.multipaxos.examples.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.protobuf.ByteString;
 import io.github.multipaxos.PaxosNode;
 import io.github.multipaxos.log.FileLog;
 import io.github.multipaxos.transport.netty.NettyTransport;
@@ -101,6 +102,7 @@ class ModularApplicationIT {
           FileLog.class,
           NettyTransport.class,
           Logger.class,
+          ByteString.class,
           ByteBuf.class,
           Timer.class,
           Channel.class,

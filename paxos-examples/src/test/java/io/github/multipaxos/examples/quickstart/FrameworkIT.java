@@ -105,7 +105,8 @@ class FrameworkIT {
             .results()
             .map(it -> it.group(1))
             .toList();
-    Pattern wanted = Pattern.compile("(" + String.join("|", names) + "|slf4j-api|netty)-.*");
+    Pattern wanted =
+        Pattern.compile("(" + String.join("|", names) + "|slf4j-api|netty|protobuf-java)-.*");
     return Stream.of(System.getProperty("java.class.path").split(File.pathSeparator, -1))
         .filter(jar -> wanted.matcher(new File(jar).getName()).matches())
         .collect(Collectors.joining(File.pathSeparator));

@@ -23,6 +23,7 @@ import io.github.multipaxos.model.Bytes;
 import io.github.multipaxos.model.ClusterId;
 import io.github.multipaxos.model.Command;
 import io.github.multipaxos.model.CommandId;
+import io.github.multipaxos.model.CommandList;
 import io.github.multipaxos.model.Decree;
 import io.github.multipaxos.model.Identity;
 import io.github.multipaxos.model.LogPosition;
@@ -64,7 +65,28 @@ final class SampleMessages {
     addDecrees(messages);
     addClients(messages);
     addRouting(messages);
+    addFlatLists(messages);
     return messages;
+  }
+
+  /** A transport may deliver these lists in either form, because both are equal. */
+  private static void addFlatLists(List<Message> messages) {
+    List<Command> commands =
+        List.of(
+            new Command(new CommandId(NodeId.of(1), 1, 1), Bytes.utf8("größer")),
+            new Command(new CommandId(NodeId.of(1), 1, 2), Bytes.EMPTY),
+            new Command(
+                new CommandId(NodeId.of(Integer.MAX_VALUE), HUGE, HUGE),
+                Bytes.wrap(new byte[] {-1, 0})));
+    CommandList flat = CommandList.decode(CommandList.copyOf(commands).encoded());
+    Decree batch = new Decree.CommandBatch(HUGE, 250, flat);
+    Message accept = new Message.Accept(HIGH, HUGE, batch, 1);
+    messages.add(accept);
+    messages.add(new Forward(HIGH, flat));
+    messages.add(new Decrees(1, List.of(batch, new Decree.CommandBatch(1, 0, commands), batch), 3));
+    messages.add(
+        new Message.Promise(HIGH, 1, HUGE, 0, 1, new TreeMap<>(Map.of(7L, new Vote(LOW, batch)))));
+    messages.add(new Relayed(NodeId.of(1), 0, NodeId.of(2), 1, accept));
   }
 
   private static void addRouting(List<Message> messages) {

@@ -8,6 +8,7 @@ import io.github.multipaxos.spi.ConnectionProblem;
 import io.github.multipaxos.spi.PeerMemory;
 import io.github.multipaxos.spi.Traffic;
 import io.github.multipaxos.spi.Transport;
+import io.github.multipaxos.transport.netty.wire.FrameDecoder;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.time.Duration;
@@ -66,6 +67,7 @@ public final class NettyTransport implements Transport {
     if (closed.get() || !starts.compareAndSet(false, true)) {
       throw new IllegalStateException("a transport can be started only once; create another one");
     }
+    FrameDecoder.loadClasses();
     Network starting =
         new Network(options, self, members, peers, receiver, InetAddress::getAllByName);
     try {

@@ -1,6 +1,9 @@
 package io.github.multipaxos.transport.netty.wire;
 
+import com.google.protobuf.CodedOutputStream;
 import io.github.multipaxos.message.Message;
+import io.github.multipaxos.transport.netty.proto.Wire;
+import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.zip.CRC32C;
 
@@ -10,36 +13,27 @@ import java.util.zip.CRC32C;
  */
 public final class EncodedFrame {
 
-  private static final int INITIAL_SUBMESSAGES = 8;
-
-  private final Content content;
-  private final int[] lengths;
+  private final Wire.Frame content;
   private final int bodyBytes;
 
-  /** Emits the fields of the frame to a sink. */
-  private interface Content {
-    void encode(FieldSink out);
-  }
-
-  private EncodedFrame(Content content, int expectedSubmessages) {
-    FieldMeasure measure = new FieldMeasure(expectedSubmessages);
-    content.encode(measure);
+  private EncodedFrame(Wire.Frame content, int bodyBytes) {
     this.content = content;
-    this.lengths = measure.lengths();
-    this.bodyBytes = measure.bytes();
+    this.bodyBytes = bodyBytes;
   }
 
   /** Returns the encoded form of {@code frame}. */
   public static EncodedFrame of(Frame frame) {
-    return frame instanceof Frame.MessageFrame carrier
-        ? of(carrier.message())
-        : new EncodedFrame(out -> FrameEncoder.encode(out, frame), INITIAL_SUBMESSAGES);
+    Wire.Frame content = ToProtobuf.frame(frame);
+    // Protobuf's size would overflow, and could then pass for a small one.
+    boolean isHuge =
+        frame instanceof Frame.MessageFrame carrier
+            && carrier.message().bytes() >= Integer.MAX_VALUE;
+    return new EncodedFrame(content, isHuge ? Integer.MAX_VALUE : content.getSerializedSize());
   }
 
   /** Returns the encoded form of a frame that contains {@code message}. */
   public static EncodedFrame of(Message message) {
-    return new EncodedFrame(
-        out -> MessageEncoder.encode(out, message), MessageEncoder.expectedSubmessages(message));
+    return of(new Frame.MessageFrame(message));
   }
 
   /** Returns the size of the body in bytes. Frame size limits apply to the body only. */
@@ -58,7 +52,13 @@ public final class EncodedFrame {
     int bodyStart = start + FrameReader.HEADER_BYTES;
     target.putInt(bodyBytes);
     target.putInt(checksumOf(target, start, start + Integer.BYTES));
-    content.encode(new FieldWriter(target.position(bodyStart), lengths));
+    CodedOutputStream out = CodedOutputStream.newInstance(target.position(bodyStart));
+    try {
+      content.writeTo(out);
+      out.flush();
+    } catch (IOException e) {
+      throw new IllegalArgumentException("no space for a frame of " + bytes() + " bytes", e);
+    }
     int end = target.position();
     if (end != bodyStart + bodyBytes) {
       throw new IllegalStateException(

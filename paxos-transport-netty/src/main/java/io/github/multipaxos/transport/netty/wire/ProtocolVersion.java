@@ -1,11 +1,13 @@
 package io.github.multipaxos.transport.netty.wire;
 
 import io.github.multipaxos.message.Decrees;
+import io.github.multipaxos.message.Forward;
 import io.github.multipaxos.message.MembershipRequest;
 import io.github.multipaxos.message.Message;
 import io.github.multipaxos.message.Relayed;
 import io.github.multipaxos.message.SupportedVersions;
 import io.github.multipaxos.model.ClusterConfiguration;
+import io.github.multipaxos.model.CommandList;
 import io.github.multipaxos.model.Decree;
 import io.github.multipaxos.model.Versions;
 
@@ -18,9 +20,9 @@ public final class ProtocolVersion {
 
   /**
    * The newest wire protocol version that this release supports. Version 3 added the id of the
-   * cluster to the hello; earlier releases skip it.
+   * cluster to the hello; earlier releases skip it. Version 4 added flat lists of commands.
    */
-  public static final int NEWEST = 3;
+  public static final int NEWEST = 4;
 
   /** The oldest wire protocol version that this release supports. */
   public static final int OLDEST = 1;
@@ -32,12 +34,19 @@ public final class ProtocolVersion {
    */
   private static final int UPGRADES = 2;
 
+  /**
+   * The wire protocol version that added lists that {@linkplain CommandList#staysFlat stay flat}.
+   */
+  private static final int FLAT_LISTS = 4;
+
   private ProtocolVersion() {}
 
   /** Returns the oldest wire protocol version that can encode this message with all its values. */
   public static int of(Message message) {
     if (message instanceof Message.Accept accept) {
       return of(accept.decree());
+    } else if (message instanceof Forward forward) {
+      return of(forward.commandList());
     } else if (message instanceof Decrees decrees) {
       return decrees.decrees().stream().mapToInt(ProtocolVersion::of).max().orElse(OLDEST);
     } else if (message instanceof Message.Promise promise) {
@@ -54,7 +63,14 @@ public final class ProtocolVersion {
   }
 
   private static int of(Decree decree) {
+    if (decree instanceof Decree.CommandBatch batch) {
+      return of(batch.commandList());
+    }
     return decree instanceof Decree.StopSign sign ? of(sign.next()) : OLDEST;
+  }
+
+  private static int of(CommandList commands) {
+    return commands.staysFlat() ? FLAT_LISTS : OLDEST;
   }
 
   private static int of(ClusterConfiguration configuration) {

@@ -1,6 +1,7 @@
 /**
- * Encodes and decodes frames, as {@code wire.proto} defines them. The encoder and decoder are
- * handwritten; tests compare them with the classes that protobuf generates.
+ * Encodes and decodes frames, as {@code wire.proto} defines them. The classes that protobuf
+ * generates read and write the bytes; {@code ToProtobuf} and {@code FromProtobuf} map them to the
+ * model.
  *
  * <p>For any input, the decoder either returns a frame or throws a {@link
  * io.github.multipaxos.transport.netty.wire.MalformedFrameException}. Its memory use is at most a

@@ -2,40 +2,56 @@ package io.github.multipaxos.transport.netty.wire;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.multipaxos.message.Decrees;
 import io.github.multipaxos.message.Forward;
 import io.github.multipaxos.message.Message;
+import io.github.multipaxos.message.Relayed;
 import io.github.multipaxos.model.Ballot;
-import io.github.multipaxos.model.Bytes;
-import io.github.multipaxos.model.Command;
-import io.github.multipaxos.model.CommandId;
+import io.github.multipaxos.model.CommandList;
+import io.github.multipaxos.model.Decree;
 import io.github.multipaxos.model.NodeId;
+import io.github.multipaxos.model.Vote;
 import io.github.multipaxos.transport.netty.proto.Wire;
-import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
 class EncodedFrameTest {
 
-  private final FrameDecoder decoder = new FrameDecoder(1 << 20);
-
-  private static byte[] body(Message message) {
-    byte[] frame = EncodedFrame.of(message).toArray();
-    return Arrays.copyOfRange(frame, FrameReader.HEADER_BYTES, frame.length);
-  }
-
-  /** Not merely something that protobuf reads. */
   @Test
-  void isByteForByteWhatProtobufWrites() throws Exception {
-    for (long seed = 0; seed < 500; seed++) {
-      for (Message message : new RandomMessages(seed, 300).oneOfEach()) {
-        byte[] body = body(message);
+  void writesAListFlatOnlyIfItStaysFlat() throws Exception {
+    for (boolean isFlat : new boolean[] {false, true}) {
+      CommandList list = TestFrames.commands(3, 5, isFlat);
+      Decree batch = new Decree.CommandBatch(1, 0, list);
+      Message accept = new Message.Accept(Ballot.NONE, 1, batch, 0);
+      Message forward = new Forward(Ballot.NONE, list);
+      byte[] flat = isFlat ? list.encoded().toArray() : new byte[0];
 
-        Wire.Frame wire = Wire.Frame.parseFrom(body);
+      Wire.CommandBatch inAccept =
+          Wire.Frame.parseFrom(TestFrames.body(accept)).getAccept().getDecree().getBatch();
+      Wire.Forward inForward = Wire.Frame.parseFrom(TestFrames.body(forward)).getForward();
 
-        assertThat(decoder.decode(body)).isEqualTo(new Frame.MessageFrame(message));
-        assertThat(body).as("%s", message).isEqualTo(wire.toByteArray());
-      }
+      assertThat(inAccept.getFlatCommands().toByteArray()).isEqualTo(flat);
+      assertThat(inForward.getFlatCommands().toByteArray()).isEqualTo(flat);
+      assertThat(inAccept.getCommandsCount()).isEqualTo(isFlat ? 0 : 3);
+      assertThat(inForward.getCommandsCount()).isEqualTo(isFlat ? 0 : 3);
+      assertThat(
+              List.of(
+                  accept,
+                  forward,
+                  new Decrees(1, List.of(Decree.Noop.INSTANCE, batch), 0),
+                  new Message.Promise(
+                      Ballot.NONE,
+                      1,
+                      9,
+                      0,
+                      0,
+                      new TreeMap<>(Map.of(5L, new Vote(Ballot.NONE, batch)))),
+                  new Relayed(NodeId.of(1), 1, NodeId.of(2), 1, forward)))
+          .extracting(ProtocolVersion::of)
+          .containsOnly(isFlat ? 4 : 1);
     }
   }
 
@@ -52,12 +68,11 @@ class EncodedFrameTest {
   /** So that it exceeds every limit, and is not taken for a small one. */
   @Test
   void isAsLargeAsCanBeIfItIsLargerThanThat() {
-    Bytes large = Bytes.wrap(new byte[1 << 24]);
-    Command command = new Command(new CommandId(NodeId.of(1), 1, 1), large);
-    for (int commands : new int[] {128, 256, 300}) { // 2 GiB, 4 GiB and more
-      List<Command> many = Collections.nCopies(commands, command);
+    Decree large = new Decree.CommandBatch(1, 0, TestFrames.commands(1, 1 << 24, true));
+    for (int decrees : new int[] {128, 256, 300}) { // 2 GiB, 4 GiB and more
+      List<Decree> many = Collections.nCopies(decrees, large);
 
-      EncodedFrame frame = EncodedFrame.of(new Forward(Ballot.NONE, many));
+      EncodedFrame frame = EncodedFrame.of(new Decrees(1, many, 0));
 
       assertThat(frame.bodyBytes()).isEqualTo(Integer.MAX_VALUE);
     }

@@ -1,15 +1,15 @@
 package io.github.multipaxos.transport.netty.wire;
 
+import static io.github.multipaxos.transport.netty.wire.TestFrames.body;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.fail;
 
 import com.google.protobuf.ByteString;
-import com.google.protobuf.CodedOutputStream;
 import com.google.protobuf.UnknownFieldSet;
 import io.github.multipaxos.message.Message;
+import io.github.multipaxos.model.Ballot;
 import io.github.multipaxos.transport.netty.proto.Wire;
-import java.io.ByteArrayOutputStream;
 import java.util.Arrays;
 import java.util.List;
 import java.util.SplittableRandom;
@@ -26,11 +26,6 @@ class FrameDecoderTest {
       Wire.Decree.newBuilder().setNoop(Wire.Noop.getDefaultInstance()).build();
 
   private final FrameDecoder decoder = new FrameDecoder(1 << 20);
-
-  private static byte[] body(Message message) {
-    byte[] frame = EncodedFrame.of(new Frame.MessageFrame(message)).toArray();
-    return Arrays.copyOfRange(frame, FrameReader.HEADER_BYTES, frame.length);
-  }
 
   /** Decodes, and fails on anything but a frame or a clean refusal. */
   private boolean isTaken(byte[] bytes) {
@@ -118,14 +113,49 @@ class FrameDecoderTest {
         UnknownFieldSet.newBuilder()
             .addField(99, UnknownFieldSet.Field.newBuilder().addVarint(1).build())
             .build();
+    ByteString flatList = ByteStrings.wrap(TestFrames.commands(2, 5, true).encoded());
+    Wire.Command command = Wire.Command.getDefaultInstance();
     return Stream.of(
         new Object[] {Wire.Frame.getDefaultInstance(), "unknown kind"},
         new Object[] {
           frame().setGroup(1).setAlive(Wire.Alive.getDefaultInstance()).build(), "group 1"
         },
-        new Object[] {frame().setUnknownFields(unknown).build(), "field 99"},
+        new Object[] {frame().setUnknownFields(unknown).build(), "unknown kind"},
         new Object[] {
-          frame().setAlive(Wire.Alive.newBuilder().setUnknownFields(unknown)).build(), "field 99"
+          frame()
+              .setRelay(Wire.Relay.getDefaultInstance())
+              .setAlive(Wire.Alive.getDefaultInstance())
+              .build(),
+          "relayed frame without a message"
+        },
+        new Object[] {
+          accept(Wire.Decree.newBuilder().setUnknownFields(unknown)), "decree of an unknown kind"
+        },
+        new Object[] {
+          accept(Wire.Decree.newBuilder().setBatch(flat(flatList).addCommands(command))), "both"
+        },
+        new Object[] {
+          frame()
+              .setForward(
+                  Wire.Forward.newBuilder()
+                      .setBallot(BALLOT)
+                      .setFlatCommands(flatList)
+                      .addCommands(command))
+              .build(),
+          "both"
+        },
+        new Object[] {
+          accept(Wire.Decree.newBuilder().setBatch(flat(ByteString.copyFrom(new byte[8])))),
+          "batch without a command"
+        },
+        new Object[] {
+          accept(
+              Wire.Decree.newBuilder().setBatch(flat(flatList.substring(0, flatList.size() - 1)))),
+          "a list of commands"
+        },
+        new Object[] {
+          frame().setReadIndexRequest(Wire.ReadIndexRequest.newBuilder().setMayLease(2)).build(),
+          "flag 2 is out of range"
         },
         new Object[] {
           frame().setHello(Wire.Hello.newBuilder().setMagic(1)).build(), "other protocol"
@@ -147,9 +177,10 @@ class FrameDecoderTest {
         new Object[] {
           frame()
               .setTimeoutNow(
-                  Wire.TimeoutNow.newBuilder().setBallot(Wire.Ballot.newBuilder().setNode(-1)))
+                  Wire.TimeoutNow.newBuilder()
+                      .setBallot(Wire.Ballot.newBuilder().setNode((1L << 32) + 1)))
               .build(),
-          "node 4294967295 is out of range"
+          "node 4294967297 is out of range"
         },
         new Object[] {
           frame().setAccept(Wire.Accept.newBuilder().setBallot(BALLOT)).build(), "its decree"
@@ -188,6 +219,14 @@ class FrameDecoderTest {
         });
   }
 
+  private static Wire.CommandBatch.Builder flat(ByteString commands) {
+    return Wire.CommandBatch.newBuilder().setFlatCommands(commands);
+  }
+
+  private static Wire.Frame accept(Wire.Decree.Builder decree) {
+    return frame().setAccept(Wire.Accept.newBuilder().setBallot(BALLOT).setDecree(decree)).build();
+  }
+
   private static Wire.Frame.Builder frame() {
     return Wire.Frame.newBuilder();
   }
@@ -213,22 +252,12 @@ class FrameDecoderTest {
   }
 
   @Test
-  void refusesAMillionEmptyPartsBeforeMakingAnyOfThem() throws Exception {
-    byte[] empty = new byte[2_000_000]; // each part is a tag and a length of 0
-    for (int i = 0; i < empty.length; i += 2) {
-      empty[i] = (2 << 3) | 2;
-    }
-    ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-    CodedOutputStream out = CodedOutputStream.newInstance(bytes);
-    out.writeTag(Wire.Frame.FORWARD_FIELD_NUMBER, 2);
-    out.writeUInt32NoTag(2 + empty.length);
-    out.writeRawBytes(new byte[] {(1 << 3) | 2, 0}); // the ballot
-    out.writeRawBytes(empty);
-    out.flush();
+  void refusesWhatFollowsTheEndOfAGroupThatNeverBegan() {
+    byte[] body = body(new Message.TimeoutNow(Ballot.NONE));
+    byte[] longer = Arrays.copyOf(body, body.length + 2);
+    longer[body.length] = (15 << 3) | 4;
 
-    assertThatThrownBy(() -> decoder.decode(bytes.toByteArray()))
-        .isInstanceOf(MalformedFrameException.class)
-        .hasMessageContaining("submessages");
+    assertThat(isTaken(longer)).isFalse();
   }
 
   @Test

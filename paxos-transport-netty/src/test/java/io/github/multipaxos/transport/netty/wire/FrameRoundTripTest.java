@@ -10,6 +10,7 @@ import io.github.multipaxos.model.Ballot;
 import io.github.multipaxos.model.Bytes;
 import io.github.multipaxos.model.Command;
 import io.github.multipaxos.model.CommandId;
+import io.github.multipaxos.model.CommandList;
 import io.github.multipaxos.model.Decree;
 import io.github.multipaxos.model.LogPosition;
 import io.github.multipaxos.model.NodeId;
@@ -98,15 +99,17 @@ class FrameRoundTripTest {
   @Test
   void doesNotCopyPayloadsOutOfTheBody() throws Exception {
     Command command = new Command(new CommandId(NodeId.of(1), 1, 1), Bytes.utf8("before"));
-    Frame frame = new Frame.MessageFrame(new Forward(BALLOT, List.of(command)));
+    CommandList flat = CommandList.decode(CommandList.copyOf(List.of(command)).encoded());
+    Frame frame = new Frame.MessageFrame(new Forward(BALLOT, flat));
     byte[] body =
         new FrameReader(MAX_BYTES).read(ByteBuffer.wrap(EncodedFrame.of(frame).toArray()));
 
     Frame.MessageFrame decoded = (Frame.MessageFrame) decoder.decode(body);
-    Arrays.fill(body, (byte) 'x');
+    Arrays.fill(body, body.length - 6, body.length, (byte) 'x');
 
     Bytes payload = ((Forward) decoded.message()).commands().get(0).payload();
     assertThat(payload.toUtf8()).isEqualTo("xxxxxx");
+    assertThat(((Forward) decoded.message()).commandList().staysFlat()).isTrue();
   }
 
   @Test

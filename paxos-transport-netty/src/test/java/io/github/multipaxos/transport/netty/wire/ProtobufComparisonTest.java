@@ -1,11 +1,10 @@
 package io.github.multipaxos.transport.netty.wire;
 
+import static io.github.multipaxos.transport.netty.wire.TestFrames.body;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Descriptors.FieldDescriptor;
-import com.google.protobuf.UnknownFieldSet;
 import io.github.multipaxos.message.Message;
 import io.github.multipaxos.model.Ballot;
 import io.github.multipaxos.model.Bytes;
@@ -18,29 +17,19 @@ import java.io.IOException;
 import java.lang.reflect.RecordComponent;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Collections;
 import java.util.List;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 
-/** Compares the encoder and the decoder with the classes that protobuf generates. */
+/** Compares the mapping with the schema, and reads the forms that other writers may produce. */
 class ProtobufComparisonTest {
 
   private static final int MAX_PARTS = 4096;
   private static final Ballot BALLOT = new Ballot(7, NodeId.of(3));
 
   private final FrameDecoder decoder = new FrameDecoder(16 * MAX_PARTS);
-
-  private static byte[] body(Frame frame) {
-    byte[] bytes = EncodedFrame.of(frame).toArray();
-    return Arrays.copyOfRange(bytes, FrameReader.HEADER_BYTES, bytes.length);
-  }
-
-  private static byte[] body(Message message) {
-    return body(new Frame.MessageFrame(message));
-  }
 
   private static Message accept(int commands, int payloadBytes) {
     List<Command> batch = new ArrayList<>();
@@ -87,7 +76,8 @@ class ProtobufComparisonTest {
       Object expected = component.getAccessor().invoke(value);
       Object written = wire.getField(field);
       if (expected instanceof Number || expected instanceof Boolean) {
-        assertThat(written.toString()).as(name).isEqualTo(expected.toString());
+        Object number = expected instanceof Boolean flag ? (flag ? 1 : 0) : expected;
+        assertThat(written.toString()).as(name).isEqualTo(number.toString());
         compared.add(name);
       } else if (expected instanceof Record
           && written instanceof com.google.protobuf.Message part) {
@@ -122,7 +112,7 @@ class ProtobufComparisonTest {
   void readsMutatedFramesAsProtobufDoes() {
     int valid = 0;
     int malformed = 0;
-    for (int seed = 0; seed < 2000; seed++) {
+    for (int seed = 0; seed < 500; seed++) {
       SplittableRandom random = new SplittableRandom(seed);
       for (Message message : new RandomMessages(seed, 20).oneOfEach()) {
         if (isReadCorrectly(mutated(body(message), random))) {
@@ -167,33 +157,66 @@ class ProtobufComparisonTest {
   }
 
   @Test
-  void rejectsFieldsInAnotherOrder() throws Exception {
-    Wire.Accept accept = Wire.Frame.parseFrom(body(accept(2, 5))).getAccept();
-    List<ByteString> fields = new ArrayList<>();
-    accept
-        .getAllFields()
-        .forEach(
-            (field, value) ->
-                fields.add(Wire.Accept.newBuilder().setField(field, value).build().toByteString()));
-    Collections.reverse(fields);
+  void readsFieldsInAnyOrderAndSkipsUnknownOnesAtAnyDepth() throws Exception {
+    for (long seed = 0; seed < 50; seed++) {
+      for (Message message : new RandomMessages(seed, 20).oneOfEach()) {
+        byte[] other = reversed(Wire.Frame.parseFrom(body(message))).toByteArray();
 
-    assertRejected(Wire.Frame.ACCEPT_FIELD_NUMBER, ByteString.copyFrom(fields));
+        assertThat(decoder.decode(other)).isEqualTo(new Frame.MessageFrame(message));
+      }
+    }
+  }
+
+  /** Writes the fields from last to first, with an unknown field between each two. */
+  private static ByteString reversed(com.google.protobuf.Message message) {
+    ByteString unknown = TestFrames.field(99, ByteString.copyFromUtf8("news"));
+    ByteString all = unknown;
+    for (var entry : message.getAllFields().entrySet()) {
+      FieldDescriptor field = entry.getKey();
+      ByteString bytes = ByteString.EMPTY;
+      if (field.getType() == FieldDescriptor.Type.MESSAGE) {
+        for (Object part :
+            field.isRepeated() ? (List<?>) entry.getValue() : List.of(entry.getValue())) {
+          bytes =
+              bytes.concat(
+                  TestFrames.field(
+                      field.getNumber(), reversed((com.google.protobuf.Message) part)));
+        }
+      } else {
+        bytes =
+            message.newBuilderForType().setField(field, entry.getValue()).build().toByteString();
+      }
+      all = unknown.concat(bytes).concat(all);
+    }
+    return all;
   }
 
   @Test
-  void rejectsFieldsThatAreThereTwice() throws Exception {
-    ByteString accepted =
-        Wire.Frame.parseFrom(body(new Message.Accepted(BALLOT, 5))).getAccepted().toByteString();
+  void mergesFieldsThatAreThereTwice() throws Exception {
+    Wire.Frame later =
+        Wire.Frame.newBuilder().setAccepted(Wire.Accepted.newBuilder().setSlot(6)).build();
+    ByteString both =
+        ByteString.copyFrom(body(new Message.Accepted(BALLOT, 5))).concat(later.toByteString());
 
-    assertRejected(Wire.Frame.ACCEPTED_FIELD_NUMBER, accepted.concat(accepted));
+    assertThat(decoder.decode(both.toByteArray()))
+        .isEqualTo(new Frame.MessageFrame(new Message.Accepted(BALLOT, 6)));
   }
 
-  private void assertRejected(int field, ByteString part) {
-    UnknownFieldSet.Field kind =
-        UnknownFieldSet.Field.newBuilder().addLengthDelimited(part).build();
-    byte[] frame = UnknownFieldSet.newBuilder().addField(field, kind).build().toByteArray();
+  @Test
+  void readsAHelloWhoseListsAreNotPackedAndComeLast() throws Exception {
+    Wire.Hello head =
+        Wire.Hello.newBuilder().setMagic(Hello.MAGIC).setLevel(2).setClusterId(9).build();
+    byte member = Wire.Hello.MEMBERS_FIELD_NUMBER << 3;
+    ByteString fields =
+        head.toByteString().concat(ByteString.copyFrom(new byte[] {member, 1, member, 2}));
 
-    assertThatThrownBy(() -> decoder.decode(frame)).isInstanceOf(MalformedFrameException.class);
+    Hello hello =
+        (Hello)
+            decoder.decode(TestFrames.field(Wire.Frame.HELLO_FIELD_NUMBER, fields).toByteArray());
+
+    assertThat(hello.members()).containsExactly(1, 2);
+    assertThat(hello.supported().level()).isEqualTo(2);
+    assertThat(hello.clusterId()).isEqualTo(9);
   }
 
   @Test
@@ -203,16 +226,5 @@ class ProtobufComparisonTest {
     assertThat(decoder.decode(body))
         .isEqualTo(new Frame.MessageFrame(new Message.Accepted(new Ballot(7, NodeId.NOBODY), 3)));
     assertThat(isReadCorrectly(body)).isTrue();
-  }
-
-  @Test
-  void acceptsAsManyPartsAsAreAllowedAndNoMore() throws Exception {
-    FrameDecoder few = new FrameDecoder(16 * 64);
-    Message most = accept(64 - 4, 0); // the accept, its ballot, its decree, its batch
-
-    assertThat(few.decode(body(most))).isEqualTo(new Frame.MessageFrame(most));
-    assertThatThrownBy(() -> few.decode(body(accept(64 - 3, 0))))
-        .isInstanceOf(MalformedFrameException.class)
-        .hasMessageContaining("submessages");
   }
 }

@@ -22,6 +22,7 @@ import io.github.multipaxos.model.ClusterConfiguration;
 import io.github.multipaxos.model.ClusterId;
 import io.github.multipaxos.model.Command;
 import io.github.multipaxos.model.CommandId;
+import io.github.multipaxos.model.CommandList;
 import io.github.multipaxos.model.ConfiguredMember;
 import io.github.multipaxos.model.Decree;
 import io.github.multipaxos.model.Identity;
@@ -73,7 +74,7 @@ public final class RandomMessages {
             number(),
             new StateHash(slot(), number(), random.nextLong()),
             number()),
-        new Forward(ballot(), some(this::command)),
+        new Forward(ballot(), inEitherForm(some(this::command))),
         new Refused(ballot(), some(this::id), reason()),
         new ReadIndexRequest(number(), number(), true),
         new ReadIndexResponse(number(), number(), slot(), true),
@@ -182,7 +183,13 @@ public final class RandomMessages {
     }
     List<Command> commands = new ArrayList<>(some(this::command));
     commands.add(command());
-    return new Decree.CommandBatch(number(), number(), commands);
+    return new Decree.CommandBatch(number(), number(), inEitherForm(commands));
+  }
+
+  private List<Command> inEitherForm(List<Command> commands) {
+    return random.nextBoolean()
+        ? commands
+        : CommandList.decode(CommandList.copyOf(commands).encoded());
   }
 
   private SortedMap<Long, Vote> votes() {
