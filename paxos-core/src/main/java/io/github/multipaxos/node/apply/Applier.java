@@ -130,6 +130,13 @@ public final class Applier<C, R> implements ReplicatedState.Outcomes<R> {
         && !schedule.isDue();
   }
 
+  /** Returns the size of the decree that is next in the queue; 0 if no decree is next. */
+  long nextBytes() {
+    return queue.peek() instanceof ApplyQueue.Item.Decided next
+        ? next.chosen().decree().bytes()
+        : 0;
+  }
+
   /**
    * Schedules a fetched snapshot to be restored by the next call of {@link #runOnce}. The snapshot
    * replaces every decree up to its slot, including those in the queue. Called by the protocol

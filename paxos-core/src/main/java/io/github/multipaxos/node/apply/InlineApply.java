@@ -2,6 +2,7 @@ package io.github.multipaxos.node.apply;
 
 import io.github.multipaxos.concurrent.InlineBudget;
 import io.github.multipaxos.node.base.FailStop;
+import io.github.multipaxos.node.base.Inbox;
 import io.github.multipaxos.node.base.NodeSettings;
 import io.github.multipaxos.node.base.Scheduler;
 import io.github.multipaxos.node.base.StateMachineFailure;
@@ -27,10 +28,13 @@ public final class InlineApply {
   private final Applier<?, ?> applier;
   private final Scheduler scheduler;
   private final FailStop failStop;
+  private final Inbox inbox;
   private final boolean isApart;
+  private final long largeBytes;
   private final InlineBudget budget;
   private final Stopwatch stopwatch;
   private final ReentrantLock applyLock = new ReentrantLock();
+  private boolean hasYielded; // used by the protocol thread only
 
   /**
    * Creates an instance. If {@code applyApart} is set in the configuration, all commands are
@@ -38,6 +42,7 @@ public final class InlineApply {
    */
   public InlineApply(
       Applier<?, ?> applier,
+      Inbox inbox,
       Scheduler scheduler,
       FailStop failStop,
       NodeSettings<?, ?> settings,
@@ -45,6 +50,8 @@ public final class InlineApply {
     this.applier = applier;
     this.scheduler = scheduler;
     this.isApart = settings.config().applyApart();
+    this.inbox = inbox;
+    this.largeBytes = settings.config().batchBytes() / 2;
     this.failStop = failStop;
     this.budget = new InlineBudget(LIMIT_NANOS, settings.time()::nanos);
     this.stopwatch = stopwatch;
@@ -96,6 +103,7 @@ public final class InlineApply {
    */
   public void applyOrWake() {
     boolean isDone = false;
+    hasYielded = false;
     if (scheduler.appliesInline() && !isApart && budget.isAvailable() && applyLock.tryLock()) {
       try {
         isDone = apply();
@@ -108,12 +116,31 @@ public final class InlineApply {
     }
   }
 
+  /** Returns whether decrees are left for the next step, which must call {@link #applyOrWake}. */
+  public boolean hasYielded() {
+    return hasYielded;
+  }
+
+  /** Returns whether a decree or a write is large enough to overlap it with other work. */
+  public boolean isLarge(long bytes) {
+    return bytes > largeBytes;
+  }
+
+  /**
+   * Yields to the waiting events between two large decrees. The proposals that the callers of the
+   * first have made then travel to the disks while the second is applied.
+   */
   private boolean apply() {
     long began = budget.begin();
-    while (applier.isNextInMemory() && !budget.isExceeded(began) && !failStop.hasFailed()) {
+    while (!hasYielded
+        && applier.isNextInMemory()
+        && !budget.isExceeded(began)
+        && !failStop.hasFailed()) {
+      boolean isLarge = isLarge(applier.nextBytes());
       runOnce("protocol");
+      hasYielded = isLarge && isLarge(applier.nextBytes()) && !inbox.isEmpty();
     }
     budget.end(began);
-    return applier.isUpToDate();
+    return hasYielded || applier.isUpToDate();
   }
 }

@@ -145,7 +145,8 @@ public final class Group<C, R> {
             schedule,
             inbox::put,
             scheduler);
-    inlineApply = new InlineApply(applier, scheduler, host.failStop(), settings, host.stopwatch());
+    inlineApply =
+        new InlineApply(applier, inbox, scheduler, host.failStop(), settings, host.stopwatch());
     ProtocolCore core = new ProtocolCore(protocol, recovered);
     GroupEffects effects =
         new GroupEffects(

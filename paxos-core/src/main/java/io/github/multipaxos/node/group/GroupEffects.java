@@ -22,6 +22,7 @@ import io.github.multipaxos.protocol.ProtocolCore;
 import io.github.multipaxos.protocol.step.Effects;
 import io.github.multipaxos.protocol.step.Event;
 import io.github.multipaxos.protocol.step.StorageTask;
+import io.github.multipaxos.record.LogRecord;
 import io.github.multipaxos.spi.DurableLog;
 
 /**
@@ -105,7 +106,19 @@ final class GroupEffects implements EffectHandler {
 
   @Override
   public void append(LogWrite write) {
-    log.appendNow(write.records(), stopwatch.timed(write));
+    if (!inbox.isEmpty() && inlineApply.isLarge(bytesOf(write))) {
+      log.append(write.records(), stopwatch.timed(write)); // the next step need not wait for it
+    } else {
+      log.appendNow(write.records(), stopwatch.timed(write));
+    }
+  }
+
+  private static long bytesOf(LogWrite write) {
+    long bytes = 0;
+    for (LogRecord record : write.records()) {
+      bytes += record.bytes();
+    }
+    return bytes;
   }
 
   @Override
@@ -131,7 +144,8 @@ final class GroupEffects implements EffectHandler {
 
   @Override
   public void apply(Effects effects) {
-    if (!effects.chosen().isEmpty()
+    if (inlineApply.hasYielded()
+        || !effects.chosen().isEmpty()
         || !effects.reads().isEmpty()
         || !effects.leasedReads().isEmpty()) {
       stopwatch.onChosen(effects.chosen());

@@ -4,6 +4,7 @@ import io.github.multipaxos.PaxosConfig;
 import io.github.multipaxos.model.ClusterConfiguration;
 import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.node.base.Inbox;
+import io.github.multipaxos.node.base.Scheduler;
 import io.github.multipaxos.node.base.StepObserver;
 import io.github.multipaxos.node.base.Ticks;
 import io.github.multipaxos.node.observe.StatusView;
@@ -32,6 +33,7 @@ public final class Stepper {
 
   private final NodeId self;
   private final Ticks ticks;
+  private final Scheduler scheduler;
   private final StepObserver observer;
   private final int electionTicks;
   private final int operationTicks;
@@ -60,6 +62,7 @@ public final class Stepper {
       LongSupplier appliedThrough) {
     this.self = host.identity().node();
     this.ticks = host.ticks();
+    this.scheduler = host.scheduler();
     this.observer = host.observer();
     this.electionTicks = ticks.of(config.electionTimeout());
     this.operationTicks = ticks.of(config.operationTimeout());
@@ -96,6 +99,7 @@ public final class Stepper {
   /** Leaves the events in the inbox, but records that the protocol thread is not blocked. */
   public void skip() {
     lastTurn.lazySet(ticks.now());
+    scheduler.applyReady(); // the last step may have left decrees for this one
   }
 
   private void run(List<Event> events) {

@@ -139,6 +139,16 @@ public final class SteppedNode<C, R> {
     host.step();
   }
 
+  /** Returns whether the commit index waits for a proposal to carry it to the followers. */
+  public boolean isAnnouncementHeld() {
+    return host.isAnnouncementHeld();
+  }
+
+  /** Sends the commit index by itself, as the timer of a {@link ThreadedNode} does. */
+  public void announce() {
+    host.announce();
+  }
+
   /** Runs the applier once. Returns false if the applier had no work that was ready to run. */
   public boolean apply() {
     return group.apply();

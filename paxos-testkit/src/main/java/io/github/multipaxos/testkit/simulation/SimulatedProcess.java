@@ -29,6 +29,7 @@ import java.util.function.Function;
  */
 final class SimulatedProcess<C, R> {
 
+  private static final long ANNOUNCE_NANOS = 200_000;
   private static final long WATCHDOG_NANOS = 500_000_000;
   private static final long RETRY_NANOS = 1_000_000;
   private static final int APPLY_ITERATIONS = 64;
@@ -266,6 +267,14 @@ final class SimulatedProcess<C, R> {
       wake();
     }
     planApply();
+    planAnnouncement();
+  }
+
+  /** The timer is late on every other node, so that followers also lag by a whole tick. */
+  private void planAnnouncement() {
+    if (machine.id().value() % 2 == 0 && node.isAnnouncementHeld()) {
+      after(ANNOUNCE_NANOS, () -> check(node::announce));
+    }
   }
 
   private void tick() {

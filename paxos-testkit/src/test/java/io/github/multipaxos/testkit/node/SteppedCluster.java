@@ -237,6 +237,11 @@ final class SteppedCluster {
     }
   }
 
+  /** Makes the log of a node durable, without a step. */
+  void sync(int id) {
+    find(id).log.sync();
+  }
+
   /** Lets time pass in which no node runs. */
   void passWithoutSteps(Duration duration) {
     time.millis += duration.toMillis();

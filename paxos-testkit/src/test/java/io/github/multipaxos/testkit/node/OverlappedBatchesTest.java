@@ -1,0 +1,59 @@
+package io.github.multipaxos.testkit.node;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.github.multipaxos.PaxosConfig;
+import io.github.multipaxos.model.Command;
+import io.github.multipaxos.node.host.SteppedNode;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** A leader sends the next proposals between applying two full batches. */
+class OverlappedBatchesTest {
+  private static final Duration TIMEOUT = Duration.ofSeconds(5);
+  private static final int BATCH = 4;
+
+  private final SteppedCluster cluster =
+      new SteppedCluster(
+          1, PaxosConfig.builder().batchBytes((int) Command.bytes(BATCH, BATCH * 8L)).build());
+  private final SteppedNode<Long, Long> node = cluster.node(1);
+  private final List<Long> results = new ArrayList<>();
+
+  OverlappedBatchesTest() throws IOException {}
+
+  /**
+   * Returns the number of results after each step, from the one that finds three batches chosen.
+   */
+  private List<Integer> resultsAfterSteps(Runnable caller) {
+    cluster.pass(TIMEOUT);
+    for (long command = 0; command < 3 * BATCH; command++) {
+      var unused = node.propose(command, TIMEOUT).thenAccept(results::add).thenRun(caller);
+    }
+    node.runOnce();
+    cluster.sync(1);
+    List<Integer> counts = new ArrayList<>();
+    for (int step = 0; step < 3; step++) {
+      node.runOnce();
+      counts.add(results.size());
+    }
+    return counts;
+  }
+
+  @Test
+  void takesAStepBetweenBatchesWhoseCallersProposeAgain() {
+    assertThat(resultsAfterSteps(this::proposeAgain)).containsExactly(BATCH, 2 * BATCH, 3 * BATCH);
+    assertThat(results).isSorted();
+  }
+
+  private void proposeAgain() {
+    var unused = node.propose(-1L, TIMEOUT);
+  }
+
+  @Test
+  void appliesAllBatchesAtOnceIfNoEventWaits() {
+    assertThat(resultsAfterSteps(() -> {})).containsOnly(3 * BATCH);
+  }
+}
