@@ -10,10 +10,7 @@ import java.util.function.LongSupplier;
  * task's duration, and the worker runs the tasks. Slow tasks therefore take only a small fraction
  * of the calling thread's time. If a task takes more than ten times the limit, the suspension grows
  * with the square of the task's duration, so a task that blocks for seconds can suspend inline
- * execution for hours.
- *
- * <p>One moderately slow task after many fast ones suspends nothing. Its usual cause is a pause of
- * the whole process or machine, which a worker would not escape. Used by one thread at a time.
+ * execution for hours. Used by one thread at a time.
  */
 public final class InlineBudget {
 
@@ -26,14 +23,10 @@ public final class InlineBudget {
    */
   static final long QUADRATIC_THRESHOLD = 10;
 
-  /** After this many fast tasks in a row, one below the quadratic threshold is an exception. */
-  static final int FAST_TASKS = 64;
-
   private final long limitNanos;
   private final LongSupplier nanos;
   private long pausedUntil;
   private boolean isPaused;
-  private int fastTasks;
 
   /**
    * Creates a budget that initially allows inline work.
@@ -67,16 +60,10 @@ public final class InlineBudget {
   /** Records the end of an inline task, and suspends inline execution if the task was too slow. */
   public void end(long startNanos) {
     long now = nanos.getAsLong();
-    long tookNanos = now - startNanos;
-    if (tookNanos <= limitNanos) {
-      fastTasks = Math.min(FAST_TASKS, fastTasks + 1);
-      return;
-    }
-    if (fastTasks < FAST_TASKS || tookNanos > QUADRATIC_THRESHOLD * limitNanos) {
+    if (now - startNanos > limitNanos) {
       isPaused = true;
-      pausedUntil = now + pauseAfter(tookNanos);
+      pausedUntil = now + pauseAfter(now - startNanos);
     }
-    fastTasks = 0;
   }
 
   private long pauseAfter(long tookNanos) {

@@ -40,33 +40,6 @@ class InlineBudgetTest {
     assertThat(budget.isAvailable()).isTrue();
   }
 
-  private void workFast(int tasks) {
-    for (int i = 0; i < tasks; i++) {
-      work(1);
-    }
-  }
-
-  @Test
-  void overlooksOneStallAfterManyFastTasks() {
-    workFast(InlineBudget.FAST_TASKS);
-    work(InlineBudget.QUADRATIC_THRESHOLD * LIMIT);
-    assertThat(budget.isAvailable()).isTrue();
-
-    workFast(InlineBudget.FAST_TASKS - 1);
-    work(LIMIT + 1);
-
-    assertThat(budget.isAvailable()).isFalse();
-  }
-
-  @Test
-  void neverOverlooksVerySlowWork() {
-    workFast(InlineBudget.FAST_TASKS);
-
-    work(InlineBudget.QUADRATIC_THRESHOLD * LIMIT + 1);
-
-    assertThat(budget.isAvailable()).isFalse();
-  }
-
   @Test
   void pausesFarLongerAfterVerySlowWork() {
     long slow = 3 * InlineBudget.QUADRATIC_THRESHOLD * LIMIT;
