@@ -19,9 +19,10 @@ public interface Codec<T> {
   byte[] encode(T command);
 
   /**
-   * Decodes a command from the remaining bytes of a read-only buffer. An exception stops the node,
-   * as an exception in {@link StateMachine#apply} does. Every replica decodes the same bytes, so a
-   * command that cannot be decoded stops all replicas.
+   * Decodes a command from the remaining bytes of a read-only buffer. The buffer is a view of a
+   * whole batch, which stays in memory as long as the buffer does, so copy what you keep. An
+   * exception stops the node, as an exception in {@link StateMachine#apply} does. Every replica
+   * decodes the same bytes, so a command that cannot be decoded stops all replicas.
    */
   T decode(ByteBuffer bytes);
 

@@ -6,8 +6,7 @@ import java.util.Arrays;
 import java.util.zip.Checksum;
 
 /**
- * An immutable sequence of bytes. A command is encoded once; messages, log records, sockets and
- * files then use the same bytes without a copy.
+ * An immutable sequence of bytes. Messages and log records share such bytes without a copy.
  *
  * <p>The class does not copy the array passed to {@link #wrap}, so the caller must not modify it
  * afterwards.

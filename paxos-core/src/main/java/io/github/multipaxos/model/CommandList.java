@@ -12,7 +12,8 @@ import org.jspecify.annotations.Nullable;
  * commands are proposed, and is then sent, stored and hashed as it is.
  *
  * <p>{@link #get} creates objects for each command; {@link #runs} and {@link #encoded} do not. A
- * custom log or transport may use either view.
+ * custom log or transport writes {@link #encoded} if the list {@linkplain #staysFlat stays flat},
+ * and otherwise what its earlier releases can read.
  *
  * @since 0.1.0
  */
@@ -92,15 +93,16 @@ public final class CommandList extends AbstractList<Command> implements RandomAc
   }
 
   /**
-   * Checks the bytes that {@link #encoded} has returned, and wraps them without a copy. The list
-   * {@linkplain #staysFlat stays flat}.
+   * Checks the bytes that {@link #encoded} has returned, and wraps them without a copy.
    *
+   * @param staysFlat what {@link #staysFlat} returned for the encoded list; false if that is
+   *     unknown
    * @throws IllegalArgumentException if the bytes are not the flat form of a list
    */
-  public static CommandList decode(Bytes encoded) {
+  public static CommandList decode(Bytes encoded, boolean staysFlat) {
     FlatCommands flat = new FlatCommands(encoded);
     flat.check();
-    return new CommandList(flat, true);
+    return new CommandList(flat, staysFlat);
   }
 
   /** Returns the flat form, without a copy. Equal lists have equal bytes. */

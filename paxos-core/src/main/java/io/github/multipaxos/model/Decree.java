@@ -34,7 +34,7 @@ public sealed interface Decree permits Decree.CommandBatch, Decree.Noop, Decree.
       if (this.commands.isEmpty()) {
         throw new IllegalArgumentException("a batch must contain at least one command");
       }
-      this.bytes = 128 + this.commands.bytes(); // the batch, its list and the entry that holds it
+      this.bytes = 256 + this.commands.bytes(); // the batch, its list and the entry that holds it
     }
 
     /**

@@ -121,7 +121,7 @@ class CommandListTest {
       ByteBuffer around = ByteBuffer.allocate(encoded.size() + 5).position(3);
       encoded.copyTo(around);
 
-      CommandList list = CommandList.decode(Bytes.wrap(around.array(), 3, encoded.size()));
+      CommandList list = CommandList.decode(Bytes.wrap(around.array(), 3, encoded.size()), true);
 
       assertHas(list, model);
       assertThat(list.staysFlat()).isTrue();
@@ -245,7 +245,7 @@ class CommandListTest {
       List<Command> other = new ArrayList<>(model);
       other.replaceAll(
           it -> random.nextInt(8) == 0 ? new Command(it.id(), Bytes.wrap(drawPayload())) : it);
-      CommandList flat = CommandList.decode(CommandList.copyOf(other).encoded());
+      CommandList flat = CommandList.decode(CommandList.copyOf(other).encoded(), true);
 
       assertThat(CommandList.copyOf(model).equals(flat)).isEqualTo(model.equals(other));
       assertThat(flat.equals(model)).isEqualTo(model.equals(other));
@@ -279,7 +279,7 @@ class CommandListTest {
     ByteBuffer.wrap(bytes).putLong(8 + 24 + 12, 2);
 
     assertThatIllegalArgumentException()
-        .isThrownBy(() -> CommandList.decode(Bytes.wrap(bytes)))
+        .isThrownBy(() -> CommandList.decode(Bytes.wrap(bytes), true))
         .withMessageContaining("not canonical");
   }
 
@@ -292,7 +292,7 @@ class CommandListTest {
       Bytes bytes = damage(CommandList.copyOf(draw()).encoded().toArray());
       CommandList list;
       try {
-        list = CommandList.decode(bytes);
+        list = CommandList.decode(bytes, true);
       } catch (IllegalArgumentException e) {
         continue;
       }

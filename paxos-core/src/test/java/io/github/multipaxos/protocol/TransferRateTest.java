@@ -22,8 +22,9 @@ class TransferRateTest {
   private static final Decree LARGE = decree(256 << 10);
   private static final int SECONDS = 10;
 
+  /** The simulated line carries {@link Decree#bytes}, of which 248 are beyond the given size. */
   private static Decree decree(int bytes) {
-    return Samples.batch(Samples.command(2, 1, bytes));
+    return Samples.batch(Samples.command(2, 1, bytes - 128));
   }
 
   static List<Arguments> grid() {

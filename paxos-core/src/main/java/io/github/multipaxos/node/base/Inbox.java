@@ -85,7 +85,7 @@ public final class Inbox {
    * Returns the next event, or null. If the consumer's private list is empty, first drains the
    * shared list into it.
    */
-  private @Nullable Event poll() {
+  private @Nullable Supplier<Event> poll() {
     if (oldest == null && newest.get() != null) {
       oldest = reversed(newest.getAndSet(null));
     }
@@ -94,7 +94,7 @@ public final class Inbox {
       return null;
     }
     oldest = put.next;
-    return put.event.get();
+    return put.event;
   }
 
   private static @Nullable QueuedEvent reversed(@Nullable QueuedEvent newestFirst) {
@@ -124,16 +124,16 @@ public final class Inbox {
   }
 
   /**
-   * Moves waiting events into {@code events}, up to {@link #MAX_EVENTS_PER_ITERATION}. Normally
-   * called by the protocol thread. During shutdown the watchdog thread calls it too, possibly
-   * before the protocol thread has ended.
+   * Moves waiting events into {@code events}, up to {@link #MAX_EVENTS_PER_ITERATION}. Called by
+   * the protocol thread.
    */
   public synchronized void drainTo(NodeId self, List<Event> events) {
     for (int i = 0; i < MAX_EVENTS_PER_ITERATION; i++) {
-      Event event = poll();
-      if (event == null) {
+      Supplier<Event> next = poll();
+      if (next == null) {
         break;
       }
+      Event event = next.get();
       events.add(event);
       if (event instanceof Event.Received received && !received.from().equals(self)) {
         peerBytes.addAndGet(-received.message().bytes());
@@ -143,6 +143,14 @@ public final class Inbox {
       isPaused = false;
       resumePeers.run();
     }
+  }
+
+  /**
+   * Removes and returns the next entry without asking it for its event, or returns null. Called
+   * during shutdown by the watchdog thread, possibly before the protocol thread has ended.
+   */
+  public synchronized @Nullable Supplier<Event> discard() {
+    return poll();
   }
 
   /** Returns whether the inbox is empty. Called only by the consumer thread. */

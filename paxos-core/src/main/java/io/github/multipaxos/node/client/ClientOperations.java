@@ -10,7 +10,6 @@ import io.github.multipaxos.RejectedException;
 import io.github.multipaxos.RejectionReason;
 import io.github.multipaxos.UnknownOutcomeReason;
 import io.github.multipaxos.model.ClusterConfiguration;
-import io.github.multipaxos.model.Command;
 import io.github.multipaxos.model.Identity;
 import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.node.base.Inbox;
@@ -326,14 +325,9 @@ public final class ClientOperations<C, R> {
     reads.failOverdue(now, grace, this::readFailure);
   }
 
-  /** Rejects an event left in the inbox at shutdown if it is a proposal; ignores other events. */
-  public void reject(Event event, String why) {
-    if (event instanceof Event.Proposed proposed) {
-      for (Command command : proposed.commands()) {
-        proposals.fail(
-            command.id().sequence(), () -> new RejectedException(RejectionReason.STOPPED, why));
-      }
-    }
+  /** Empties the inbox at shutdown, and rejects the proposals in it. */
+  public void rejectWaiting(String why) {
+    queue.rejectWaiting(() -> new RejectedException(RejectionReason.STOPPED, why));
   }
 
   /** Fails all operations in flight, and rejects all later ones. */

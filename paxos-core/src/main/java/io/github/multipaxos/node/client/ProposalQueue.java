@@ -1,5 +1,6 @@
 package io.github.multipaxos.node.client;
 
+import io.github.multipaxos.PaxosException;
 import io.github.multipaxos.model.Command;
 import io.github.multipaxos.model.CommandId;
 import io.github.multipaxos.model.CommandList;
@@ -89,7 +90,22 @@ final class ProposalQueue<R> {
     return isNew;
   }
 
-  private synchronized void close(OpenRun run) {
+  /**
+   * Empties the inbox, and fails the proposals in it. Builds no list, because the node may be
+   * stopping for lack of memory.
+   */
+  void rejectWaiting(Supplier<PaxosException> why) {
+    for (Supplier<Event> next = inbox.discard(); next != null; next = inbox.discard()) {
+      if (next instanceof ProposalQueue<?>.OpenRun run) {
+        close(run);
+        for (int index = 0; index < run.payloads.size(); index++) {
+          proposals.fail(run.firstSequence + index, why);
+        }
+      }
+    }
+  }
+
+  private synchronized void close(Supplier<Event> run) {
     if (open == run) {
       open = null;
     }

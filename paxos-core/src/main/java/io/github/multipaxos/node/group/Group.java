@@ -38,8 +38,6 @@ import io.github.multipaxos.protocol.step.Event;
 import io.github.multipaxos.protocol.step.ProtocolConfig;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
@@ -344,12 +342,7 @@ public final class Group<C, R> {
    */
   public void afterLastStep() {
     statusView.stop();
-    List<Event> left = new ArrayList<>();
-    do {
-      left.clear();
-      inbox.drainTo(settings.self(), left);
-      left.forEach(event -> operations.reject(event, "the node stopped before it processed this"));
-    } while (!left.isEmpty());
+    operations.rejectWaiting("the node stopped before it processed this");
     applier.close();
   }
 

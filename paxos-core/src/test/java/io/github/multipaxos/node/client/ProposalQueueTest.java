@@ -2,6 +2,8 @@ package io.github.multipaxos.node.client;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.multipaxos.RejectedException;
+import io.github.multipaxos.RejectionReason;
 import io.github.multipaxos.model.Boots;
 import io.github.multipaxos.model.ClusterId;
 import io.github.multipaxos.model.Command;
@@ -57,6 +59,22 @@ class ProposalQueueTest {
 
     assertThat(take()).extracting(list -> list.get(0).id().sequence()).containsExactly(6L);
     assertThat(wakeups).hasValue(4);
+  }
+
+  @Test
+  void rejectsOnlyWhatNoStepHasTaken() {
+    add(0, 10);
+    take();
+    add(1, 10);
+    inbox.put(new Event.Admitted());
+    add(2, 11);
+    add(3, 11);
+
+    queue.rejectWaiting(() -> new RejectedException(RejectionReason.STOPPED, "stopped"));
+
+    assertThat(inbox.isEmpty()).isTrue();
+    assertThat(pending.take(1)).isNotNull();
+    assertThat(pending.isEmpty()).isTrue();
   }
 
   @Test

@@ -93,7 +93,7 @@ public final class LogFormats {
     List<Command> commands = new ArrayList<>(COMMANDS);
     commands.add(new Command(new CommandId(NodeId.of(1), 12, (1L << 33) + 1), Bytes.utf8("next")));
     return new Decree.CommandBatch(
-        TIME_MILLIS, 250, CommandList.decode(CommandList.copyOf(commands).encoded()));
+        TIME_MILLIS, 250, CommandList.decode(CommandList.copyOf(commands).encoded(), true));
   }
 
   private static Format identity() {

@@ -91,7 +91,7 @@ final class DecreeCodec {
       case COMMAND_BATCH -> readBatch(from);
       case FLAT_BATCH ->
           new CommandBatch(
-              from.getLong(), from.getLong(), CommandList.decode(readBytes(from, "batch")));
+              from.getLong(), from.getLong(), CommandList.decode(readBytes(from, "batch"), true));
       case STOP_SIGN -> {
         NodeId successor = NodeId.of(from.getInt());
         yield new StopSign(ClusterConfiguration.of(readBytes(from, "configuration")), successor);

@@ -28,10 +28,11 @@ public interface LogReadingConformance extends LogFixture {
         log.persist(new LogRecord.Learnt(i + 1, decrees.get(i)));
       }
 
-      assertEquals(
-          decrees,
-          log.read(1, decrees.size()),
-          "read must return the decrees as they were appended");
+      List<Decree> read = log.read(1, decrees.size());
+      assertEquals(decrees, read, "read must return the decrees as they were appended");
+      for (int i = 0; i < decrees.size(); i++) {
+        FlatForms.assertNotGained(decrees.get(i), read.get(i));
+      }
       assertEquals(
           decrees.subList(1, 3),
           log.read(2, 3),

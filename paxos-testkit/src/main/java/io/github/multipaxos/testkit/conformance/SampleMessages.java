@@ -78,7 +78,7 @@ final class SampleMessages {
             new Command(
                 new CommandId(NodeId.of(Integer.MAX_VALUE), HUGE, HUGE),
                 Bytes.wrap(new byte[] {-1, 0})));
-    CommandList flat = CommandList.decode(CommandList.copyOf(commands).encoded());
+    CommandList flat = CommandList.decode(CommandList.copyOf(commands).encoded(), true);
     Decree batch = new Decree.CommandBatch(HUGE, 250, flat);
     Message accept = new Message.Accept(HIGH, HUGE, batch, 1);
     messages.add(accept);

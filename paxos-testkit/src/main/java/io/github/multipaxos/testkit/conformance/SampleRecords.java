@@ -124,7 +124,7 @@ final class SampleRecords {
     ByteBuffer around = ByteBuffer.allocate(encoded.size() + 2).position(1);
     encoded.copyTo(around);
     return new Decree.CommandBatch(
-        HUGE, 7, CommandList.decode(Bytes.wrap(around.array(), 1, encoded.size())));
+        HUGE, 7, CommandList.decode(Bytes.wrap(around.array(), 1, encoded.size()), true));
   }
 
   /** Returns a configuration with members of every kind, and with extreme values. */

@@ -2,6 +2,7 @@ package io.github.multipaxos.testkit.conformance;
 
 import io.github.multipaxos.model.Ballot;
 import io.github.multipaxos.model.ClusterId;
+import io.github.multipaxos.model.CommandList;
 import io.github.multipaxos.model.Decree;
 import io.github.multipaxos.model.Identity;
 import io.github.multipaxos.model.KnownPeer;
@@ -309,6 +310,15 @@ final class BrokenLogs {
         return List.copyOf(table.subMap(firstSlot, true, throughSlot, true).values());
       }
     }.proxy();
+  }
+
+  static Decree flat(Decree decree) {
+    return decree instanceof Decree.CommandBatch batch
+        ? new Decree.CommandBatch(
+            batch.clockMillis(),
+            batch.elapsedMillis(),
+            CommandList.decode(batch.commandList().encoded(), true))
+        : decree;
   }
 
   /** Does something to what is read. */

@@ -1,5 +1,8 @@
 package io.github.multipaxos.testkit.exhaustive;
 
+import io.github.multipaxos.model.Bytes;
+import io.github.multipaxos.model.CommandList;
+import io.github.multipaxos.model.CommandRun;
 import java.lang.reflect.Array;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
@@ -62,6 +65,10 @@ final class Fingerprint {
       mix(truth ? 3 : 2);
     } else if (object instanceof Character letter) {
       mix(letter);
+    } else if (object instanceof Bytes bytes) { // by content, whatever array it is a view of
+      addArray(bytes.toArray());
+    } else if (object instanceof CommandRun run) {
+      add(CommandList.join(List.of(run), false));
     } else if (!object.getClass().isHidden()) { // a lambda has no state
       addOnce(object);
     }

@@ -67,7 +67,7 @@ public final class NettyTransport implements Transport {
     if (closed.get() || !starts.compareAndSet(false, true)) {
       throw new IllegalStateException("a transport can be started only once; create another one");
     }
-    FrameDecoder.loadClasses();
+    loadProtobuf();
     Network starting =
         new Network(options, self, members, peers, receiver, InetAddress::getAllByName);
     try {
@@ -80,6 +80,18 @@ public final class NettyTransport implements Transport {
     starting.dial();
     if (closed.get()) {
       starting.close(); // closed while it was starting
+    }
+  }
+
+  private static void loadProtobuf() throws IOException {
+    try {
+      FrameDecoder.loadClasses();
+    } catch (LinkageError e) {
+      throw new IOException(
+          "com.google.protobuf:protobuf-java is missing, or has a version that the transport cannot"
+              + " use; add 3.25.5 or a later 3.25, or 4.28.2 or later, to the class path: "
+              + e,
+          e);
     }
   }
 

@@ -99,7 +99,7 @@ class FrameRoundTripTest {
   @Test
   void doesNotCopyPayloadsOutOfTheBody() throws Exception {
     Command command = new Command(new CommandId(NodeId.of(1), 1, 1), Bytes.utf8("before"));
-    CommandList flat = CommandList.decode(CommandList.copyOf(List.of(command)).encoded());
+    CommandList flat = CommandList.decode(CommandList.copyOf(List.of(command)).encoded(), true);
     Frame frame = new Frame.MessageFrame(new Forward(BALLOT, flat));
     byte[] body =
         new FrameReader(MAX_BYTES).read(ByteBuffer.wrap(EncodedFrame.of(frame).toArray()));

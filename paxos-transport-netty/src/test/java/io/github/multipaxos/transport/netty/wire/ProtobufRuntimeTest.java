@@ -21,8 +21,11 @@ import io.github.multipaxos.model.Decree;
 import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.model.SnapshotId;
 import io.github.multipaxos.model.Vote;
+import io.github.multipaxos.transport.netty.NettyTransport;
 import io.github.multipaxos.transport.netty.proto.Wire;
+import java.io.IOException;
 import java.lang.management.ManagementFactory;
+import java.lang.reflect.Method;
 import java.net.URL;
 import java.net.URLClassLoader;
 import java.nio.ByteBuffer;
@@ -33,6 +36,7 @@ import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
+import org.slf4j.Logger;
 
 /** Checks what may differ between versions of protobuf-java; the pom runs it with two of them. */
 class ProtobufRuntimeTest {
@@ -168,5 +172,20 @@ class ProtobufRuntimeTest {
     assertThat(loaded)
         .contains(Wire.Accept.class.getName())
         .doesNotContain("com.google.protobuf.DescriptorProtos$FileDescriptorProto");
+  }
+
+  @Test
+  void namesTheArtifactIfItIsMissing() throws Exception {
+    URL[] path = {placeOf(NettyTransport.class), placeOf(Message.class), placeOf(Logger.class)};
+    try (URLClassLoader loader = new URLClassLoader(path, ClassLoader.getPlatformClassLoader())) {
+      Method load =
+          loader.loadClass(NettyTransport.class.getName()).getDeclaredMethod("loadProtobuf");
+      load.setAccessible(true);
+
+      assertThatThrownBy(() -> load.invoke(null))
+          .cause()
+          .isInstanceOf(IOException.class)
+          .hasMessageContaining("com.google.protobuf:protobuf-java is missing");
+    }
   }
 }

@@ -189,7 +189,7 @@ public final class RandomMessages {
   private List<Command> inEitherForm(List<Command> commands) {
     return random.nextBoolean()
         ? commands
-        : CommandList.decode(CommandList.copyOf(commands).encoded());
+        : CommandList.decode(CommandList.copyOf(commands).encoded(), true);
   }
 
   private SortedMap<Long, Vote> votes() {
