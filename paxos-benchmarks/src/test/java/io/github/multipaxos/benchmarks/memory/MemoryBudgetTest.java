@@ -10,6 +10,7 @@ import io.github.multipaxos.StateMachine;
 import io.github.multipaxos.model.Bytes;
 import io.github.multipaxos.model.Command;
 import io.github.multipaxos.model.CommandId;
+import io.github.multipaxos.model.CommandList;
 import io.github.multipaxos.model.Decree;
 import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.session.SessionCommand;
@@ -22,6 +23,7 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.IntFunction;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -64,18 +66,16 @@ class MemoryBudgetTest {
   @ValueSource(ints = {1, 2, 50})
   void aDecreeUsesAtMostItsReportedSize(int commands) {
     List<Command> batch =
-        new ArrayList<>(commands); // reused, so that its allocation is not counted
-    IntFunction<Decree> made =
-        i -> {
-          batch.clear();
-          for (int sequence = 0; sequence < commands; sequence++) {
-            batch.add(command(sequence, 8));
-          }
-          return new Decree.CommandBatch(0, 0, batch);
-        };
-    long said = made.apply(0).bytes();
+        IntStream.range(0, commands).mapToObj(sequence -> command(sequence, 8)).toList();
+    List<Decree> kept = new ArrayList<>(20 * COUNT);
+    long before = usedBytes();
 
-    assertThat(allocated(made::apply)).isBetween(said / 2, said);
+    while (kept.size() < 20 * COUNT) {
+      Bytes received = CommandList.copyOf(batch).encoded();
+      kept.add(new Decree.CommandBatch(0, 0, CommandList.decode(received, true)));
+    }
+
+    assertThat((usedBytes() - before) / kept.size()).isBetween(8L * commands, kept.get(0).bytes());
   }
 
   /** Answers with 200 bytes, so that sessions and results both use up their half of the limit. */

@@ -8,6 +8,7 @@ import io.github.multipaxos.StateMachine;
 import io.github.multipaxos.model.Member;
 import io.github.multipaxos.model.Members;
 import io.github.multipaxos.model.NodeId;
+import io.github.multipaxos.model.Role;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -15,6 +16,7 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
@@ -77,7 +79,19 @@ public final class MemoryCluster<M extends StateMachine<C, R>, C, R> implements 
       int nodes, Supplier<M> machines, Codec<C> codec, PaxosConfig config) {
     MemoryCluster<M, C, R> cluster = new MemoryCluster<>(nodes, machines, codec, config);
     cluster.disks.keySet().forEach(cluster::restart);
+    cluster.running.values().forEach(it -> awaitFounding(it.node));
     return cluster;
+  }
+
+  /**
+   * Founding needs all members, so a fault that a test injects before it would stop the cluster.
+   */
+  private static void awaitFounding(PaxosNode<?, ?> node) {
+    while (!node.status().awaited().isEmpty()
+        && node.status().role() != Role.STOPPED
+        && !Thread.currentThread().isInterrupted()) {
+      LockSupport.parkNanos(1_000_000);
+    }
   }
 
   /** Returns a running node. */
