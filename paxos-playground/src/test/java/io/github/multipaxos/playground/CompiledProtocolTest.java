@@ -26,6 +26,19 @@ class CompiledProtocolTest {
   private static final int SEEDS = 5;
   private static final int STEPS = 60;
 
+  /** Every browser has these two methods, but Rhino lacks them. */
+  private static final String LONGS =
+      """
+      DataView.prototype.setBigInt64 = function (at, value, little) {
+        this.setUint32(at + (little ? 4 : 0), Number(BigInt.asUintN(32, value >> 32n)), little);
+        this.setUint32(at + (little ? 0 : 4), Number(BigInt.asUintN(32, value)), little);
+      };
+      DataView.prototype.getBigInt64 = function (at, little) {
+        var high = BigInt(this.getInt32(at + (little ? 4 : 0), little));
+        return high << 32n | BigInt(this.getUint32(at + (little ? 0 : 4), little));
+      };
+      """;
+
   private Context context;
   private ScriptableObject scope;
   private ScriptableObject exports;
@@ -37,6 +50,7 @@ class CompiledProtocolTest {
     scope = context.initStandardObjects();
     exports = (ScriptableObject) context.newObject(scope);
     scope.put("exports", scope, exports);
+    context.evaluateString(scope, LONGS, "longs.js", 1, null);
     String script = Files.readString(PAGE.resolve("paxos.js"));
     context.evaluateString(scope, script, "paxos.js", 1, null);
   }

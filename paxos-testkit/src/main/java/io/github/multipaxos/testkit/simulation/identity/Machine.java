@@ -176,6 +176,9 @@ final class Machine {
       usurpation.onTold();
     } else if (isTold && directory.equals(own) && mayBeMistakenForUsurper()) {
       site.count("first member with founding options stopped");
+      if (wasMistakenForUsurper) {
+        site.machines(this::isCallingStranger).forEach(Machine::switchOff);
+      }
       wasMistakenForUsurper = true;
       reconfigure(usual.existing()); // as its message says
     } else if (isAsUsual() && own.owner().filter(it -> it.countsOn(id(), own)).isPresent()) {
@@ -192,6 +195,13 @@ final class Machine {
   private boolean mayBeMistakenForUsurper() {
     return (options.mayFound() || wasMistakenForUsurper)
         && process().filter(NodeProcess::knowsLaterVoter).isEmpty();
+  }
+
+  /** Returns whether a node that no cluster counts on has this address in its list for good. */
+  private boolean isCallingStranger(Machine other) {
+    return other.usual.members().all().contains(self)
+        && !other.own.owner().equals(own.owner())
+        && other.own.owner().filter(it -> it.countsOn(other.id(), other.own)).isEmpty();
   }
 
   @Override
