@@ -129,7 +129,7 @@ public final class ClientOperations<C, R> {
     if (payload.length > config.maxCommandBytes()) {
       return rejected(proposalEnds, tooLarge(payload.length));
     }
-    long bytes = Math.max(1, payload.length);
+    int bytes = Math.max(1, payload.length);
     RejectedException refusal = limiter.tryAcquire(bytes);
     if (refusal != null) {
       return rejected(proposalEnds, refusal);

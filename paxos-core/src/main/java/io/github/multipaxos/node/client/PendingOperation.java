@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 public class PendingOperation<T> {
 
   private final CompletableFuture<T> future;
-  private final long bytes;
+  private final int bytes;
   private final long beganNanos;
   private final long deadlineNanos;
   private final EndListener listener;
@@ -34,7 +34,7 @@ public class PendingOperation<T> {
    * @param userCode tracks the callbacks that run when the future completes
    */
   PendingOperation(
-      long bytes, long beganNanos, Duration timeout, UserCode userCode, EndListener listener) {
+      int bytes, long beganNanos, Duration timeout, UserCode userCode, EndListener listener) {
     this.future = new NodeFuture<>(userCode);
     this.bytes = bytes;
     this.beganNanos = beganNanos;

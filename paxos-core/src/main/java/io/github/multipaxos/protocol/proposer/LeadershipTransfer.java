@@ -82,6 +82,9 @@ public final class LeadershipTransfer {
    * {@code faster} that may lead and has direct links to a quorum (rules E6 and E7).
    */
   void startForSlowDisk(List<NodeId> faster, long tick) {
+    if (faster.isEmpty()) {
+      return; // as for almost every vote
+    }
     NodeId next =
         faster.stream()
             .filter(it -> config.membership().mayLead(it) && !isolated.contains(it))

@@ -115,10 +115,10 @@ final class Reads {
 
   /** Marks reads as ready to run if their read index is at or below the commit index (rule R3). */
   void release(long chosenThrough) {
-    var reached = byIndex.headMap(chosenThrough, true);
-    if (reached.isEmpty()) {
+    if (byIndex.isEmpty()) {
       return;
     }
+    var reached = byIndex.headMap(chosenThrough, true);
     for (List<PendingRead> reads : reached.values()) {
       reads.forEach(read -> outbox.ready(read.id));
     }
