@@ -9,6 +9,8 @@ module io.github.multipaxos.core {
   exports io.github.multipaxos.concurrent to
       io.github.multipaxos.log;
   exports io.github.multipaxos.logging to
+      io.github.multipaxos.client,
+      io.github.multipaxos.coordination,
       io.github.multipaxos.log,
       io.github.multipaxos.operations,
       io.github.multipaxos.testkit,
@@ -30,8 +32,13 @@ module io.github.multipaxos.core {
       io.github.multipaxos.testkit;
   exports io.github.multipaxos.record;
   exports io.github.multipaxos.register;
+  exports io.github.multipaxos.retry to
+      io.github.multipaxos.client;
   exports io.github.multipaxos.session;
   exports io.github.multipaxos.session.client;
   exports io.github.multipaxos.spi;
+  exports io.github.multipaxos.task to
+      io.github.multipaxos.coordination;
   exports io.github.multipaxos.text;
+  exports io.github.multipaxos.watch;
 }

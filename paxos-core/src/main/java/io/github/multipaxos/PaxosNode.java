@@ -7,6 +7,7 @@ import io.github.multipaxos.model.ClusterId;
 import io.github.multipaxos.model.Member;
 import io.github.multipaxos.model.Members;
 import io.github.multipaxos.model.NodeId;
+import io.github.multipaxos.node.base.Attachments;
 import io.github.multipaxos.node.base.NoStateMachine;
 import io.github.multipaxos.node.base.NodeSettings;
 import io.github.multipaxos.node.base.TimeSource;
@@ -15,16 +16,19 @@ import io.github.multipaxos.spi.DurableLog;
 import io.github.multipaxos.spi.Transport;
 import io.github.multipaxos.text.Settings;
 import io.github.multipaxos.text.Values;
+import io.github.multipaxos.watch.Feed;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -217,6 +221,22 @@ public final class PaxosNode<C, R> implements AutoCloseable {
   }
 
   /**
+   * Runs a task whenever this node leads, until the registration or the node is closed. The task
+   * starts on a thread of its own when the state machine has applied everything that earlier
+   * leaders chose. It is interrupted when the leadership ends, which includes every change of the
+   * members. A task that returns is not run again before the next term, and runs never overlap on
+   * one node.
+   *
+   * <p>A deposed leader may learn that late, so tasks on two nodes can overlap: protect what they
+   * write with {@link Grant#token}. That is a slot, so it is unrelated to {@link Tokens}, and after
+   * {@code paxos recover} or {@code restore} it can be lower than before. Closing the grant does
+   * not give up the leadership. Closing the registration waits up to five seconds for the task.
+   */
+  public Registration whileLeading(LeaderTask task) {
+    return node.whileLeading(required(task, "a task"));
+  }
+
+  /**
    * Adds a listener, which receives the events of the node from now on. Use {@link
    * Builder#listener} to receive all events since the start.
    */
@@ -303,6 +323,8 @@ public final class PaxosNode<C, R> implements AutoCloseable {
     private PaxosConfig config = PaxosConfig.defaults();
     private NodeListener listener = event -> {};
     private TimeSource time = TimeSource.SYSTEM;
+    private final List<Attachments.WakeUp<C>> wakeUps = new ArrayList<>();
+    private final List<Feed<?>> feeds = new ArrayList<>();
     private boolean isJoining;
     private boolean isExisting;
     private boolean hasSettings;
@@ -439,6 +461,30 @@ public final class PaxosNode<C, R> implements AutoCloseable {
       return this;
     }
 
+    /**
+     * Has deadlines fire on an idle cluster: when the deadline is due, the leader proposes {@code
+     * command}, which moves the replicated clock. Call it on every node that may lead, once for
+     * each source of deadlines.
+     *
+     * @param deadlineMillis returns the next deadline of the state machine by the replicated clock,
+     *     or {@link Timers#NONE}. It is called after each slot, like a query
+     * @param command a command that makes {@code apply} deal with what is due, and is harmless when
+     *     nothing is. It is proposed again, once per tick at most, while the deadline stays due
+     */
+    public Builder<C, R> wakeUp(LongSupplier deadlineMillis, C command) {
+      required(command, "a command for wakeUp(…)");
+      wakeUps.add(
+          new Attachments.WakeUp<>(
+              required(deadlineMillis, "a deadline for wakeUp(…)"), () -> command));
+      return this;
+    }
+
+    /** Adds a feed to which the state machine publishes, so that it can be watched. */
+    public Builder<C, R> feed(Feed<?> feed) {
+      feeds.add(required(feed, "feed(…)"));
+      return this;
+    }
+
     /** Sets the listener that receives the events of the node. */
     public Builder<C, R> listener(NodeListener listener) {
       this.listener = required(listener, "listener(…)");
@@ -466,7 +512,9 @@ public final class PaxosNode<C, R> implements AutoCloseable {
       Transport network = required(transport, "transport(…)");
       NodeSettings<C, R> settings =
           new NodeSettings<>(
-              cluster, id, all, isJoining, machine, codec, disk, network, config, listener, time);
+                  cluster, id, all, isJoining, machine, codec, disk, network, config, listener,
+                  time)
+              .with(new Attachments<>(wakeUps, feeds));
       return new PaxosNode<>(
           ThreadedNode.start(isExisting ? settings.existing() : settings),
           config.operationTimeout());

@@ -227,6 +227,11 @@ public final class ProtocolCore {
     return configuration().epoch() == 0 && newCluster.isExpected(clock.tick());
   }
 
+  /** Returns the time that the wall clocks of a quorum have reached, if this node leads. */
+  public long quorumMillis() {
+    return roles.clocks().quorumMillis();
+  }
+
   /** Returns the highest ballot that this node has promised. */
   public Ballot promised() {
     return acceptor.promised();

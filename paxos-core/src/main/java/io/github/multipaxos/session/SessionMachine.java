@@ -15,6 +15,8 @@ import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.util.List;
+import java.util.function.BiFunction;
 
 /**
  * Wraps the state machine of an application and applies each command of a session exactly once, no
@@ -39,6 +41,7 @@ public final class SessionMachine<C, R>
   private final StateMachine<C, R> machine;
   private final Codec<R> resultCodec;
   private final SessionLimits limits;
+  private final transient BiFunction<Exec<C>, Moment, R> withoutSession;
   private SessionTable table;
 
   /**
@@ -53,37 +56,63 @@ public final class SessionMachine<C, R>
     this.machine = machine;
     this.resultCodec = resultCodec;
     this.limits = limits;
+    this.withoutSession = (exec, at) -> machine.apply(exec.command(), at);
     this.table = new SessionTable(limits);
   }
 
   @Override
   public SessionReply<R> apply(SessionCommand<C> command, Moment at) {
     table.expire(at.timeMillis());
+    return apply(command, at, at.timeMillis(), withoutSession);
+  }
+
+  /** Ends the sessions that have expired at this time of their clock, and returns them. */
+  List<SessionId> expire(long nowMillis) {
+    return table.expire(nowMillis);
+  }
+
+  /** Returns when the next session expires, by their clock; {@link Long#MAX_VALUE} if none does. */
+  long nextExpiryMillis() {
+    return table.nextExpiryMillis();
+  }
+
+  /**
+   * Applies a command, after {@link #expire}.
+   *
+   * @param nowMillis the clock by which sessions expire
+   * @param application applies a command of a session that is not a duplicate
+   */
+  SessionReply<R> apply(
+      SessionCommand<C> command,
+      Moment at,
+      long nowMillis,
+      BiFunction<Exec<C>, Moment, R> application) {
     if (command instanceof Plain<C> plain) {
       return new SessionReply.Applied<>(machine.apply(plain.command(), at));
     } else if (command instanceof Open<C> open) {
-      return open(open, at);
+      return open(open, at, nowMillis);
     } else if (command instanceof Exec<C> exec) {
-      return exec(exec, at);
+      return exec(exec, at, nowMillis, application);
     } else if (command instanceof KeepAlive<C> keepAlive) {
-      return keepAlive(keepAlive, at);
+      return keepAlive(keepAlive, nowMillis);
     }
     return close((Close<C>) command);
   }
 
-  private SessionReply<R> open(Open<C> open, Moment at) {
-    SessionState opened = table.open(at.slot(), at.timeMillis(), open.ttlMillis());
+  private SessionReply<R> open(Open<C> open, Moment at, long nowMillis) {
+    SessionState opened = table.open(at.slot(), nowMillis, open.ttlMillis());
     return opened == null
         ? refused(RejectionCause.TOO_MANY_SESSIONS)
         : new SessionReply.Opened<>(opened.id(), opened.ttlMillis(), limits.maxInFlightCommands());
   }
 
-  private SessionReply<R> exec(Exec<C> exec, Moment at) {
+  private SessionReply<R> exec(
+      Exec<C> exec, Moment at, long nowMillis, BiFunction<Exec<C>, Moment, R> application) {
     SessionState session = table.find(exec.session());
     if (session == null) {
       return refused(RejectionCause.EXPIRED);
     }
-    table.renew(session, at.timeMillis());
+    table.renew(session, nowMillis);
     table.acknowledge(session, exec.acknowledgedThrough());
     long sequence = exec.sequence();
     if (sequence <= session.acknowledgedThrough()) {
@@ -96,7 +125,7 @@ public final class SessionMachine<C, R>
     if (sequence - session.acknowledgedThrough() > limits.maxInFlightCommands()) {
       return refused(RejectionCause.TOO_MANY_IN_FLIGHT);
     }
-    R result = machine.apply(exec.command(), at);
+    R result = application.apply(exec, at);
     table.putResult(session, sequence, Bytes.wrap(resultCodec.encode(result)));
     return new SessionReply.Applied<>(result);
   }
@@ -108,12 +137,12 @@ public final class SessionMachine<C, R>
         : new SessionReply.Applied<>(resultCodec.decode(bytes.buffer()));
   }
 
-  private SessionReply<R> keepAlive(KeepAlive<C> keepAlive, Moment at) {
+  private SessionReply<R> keepAlive(KeepAlive<C> keepAlive, long nowMillis) {
     SessionState session = table.find(keepAlive.session());
     if (session == null) {
       return refused(RejectionCause.EXPIRED);
     }
-    table.renew(session, at.timeMillis());
+    table.renew(session, nowMillis);
     return new SessionReply.KeptAlive<>();
   }
 

@@ -50,15 +50,25 @@ final class SessionTable {
     this.openedInSlot = counters.openedInSlot();
   }
 
-  /** Removes the sessions that have expired, the earliest deadline first. */
-  void expire(long nowMillis) {
+  /** Removes the sessions that have expired, the earliest deadline first, and returns them. */
+  List<SessionId> expire(long nowMillis) {
+    if (deadlines.isEmpty() || deadlines.first().millis() > nowMillis) {
+      return List.of();
+    }
+    List<SessionId> expired = new ArrayList<>();
     while (!deadlines.isEmpty() && deadlines.first().millis() <= nowMillis) {
       SessionState due = sessions.get(deadlines.first().session());
       if (due == null) {
         throw new IllegalStateException("no session for the deadline " + deadlines.first());
       }
       close(due);
+      expired.add(due.id());
     }
+    return expired;
+  }
+
+  long nextExpiryMillis() {
+    return deadlines.isEmpty() ? Long.MAX_VALUE : deadlines.first().millis();
   }
 
   /** Opens a session, or returns null if the session limit has been reached. */

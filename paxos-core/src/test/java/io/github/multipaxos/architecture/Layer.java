@@ -17,9 +17,15 @@ enum Layer {
   TEXT("text"),
   /** The API for applications: the root package, except for the entry class. */
   API("", "model", "spi", "text"),
-  /** The only layer with threads. */
+  /** Feeds, which a state machine fills and the node drives. */
+  WATCH("watch", ""),
+  /** Runs the tasks of leaders. */
+  TASK("task", "", "logging"),
+  /** The only layer with threads of the library. */
   NODE(
       "node",
+      "watch",
+      "task",
       "collection",
       "model",
       "message",
@@ -30,7 +36,7 @@ enum Layer {
       "concurrent",
       ""),
   /** The entry class, the only class of the root package that uses the node layer. */
-  DOOR("PaxosNode", "model", "spi", "", "node", "text"),
+  DOOR("PaxosNode", "model", "spi", "", "node", "text", "watch"),
   /** Repeats calls of the API. */
   RETRY("retry", ""),
   /** Built on the API, like any application. */
@@ -81,7 +87,7 @@ enum Layer {
   boolean sees(String outside) {
     return outside.startsWith("java.")
         || outside.startsWith("org.jspecify.")
-        || (this == NODE || this == LOGGING) && outside.startsWith("org.slf4j.")
+        || (this == NODE || this == LOGGING || this == TASK) && outside.startsWith("org.slf4j.")
         || this == NODE && outside.startsWith("jdk.jfr.");
   }
 }

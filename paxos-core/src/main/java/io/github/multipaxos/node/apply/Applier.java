@@ -53,6 +53,7 @@ public final class Applier<C, R> implements ReplicatedState.Outcomes<R> {
 
   private final ReplicatedState<C, R> state;
   private final HistoryCheck history;
+  private final SlotObservers observers;
   private final DurableLog log;
   private final Identity self;
   private final PendingOperations<PendingOperation<R>> proposals;
@@ -79,6 +80,7 @@ public final class Applier<C, R> implements ReplicatedState.Outcomes<R> {
       Activity callbacks,
       ReplicatedState<C, R> state,
       HistoryCheck history,
+      SlotObservers observers,
       ReadablePrefix readable,
       Snapshots snapshots,
       SnapshotSchedule schedule,
@@ -88,6 +90,7 @@ public final class Applier<C, R> implements ReplicatedState.Outcomes<R> {
     this.inbox = inbox;
     this.state = state;
     this.history = history;
+    this.observers = observers;
     this.log = log;
     this.self = self;
     this.proposals = clientOperations.proposals();
@@ -326,8 +329,10 @@ public final class Applier<C, R> implements ReplicatedState.Outcomes<R> {
   }
 
   private void apply(long slot, Decree decree) throws StateMachineFailure {
+    observers.beforeSlot();
     state.apply(slot, decree, this);
     history.onApplied(slot);
+    observers.afterSlot();
     state.hashed().ifPresent(hash -> inbox.accept(new Event.StateHashed(hash)));
     schedule.onApplied(slot, decree.bytes());
   }
@@ -346,6 +351,7 @@ public final class Applier<C, R> implements ReplicatedState.Outcomes<R> {
               + " was fetched from a peer, but is now damaged or cannot be read; check the disk,"
               + " then restart the node");
     }
+    observers.onRestore();
     schedule.onInstalled(state.slot());
     snapshots.removeBefore(state.slot());
     List<Long> answered =

@@ -45,6 +45,7 @@ import org.jspecify.annotations.Nullable;
  * @param time the clocks of the node
  * @param level the newest feature level of the library that the node supports
  * @param isExisting whether the node refuses to start with an empty log
+ * @param attachments the deadlines and feeds of the state machine
  */
 public record NodeSettings<C, R>(
     ClusterId cluster,
@@ -59,7 +60,8 @@ public record NodeSettings<C, R>(
     NodeListener listener,
     TimeSource time,
     int level,
-    boolean isExisting) {
+    boolean isExisting,
+    Attachments<C> attachments) {
 
   /**
    * The maximum snapshot transfer rate, in bytes per tick. The cap only prevents {@code long}
@@ -117,15 +119,58 @@ public record NodeSettings<C, R>(
       TimeSource time,
       int level) {
     this(
-        cluster, self, members, isJoining, machine, codec, log, transport, config, listener, time,
-        level, false);
+        cluster,
+        self,
+        members,
+        isJoining,
+        machine,
+        codec,
+        log,
+        transport,
+        config,
+        listener,
+        time,
+        level,
+        false,
+        Attachments.none());
   }
 
   /** Returns a copy of these settings with which the node refuses to start with an empty log. */
   public NodeSettings<C, R> existing() {
     return new NodeSettings<>(
-        cluster, self, members, isJoining, machine, codec, log, transport, config, listener, time,
-        level, true);
+        cluster,
+        self,
+        members,
+        isJoining,
+        machine,
+        codec,
+        log,
+        transport,
+        config,
+        listener,
+        time,
+        level,
+        true,
+        attachments);
+  }
+
+  /** Returns a copy of these settings with the deadlines and feeds of the state machine. */
+  public NodeSettings<C, R> with(Attachments<C> parts) {
+    return new NodeSettings<>(
+        cluster,
+        self,
+        members,
+        isJoining,
+        machine,
+        codec,
+        log,
+        transport,
+        config,
+        listener,
+        time,
+        level,
+        isExisting,
+        parts);
   }
 
   /** Returns the newest feature level and command version that this node supports. */

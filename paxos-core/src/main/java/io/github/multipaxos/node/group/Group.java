@@ -14,9 +14,11 @@ import io.github.multipaxos.model.WantedMembers;
 import io.github.multipaxos.node.apply.Applier;
 import io.github.multipaxos.node.apply.ApplyQueue;
 import io.github.multipaxos.node.apply.InlineApply;
+import io.github.multipaxos.node.apply.SlotObservers;
 import io.github.multipaxos.node.base.Inbox;
 import io.github.multipaxos.node.base.NodeSettings;
 import io.github.multipaxos.node.base.Scheduler;
+import io.github.multipaxos.node.base.StateMachineFailure;
 import io.github.multipaxos.node.client.ClientOperations;
 import io.github.multipaxos.node.client.NodeFuture;
 import io.github.multipaxos.node.client.OperationLimiter;
@@ -70,6 +72,8 @@ public final class Group<C, R> {
   private final SnapshotSchedule schedule;
   private final Applier<C, R> applier;
   private final InlineApply inlineApply;
+  private final SlotObservers observers;
+  private final LeaderTerms terms;
   private final Stepper stepper;
   private final GroupStatus status;
   private final ReadyWaiters ready = new ReadyWaiters(this::status);
@@ -129,6 +133,12 @@ public final class Group<C, R> {
             host.log()::storedBytes,
             () -> snapshots.newest().bytes(),
             state.slot());
+    observers = new SlotObservers(settings.attachments(), state, host.ticks());
+    try {
+      observers.onRestore();
+    } catch (StateMachineFailure e) {
+      throw new IOException(e.getMessage(), e);
+    }
     applier =
         new Applier<>(
             host.identity(),
@@ -138,6 +148,7 @@ public final class Group<C, R> {
             host.userCode().callbacks(),
             state,
             history,
+            observers,
             readable,
             snapshots,
             schedule,
@@ -158,6 +169,13 @@ public final class Group<C, R> {
             snapshots,
             applier,
             inlineApply);
+    terms = new LeaderTerms(applier::appliedThrough);
+    WakeUps<C> wakeUps =
+        new WakeUps<>(
+            settings.attachments(),
+            observers,
+            host.ticks(),
+            command -> operations.propose(command, config.electionTimeout()));
     stepper =
         new Stepper(
             host,
@@ -168,6 +186,8 @@ public final class Group<C, R> {
             transfers,
             statusView,
             epochs,
+            terms,
+            wakeUps,
             applier::appliedThrough);
     status =
         new GroupStatus(
@@ -264,6 +284,10 @@ public final class Group<C, R> {
     return epochs;
   }
 
+  public LeaderTerms terms() {
+    return terms;
+  }
+
   public StatusView statusView() {
     return statusView;
   }
@@ -326,6 +350,7 @@ public final class Group<C, R> {
   /** Rejects every operation from now on. */
   public void refuseOperations(String why) {
     limiter.close(why);
+    terms.close();
   }
 
   /** Returns whether no operation is in flight, and no leadership is left to hand over. */
@@ -353,5 +378,7 @@ public final class Group<C, R> {
     schedule.close(new RejectedException(RejectionReason.STOPPED, why));
     transfers.close(why);
     ready.close(why);
+    terms.close();
+    observers.close(why);
   }
 }

@@ -44,11 +44,14 @@ public final class Stepper {
   private final TransferRequests transfers;
   private final StatusView statusView;
   private final EpochTracker epochs;
+  private final LeaderTerms terms;
+  private final WakeUps<?> wakeUps;
 
   /** The tick of the latest step, whether it was taken or skipped. */
   private final AtomicLong lastTurn = new AtomicLong(-1);
 
   private long tick;
+  private volatile long steppedTick;
 
   Stepper(
       HostResources host,
@@ -59,6 +62,8 @@ public final class Stepper {
       TransferRequests transfers,
       StatusView statusView,
       EpochTracker epochs,
+      LeaderTerms terms,
+      WakeUps<?> wakeUps,
       LongSupplier appliedThrough) {
     this.self = host.identity().node();
     this.ticks = host.ticks();
@@ -73,6 +78,8 @@ public final class Stepper {
     this.transfers = transfers;
     this.statusView = statusView;
     this.epochs = epochs;
+    this.terms = terms;
+    this.wakeUps = wakeUps;
   }
 
   /**
@@ -89,6 +96,9 @@ public final class Stepper {
     lastTurn.lazySet(tick);
     events.set(0, now);
     run(events);
+    if (steppedTick != tick) {
+      steppedTick = tick;
+    }
   }
 
   /** Takes the final step, which fails the proposals and reads that have not finished. */
@@ -110,6 +120,8 @@ public final class Stepper {
     statusView.update(core);
     statusView.updateProgress(core, tick, electionTicks, operationTicks, appliedThrough);
     epochs.afterStep(core, effects, tick);
+    terms.afterStep(core, effects);
+    wakeUps.afterStep(core, tick);
   }
 
   /** Returns whether followers have not been told the commit index, to save a message. */
@@ -129,6 +141,11 @@ public final class Stepper {
   /** Returns the tick of the latest step. */
   public long tick() {
     return tick;
+  }
+
+  /** Returns whether a step was taken within the election timeout. Called by any thread. */
+  public boolean isRunning() {
+    return ticks.now() - steppedTick < electionTicks;
   }
 
   /** Returns the configuration of the protocol core. */

@@ -174,6 +174,11 @@ public final class SteppedNode<C, R> {
     return host.resources().ticks().nanosUntil(tick);
   }
 
+  /** Returns the token that a leader task would have now; 0 if none would run. */
+  public long leaderToken() {
+    return group.terms().token();
+  }
+
   /** Returns the identity of the node, including its boot count. */
   public Identity identity() {
     return host.resources().identity();

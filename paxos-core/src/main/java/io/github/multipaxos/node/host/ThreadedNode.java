@@ -1,11 +1,13 @@
 package io.github.multipaxos.node.host;
 
 import io.github.multipaxos.Consistency;
+import io.github.multipaxos.LeaderTask;
 import io.github.multipaxos.Moment;
 import io.github.multipaxos.NodeEvent;
 import io.github.multipaxos.NodeListener;
 import io.github.multipaxos.NodeStatus;
 import io.github.multipaxos.NodeTimings;
+import io.github.multipaxos.Registration;
 import io.github.multipaxos.logging.AsyncLogger;
 import io.github.multipaxos.model.ClusterConfiguration;
 import io.github.multipaxos.model.NodeId;
@@ -44,6 +46,7 @@ public final class ThreadedNode<C, R> implements AutoCloseable {
   private final FailStop failStop;
   private final HostThreads threads;
   private final EventPublisher publisher;
+  private final LeaderTasks tasks;
 
   /**
    * Opens the log, starts the threads and starts listening. If it throws an exception, nothing is
@@ -87,6 +90,9 @@ public final class ThreadedNode<C, R> implements AutoCloseable {
     this.failStop = host.resources().failStop();
     this.threads = new HostThreads(host, scheduler, publisher);
     this.publisher = publisher;
+    this.tasks =
+        new LeaderTasks(
+            group.terms(), group.stepper()::isRunning, host.settings().threadName("task"));
   }
 
   /** Waits as long as {@link FoundingGuard#delaysStart} says. Throws if a lone member stops. */
@@ -152,6 +158,11 @@ public final class ThreadedNode<C, R> implements AutoCloseable {
     return group.whenReady();
   }
 
+  /** Runs a task while this node leads; see {@code PaxosNode}. */
+  public Registration whileLeading(LeaderTask task) {
+    return tasks.add(task);
+  }
+
   /** Adds a listener; see {@code PaxosNode}. */
   public void addListener(NodeListener listener) {
     publisher.add(listener);
@@ -180,8 +191,12 @@ public final class ThreadedNode<C, R> implements AutoCloseable {
    */
   @Override
   public void close() {
+    boolean isInside = threads.isCurrent();
+    if (!isInside) {
+      tasks.close(); // first, so that they have returned when the next leader starts its own
+    }
     group.refuseOperations("node " + host.settings().self() + " is closing");
-    if (threads.isCurrent()) {
+    if (isInside) {
       threads.close();
       return;
     }

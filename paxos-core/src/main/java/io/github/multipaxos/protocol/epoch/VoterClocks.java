@@ -57,7 +57,7 @@ public final class VoterClocks {
   /**
    * Returns the latest time that the wall clocks of a prepare quorum have all reached (rule T1).
    */
-  long quorumMillis() {
+  public long quorumMillis() {
     long[] readings = new long[config.membership().quorums().votes()]; // 1970 if unknown
     int count = 0;
     for (var entry : aheadOfMonotonic.entrySet()) {

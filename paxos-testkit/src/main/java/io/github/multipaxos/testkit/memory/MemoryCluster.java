@@ -17,6 +17,7 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
@@ -37,6 +38,7 @@ public final class MemoryCluster<M extends StateMachine<C, R>, C, R> implements 
   private final Supplier<M> machines;
   private final Codec<C> codec;
   private final PaxosConfig config;
+  private final BiConsumer<? super M, PaxosNode.Builder<C, R>> setUp;
   private final Members members;
   private final MemoryNetwork network = MemoryNetwork.threaded();
   private final SortedMap<Integer, MemoryDisk> disks = new TreeMap<>();
@@ -46,7 +48,13 @@ public final class MemoryCluster<M extends StateMachine<C, R>, C, R> implements 
 
   private record Running<M, C, R>(M machine, PaxosNode<C, R> node) {}
 
-  private MemoryCluster(int nodes, Supplier<M> machines, Codec<C> codec, PaxosConfig config) {
+  private MemoryCluster(
+      int nodes,
+      Supplier<M> machines,
+      Codec<C> codec,
+      PaxosConfig config,
+      BiConsumer<? super M, PaxosNode.Builder<C, R>> setUp) {
+    this.setUp = setUp;
     this.machines = machines;
     this.codec = codec;
     this.config = config;
@@ -63,6 +71,20 @@ public final class MemoryCluster<M extends StateMachine<C, R>, C, R> implements 
    */
   public static <M extends StateMachine<C, R>, C, R> MemoryCluster<M, C, R> start(
       int nodes, Supplier<M> machines, Codec<C> codec) {
+    return start(nodes, machines, codec, (machine, builder) -> {});
+  }
+
+  /**
+   * Starts nodes like {@link #start(int, Supplier, Codec)}, with further options.
+   *
+   * @param setUp is called before each start of a node with a state machine, for instance to call
+   *     {@code wakeUp} and {@code feed} of the builder, or {@code config} for other settings
+   */
+  public static <M extends StateMachine<C, R>, C, R> MemoryCluster<M, C, R> start(
+      int nodes,
+      Supplier<M> machines,
+      Codec<C> codec,
+      BiConsumer<? super M, PaxosNode.Builder<C, R>> setUp) {
     PaxosConfig config =
         PaxosConfig.builder()
             .heartbeat(Duration.ofMillis(50))
@@ -71,13 +93,17 @@ public final class MemoryCluster<M extends StateMachine<C, R>, C, R> implements 
             .operationTimeout(Duration.ofSeconds(30))
             .closeTimeout(Duration.ZERO)
             .build();
-    return start(nodes, machines, codec, config);
+    return started(new MemoryCluster<>(nodes, machines, codec, config, setUp));
   }
 
   /** Starts nodes 1 to {@code nodes} with the given settings. */
   public static <M extends StateMachine<C, R>, C, R> MemoryCluster<M, C, R> start(
       int nodes, Supplier<M> machines, Codec<C> codec, PaxosConfig config) {
-    MemoryCluster<M, C, R> cluster = new MemoryCluster<>(nodes, machines, codec, config);
+    return started(new MemoryCluster<>(nodes, machines, codec, config, (machine, builder) -> {}));
+  }
+
+  private static <M extends StateMachine<C, R>, C, R> MemoryCluster<M, C, R> started(
+      MemoryCluster<M, C, R> cluster) {
     cluster.disks.keySet().forEach(cluster::restart);
     cluster.running.values().forEach(it -> awaitFounding(it.node));
     return cluster;
@@ -97,6 +123,14 @@ public final class MemoryCluster<M extends StateMachine<C, R>, C, R> implements 
   /** Returns a running node. */
   public PaxosNode<C, R> node(int id) {
     return running(id).node;
+  }
+
+  /**
+   * Returns the state machine of a running node, for what is thread-safe in it, such as a feed. Use
+   * {@link #read} for its state.
+   */
+  public M machine(int id) {
+    return running(id).machine;
   }
 
   private Running<M, C, R> running(int id) {
@@ -147,6 +181,9 @@ public final class MemoryCluster<M extends StateMachine<C, R>, C, R> implements 
               .log(MemoryLog.threaded(disks.get(id)))
               .transport(network.newTransport())
               .wallClock(() -> Instant.now().plus(passed));
+      if (!witnesses.contains(id)) {
+        setUp.accept(machine, builder);
+      }
       boolean isFirstMember = members.get(NodeId.of(id)).isPresent();
       PaxosNode<C, R> node =
           isFirstMember

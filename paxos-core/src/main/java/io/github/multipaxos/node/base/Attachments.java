@@ -1,0 +1,33 @@
+package io.github.multipaxos.node.base;
+
+import io.github.multipaxos.watch.Feed;
+import java.util.List;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+
+/**
+ * The parts of a state machine that the node serves.
+ *
+ * @param <C> the command type
+ * @param wakeUps the sources of deadlines
+ * @param feeds the feeds to which the state machine publishes
+ */
+public record Attachments<C>(List<WakeUp<C>> wakeUps, List<Feed<?>> feeds) {
+
+  /**
+   * A source of deadlines.
+   *
+   * @param deadlineMillis reads the next deadline from the state machine
+   * @param command creates the command to propose when it is due
+   */
+  public record WakeUp<C>(LongSupplier deadlineMillis, Supplier<C> command) {}
+
+  public Attachments {
+    wakeUps = List.copyOf(wakeUps);
+    feeds = List.copyOf(feeds);
+  }
+
+  public static <C> Attachments<C> none() {
+    return new Attachments<>(List.of(), List.of());
+  }
+}

@@ -1,0 +1,58 @@
+package io.github.multipaxos.node.group;
+
+import io.github.multipaxos.model.Role;
+import io.github.multipaxos.node.apply.Deadline;
+import io.github.multipaxos.node.apply.SlotObservers;
+import io.github.multipaxos.node.base.Attachments;
+import io.github.multipaxos.node.base.Ticks;
+import io.github.multipaxos.protocol.ProtocolCore;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+
+/**
+ * Moves the replicated clock of an idle cluster: while this node leads, it proposes the command of
+ * each wake-up whose deadline is due. The state machine decides what has expired, so a command that
+ * is early, late or repeated does no harm. Called by the protocol thread.
+ *
+ * @param <C> the command type
+ */
+final class WakeUps<C> {
+
+  private final List<Attachments.WakeUp<C>> wakeUps;
+  private final SlotObservers observers;
+  private final Ticks ticks;
+  private final Function<C, CompletableFuture<?>> proposer;
+  private final List<CompletableFuture<?>> proposed = new ArrayList<>();
+  private long checkedTick = -1;
+
+  WakeUps(
+      Attachments<C> attachments,
+      SlotObservers observers,
+      Ticks ticks,
+      Function<C, CompletableFuture<?>> proposer) {
+    this.wakeUps = attachments.wakeUps();
+    this.observers = observers;
+    this.ticks = ticks;
+    this.proposer = proposer;
+    wakeUps.forEach(it -> proposed.add(CompletableFuture.completedFuture(it)));
+  }
+
+  /** Checks once per tick, which also paces the retries after a failure. */
+  void afterStep(ProtocolCore core, long tick) {
+    if (wakeUps.isEmpty() || tick == checkedTick || core.role() != Role.LEADER) {
+      return;
+    }
+    checkedTick = tick;
+    for (int i = 0; i < wakeUps.size(); i++) {
+      // In this order: the deadline that was read before the future completed would be outdated.
+      if (proposed.get(i).isDone()) {
+        Deadline deadline = observers.deadline(i);
+        if (deadline.exists() && deadline.isDue(ticks.nanos(), core.quorumMillis())) {
+          proposed.set(i, proposer.apply(wakeUps.get(i).command().get()));
+        }
+      }
+    }
+  }
+}

@@ -1,0 +1,187 @@
+package io.github.multipaxos.session;
+
+import io.github.multipaxos.Codec;
+import io.github.multipaxos.Moment;
+import io.github.multipaxos.Snapshot;
+import io.github.multipaxos.StateMachine;
+import io.github.multipaxos.Timers;
+import java.io.DataInputStream;
+import java.io.DataOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.util.Map;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Wraps an {@link OwningStateMachine}: applies each command of a session exactly once, as {@link
+ * SessionMachine} does, and tells the state machine whose command it is and when a session ends.
+ * For new clusters only: its commands and snapshots differ from those of a {@code SessionMachine}.
+ *
+ * <pre>{@code
+ * var sessions = new OwningSessions<>(new Seats(), Reply.CODEC, SessionLimits.defaults());
+ * var node = PaxosNode.builder(sessions, SessionRequest.codec(Command.CODEC))
+ *     .wakeUp(sessions::nextDeadlineMillis, SessionRequest.tick())…start();
+ * }</pre>
+ *
+ * <p>These sessions expire by a <em>session clock</em>, which follows the replicated clock by at
+ * most {@value #MAX_STEP_MILLIS} ms per slot. An outage of the cluster or a step of the wall clocks
+ * therefore costs a session half a second, however long it is; an election gives it no time.
+ *
+ * @param <C> the application's command type
+ * @param <R> the application's result type, which a {@link Codec} serializes
+ */
+public final class OwningSessions<C, R>
+    implements StateMachine<SessionRequest<C>, SessionResponse<R>> {
+
+  /** The most by which the session clock advances in one slot, in milliseconds. */
+  public static final long MAX_STEP_MILLIS = 500;
+
+  /** Half of the step, so that a late tick does not slow the session clock. */
+  private static final long TICK_MILLIS = MAX_STEP_MILLIS / 2;
+
+  /** "OWN1", which no snapshot of a {@link SessionMachine} begins with. */
+  private static final int FORMAT = 0x4f574e31;
+
+  private final OwningStateMachine<C, R> machine;
+  private final SessionMachine<C, R> sessions;
+  private final TreeMap<SessionId, Long> keys = new TreeMap<>();
+  private long sessionMillis;
+  private long replicatedMillis;
+
+  /**
+   * Creates a state machine with no open sessions.
+   *
+   * @param results serializes results, which are stored for retries
+   * @param limits the limits for sessions; the same on every node
+   */
+  public OwningSessions(OwningStateMachine<C, R> machine, Codec<R> results, SessionLimits limits) {
+    this.machine = machine;
+    this.sessions = new SessionMachine<>(machine, results, limits);
+  }
+
+  @Override
+  public SessionResponse<R> apply(SessionRequest<C> request, Moment at) {
+    sessionMillis += Math.max(0, Math.min(at.timeMillis() - replicatedMillis, MAX_STEP_MILLIS));
+    replicatedMillis = at.timeMillis();
+    machine.onTime(at);
+    for (SessionId expired : sessions.expire(sessionMillis)) {
+      end(expired, true, at);
+    }
+    SessionCommand<C> command = request.command().orElse(null);
+    return new SessionResponse<>(
+        at.slot(),
+        command == null ? new SessionReply.KeptAlive<>() : apply(request.key(), command, at));
+  }
+
+  private SessionReply<R> apply(long key, SessionCommand<C> command, Moment at) {
+    SessionId session = sessionOf(command);
+    if (session != null && !Long.valueOf(key).equals(keys.get(session))) {
+      return new SessionReply.Rejected<>(SessionReply.RejectionCause.EXPIRED);
+    }
+    SessionReply<R> reply =
+        sessions.apply(
+            command,
+            at,
+            sessionMillis,
+            (exec, moment) -> machine.apply(exec.command(), exec.session(), moment));
+    if (reply instanceof SessionReply.Opened<R> opened) {
+      keys.put(opened.session(), key);
+    } else if (session != null && reply instanceof SessionReply.Closed) {
+      end(session, false, at);
+    }
+    return reply;
+  }
+
+  private static @Nullable SessionId sessionOf(SessionCommand<?> command) {
+    if (command instanceof SessionCommand.Exec<?> exec) {
+      return exec.session();
+    } else if (command instanceof SessionCommand.KeepAlive<?> keepAlive) {
+      return keepAlive.session();
+    }
+    return command instanceof SessionCommand.Close<?> close ? close.session() : null;
+  }
+
+  private void end(SessionId session, boolean hasExpired, Moment at) {
+    keys.remove(session);
+    machine.onSessionEnd(session, hasExpired, at);
+  }
+
+  /**
+   * Returns when the next {@linkplain SessionRequest#tick tick} is due, by the replicated clock: at
+   * the deadline of the wrapped state machine, and at least every 250 ms while sessions exist.
+   */
+  public long nextDeadlineMillis() {
+    long expiry = sessions.nextExpiryMillis();
+    long tick =
+        expiry == Timers.NONE
+            ? Timers.NONE
+            : SessionState.deadline(
+                replicatedMillis, Math.min(expiry - sessionMillis, TICK_MILLIS));
+    return Math.min(tick, machine.nextDeadlineMillis());
+  }
+
+  /** Returns the number of sessions. Call it only in a query. */
+  public int sessions() {
+    return keys.size();
+  }
+
+  @Override
+  public Snapshot snapshot() {
+    long session = sessionMillis;
+    long replicated = replicatedMillis;
+    TreeMap<SessionId, Long> copy = new TreeMap<>(keys);
+    Snapshot inner = sessions.snapshot();
+    return out -> {
+      DataOutputStream data = new DataOutputStream(out);
+      data.writeInt(FORMAT);
+      data.writeLong(session);
+      data.writeLong(replicated);
+      data.writeInt(copy.size());
+      for (Map.Entry<SessionId, Long> entry : copy.entrySet()) {
+        data.writeLong(entry.getKey().slot());
+        data.writeInt(entry.getKey().index());
+        data.writeLong(entry.getValue());
+      }
+      inner.writeTo(out);
+    };
+  }
+
+  @Override
+  public void restore(InputStream in) throws IOException {
+    DataInputStream data = new DataInputStream(in);
+    if (data.readInt() != FORMAT) {
+      throw new IOException(
+          "the snapshot was not written by OwningSessions of this release; start the application"
+              + " that wrote it, or a new cluster with empty data directories");
+    }
+    sessionMillis = data.readLong();
+    replicatedMillis = data.readLong();
+    keys.clear();
+    for (int left = data.readInt(); left > 0; left--) {
+      keys.put(new SessionId(data.readLong(), data.readInt()), data.readLong());
+    }
+    sessions.restore(in);
+  }
+
+  @Override
+  public long digest() {
+    long inner = sessions.digest();
+    return inner == NO_DIGEST ? NO_DIGEST : new HashMixer().add(inner).add(sessionMillis).value();
+  }
+
+  @Override
+  public int digestVersion() {
+    return machine.digestVersion();
+  }
+
+  @Override
+  public int newestCommandVersion() {
+    return machine.newestCommandVersion();
+  }
+
+  @Override
+  public StateMachine<?, ?> innermost() {
+    return machine.innermost();
+  }
+}

@@ -1,0 +1,43 @@
+package io.github.multipaxos.session;
+
+import io.github.multipaxos.Moment;
+import io.github.multipaxos.StateMachine;
+import io.github.multipaxos.Timers;
+
+/**
+ * A state machine in which sessions own things, such as locks, and lose them when they end. Wrap it
+ * in {@link OwningSessions}. All methods follow the rules of {@link StateMachine#apply}.
+ *
+ * @param <C> the command type
+ * @param <R> the result type
+ */
+public interface OwningStateMachine<C, R> extends StateMachine<C, R> {
+
+  /**
+   * Applies a command of a session, exactly once. The default ignores the session, and calls the
+   * method that commands without a session go to.
+   */
+  default R apply(C command, SessionId session, Moment at) {
+    return apply(command, at);
+  }
+
+  /**
+   * Called once for each session when it ends. No command of it follows.
+   *
+   * @param hasExpired true if its client fell silent, and false if the client closed it
+   */
+  default void onSessionEnd(SessionId session, boolean hasExpired, Moment at) {}
+
+  /**
+   * Called before every command, and when {@link #nextDeadlineMillis} is due on an idle cluster.
+   * This is the place to poll {@link Timers}.
+   */
+  default void onTime(Moment at) {}
+
+  /**
+   * Returns when {@link #onTime} has work next, by the replicated clock; or {@link Timers#NONE}.
+   */
+  default long nextDeadlineMillis() {
+    return Timers.NONE;
+  }
+}

@@ -1,0 +1,148 @@
+package io.github.multipaxos.watch;
+
+import io.github.multipaxos.Moment;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.Executor;
+import java.util.concurrent.Flow;
+import java.util.function.ToIntFunction;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The events that a state machine publishes while it applies commands, as a field of that state
+ * machine. Pass it to {@code PaxosNode.Builder.feed}.
+ *
+ * <p>Each replica keeps the latest events in memory; they are not in snapshots. A subscriber is
+ * only a position among them, so {@code apply} never waits for one. A subscriber whose next event
+ * is no longer kept, because it is slow or the replica has restored a snapshot, gets {@link
+ * Update.Gap}.
+ *
+ * @param <E> the event type; immutable, because subscribers share the events
+ */
+public final class Feed<E> {
+
+  /** About what an event takes of the heap besides its key and its own size. */
+  private static final int EVENT_BYTES = 128;
+
+  // Transient, because a feed is a field of a state machine but no part of the replicated state.
+  private final transient ToIntFunction<? super E> size;
+  private final transient Ring<E> ring;
+  private final transient List<Ring.Keyed<E>> published = new ArrayList<>();
+  private transient long publishedBytes;
+  private transient @Nullable Thread applying;
+  private transient volatile boolean isDriven;
+
+  private Feed(long maxBytes, ToIntFunction<? super E> size) {
+    this.size = size;
+    this.ring = new Ring<>(maxBytes);
+  }
+
+  /**
+   * Returns a feed that keeps the latest events, and always those of the latest slot.
+   *
+   * @param maxBytes how much to keep; an event counts with its size, its key and 128 bytes
+   * @param size estimates the size of an event in bytes
+   * @throws IllegalArgumentException if {@code maxBytes} is below 1
+   */
+  public static <E> Feed<E> retaining(long maxBytes, ToIntFunction<? super E> size) {
+    if (maxBytes < 1) {
+      throw new IllegalArgumentException("maxBytes of a feed must be at least 1, was " + maxBytes);
+    }
+    return new Feed<>(maxBytes, Objects.requireNonNull(size, "size"));
+  }
+
+  /**
+   * Publishes an event, which subscribers receive when the whole slot has been applied. Does
+   * nothing if the feed has no node, as in a unit test of the state machine.
+   *
+   * @throws IllegalStateException if called outside {@code apply}
+   */
+  public void publish(String key, E event) {
+    Ring.Keyed<E> keyed =
+        new Ring.Keyed<>(
+            Objects.requireNonNull(key, "key"), Objects.requireNonNull(event, "event"));
+    if (!isDriven) {
+      return;
+    }
+    if (!Thread.currentThread().equals(applying)) {
+      throw new IllegalStateException(
+          "publish() was called outside apply(), so other replicas would lack the event; propose a"
+              + " command that publishes it");
+    }
+    published.add(keyed);
+    publishedBytes += (long) EVENT_BYTES + key.length() + Math.max(0, size.applyAsInt(event));
+  }
+
+  /**
+   * Returns the events whose keys begin with a prefix. To follow a state, read it together with
+   * {@link Moment#slot}, and watch after that slot. A subscription completes after a {@link
+   * Update.Gap}, and fails with a {@code RejectedException} when the node stops.
+   *
+   * @param afterSlot the last slot whose events the subscriber does not need
+   * @param executor calls the subscriber. It must neither block nor run the task on the calling
+   *     thread, which applies the commands
+   * @throws IllegalStateException if no node has been started with this feed
+   */
+  public Flow.Publisher<Update<E>> watch(String prefix, long afterSlot, Executor executor) {
+    Objects.requireNonNull(prefix, "prefix");
+    Objects.requireNonNull(executor, "executor");
+    if (afterSlot < 0) {
+      throw new IllegalArgumentException("afterSlot must be at least 0, was " + afterSlot);
+    }
+    if (!isDriven) {
+      throw new IllegalStateException(
+          "this feed has no node; pass it to feed(…) of the node's builder, and start the node");
+    }
+    return subscriber -> new Watch<>(ring, prefix, afterSlot, subscriber, executor).start();
+  }
+
+  /** Returns the number of subscriptions that have not ended. */
+  public int subscriptions() {
+    return ring.watches();
+  }
+
+  /** Returns the side of this feed that the node calls. An application does not need it. */
+  public Driver driver() {
+    return new Driver(this);
+  }
+
+  /** Tells a feed what happens to its state machine. Called by one thread at a time. */
+  public static final class Driver {
+    private final Feed<?> feed;
+
+    private Driver(Feed<?> feed) {
+      this.feed = feed;
+    }
+
+    /** Reports that the state is that of {@code at}, at the start or from a snapshot. */
+    public void onRestore(Moment at) {
+      feed.isDriven = true;
+      feed.ring.restart(at);
+    }
+
+    /** Reports that the calling thread is about to apply a slot. */
+    public void beforeSlot() {
+      feed.applying = Thread.currentThread();
+    }
+
+    /** Reports that a slot has been applied, which releases its events. */
+    public void afterSlot(Moment at) {
+      feed.endSlot(at);
+    }
+
+    /** Fails all subscriptions, because the node has stopped. Called by any thread. */
+    public void onStop(String why) {
+      feed.ring.stop(why);
+    }
+  }
+
+  private void endSlot(Moment at) {
+    applying = null;
+    List<Ring.Keyed<E>> events = List.copyOf(published);
+    long bytes = publishedBytes;
+    published.clear();
+    publishedBytes = 0;
+    ring.add(at, events, bytes);
+  }
+}
