@@ -51,6 +51,7 @@
     <module>paxos-transport-netty</module>
     <module>paxos-codec</module>
     <module>paxos-testkit</module>
+    <module>paxos-client</module>
     <module>paxos-operations</module>
     <module>paxos-bom</module>
     <module>paxos-examples</module>
@@ -147,6 +148,11 @@
       <dependency>
         <groupId>io.github.multipaxos</groupId>
         <artifactId>paxos-codec</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.github.multipaxos</groupId>
+        <artifactId>paxos-client</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
@@ -594,6 +600,8 @@
               <!-- The packages that the module descriptors export to everybody. -->
               <includes>
                 <include>io.github.multipaxos</include>
+                <include>io.github.multipaxos.client</include>
+                <include>io.github.multipaxos.client.member</include>
                 <include>io.github.multipaxos.codec</include>
                 <include>io.github.multipaxos.log</include>
                 <include>io.github.multipaxos.message</include>
@@ -612,6 +620,7 @@
                 <include>io.github.multipaxos.text</include>
                 <include>io.github.multipaxos.transport.netty</include>
                 <include>io.github.multipaxos.transport.netty.tls</include>
+                <include>io.github.multipaxos.watch</include>
               </includes>
               <includeExclusively>true</includeExclusively>
               <breakBuildOnBinaryIncompatibleModifications>true</breakBuildOnBinaryIncompatibleModifications>

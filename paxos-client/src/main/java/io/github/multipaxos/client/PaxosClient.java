@@ -1,0 +1,83 @@
+package io.github.multipaxos.client;
+
+import io.github.multipaxos.Consistency;
+import io.github.multipaxos.OutcomeUnknownException;
+import io.github.multipaxos.RejectedException;
+import io.github.multipaxos.watch.Update;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.Flow;
+
+/**
+ * Proposes, reads and watches, in a member of the cluster ({@code Endpoint.client}) or in another
+ * process ({@code RemoteClient}). Thread-safe; one for each process is enough.
+ *
+ * <p>Futures complete, and subscribers are called, on the {@linkplain ClientOptions#executor
+ * executor}, where they may block. The session is renewed whatever they do.
+ *
+ * @param <C> the type of commands and queries
+ * @param <R> the result type
+ * @param <E> the event type
+ */
+public interface PaxosClient<C, R, E> extends AutoCloseable {
+
+  /** Calls {@link #exec(Object, Duration)} with the {@linkplain ClientOptions#timeout default}. */
+  default CompletableFuture<R> exec(C command) {
+    return exec(command, options().timeout());
+  }
+
+  /**
+   * Applies a command exactly once: the client retries it until the timeout, on any member, but
+   * never in another session. Commands that are in flight together may be applied in any order.
+   *
+   * <p>The future fails with a {@link RejectedException} or a {@link RefusedException} if the
+   * command was certainly not applied, and with an {@link OutcomeUnknownException} if it may have
+   * been. More than 10,000 waiting commands are rejected. Cancelling withdraws a command only if it
+   * has not been sent.
+   */
+  CompletableFuture<R> exec(C command, Duration timeout);
+
+  /** Runs a linearizable query with the {@linkplain ClientOptions#timeout default timeout}. */
+  default CompletableFuture<Answer<R>> query(C query) {
+    return query(Consistency.LINEARIZABLE, query, options().timeout());
+  }
+
+  /**
+   * Runs a query, which needs no session. At every level it sees all that this client has seen
+   * before. The future fails with a {@link RejectedException} or a {@link RefusedException}.
+   */
+  CompletableFuture<Answer<R>> query(Consistency level, C query, Duration timeout);
+
+  /**
+   * Returns the events after a slot whose keys begin with a prefix. A subscription moves to another
+   * member without losing or repeating an event. It completes after an {@link Update.Gap}, and
+   * fails if it is refused, or if the client or its only node stops.
+   *
+   * @param afterSlot usually the {@link Answer#slot} of a query
+   */
+  Flow.Publisher<Update<E>> watch(String prefix, long afterSlot);
+
+  /** Returns the session of this client. Opens one if there is none, or the last one has ended. */
+  ClientSession<C, R> session();
+
+  /** Returns the options of this client. */
+  ClientOptions options();
+
+  /**
+   * Returns a view of this client that calls back on another executor. It shares the session and
+   * the connection, and closing either closes both. An executor that runs tasks on the calling
+   * thread saves a thread switch, but then a callback that blocks stops the node or the renewals.
+   */
+  PaxosClient<C, R, E> on(Executor executor);
+
+  /**
+   * Closes the session, which gives up what it owns, and then the client. The future completes when
+   * the cluster has confirmed that, or after two seconds; the session then expires.
+   */
+  CompletableFuture<Void> closeAsync();
+
+  /** Calls {@link #closeAsync}, and waits for it. */
+  @Override
+  void close();
+}

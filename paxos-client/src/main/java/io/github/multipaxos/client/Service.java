@@ -1,0 +1,130 @@
+package io.github.multipaxos.client;
+
+import io.github.multipaxos.Codec;
+import java.util.Objects;
+import java.util.function.Consumer;
+import java.util.function.ToIntFunction;
+import java.util.regex.Pattern;
+
+/**
+ * What the members and the clients of a state machine agree on: its name and its codecs. Immutable.
+ *
+ * @param <C> the type of commands and queries; immutable, because a retry encodes it again
+ * @param <R> the result type
+ * @param <E> the event type
+ */
+public final class Service<C, R, E> {
+
+  private static final Pattern NAME = Pattern.compile("[A-Za-z0-9._-]{1,64}");
+
+  private final String name;
+  private final Codec<C> requests;
+  private final Codec<R> replies;
+  private final Codec<E> events;
+  private final Consumer<? super C> validator;
+  private final ToIntFunction<? super C> versions;
+
+  private Service(
+      String name,
+      Codec<C> requests,
+      Codec<R> replies,
+      Codec<E> events,
+      Consumer<? super C> validator,
+      ToIntFunction<? super C> versions) {
+    this.name = name;
+    this.requests = Objects.requireNonNull(requests, "requests");
+    this.replies = Objects.requireNonNull(replies, "replies");
+    this.events = Objects.requireNonNull(events, "events");
+    this.validator = Objects.requireNonNull(validator, "validator");
+    this.versions = Objects.requireNonNull(versions, "versions");
+  }
+
+  /**
+   * Returns a service that accepts every request that can be decoded.
+   *
+   * @param name keeps clients away from the members of another service
+   * @throws IllegalArgumentException if the name is not 1 to 64 letters, digits, dots, hyphens or
+   *     underscores
+   */
+  public static <C, R, E> Service<C, R, E> of(
+      String name, Codec<C> requests, Codec<R> replies, Codec<E> events) {
+    if (!NAME.matcher(name).matches()) {
+      throw new IllegalArgumentException(
+          "the name of a service must be 1 to 64 letters, digits, dots, hyphens or underscores,"
+              + " was '"
+              + name
+              + "'");
+    }
+    return new Service<>(name, requests, replies, events, request -> {}, request -> 1);
+  }
+
+  /**
+   * Returns a copy whose members check each command and query before they propose or run it. An
+   * exception in {@code apply} stops every node, so refuse here whatever could cause one.
+   *
+   * @param validator throws an {@link IllegalArgumentException}, whose message the client gets. It
+   *     must be quick and thread-safe, and must not read the state
+   */
+  public Service<C, R, E> withValidator(Consumer<? super C> validator) {
+    return new Service<>(name, requests, replies, events, validator, versions);
+  }
+
+  /**
+   * Returns a copy whose members refuse a request of a {@linkplain
+   * io.github.multipaxos.StateMachine#newestCommandVersion command version} that is not active yet.
+   *
+   * @param versions returns the version that introduced a request
+   */
+  public Service<C, R, E> withVersions(ToIntFunction<? super C> versions) {
+    return new Service<>(name, requests, replies, events, validator, versions);
+  }
+
+  /** Returns the name. */
+  public String name() {
+    return name;
+  }
+
+  /** Returns the codec of commands and queries. */
+  public Codec<C> requests() {
+    return requests;
+  }
+
+  /** Returns the codec of results. */
+  public Codec<R> replies() {
+    return replies;
+  }
+
+  /** Returns the codec of events. */
+  public Codec<E> events() {
+    return events;
+  }
+
+  /**
+   * Checks a request, as a member does before it proposes or runs it.
+   *
+   * @param activeVersion the command version of the cluster
+   * @throws RefusedException if the request is invalid, or of a later version
+   */
+  public void check(C request, int activeVersion) {
+    int version;
+    try {
+      validator.accept(Objects.requireNonNull(request, "the request is null"));
+      version = versions.applyAsInt(request);
+    } catch (RuntimeException e) {
+      throw RefusedException.invalid(Objects.requireNonNullElse(e.getMessage(), e.toString()));
+    }
+    if (version > activeVersion) {
+      throw RefusedException.invalid(
+          "the request needs command version "
+              + version
+              + ", but the cluster uses "
+              + activeVersion
+              + "; upgrade all members first");
+    }
+  }
+
+  @Override
+  public String toString() {
+    return name;
+  }
+}

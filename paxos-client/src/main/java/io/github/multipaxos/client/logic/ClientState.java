@@ -1,0 +1,188 @@
+package io.github.multipaxos.client.logic;
+
+import io.github.multipaxos.Consistency;
+import io.github.multipaxos.OutcomeUnknownException;
+import io.github.multipaxos.RejectedException;
+import io.github.multipaxos.RejectionReason;
+import io.github.multipaxos.client.Answer;
+import io.github.multipaxos.client.ClientOptions;
+import io.github.multipaxos.watch.Update;
+import java.time.Duration;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.Flow;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The session and the watches of one client, which all its views share. Thread-safe. Its futures
+ * complete on the threads of the link and the clock.
+ *
+ * @param <C> the type of commands and queries
+ * @param <R> the result type
+ * @param <E> the event type
+ */
+final class ClientState<C, R, E> {
+
+  private final Context<C, R, E> context;
+  private final ClientOptions options;
+  private final LongSupplier keys;
+  private final Set<ResumingWatch<E>> watches = new LinkedHashSet<>();
+  private final CompletableFuture<Void> closed = new CompletableFuture<>();
+  private volatile @Nullable LiveSession<C, R> session;
+  private volatile boolean isClosing;
+
+  ClientState(Link<C, R, E> link, ClientOptions options, ClientClock clock, LongSupplier keys) {
+    this.context =
+        new Context<>(link, clock, new Attempts(link, clock), Serial.inline(), new AtomicLong());
+    this.options = options;
+    this.keys = keys;
+  }
+
+  void start() {
+    context.link().start(this::onOtherCluster);
+  }
+
+  private void onOtherCluster() {
+    context.seenSlot().set(0);
+    LiveSession<C, R> last = session;
+    context
+        .serial()
+        .execute(
+            () -> {
+              if (last != null) {
+                last.end(
+                    LiveSession.noSession(
+                        "the servers now belong to another cluster, for instance a restored one"));
+              }
+              List.copyOf(watches).forEach(ResumingWatch::onOtherCluster);
+            });
+  }
+
+  LiveSession<C, R> session() {
+    LiveSession<C, R> opened;
+    synchronized (this) {
+      LiveSession<C, R> last = session;
+      if (last != null && (isClosing || last.end().isEmpty())) {
+        return last;
+      }
+      opened = new LiveSession<>(context, options, keys.getAsLong());
+      session = opened;
+    }
+    context
+        .serial()
+        .execute(
+            () -> {
+              if (isClosing) {
+                opened.end(stopped());
+              } else {
+                opened.open();
+              }
+            });
+    return opened;
+  }
+
+  CompletableFuture<Answer<R>> query(Consistency level, C query, Duration timeout) {
+    if (isClosing) {
+      return CompletableFuture.failedFuture(stopped());
+    }
+    Read read = new Read(level, query);
+    return context.attempts().begin(read::attempt, ClientClock.bounded(timeout)).outcome();
+  }
+
+  /** A query that must not see less than the client has seen before it began. */
+  private final class Read {
+    private final C query;
+    private final long floor = context.seenSlot().get();
+    private volatile Consistency level;
+
+    Read(Consistency level, C query) {
+      this.level = level;
+      this.query = query;
+    }
+
+    CompletableFuture<Answer<R>> attempt(Duration timeout) {
+      CompletableFuture<Answer<R>> result = new CompletableFuture<>();
+      Futures.when(
+          context.link().query(level, query, timeout),
+          Runnable::run,
+          answer -> {
+            // The slot that was seen falls only when the cluster is replaced.
+            if (answer.slot() >= Math.min(floor, context.seenSlot().get())) {
+              context.onSeen(answer.slot());
+              result.complete(answer);
+            } else {
+              level = Consistency.LINEARIZABLE;
+              result.completeExceptionally(
+                  timedOut("the member is behind slot " + floor + ", which this client has seen"));
+            }
+          },
+          failure ->
+              result.completeExceptionally(
+                  failure instanceof OutcomeUnknownException
+                      ? timedOut("the query got no answer: " + failure.getMessage())
+                      : failure));
+      return result;
+    }
+  }
+
+  private static RejectedException timedOut(String message) {
+    return new RejectedException(RejectionReason.DEADLINE, message);
+  }
+
+  void watch(
+      String prefix, long afterSlot, Flow.Subscriber<? super Update<E>> subscriber, Executor on) {
+    ResumingWatch<E> watch =
+        new ResumingWatch<>(context, watches, prefix, afterSlot, subscriber, on);
+    context
+        .serial()
+        .execute(
+            () -> {
+              watch.start();
+              if (isClosing) {
+                watch.fail(stopped());
+              }
+            });
+  }
+
+  CompletableFuture<Void> close() {
+    LiveSession<C, R> last;
+    synchronized (this) {
+      if (isClosing) {
+        return closed;
+      }
+      isClosing = true;
+      last = session;
+    }
+    context
+        .serial()
+        .execute(
+            () -> {
+              List.copyOf(watches).forEach(it -> it.fail(stopped()));
+              if (last == null) {
+                release();
+              } else {
+                Futures.when(
+                    last.close(stopped()), Runnable::run, reply -> release(), failure -> release());
+              }
+            });
+    return closed;
+  }
+
+  private void release() {
+    context.attempts().close();
+    try {
+      context.link().close();
+    } finally {
+      closed.complete(null);
+    }
+  }
+
+  private static RejectedException stopped() {
+    return new RejectedException(RejectionReason.STOPPED, "the client is closed");
+  }
+}

@@ -1,0 +1,49 @@
+package io.github.multipaxos.client.logic;
+
+import io.github.multipaxos.Consistency;
+import io.github.multipaxos.client.Answer;
+import io.github.multipaxos.session.SessionRequest;
+import io.github.multipaxos.session.SessionResponse;
+import io.github.multipaxos.watch.Update;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Flow;
+
+/**
+ * The way from a client to some member: single attempts, which the client repeats. No method
+ * blocks, and the callbacks are quick, so any thread may run them.
+ *
+ * <p>Each future completes by its timeout. While no member is connected, an attempt waits for one.
+ * Failures are those of {@code PaxosNode}, or a {@code RefusedException}; a command that may have
+ * reached a member fails with an {@code OutcomeUnknownException}.
+ *
+ * @param <C> the type of commands and queries
+ * @param <R> the result type
+ * @param <E> the event type
+ */
+public interface Link<C, R, E> {
+
+  /**
+   * Called once, before any other method.
+   *
+   * @param onOtherCluster to be called when the members turn out to belong to another cluster than
+   *     before: after all earlier attempts and watches have failed, and before any other is sent
+   */
+  default void start(Runnable onOtherCluster) {}
+
+  /** Proposes an Open, an Exec, a KeepAlive or a Close. */
+  CompletableFuture<SessionResponse<R>> propose(SessionRequest<C> request, Duration timeout);
+
+  CompletableFuture<Answer<R>> query(Consistency level, C query, Duration timeout);
+
+  /**
+   * Watches on one member. The subscription fails with a {@code PaxosException} if that is lost.
+   */
+  Flow.Publisher<Update<E>> watch(String prefix, long afterSlot);
+
+  /** Returns whether a later attempt can reach another member. */
+  boolean hasOtherMembers();
+
+  /** Fails what is pending, and releases the connection. */
+  default void close() {}
+}

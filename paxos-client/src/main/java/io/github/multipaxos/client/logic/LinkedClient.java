@@ -1,0 +1,168 @@
+package io.github.multipaxos.client.logic;
+
+import io.github.multipaxos.Consistency;
+import io.github.multipaxos.Registration;
+import io.github.multipaxos.client.Answer;
+import io.github.multipaxos.client.ClientOptions;
+import io.github.multipaxos.client.ClientSession;
+import io.github.multipaxos.client.PaxosClient;
+import io.github.multipaxos.client.SessionStatus;
+import io.github.multipaxos.session.SessionId;
+import io.github.multipaxos.watch.Update;
+import java.security.SecureRandom;
+import java.time.Duration;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Executor;
+import java.util.concurrent.Flow;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A client over a {@link Link}: the view of a {@link ClientState} that calls back on one executor.
+ *
+ * @param <C> the type of commands and queries
+ * @param <R> the result type
+ * @param <E> the event type
+ */
+public final class LinkedClient<C, R, E> implements PaxosClient<C, R, E> {
+
+  private static final SecureRandom KEYS = new SecureRandom();
+
+  /** Longer than closing takes, unless the caller is a callback that holds it up. */
+  private static final long CLOSE_SECONDS = 5;
+
+  private final ClientState<C, R, E> state;
+  private final ClientOptions options;
+
+  private LinkedClient(ClientState<C, R, E> state, ClientOptions options) {
+    this.state = state;
+    this.options = options;
+  }
+
+  /** Starts a client with the clock of this machine. */
+  public static <C, R, E> PaxosClient<C, R, E> start(Link<C, R, E> link, ClientOptions options) {
+    return start(link, options, SystemClock.INSTANCE, KEYS::nextLong);
+  }
+
+  /**
+   * Starts a client.
+   *
+   * @param keys draws the key of each session
+   */
+  public static <C, R, E> PaxosClient<C, R, E> start(
+      Link<C, R, E> link, ClientOptions options, ClientClock clock, LongSupplier keys) {
+    ClientState<C, R, E> state = new ClientState<>(link, options, clock, keys);
+    state.start();
+    return new LinkedClient<>(state, options);
+  }
+
+  @Override
+  public CompletableFuture<R> exec(C command, Duration timeout) {
+    return Futures.map(state.session().exec(command, timeout), options.executor(), Answer::value);
+  }
+
+  @Override
+  public CompletableFuture<Answer<R>> query(Consistency level, C query, Duration timeout) {
+    Objects.requireNonNull(level, "query(…) needs a level of consistency, which is null");
+    Objects.requireNonNull(query, "query(…) needs a query, which is null");
+    return Futures.map(state.query(level, query, timeout), options.executor(), Function.identity());
+  }
+
+  @Override
+  public Flow.Publisher<Update<E>> watch(String prefix, long afterSlot) {
+    Objects.requireNonNull(prefix, "watch(…) needs a prefix, which is null");
+    if (afterSlot < 0) {
+      throw new IllegalArgumentException("afterSlot must be at least 0, was " + afterSlot);
+    }
+    return subscriber ->
+        state.watch(prefix, afterSlot, Objects.requireNonNull(subscriber), options.executor());
+  }
+
+  @Override
+  public ClientSession<C, R> session() {
+    return new SessionView<>(state.session(), options.executor());
+  }
+
+  @Override
+  public ClientOptions options() {
+    return options;
+  }
+
+  @Override
+  public PaxosClient<C, R, E> on(Executor executor) {
+    return new LinkedClient<>(state, options.withExecutor(executor));
+  }
+
+  @Override
+  public CompletableFuture<Void> closeAsync() {
+    return Futures.map(state.close().copy(), options.executor(), Function.identity());
+  }
+
+  @Override
+  public void close() {
+    // A process that is interrupted to stop should still give up what its session owns.
+    boolean isInterrupted = Thread.interrupted();
+    try {
+      state.close().get(CLOSE_SECONDS, TimeUnit.SECONDS);
+    } catch (InterruptedException e) {
+      isInterrupted = true;
+    } catch (ExecutionException | TimeoutException e) {
+      // The session expires instead.
+    }
+    if (isInterrupted) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  private record SessionView<C, R>(LiveSession<C, R> session, Executor executor)
+      implements ClientSession<C, R> {
+
+    @Override
+    public Optional<SessionId> id() {
+      return session.id();
+    }
+
+    @Override
+    public SessionStatus status() {
+      return session.status();
+    }
+
+    @Override
+    public Optional<RuntimeException> end() {
+      return session.end();
+    }
+
+    @Override
+    public CompletableFuture<Answer<R>> exec(C command, Duration timeout) {
+      return Futures.map(session.exec(command, timeout), executor, Function.identity());
+    }
+
+    @Override
+    public Registration onStatus(Consumer<SessionStatus> listener) {
+      Serial inOrder = new Serial(executor);
+      return session.onStatus(status -> inOrder.execute(() -> listener.accept(status)));
+    }
+
+    @Override
+    public boolean equals(@Nullable Object other) {
+      return other instanceof SessionView<?, ?> that && session == that.session;
+    }
+
+    @Override
+    public int hashCode() {
+      return session.hashCode();
+    }
+
+    @Override
+    public String toString() {
+      return "session " + id().map(SessionId::toString).orElse("without id") + " " + status();
+    }
+  }
+}

@@ -1,0 +1,285 @@
+package io.github.multipaxos.client.logic;
+
+import io.github.multipaxos.Registration;
+import io.github.multipaxos.RejectedException;
+import io.github.multipaxos.RejectionReason;
+import io.github.multipaxos.client.Answer;
+import io.github.multipaxos.client.ClientOptions;
+import io.github.multipaxos.client.RefusedException;
+import io.github.multipaxos.client.SessionStatus;
+import io.github.multipaxos.logging.AsyncLogger;
+import io.github.multipaxos.session.OwningSessions;
+import io.github.multipaxos.session.SessionCommand;
+import io.github.multipaxos.session.SessionId;
+import io.github.multipaxos.session.SessionReply;
+import io.github.multipaxos.session.SessionRequest;
+import io.github.multipaxos.session.SessionResponse;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+
+/**
+ * Opens one session, renews it, and knows until when it is safe. Any thread may call the methods
+ * that are not private; the state changes in tasks of the client's {@link Serial}.
+ *
+ * @param <C> the command type
+ * @param <R> the result type
+ */
+final class LiveSession<C, R> {
+
+  private static final Logger LOG = AsyncLogger.of("io.github.multipaxos.client");
+  private static final long MILLIS = 1_000_000;
+  private static final long MIN_RENEWAL_TIMEOUT_NANOS = 1000 * MILLIS;
+  private static final long CLOSE_NANOS = 2000 * MILLIS;
+
+  private final Context<C, R, ?> context;
+  private final long key;
+  private final long graceNanos;
+  private final SessionCommands<C, R> commands;
+  private final List<Consumer<SessionStatus>> listeners = new ArrayList<>();
+  private SessionStatus announced = SessionStatus.OPENING;
+  private Registration timer = () -> {};
+  private boolean isRenewing;
+  private long renewNotBeforeNanos;
+  private volatile String lastFailure = "no member has answered";
+  private volatile long ttlNanos;
+
+  /** When the latest request that renewed the session was sent. */
+  private volatile long renewedNanos;
+
+  private volatile @Nullable SessionId id;
+  private volatile @Nullable RuntimeException end;
+
+  /** A response, with the time at which its request was sent. */
+  private record Timed<R>(SessionResponse<R> response, long sentNanos) {}
+
+  LiveSession(Context<C, R, ?> context, ClientOptions options, long key) {
+    this.context = context;
+    this.key = key;
+    this.graceNanos = options.grace().toNanos();
+    this.ttlNanos = options.ttl().toNanos();
+    this.commands = new SessionCommands<>(context, this::attempt, () -> lastFailure);
+  }
+
+  void open() {
+    SessionCommand<C> open = new SessionCommand.Open<>(ttlNanos / MILLIS);
+    Futures.when(
+        context.attempts().begin(timeout -> sendUnlessEnded(open, timeout), graceNanos).outcome(),
+        context.serial(),
+        this::onOpened,
+        failure ->
+            end(
+                failure instanceof RefusedException refused
+                    ? refused
+                    : noSession("no session could be opened: " + failure.getMessage())));
+  }
+
+  private void onOpened(Timed<R> timed) {
+    if (!(timed.response().reply() instanceof SessionReply.Opened<R> opened)) {
+      end(
+          new RejectedException(
+              RejectionReason.OVERLOADED,
+              "the cluster has as many sessions as its limit allows; close clients that are not"
+                  + " needed, and use one client in each process"));
+    } else if (end == null) {
+      ttlNanos = opened.ttlMillis() * MILLIS;
+      renewedNanos = timed.sentNanos();
+      renewNotBeforeNanos = renewedNanos;
+      id = opened.session();
+      commands.open(opened.session(), opened.maxInFlightCommands());
+      check();
+    }
+  }
+
+  private CompletableFuture<Timed<R>> send(SessionCommand<C> command, Duration timeout) {
+    long sentNanos = context.clock().nanos();
+    CompletableFuture<Timed<R>> result = new CompletableFuture<>();
+    Futures.when(
+        context.link().propose(SessionRequest.of(key, command), timeout),
+        Runnable::run,
+        response -> {
+          context.onSeen(response.slot());
+          result.complete(new Timed<>(response, sentNanos));
+        },
+        failure -> {
+          lastFailure = String.valueOf(failure.getMessage());
+          result.completeExceptionally(failure);
+        });
+    return result;
+  }
+
+  private CompletableFuture<Timed<R>> sendUnlessEnded(SessionCommand<C> command, Duration timeout) {
+    RuntimeException ended = end;
+    return ended == null
+        ? send(command, timeout)
+        : CompletableFuture.failedFuture(noSession(String.valueOf(ended.getMessage())));
+  }
+
+  /** Sends a command of the open session. Every reply tells whether the session lives. */
+  private CompletableFuture<SessionResponse<R>> attempt(
+      SessionCommand<C> command, Duration timeout) {
+    return Futures.map(
+        sendUnlessEnded(command, timeout),
+        context.serial(),
+        timed -> {
+          onReply(timed);
+          return timed.response();
+        });
+  }
+
+  private void onReply(Timed<R> timed) {
+    if (timed.response().reply() instanceof SessionReply.Rejected<R> rejected) {
+      if (rejected.reason() == SessionReply.RejectionCause.EXPIRED) {
+        end(noSession("session " + id + " has expired; what it owned is lost"));
+      }
+    } else if (timed.sentNanos() - renewedNanos > 0) {
+      announce(); // a jeopardy that the timer has not noticed yet
+      renewedNanos = timed.sentNanos();
+      if (announced != SessionStatus.SAFE) {
+        check();
+      }
+    }
+  }
+
+  /** Does what is due, and sets the timer for what is due next. */
+  private void check() {
+    SessionId session = id;
+    if (end != null || session == null) {
+      return;
+    }
+    long now = context.clock().nanos();
+    long untilJeopardy = safeUntilNanos() - now;
+    if (untilJeopardy + graceNanos <= 0) {
+      end(noSession("session " + id + " was given up after its grace period: " + lastFailure));
+      return;
+    }
+    announce();
+    long untilRenewal = Math.max(renewedNanos + ttlNanos / 3 - now, renewNotBeforeNanos - now);
+    if (!isRenewing && untilRenewal <= 0) {
+      renew(session);
+    }
+    long wait = untilJeopardy > 0 ? untilJeopardy : untilJeopardy + graceNanos;
+    timer.close();
+    timer =
+        context
+            .clock()
+            .after(
+                isRenewing ? wait : Math.min(wait, untilRenewal),
+                () -> context.serial().execute(this::check));
+  }
+
+  private void renew(SessionId session) {
+    isRenewing = true;
+    Duration timeout = Duration.ofNanos(Math.max(ttlNanos / 3, MIN_RENEWAL_TIMEOUT_NANOS));
+    Futures.when(
+        attempt(new SessionCommand.KeepAlive<>(session), timeout),
+        context.serial(),
+        response -> {
+          isRenewing = false;
+          check();
+        },
+        failure -> {
+          isRenewing = false;
+          renewNotBeforeNanos = context.clock().nanos() + Attempts.pauseNanos(failure);
+          if (failure instanceof RefusedException || isStopped(failure)) {
+            end(noSession("session " + id + " cannot be renewed: " + failure.getMessage()));
+          }
+          check();
+        });
+  }
+
+  private boolean isStopped(Throwable failure) {
+    return failure instanceof RejectedException rejected
+        && context.attempts().meansStopped(rejected.reason())
+        && !context.link().hasOtherMembers();
+  }
+
+  /**
+   * The cluster counts the time to live from a moment after the renewal was sent. Its clock may be
+   * 1 % faster than this one, and may take one step.
+   */
+  private long safeUntilNanos() {
+    return renewedNanos + ttlNanos / 100 * 99 - OwningSessions.MAX_STEP_MILLIS * MILLIS;
+  }
+
+  SessionStatus status() {
+    if (end != null) {
+      return SessionStatus.ENDED;
+    } else if (id == null) {
+      return SessionStatus.OPENING;
+    }
+    return safeUntilNanos() - context.clock().nanos() > 0
+        ? SessionStatus.SAFE
+        : SessionStatus.JEOPARDY;
+  }
+
+  private void announce() {
+    SessionStatus now = status();
+    if (now != announced) {
+      if (now == SessionStatus.JEOPARDY) {
+        LOG.warn("the session is in jeopardy session={} cause={}", id, lastFailure);
+      } else if (now == SessionStatus.SAFE && announced == SessionStatus.JEOPARDY) {
+        LOG.info("the session is safe again session={}", id);
+      }
+      announced = now;
+      List.copyOf(listeners).forEach(it -> it.accept(now));
+    }
+  }
+
+  Registration onStatus(Consumer<SessionStatus> listener) {
+    context
+        .serial()
+        .execute(
+            () -> {
+              announce();
+              listeners.add(listener);
+              listener.accept(announced);
+            });
+    return () -> context.serial().execute(() -> listeners.remove(listener));
+  }
+
+  CompletableFuture<Answer<R>> exec(C command, Duration timeout) {
+    return commands.add(command, timeout);
+  }
+
+  Optional<SessionId> id() {
+    return Optional.ofNullable(id);
+  }
+
+  Optional<RuntimeException> end() {
+    return Optional.ofNullable(end);
+  }
+
+  /** Ends the session for this client, whatever the cluster thinks. Called in a serial task. */
+  void end(RuntimeException why) {
+    if (end == null) {
+      if (!(why instanceof RejectedException it && it.reason() == RejectionReason.STOPPED)) {
+        LOG.warn("the session has ended cause={}", why.getMessage());
+      }
+      end = why;
+      timer.close();
+      commands.close(why);
+      announce();
+    }
+  }
+
+  /** Ends the session, and then tells the cluster. Called in a serial task. */
+  CompletableFuture<?> close(RejectedException why) {
+    SessionId session = end == null ? id : null;
+    end(why);
+    if (session == null) {
+      return CompletableFuture.completedFuture(why);
+    }
+    SessionCommand<C> close = new SessionCommand.Close<>(session);
+    return context.attempts().begin(timeout -> send(close, timeout), CLOSE_NANOS).outcome();
+  }
+
+  static RejectedException noSession(String message) {
+    return new RejectedException(RejectionReason.NO_SESSION, message);
+  }
+}

@@ -1,0 +1,156 @@
+package io.github.multipaxos.client.member;
+
+import io.github.multipaxos.Consistency;
+import io.github.multipaxos.PaxosNode;
+import io.github.multipaxos.client.Answer;
+import io.github.multipaxos.client.ClientOptions;
+import io.github.multipaxos.client.PaxosClient;
+import io.github.multipaxos.client.RefusedException;
+import io.github.multipaxos.client.Service;
+import io.github.multipaxos.client.logic.LinkedClient;
+import io.github.multipaxos.session.OwningSessions;
+import io.github.multipaxos.session.SessionCommand;
+import io.github.multipaxos.session.SessionLimits;
+import io.github.multipaxos.session.SessionRequest;
+import io.github.multipaxos.session.SessionResponse;
+import io.github.multipaxos.watch.Feed;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+
+/**
+ * A member that runs a service: its node, with sessions, timers and the feed connected.
+ * Thread-safe.
+ *
+ * <pre>{@code
+ * var endpoint = Endpoint.start(SEATS, new Seats(), node -> node.self(1).members(members)
+ *     .log(FileLog.in(directory)).transport(NettyTransport.create()));
+ * PaxosClient<Command, Reply, Change> client = endpoint.client();
+ * }</pre>
+ *
+ * @param <C> the type of commands and queries
+ * @param <R> the result type
+ * @param <E> the event type
+ */
+public final class Endpoint<C, R, E> implements AutoCloseable {
+
+  private final Service<C, R, E> service;
+  private final ServiceMachine<C, R, E> machine;
+  private final OwningSessions<C, R> sessions;
+  private final PaxosNode<SessionRequest<C>, SessionResponse<R>> node;
+
+  private Endpoint(
+      Service<C, R, E> service,
+      ServiceMachine<C, R, E> machine,
+      OwningSessions<C, R> sessions,
+      PaxosNode<SessionRequest<C>, SessionResponse<R>> node) {
+    this.service = service;
+    this.machine = machine;
+    this.sessions = sessions;
+    this.node = node;
+  }
+
+  /** Starts a member with {@link SessionLimits#defaults}, which admit about 4,500 clients. */
+  public static <C, R, E> Endpoint<C, R, E> start(
+      Service<C, R, E> service,
+      ServiceMachine<C, R, E> machine,
+      Consumer<PaxosNode.Builder<?, ?>> node)
+      throws IOException {
+    return start(service, machine, SessionLimits.defaults(), node);
+  }
+
+  /**
+   * Starts a member.
+   *
+   * @param machine a new state machine
+   * @param limits the limits for sessions: the same on every member, for the life of the cluster
+   * @param node sets the options of the node: at least its id, members, log and transport
+   * @throws IOException if {@link PaxosNode.Builder#start} throws it
+   */
+  public static <C, R, E> Endpoint<C, R, E> start(
+      Service<C, R, E> service,
+      ServiceMachine<C, R, E> machine,
+      SessionLimits limits,
+      Consumer<PaxosNode.Builder<?, ?>> node)
+      throws IOException {
+    OwningSessions<C, R> sessions = new OwningSessions<>(machine, service.replies(), limits);
+    var builder =
+        PaxosNode.builder(sessions, SessionRequest.codec(service.requests()))
+            .wakeUp(sessions::nextDeadlineMillis, SessionRequest.tick())
+            .feed(machine.feed());
+    node.accept(builder);
+    return new Endpoint<>(service, machine, sessions, builder.start());
+  }
+
+  /** Returns the service. */
+  public Service<C, R, E> service() {
+    return service;
+  }
+
+  /** Returns the node, for its status, its members, its backups and its leader tasks. */
+  public PaxosNode<?, ?> node() {
+    return node;
+  }
+
+  /**
+   * Returns a new client in this process with the default options; see {@link
+   * #client(ClientOptions)}.
+   */
+  public PaxosClient<C, R, E> client() {
+    return client(ClientOptions.defaults());
+  }
+
+  /** Returns a new client in this process, which stays with this node. Close it before the node. */
+  public PaxosClient<C, R, E> client(ClientOptions options) {
+    return LinkedClient.start(new LocalLink<>(this), options);
+  }
+
+  /** Returns the number of open sessions, as far as this replica has applied the log. */
+  public CompletableFuture<Integer> sessions() {
+    return node.read(Consistency.LOCAL, sessions::sessions);
+  }
+
+  /** Checks a request of a client, and proposes it. */
+  CompletableFuture<SessionResponse<R>> propose(SessionRequest<C> request, Duration timeout) {
+    try {
+      if (request.command().orElse(null) instanceof SessionCommand.Exec<C> exec) {
+        service.check(exec.command(), node.commandVersion());
+      }
+    } catch (RefusedException e) {
+      return CompletableFuture.failedFuture(e);
+    }
+    return node.propose(request, timeout);
+  }
+
+  /** Checks a query of a client, and runs it. */
+  CompletableFuture<Answer<R>> query(Consistency level, C query, Duration timeout) {
+    try {
+      service.check(query, node.commandVersion());
+    } catch (RefusedException e) {
+      return CompletableFuture.failedFuture(e);
+    }
+    return node.read(
+        level,
+        at -> {
+          try {
+            return new Answer<>(machine.query(query, at), at.slot());
+          } catch (RuntimeException e) {
+            throw RefusedException.invalid(
+                Objects.requireNonNullElse(e.getMessage(), e.toString()));
+          }
+        },
+        timeout);
+  }
+
+  Feed<E> feed() {
+    return machine.feed();
+  }
+
+  /** Closes the node. */
+  @Override
+  public void close() {
+    node.close();
+  }
+}

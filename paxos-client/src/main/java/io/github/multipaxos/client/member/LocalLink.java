@@ -1,0 +1,61 @@
+package io.github.multipaxos.client.member;
+
+import io.github.multipaxos.Consistency;
+import io.github.multipaxos.client.Answer;
+import io.github.multipaxos.client.logic.Link;
+import io.github.multipaxos.session.SessionRequest;
+import io.github.multipaxos.session.SessionResponse;
+import io.github.multipaxos.watch.Update;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.Flow;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * The link of a client to the member in its own process.
+ *
+ * @param <C> the type of commands and queries
+ * @param <R> the result type
+ * @param <E> the event type
+ * @param endpoint the member
+ */
+record LocalLink<C, R, E>(Endpoint<C, R, E> endpoint) implements Link<C, R, E> {
+
+  /** Takes events from feeds to clients. It runs no subscriber, so one thread is enough. */
+  private static final Executor FEEDS =
+      new ThreadPoolExecutor(
+          0,
+          1,
+          10,
+          TimeUnit.SECONDS,
+          new LinkedBlockingQueue<>(),
+          task -> {
+            Thread thread = new Thread(task, "paxos-client-feeds");
+            thread.setDaemon(true);
+            return thread;
+          });
+
+  @Override
+  public CompletableFuture<SessionResponse<R>> propose(
+      SessionRequest<C> request, Duration timeout) {
+    return endpoint.propose(request, timeout);
+  }
+
+  @Override
+  public CompletableFuture<Answer<R>> query(Consistency level, C query, Duration timeout) {
+    return endpoint.query(level, query, timeout);
+  }
+
+  @Override
+  public Flow.Publisher<Update<E>> watch(String prefix, long afterSlot) {
+    return endpoint.feed().watch(prefix, afterSlot, FEEDS);
+  }
+
+  @Override
+  public boolean hasOtherMembers() {
+    return false;
+  }
+}

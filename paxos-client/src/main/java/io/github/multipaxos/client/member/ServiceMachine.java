@@ -1,0 +1,27 @@
+package io.github.multipaxos.client.member;
+
+import io.github.multipaxos.Moment;
+import io.github.multipaxos.session.OwningStateMachine;
+import io.github.multipaxos.watch.Feed;
+
+/**
+ * A state machine that clients can query and watch.
+ *
+ * <p>A client can send any request that passes the service's validator, as a command or as a query.
+ * For one that makes no sense as a command, {@code apply} must return an error result.
+ *
+ * @param <C> the type of commands and queries
+ * @param <R> the result type
+ * @param <E> the event type
+ */
+public interface ServiceMachine<C, R, E> extends OwningStateMachine<C, R> {
+
+  /**
+   * Answers a query with an immutable result, and changes nothing. An exception refuses the query,
+   * and does not stop the node.
+   */
+  R query(C query, Moment at);
+
+  /** Returns the feed to which {@code apply} publishes; the same one at every call. */
+  Feed<E> feed();
+}

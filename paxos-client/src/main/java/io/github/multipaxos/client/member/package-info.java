@@ -1,0 +1,10 @@
+/**
+ * The side of a member: an {@link io.github.multipaxos.client.member.Endpoint} runs a service, for
+ * clients in its own process and in others.
+ *
+ * @since 0.1.0
+ */
+@NullMarked
+package io.github.multipaxos.client.member;
+
+import org.jspecify.annotations.NullMarked;
