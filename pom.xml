@@ -52,6 +52,7 @@
     <module>paxos-codec</module>
     <module>paxos-testkit</module>
     <module>paxos-client</module>
+    <module>paxos-coordination</module>
     <module>paxos-operations</module>
     <module>paxos-bom</module>
     <module>paxos-examples</module>
@@ -153,6 +154,11 @@
       <dependency>
         <groupId>io.github.multipaxos</groupId>
         <artifactId>paxos-client</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.github.multipaxos</groupId>
+        <artifactId>paxos-coordination</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
@@ -603,6 +609,9 @@
                 <include>io.github.multipaxos.client</include>
                 <include>io.github.multipaxos.client.member</include>
                 <include>io.github.multipaxos.codec</include>
+                <include>io.github.multipaxos.coordination</include>
+                <include>io.github.multipaxos.coordination.machine</include>
+                <include>io.github.multipaxos.coordination.proto</include>
                 <include>io.github.multipaxos.log</include>
                 <include>io.github.multipaxos.message</include>
                 <include>io.github.multipaxos.model</include>

@@ -1,0 +1,248 @@
+package io.github.multipaxos.coordination;
+
+import io.github.multipaxos.OutcomeUnknownException;
+import io.github.multipaxos.Registration;
+import io.github.multipaxos.RejectedException;
+import io.github.multipaxos.RejectionReason;
+import io.github.multipaxos.client.SessionStatus;
+import io.github.multipaxos.client.logic.ClientClock;
+import io.github.multipaxos.client.logic.Futures;
+import io.github.multipaxos.client.logic.Serial;
+import io.github.multipaxos.coordination.proto.Reply;
+import io.github.multipaxos.coordination.proto.Request;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One request for a permit, from the call to the release. Used in serial tasks.
+ *
+ * <p>A timeout or a cancellation detaches only the caller. The command is finished all the same,
+ * and then withdrawn; otherwise it could take a permit that nobody knows of.
+ */
+final class Acquisition {
+
+  private static final Duration RETRY = Duration.ofMillis(100);
+
+  private enum Stage {
+    UNSENT,
+    SENT,
+    /** The cluster has, or may have, a claim. */
+    CLAIMED,
+    RELEASING,
+    OVER
+  }
+
+  private final Calls calls;
+  private final Holdings holdings;
+  private final Request request;
+  private final CompletableFuture<Optional<Permit>> result;
+  private final Executor callbacks;
+  private final CompletableFuture<Boolean> released = new CompletableFuture<>();
+  private Stage stage = Stage.UNSENT;
+  private Registration timer = () -> {};
+  private long token;
+  private @Nullable Permit permit;
+  private boolean isWanted = true;
+
+  /**
+   * Creates an acquisition that has not begun.
+   *
+   * @param callbacks completes {@code result} and the futures of the permit
+   */
+  Acquisition(
+      Calls calls,
+      Holdings holdings,
+      Request request,
+      CompletableFuture<Optional<Permit>> result,
+      Executor callbacks) {
+    this.calls = calls;
+    this.holdings = holdings;
+    this.request = request;
+    this.result = result;
+    this.callbacks = callbacks;
+  }
+
+  long id() {
+    return request.getAcquire().getAcquisition();
+  }
+
+  String name() {
+    return request.getName();
+  }
+
+  boolean waits() {
+    return request.getAcquire().getWaits();
+  }
+
+  void begin(Duration timeout) {
+    if (timeout.compareTo(ClientClock.FOREVER) < 0) {
+      timer = calls.after(timeout, this::detach);
+    }
+    holdings.add(this);
+    var unused =
+        result.whenComplete(
+            (value, failure) -> {
+              if (value == null || value.isEmpty()) { // also by the caller, who may cancel it
+                calls.serial().execute(this::detach);
+              }
+            });
+  }
+
+  void send() {
+    stage = Stage.SENT;
+    Futures.when(
+        holdings.session().exec(request, ClientClock.FOREVER),
+        calls.serial(),
+        answer -> onAnswer(answer.value()),
+        failure -> {
+          if (stage == Stage.SENT) {
+            stage = failure instanceof OutcomeUnknownException ? Stage.CLAIMED : Stage.OVER;
+            fail(failure);
+            holdings.order(name()).onAnswered();
+          }
+        });
+  }
+
+  private void onAnswer(Reply reply) {
+    if (stage != Stage.SENT) {
+      return;
+    }
+    Reply.Status status = reply.getStatus();
+    stage = status == Reply.Status.OK || status == Reply.Status.QUEUED ? Stage.CLAIMED : Stage.OVER;
+    if (!isWanted || status == Reply.Status.BUSY) {
+      detach();
+    } else if (status == Reply.Status.OK) {
+      onGranted(reply.getToken());
+    } else if (status == Reply.Status.QUEUED) {
+      holdings.follow();
+    } else {
+      fail(Calls.failure(reply));
+    }
+    holdings.order(name()).onAnswered();
+  }
+
+  /** May come before the answer to the command, and more than once. */
+  void onGranted(long granted) {
+    token = granted;
+    deliver();
+  }
+
+  void onStatus(SessionStatus status) {
+    if (status == SessionStatus.JEOPARDY && permit != null && isWanted) {
+      permit.onJeopardy();
+    }
+    deliver();
+  }
+
+  /** A permit of a session in jeopardy may have gone to the next waiter already. */
+  private void deliver() {
+    if (isWanted
+        && permit == null
+        && token != 0
+        && holdings.session().status() == SessionStatus.SAFE) {
+      Permit held = new Permit(name(), token, holdings.session(), callbacks, this::release);
+      permit = held;
+      timer.close();
+      Serial.handOver(
+          callbacks,
+          () -> {
+            if (!result.complete(Optional.of(held))) {
+              held.close();
+            }
+          });
+    }
+  }
+
+  /** Answers the caller without a permit, unless one is on its way there. */
+  private void detach() {
+    if (permit == null) {
+      if (isWanted) {
+        Serial.handOver(callbacks, () -> result.complete(Optional.empty()));
+      }
+      withdraw();
+    }
+  }
+
+  void failIfQueued(Throwable failure) {
+    if (stage == Stage.CLAIMED && token == 0) {
+      fail(failure);
+    }
+  }
+
+  private void fail(Throwable failure) {
+    if (permit == null) {
+      if (isWanted) {
+        Serial.handOver(callbacks, () -> result.completeExceptionally(failure));
+      }
+      withdraw();
+    } else if (!isWanted) {
+      withdraw();
+    }
+  }
+
+  void onSessionEnd(RuntimeException why) {
+    stage = Stage.OVER;
+    if (permit != null && isWanted) {
+      permit.onLost();
+    }
+    fail(why);
+    released.complete(false);
+  }
+
+  /** Gives up the permit; see {@link Permit#release}. Called by any thread. */
+  private CompletableFuture<Boolean> release() {
+    calls.serial().execute(this::withdraw);
+    return released;
+  }
+
+  private void withdraw() {
+    isWanted = false;
+    timer.close();
+    if (stage == Stage.UNSENT) {
+      stage = Stage.OVER;
+      holdings.order(name()).removeUnsent(this);
+    } else if (stage == Stage.CLAIMED) {
+      stage = Stage.RELEASING;
+      holdings.order(name()).onReleasing();
+      sendRelease();
+    }
+    if (stage == Stage.OVER) {
+      holdings.remove(this);
+    }
+  }
+
+  private void sendRelease() {
+    Request release =
+        Calls.request(name()).setRelease(Request.Release.newBuilder().setAcquisition(id())).build();
+    Futures.when(
+        holdings.session().exec(release, ClientClock.FOREVER),
+        calls.serial(),
+        answer -> {
+          onReleased();
+          released.complete(answer.value().getStatus() == Reply.Status.OK);
+        },
+        failure -> {
+          if (holdings.session().status() == SessionStatus.ENDED) {
+            released.complete(false);
+          } else if (failure instanceof OutcomeUnknownException
+              || (failure instanceof RejectedException rejected
+                  && rejected.reason() != RejectionReason.STOPPED)) {
+            calls.after(RETRY, this::sendRelease);
+          } else {
+            onReleased();
+            released.completeExceptionally(failure);
+          }
+        });
+  }
+
+  private void onReleased() {
+    if (stage == Stage.RELEASING) {
+      stage = Stage.OVER;
+      holdings.remove(this);
+      holdings.order(name()).onReleased();
+    }
+  }
+}

@@ -1,0 +1,186 @@
+package io.github.multipaxos.coordination;
+
+import io.github.multipaxos.Registration;
+import io.github.multipaxos.RejectedException;
+import io.github.multipaxos.RejectionReason;
+import io.github.multipaxos.client.Answer;
+import io.github.multipaxos.client.PaxosClient;
+import io.github.multipaxos.client.RefusedException;
+import io.github.multipaxos.client.logic.ClientClock;
+import io.github.multipaxos.client.logic.Futures;
+import io.github.multipaxos.client.logic.Serial;
+import io.github.multipaxos.coordination.machine.CoordinationService;
+import io.github.multipaxos.coordination.proto.Event;
+import io.github.multipaxos.coordination.proto.Reply;
+import io.github.multipaxos.coordination.proto.Request;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.function.Function;
+
+/**
+ * What the recipes of one {@link Coordination} share: the client, the clock, and the serial
+ * executor in whose tasks their state changes. No code of the application runs in those tasks.
+ */
+final class Calls {
+
+  private final Serial serial = Serial.inline();
+  private final PaxosClient<Request, Reply, Event> client;
+  private final Executor callbacks;
+  private final ClientClock clock;
+  private final Executor taskThreads;
+  private final Set<Registration> open = new LinkedHashSet<>();
+  private volatile boolean isClosed;
+
+  /**
+   * Creates an instance.
+   *
+   * @param taskThreads runs the tasks of leaders
+   */
+  Calls(PaxosClient<Request, Reply, Event> client, ClientClock clock, Executor taskThreads) {
+    this.client = client.on(Runnable::run);
+    this.callbacks = client.options().executor();
+    this.clock = clock;
+    this.taskThreads = taskThreads;
+  }
+
+  /** Returns the client, whose callbacks run on its own threads. */
+  PaxosClient<Request, Reply, Event> client() {
+    return client;
+  }
+
+  Serial serial() {
+    return serial;
+  }
+
+  /** Returns the executor for code of the application. */
+  Executor callbacks() {
+    return callbacks;
+  }
+
+  Executor taskThreads() {
+    return taskThreads;
+  }
+
+  long nanos() {
+    return clock.nanos();
+  }
+
+  Duration timeout() {
+    return client.options().timeout();
+  }
+
+  /** Runs a serial task after a delay, unless the result is closed first. */
+  Registration after(Duration delay, Runnable task) {
+    return clock.after(ClientClock.bounded(delay), () -> serial.execute(task));
+  }
+
+  /** Returns a request that a member will accept, or throws an IllegalArgumentException. */
+  static Request checked(Request.Builder builder) {
+    Request request = builder.build();
+    try {
+      CoordinationService.SERVICE.check(request, Integer.MAX_VALUE);
+    } catch (RefusedException e) {
+      throw new IllegalArgumentException(e.getMessage(), e);
+    }
+    return request;
+  }
+
+  static Request.Builder request(String name) {
+    return Request.newBuilder().setName(name);
+  }
+
+  /** Returns a duration in milliseconds, rounded up; -1 if it is negative. */
+  static long millis(Duration duration) {
+    if (duration.isNegative()) {
+      return -1;
+    }
+    return duration.toDays() > 1_000_000 ? Long.MAX_VALUE : duration.plusNanos(999_999).toMillis();
+  }
+
+  /** Returns the exception for a reply that no caller expects. */
+  static RuntimeException failure(Reply reply) {
+    return reply.getStatus() == Reply.Status.FULL
+        ? new RejectedException(RejectionReason.OVERLOADED, reply.getMessage())
+        : RefusedException.invalid(reply.getMessage());
+  }
+
+  /** Returns a future for the application. */
+  <T, U> CompletableFuture<U> handOver(CompletableFuture<T> future, Function<T, U> function) {
+    return Futures.map(future, callbacks, function);
+  }
+
+  <T> CompletableFuture<T> query(Request request, Function<Reply, T> function) {
+    return handOver(client.query(request), answer -> function.apply(answer.value()));
+  }
+
+  /**
+   * Queries page after page.
+   *
+   * @param request returns the query for the page after a key
+   */
+  CompletableFuture<List<Answer<Reply>>> pages(Function<String, Request> request) {
+    CompletableFuture<List<Answer<Reply>>> result = new CompletableFuture<>();
+    nextPage(request, "", new ArrayList<>(), result);
+    return result;
+  }
+
+  private void nextPage(
+      Function<String, Request> request,
+      String after,
+      List<Answer<Reply>> pages,
+      CompletableFuture<List<Answer<Reply>>> result) {
+    Futures.when(
+        client.query(request.apply(after)),
+        serial,
+        page -> {
+          pages.add(page);
+          if (page.value().getHasMore()) {
+            nextPage(request, lastKey(page.value()), pages, result);
+          } else {
+            result.complete(pages);
+          }
+        },
+        result::completeExceptionally);
+  }
+
+  static String lastKey(Reply page) {
+    return page.getEntriesCount() > 0
+        ? page.getEntries(page.getEntriesCount() - 1).getKey()
+        : page.getLocks(page.getLocksCount() - 1).getName();
+  }
+
+  /**
+   * Has {@link #close} close something too.
+   *
+   * @throws IllegalStateException if that has been called
+   */
+  synchronized void track(Registration registration) {
+    if (isClosed) {
+      throw new IllegalStateException("this Coordination is closed");
+    }
+    open.add(registration);
+  }
+
+  synchronized void forget(Registration registration) {
+    open.remove(registration);
+  }
+
+  boolean isClosed() {
+    return isClosed;
+  }
+
+  /** Closes the campaigns, the watches and the registrations. */
+  void close() {
+    List<Registration> all;
+    synchronized (this) {
+      isClosed = true;
+      all = List.copyOf(open);
+    }
+    all.forEach(Registration::close);
+  }
+}

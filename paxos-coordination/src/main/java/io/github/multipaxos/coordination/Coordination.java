@@ -1,0 +1,185 @@
+package io.github.multipaxos.coordination;
+
+import io.github.multipaxos.Codec;
+import io.github.multipaxos.PaxosNode;
+import io.github.multipaxos.client.ClientOptions;
+import io.github.multipaxos.client.PaxosClient;
+import io.github.multipaxos.client.logic.ClientClock;
+import io.github.multipaxos.client.logic.SystemClock;
+import io.github.multipaxos.client.member.Endpoint;
+import io.github.multipaxos.coordination.machine.CoordinationService;
+import io.github.multipaxos.coordination.proto.Event;
+import io.github.multipaxos.coordination.proto.Reply;
+import io.github.multipaxos.coordination.proto.Request;
+import io.github.multipaxos.task.TaskRun;
+import java.io.IOException;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Locks, semaphores, elections, configuration and ids, on a member in this process ({@link #start})
+ * or on remote servers ({@link #over}). Thread-safe; use one for each process.
+ *
+ * <p>Names and keys are one line of 1 to 512 bytes in UTF-8, and case matters; another name throws
+ * an {@link IllegalArgumentException}. Locks, semaphores and elections share their names. Futures
+ * and listeners use the {@linkplain ClientOptions#executor executor of the client}, and may block
+ * there.
+ */
+public final class Coordination implements AutoCloseable {
+
+  private final PaxosClient<Request, Reply, Event> client;
+  private final @Nullable Endpoint<Request, Reply, Event> endpoint;
+  private final Calls calls;
+  private final Holdings.Current sessions;
+  private final Permits permits;
+  private final Writes writes;
+  private final ThreadHolds holds;
+
+  /** A simulation passes its own clock, and an executor in place of the threads of tasks. */
+  Coordination(
+      PaxosClient<Request, Reply, Event> client,
+      @Nullable Endpoint<Request, Reply, Event> endpoint,
+      ClientClock clock,
+      Executor taskThreads) {
+    this.client = client;
+    this.endpoint = endpoint;
+    this.calls = new Calls(client, clock, taskThreads);
+    this.sessions = new Holdings.Current(calls);
+    this.permits = new Permits(calls, sessions);
+    this.writes = new Writes(calls);
+    this.holds = new ThreadHolds(calls.timeout());
+  }
+
+  /**
+   * Starts a member with the default options of a client; see {@link #start(ClientOptions,
+   * Consumer)}.
+   */
+  public static Coordination start(Consumer<PaxosNode.Builder<?, ?>> node) throws IOException {
+    return start(ClientOptions.defaults(), node);
+  }
+
+  /**
+   * Starts a member of a coordination cluster in this process. Operations wait until the cluster
+   * has a leader.
+   *
+   * @param node sets the options of the node: at least its id, members, log and transport
+   * @throws IOException if {@link PaxosNode.Builder#start} throws it
+   */
+  public static Coordination start(ClientOptions options, Consumer<PaxosNode.Builder<?, ?>> node)
+      throws IOException {
+    Objects.requireNonNull(options, "options");
+    Endpoint<Request, Reply, Event> endpoint = CoordinationService.start(node);
+    return of(endpoint.client(options), endpoint);
+  }
+
+  /**
+   * Uses a client of {@link CoordinationService#SERVICE}, which {@link #close} closes too. Make one
+   * instance for each client.
+   */
+  public static Coordination over(PaxosClient<Request, Reply, Event> client) {
+    return of(client, null);
+  }
+
+  private static Coordination of(
+      PaxosClient<Request, Reply, Event> client,
+      @Nullable Endpoint<Request, Reply, Event> endpoint) {
+    return new Coordination(
+        client, endpoint, SystemClock.INSTANCE, TaskRun.ownThread("paxos-election-task"));
+  }
+
+  /** Returns the lock with a name. */
+  public DistributedLock lock(String name) {
+    return new DistributedLock(permits, holds, Permits.template(name, 1));
+  }
+
+  /**
+   * Returns the semaphore with a name.
+   *
+   * @param permits how many may hold it at once: 1 to 1,000, and the same for all who use it
+   */
+  public DistributedSemaphore semaphore(String name, int permits) {
+    return new DistributedSemaphore(this.permits, Permits.template(name, permits));
+  }
+
+  /** Returns the election with a name. */
+  public Election election(String name) {
+    return new Election(calls, permits, Permits.template(name, 1));
+  }
+
+  /** Returns the configuration. There is one for the cluster, whatever the codec. */
+  public <T> Config<T> config(Codec<T> codec) {
+    return new Config<>(
+        calls,
+        writes,
+        sessions,
+        Objects.requireNonNull(codec, "codec"),
+        Request.Put.getDefaultInstance());
+  }
+
+  /**
+   * Reserves consecutive ids, and returns the first. Ids are unique in the cluster and rise, with
+   * gaps between the calls.
+   *
+   * @param count 1 to 1,024
+   */
+  public CompletableFuture<Long> reserveIds(int count) {
+    Request request =
+        Calls.checked(
+            Calls.request("").setReserveIds(Request.ReserveIds.newBuilder().setCount(count)));
+    return calls.handOver(calls.client().exec(request), Reply::getToken);
+  }
+
+  /** Returns whether a permit or a term of an election has this token, by a linearizable read. */
+  public CompletableFuture<Boolean> isHeld(long token) {
+    return calls.query(
+        Calls.request("").setCheckToken(Request.CheckToken.newBuilder().setToken(token)).build(),
+        reply -> reply.getStatus() == Reply.Status.OK);
+  }
+
+  /** Returns the locks, semaphores and elections that are held and whose names have a prefix. */
+  public CompletableFuture<List<LockInfo>> locks(String prefix) {
+    Request first =
+        Calls.checked(Calls.request(prefix).setListLocks(Request.ListLocks.getDefaultInstance()));
+    return calls.handOver(
+        calls.pages(
+            after ->
+                first.toBuilder()
+                    .setListLocks(Request.ListLocks.newBuilder().setAfter(after))
+                    .build()),
+        pages ->
+            pages.stream()
+                .flatMap(page -> page.value().getLocksList().stream())
+                .map(LockInfo::new)
+                .toList());
+  }
+
+  /** Returns the client, for the status of its session. */
+  public PaxosClient<Request, Reply, Event> client() {
+    return client;
+  }
+
+  /**
+   * Returns the member that {@link #start} has started, for its node or to serve remote clients.
+   */
+  public Optional<Endpoint<Request, Reply, Event>> endpoint() {
+    return Optional.ofNullable(endpoint);
+  }
+
+  /**
+   * Ends the campaigns and the watches, closes the session, which releases every permit and deletes
+   * every registered entry, and closes the member if this instance has started one.
+   */
+  @Override
+  public void close() {
+    calls.close();
+    client.close();
+    if (endpoint != null) {
+      endpoint.close();
+    }
+  }
+}

@@ -1,0 +1,68 @@
+package io.github.multipaxos.coordination;
+
+import io.github.multipaxos.client.ClientSession;
+import io.github.multipaxos.client.SessionStatus;
+import java.util.LinkedHashSet;
+import java.util.Set;
+
+/**
+ * Sends the acquisitions of one name and session in the order of the calls, because a session does
+ * not order its commands. Used in serial tasks.
+ *
+ * <p>An acquisition that waits may travel with an earlier release: if it overtakes that, the
+ * release grants it. One that does not wait is held back, or it would find the lock taken by its
+ * own client.
+ */
+final class NameOrder {
+
+  private final ClientSession<?, ?> session;
+  private final Runnable onIdle;
+  private final Set<Acquisition> unsent = new LinkedHashSet<>();
+  private boolean isAcquiring;
+  private int releasing;
+
+  NameOrder(ClientSession<?, ?> session, Runnable onIdle) {
+    this.session = session;
+    this.onIdle = onIdle;
+  }
+
+  void add(Acquisition acquisition) {
+    unsent.add(acquisition);
+    sendNext();
+  }
+
+  void removeUnsent(Acquisition acquisition) {
+    unsent.remove(acquisition);
+    sendNext();
+  }
+
+  void onAnswered() {
+    isAcquiring = false;
+    sendNext();
+  }
+
+  void onReleasing() {
+    releasing++;
+  }
+
+  void onReleased() {
+    releasing--;
+    sendNext();
+  }
+
+  /** Sends nothing in jeopardy, so that a caller who gives up meanwhile leaves nothing behind. */
+  void sendNext() {
+    if (unsent.isEmpty()) {
+      if (!isAcquiring && releasing == 0) {
+        onIdle.run();
+      }
+    } else if (!isAcquiring && session.status() == SessionStatus.SAFE) {
+      Acquisition next = unsent.iterator().next();
+      if (next.waits() || releasing == 0) {
+        unsent.remove(next);
+        isAcquiring = true;
+        next.send();
+      }
+    }
+  }
+}

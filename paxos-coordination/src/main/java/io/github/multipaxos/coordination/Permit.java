@@ -1,0 +1,113 @@
+package io.github.multipaxos.coordination;
+
+import io.github.multipaxos.Grant;
+import io.github.multipaxos.client.ClientSession;
+import io.github.multipaxos.client.SessionStatus;
+import io.github.multipaxos.client.logic.Futures;
+import io.github.multipaxos.client.logic.Serial;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.function.Function;
+import java.util.function.Supplier;
+
+/**
+ * A lock, or one permit of a semaphore, held until it is closed or its session ends. It belongs to
+ * no thread. It is invalid while the session is in jeopardy, and valid again if that is revived.
+ */
+public final class Permit implements Grant {
+
+  private final String name;
+  private final long token;
+  private final ClientSession<?, ?> session;
+  private final Executor callbacks;
+  private final Supplier<CompletableFuture<Boolean>> release;
+  private final CompletableFuture<Void> suspended = new CompletableFuture<>();
+  private final CompletableFuture<Void> lost = new CompletableFuture<>();
+  private volatile boolean isClosed;
+
+  Permit(
+      String name,
+      long token,
+      ClientSession<?, ?> session,
+      Executor callbacks,
+      Supplier<CompletableFuture<Boolean>> release) {
+    this.name = name;
+    this.token = token;
+    this.session = session;
+    this.callbacks = callbacks;
+    this.release = release;
+  }
+
+  /** Returns the name of the lock or the semaphore. */
+  public String name() {
+    return name;
+  }
+
+  @Override
+  public long token() {
+    return token;
+  }
+
+  @Override
+  public boolean isValid() {
+    return !isClosed && session.status() == SessionStatus.SAFE;
+  }
+
+  /**
+   * Returns a future that completes the first time that the permit is in doubt or lost. Stop work
+   * that no token protects then: another process may get the permit half a second later, while
+   * {@link #lost} can take the whole grace period. It never completes if the permit is closed
+   * first.
+   */
+  public CompletableFuture<Void> suspended() {
+    return suspended.copy();
+  }
+
+  @Override
+  public CompletableFuture<Void> lost() {
+    return lost.copy();
+  }
+
+  /**
+   * Closes the permit, and returns a future that completes when the cluster has released it: with
+   * true, or with false if the session ended first. Without a quorum that takes until the session's
+   * grace period is over.
+   */
+  public CompletableFuture<Boolean> release() {
+    return Futures.map(releaseInline(), callbacks, Function.identity());
+  }
+
+  /** Works like {@link #release}; the future completes on a thread of the client. */
+  CompletableFuture<Boolean> releaseInline() {
+    isClosed = true;
+    return release.get().copy();
+  }
+
+  @Override
+  public void close() {
+    isClosed = true;
+    var unused = release.get();
+  }
+
+  boolean isLost() {
+    return session.status() == SessionStatus.ENDED;
+  }
+
+  void onJeopardy() {
+    if (!isClosed && !suspended.isDone()) {
+      Serial.handOver(callbacks, () -> suspended.complete(null));
+    }
+  }
+
+  void onLost() {
+    onJeopardy();
+    if (!isClosed) {
+      Serial.handOver(callbacks, () -> lost.complete(null));
+    }
+  }
+
+  @Override
+  public String toString() {
+    return "permit of '" + name + "' with token " + token;
+  }
+}

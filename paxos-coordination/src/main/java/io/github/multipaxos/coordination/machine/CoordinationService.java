@@ -1,0 +1,78 @@
+package io.github.multipaxos.coordination.machine;
+
+import com.google.protobuf.InvalidProtocolBufferException;
+import com.google.protobuf.MessageLite;
+import com.google.protobuf.Parser;
+import io.github.multipaxos.Codec;
+import io.github.multipaxos.PaxosNode;
+import io.github.multipaxos.client.Service;
+import io.github.multipaxos.client.member.Endpoint;
+import io.github.multipaxos.coordination.proto.Event;
+import io.github.multipaxos.coordination.proto.Reply;
+import io.github.multipaxos.coordination.proto.Request;
+import io.github.multipaxos.session.SessionLimits;
+import java.io.IOException;
+import java.util.function.Consumer;
+
+/** Defines the coordination service, and starts its members. */
+public final class CoordinationService {
+
+  /** The service, for {@code RemoteClient.builder}. */
+  public static final Service<Request, Reply, Event> SERVICE =
+      Service.of(
+              "coordination", codec(Request.parser()), codec(Reply.parser()), codec(Event.parser()))
+          .withValidator(RequestCheck::check);
+
+  /**
+   * The limits for sessions: 50,000 of them, with 16 commands in flight each. The budget in bytes
+   * is far more than they take, because the results of commands are a few bytes long.
+   */
+  public static final SessionLimits SESSION_LIMITS =
+      new SessionLimits(384_000_000, 1024, 16, 60L * 60 * 1000);
+
+  private CoordinationService() {}
+
+  /**
+   * Starts a member, for a {@code ClientServer} or for {@code
+   * Coordination.over(endpoint.client())}.
+   *
+   * @param node sets the options of the node: at least its id, members, log and transport
+   * @throws IOException if {@link PaxosNode.Builder#start} throws it
+   */
+  public static Endpoint<Request, Reply, Event> start(Consumer<PaxosNode.Builder<?, ?>> node)
+      throws IOException {
+    return Endpoint.start(SERVICE, new CoordinationMachine(), SESSION_LIMITS, node);
+  }
+
+  /** Returns the prefix of the events of the entries whose keys have a prefix. */
+  public static String entryEvents(String prefix) {
+    return "config/" + prefix;
+  }
+
+  /**
+   * Returns the prefix of the events of an election. No name contains the character that ends it.
+   */
+  public static String leaderEvents(String name) {
+    return "leader/" + name + "\n";
+  }
+
+  /** Returns the prefix of the events of a session, given as {@code SessionId} prints it. */
+  public static String sessionEvents(String session) {
+    return "session/" + session + "/";
+  }
+
+  private static <T extends MessageLite> Codec<T> codec(Parser<T> parser) {
+    return Codec.of(
+        MessageLite::toByteArray,
+        bytes -> {
+          byte[] copy = new byte[bytes.remaining()];
+          bytes.get(copy);
+          try {
+            return parser.parseFrom(copy);
+          } catch (InvalidProtocolBufferException e) {
+            throw new IllegalArgumentException(
+                "not a message of coordination.proto: " + e.getMessage(), e);
+          }
+        });
+  }
+}

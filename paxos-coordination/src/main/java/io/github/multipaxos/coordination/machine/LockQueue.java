@@ -1,0 +1,56 @@
+package io.github.multipaxos.coordination.machine;
+
+import io.github.multipaxos.coordination.proto.Claim;
+import io.github.multipaxos.coordination.proto.LockState;
+import java.util.LinkedHashMap;
+import java.util.Map;
+
+/**
+ * The claims on one name, in the order of their arrival.
+ *
+ * @param permits how many may hold the name at once
+ * @param holders the claims that take a permit, also during a lock delay
+ * @param waiters the others
+ */
+record LockQueue(int permits, Map<Id, Claim> holders, Map<Id, Claim> waiters) {
+
+  private static final int LISTED_WAITERS = 100;
+
+  /** Identifies a claim. */
+  record Id(String session, long acquisition) {
+    static Id of(Claim claim) {
+      return new Id(claim.getSession(), claim.getRequest().getAcquisition());
+    }
+  }
+
+  static LockQueue empty(int permits) {
+    return new LockQueue(permits, new LinkedHashMap<>(2), new LinkedHashMap<>(2));
+  }
+
+  boolean hasFreePermit() {
+    return holders.size() < permits;
+  }
+
+  /** Returns the holder if it is a candidate whose session lives, and otherwise an empty claim. */
+  Claim leader() {
+    Claim first = holders.isEmpty() ? null : holders.values().iterator().next();
+    return first != null && first.getRequest().hasValue() && first.getClosedUntilMillis() == 0
+        ? first
+        : Claim.getDefaultInstance();
+  }
+
+  LockState describe(String name) {
+    LockState.Builder state =
+        LockState.newBuilder().setName(name).setPermits(permits).setWaiting(waiters.size());
+    holders.values().forEach(it -> state.addHolders(it.toBuilder().clearName()));
+    waiters.values().stream()
+        .limit(LISTED_WAITERS)
+        .forEach(
+            it ->
+                state.addWaiters(
+                    it.toBuilder()
+                        .clearName()
+                        .setRequest(it.getRequest().toBuilder().clearValue())));
+    return state.build();
+  }
+}
