@@ -9,6 +9,7 @@ import io.github.multipaxos.model.ClusterId;
 import io.github.multipaxos.model.Members;
 import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.model.Versions;
+import io.github.multipaxos.node.base.Attachments;
 import io.github.multipaxos.node.base.NoStateMachine;
 import io.github.multipaxos.node.base.NodeSettings;
 import io.github.multipaxos.node.base.TimeSource;
@@ -149,7 +150,8 @@ final class SteppedCluster {
                 event -> {},
                 time,
                 Versions.NEWEST_LEVEL,
-                existing.contains(id)),
+                existing.contains(id),
+                Attachments.none()),
             Runnable::run,
             (core, inputs, effects) -> {},
             () -> !held.contains(id));
