@@ -1,5 +1,5 @@
 /** A TCP transport for Paxos messages, implemented with Netty. */
-@SuppressWarnings("module") // the test kit is compiled later
+@SuppressWarnings("module") // the target modules of the exports are compiled later
 module io.github.multipaxos.transport.netty {
   requires transitive io.github.multipaxos.core;
   requires com.google.protobuf;
@@ -16,6 +16,8 @@ module io.github.multipaxos.transport.netty {
   exports io.github.multipaxos.transport.netty.tls;
   exports io.github.multipaxos.transport.netty.handshake to
       io.github.multipaxos.testkit;
+  exports io.github.multipaxos.transport.netty.loop to
+      io.github.multipaxos.client;
   exports io.github.multipaxos.transport.netty.wire to
       io.github.multipaxos.testkit;
 }

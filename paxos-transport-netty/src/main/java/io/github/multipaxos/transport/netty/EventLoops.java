@@ -1,6 +1,7 @@
 package io.github.multipaxos.transport.netty;
 
 import io.github.multipaxos.logging.AsyncLogger;
+import io.github.multipaxos.transport.netty.loop.LoopFactory;
 import io.netty.channel.Channel;
 import io.netty.channel.DefaultSelectStrategyFactory;
 import io.netty.channel.EventLoop;

@@ -1,4 +1,4 @@
-package io.github.multipaxos.transport.netty;
+package io.github.multipaxos.transport.netty.loop;
 
 import io.netty.channel.EventLoop;
 import io.netty.channel.EventLoopGroup;
@@ -15,7 +15,7 @@ import java.util.concurrent.ThreadFactory;
  * Creates an event loop with the version of Netty that the application has chosen. The rest of the
  * transport uses only what 4.1 and 4.2 have in common.
  */
-interface LoopFactory {
+public interface LoopFactory {
 
   EventLoop epoll(ThreadFactory threads, SelectStrategyFactory strategy);
 
