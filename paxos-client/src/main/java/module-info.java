@@ -2,6 +2,12 @@
 @SuppressWarnings("module") // the target module of an export is compiled later
 module io.github.multipaxos.client {
   requires transitive io.github.multipaxos.core;
+  requires transitive io.github.multipaxos.transport.netty; // KeyFiles is in signatures
+  requires com.google.protobuf;
+  requires io.netty.buffer;
+  requires io.netty.codec;
+  requires io.netty.common;
+  requires io.netty.transport.classes.epoll;
   requires org.slf4j;
   requires static org.jspecify;
 
@@ -9,4 +15,5 @@ module io.github.multipaxos.client {
   exports io.github.multipaxos.client.logic to
       io.github.multipaxos.coordination;
   exports io.github.multipaxos.client.member;
+  exports io.github.multipaxos.client.remote;
 }

@@ -136,7 +136,7 @@ public final class Endpoint<C, R, E> implements AutoCloseable {
         at -> {
           try {
             return new Answer<>(machine.query(query, at), at.slot());
-          } catch (RuntimeException e) {
+          } catch (RuntimeException | StackOverflowError e) {
             throw RefusedException.invalid(
                 Objects.requireNonNullElse(e.getMessage(), e.toString()));
           }

@@ -1,0 +1,353 @@
+package io.github.multipaxos.client.member;
+
+import com.google.protobuf.DiscardUnknownFieldsParser;
+import com.google.protobuf.Parser;
+import io.github.multipaxos.RejectedException;
+import io.github.multipaxos.RejectionReason;
+import io.github.multipaxos.client.RefusedException;
+import io.github.multipaxos.client.proto.Wire;
+import io.github.multipaxos.client.wire.FramedConnection;
+import io.github.multipaxos.client.wire.Loops;
+import io.github.multipaxos.client.wire.Messages;
+import io.github.multipaxos.client.wire.Protocol;
+import io.github.multipaxos.logging.AsyncLogger;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.handler.codec.DecoderException;
+import io.netty.handler.ssl.SslHandler;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.security.cert.CertificateException;
+import java.security.cert.X509Certificate;
+import java.time.Duration;
+import javax.net.ssl.SSLException;
+import javax.net.ssl.SSLPeerUnverifiedException;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+
+/**
+ * The server's end of a connection, from the handshake to the goodbye. Used only by its event loop.
+ *
+ * @param <C> the type of commands and queries
+ * @param <R> the result type
+ * @param <E> the event type
+ */
+final class ClientConnection<C, R, E> extends FramedConnection<Wire.ToServer> {
+
+  private static final Logger LOG = AsyncLogger.of(ClientServer.class);
+
+  /** Unknown fields would take many times their size of the heap. */
+  private static final Parser<Wire.ToServer> PARSER =
+      DiscardUnknownFieldsParser.wrap(Wire.ToServer.parser());
+
+  private static final Wire.ToClient PING =
+      Wire.ToClient.newBuilder().setPing(Protocol.EMPTY).build();
+  private static final long QUORUM_WAIT_NANOS = 500_000_000;
+  private static final int SMALL_FRAME_BYTES = 2048;
+  private static final long MAX_UNSENT_BYTES = 4 << 20;
+
+  private final Acceptor<C, R, E> server;
+  private final Acceptor<C, R, E>.Lane lane;
+
+  /** When the connection was accepted, and later when its last frame arrived. */
+  private long sinceNanos = System.nanoTime();
+
+  private long writableNanos = sinceNanos;
+  private long expiresMillis = Long.MAX_VALUE;
+  private long arrivingBytes;
+  private long unsentBytes;
+  private @Nullable String principal;
+  private @Nullable Served<C, R, E> served;
+  private Wire.Cluster cluster = Wire.Cluster.getDefaultInstance();
+
+  private record Served<C, R, E>(Requests<C, R> requests, Watches<E> watches) {}
+
+  ClientConnection(Channel channel, Acceptor<C, R, E> server, Acceptor<C, R, E>.Lane lane) {
+    super(channel, PARSER);
+    this.server = server;
+    this.lane = lane;
+  }
+
+  long sinceNanos() {
+    return sinceNanos;
+  }
+
+  @Override
+  protected boolean admits(long length, boolean isWhole) {
+    int limit =
+        served == null
+            ? Protocol.MAX_HELLO_BYTES
+            : server.limits.payloadBytes() + Protocol.ENVELOPE_BYTES;
+    if (length > limit) {
+      dismiss(
+          RefusedException.invalid(
+              served == null && length >>> 24 == TlsSwitch.TLS_HANDSHAKE
+                  ? "the client uses TLS, and the server does not; give both TLS, or neither"
+                  : "a frame of "
+                      + length
+                      + " bytes exceeds the limit of "
+                      + limit
+                      + "; this port speaks the protocol of client.proto"));
+    } else if (!isWhole && served != null && length > SMALL_FRAME_BYTES && arrivingBytes == 0) {
+      if (server.load.arrivingBytes.take(length)) {
+        arrivingBytes = length;
+      } else {
+        dismiss(Load.overload("too many large requests arrive at once; retry after a pause"));
+      }
+    }
+    return !isEnded();
+  }
+
+  @Override
+  protected void onMalformed() {
+    dismiss(
+        RefusedException.invalid(
+            "a frame is malformed; this port speaks the protocol of client.proto"));
+  }
+
+  @Override
+  protected void onFrame(Wire.ToServer frame) {
+    sinceNanos = System.nanoTime();
+    if (arrivingBytes > 0) {
+      server.load.arrivingBytes.give(arrivingBytes);
+      arrivingBytes = 0;
+    }
+    Served<C, R, E> open = served;
+    if (principal == null && frame.hasHello()) {
+      onHello(frame.getHello());
+    } else if (open == null || frame.hasHello()) {
+      dismiss(RefusedException.invalid("send one Hello, and then wait for Welcome"));
+    } else {
+      switch (frame.getKindCase()) {
+        case REQUEST -> open.requests().accept(frame.getRequest(), cluster, sinceNanos);
+        case WATCH -> open.watches().open(frame.getWatch(), sinceNanos);
+        case DEMAND -> open.watches().demand(frame.getDemand());
+        case CANCEL -> open.watches().cancel(frame.getCancel().getId());
+        case HELLO, PONG, KIND_NOT_SET -> {}
+      }
+      if (!channel.isWritable() && !isEnded()) {
+        chargeUnsent();
+      }
+    }
+  }
+
+  private void onHello(Wire.Hello hello) {
+    try {
+      X509Certificate certificate = certificate();
+      InetAddress from = ((InetSocketAddress) channel.remoteAddress()).getAddress();
+      String known = server.logins.principal(hello, certificate, from, sinceNanos);
+      checkService(hello);
+      if (!server.load.connections.take(1)) {
+        throw Load.overload(
+            "the server has its limit of "
+                + server.limits.connections()
+                + " connections; use one client in each process, or raise maxConnections");
+      }
+      principal = known;
+      expiresMillis =
+          certificate == null
+              ? Long.MAX_VALUE
+              : certificate.getNotAfter().toInstant().toEpochMilli();
+    } catch (RefusedException | RejectedException e) {
+      dismiss(e);
+      return;
+    }
+    lane.onKnown(this);
+    Pulse.Beat beat = server.pulse.fresh();
+    if (beat != null) {
+      onBeat(beat);
+    }
+  }
+
+  private void checkService(Wire.Hello hello) {
+    String service = server.gate.endpoint().service().name();
+    if (hello.getVersion() == 0) {
+      throw RefusedException.invalid("Hello has no version; set it to " + Protocol.VERSION);
+    } else if (!hello.getService().equals(service)) {
+      throw RefusedException.invalid(
+          "the server runs the service '"
+              + service
+              + "', not '"
+              + hello.getService()
+              + "'; check the addresses of the client");
+    }
+  }
+
+  /** Checks the dates again, because a resumed TLS session does not. */
+  private @Nullable X509Certificate certificate() {
+    SslHandler tls = channel.pipeline().get(SslHandler.class);
+    try {
+      if (tls != null
+          && tls.engine().getSession().getPeerCertificates()[0] instanceof X509Certificate own) {
+        own.checkValidity();
+        return own;
+      }
+      return null;
+    } catch (SSLPeerUnverifiedException e) {
+      return null;
+    } catch (CertificateException e) {
+      throw RefusedException.denied(
+          "the certificate of the client is not valid now; replace it (" + e.getMessage() + ")");
+    }
+  }
+
+  void onBeat(Pulse.Beat beat) {
+    String known = principal;
+    if (known == null || isEnded()) {
+      return;
+    }
+    if (served == null) {
+      welcome(known, beat);
+    } else {
+      if (!beat.cluster().equals(cluster)) {
+        send(Wire.ToClient.newBuilder().setCluster(beat.cluster()).build());
+      }
+      send(PING);
+    }
+    cluster = beat.cluster();
+  }
+
+  private void welcome(String known, Pulse.Beat beat) {
+    Limits limits = server.limits;
+    Rate rate = new Rate(limits.perSecond(), System.nanoTime());
+    served =
+        new Served<>(
+            new Requests<>(
+                this, channel.eventLoop(), server.gate, limits, server.load, known, rate),
+            new Watches<>(
+                this, channel.eventLoop(), server.gate, limits, server.load, known, rate));
+    send(
+        Wire.ToClient.newBuilder()
+            .setWelcome(
+                Wire.Welcome.newBuilder()
+                    .setVersion(Protocol.VERSION)
+                    .setNode(beat.node())
+                    .setCluster(beat.cluster())
+                    .setSlot(server.pulse.appliedSlot())
+                    .setMaxPayloadBytes(limits.payloadBytes())
+                    .setMaxRequests(limits.requestsEach())
+                    .setMaxBytes(limits.bytesEach())
+                    .setIdleMillis(limits.idle().toMillis()))
+            .build());
+  }
+
+  void onGone(Throwable why) {
+    if (principal != null) {
+      dismiss(why);
+    }
+  }
+
+  void onTick(long nowNanos) {
+    if (isEnded()) {
+      return;
+    }
+    long quietNanos = nowNanos - sinceNanos;
+    if (channel.isWritable()) {
+      writableNanos = nowNanos;
+    }
+    if (principal == null) {
+      if (quietNanos > server.limits.handshake().toNanos()) {
+        dismiss(late("the client did not authenticate within ", server.limits.handshake()));
+      }
+    } else if (served == null) {
+      if (quietNanos > QUORUM_WAIT_NANOS) {
+        dismiss(server.pulse.whyNot());
+      }
+    } else if (Math.max(quietNanos, nowNanos - writableNanos) > server.limits.idle().toNanos()) {
+      dismiss(late("the client has sent or read nothing for ", server.limits.idle()));
+    } else if (System.currentTimeMillis() > expiresMillis) {
+      dismiss(
+          RefusedException.denied(
+              "the certificate of the client has expired; connect with a new one"));
+    } else {
+      chargeUnsent();
+    }
+  }
+
+  private static RejectedException late(String message, Duration limit) {
+    return new RejectedException(RejectionReason.DEADLINE, message + limit.toSeconds() + " s");
+  }
+
+  private void chargeUnsent() {
+    long now = channel.bytesBeforeWritable();
+    if (now == unsentBytes) {
+      return;
+    }
+    if (now <= MAX_UNSENT_BYTES && server.load.unsentBytes.take(now - unsentBytes)) {
+      unsentBytes = now;
+    } else {
+      dismiss(Load.overload("the client does not read what it has asked for"));
+    }
+  }
+
+  @Override
+  public void channelWritabilityChanged(ChannelHandlerContext context) {
+    Served<C, R, E> open = served;
+    if (open != null && channel.isWritable()) {
+      writableNanos = System.nanoTime();
+      // Later, because a flush in the midst of sending may have caused this call.
+      Loops.execute(
+          channel.eventLoop(),
+          () -> {
+            open.requests().resume();
+            open.watches().resume();
+          });
+    }
+  }
+
+  /** Tells the client why, and closes the connection. */
+  void dismiss(Throwable why) {
+    if (!isEnded()) {
+      if (why instanceof RefusedException) {
+        warn(why);
+      }
+      send(Wire.ToClient.newBuilder().setGoodbye(server.load.report(why)).build());
+      release();
+    }
+  }
+
+  private void warn(Throwable why) {
+    if (server.gate.mayWarn()) {
+      LOG.warn(
+          "refuses a client address={} reason=\"{}\"",
+          channel.remoteAddress(),
+          Messages.harmless(why.getMessage()));
+    }
+  }
+
+  @Override
+  public void exceptionCaught(ChannelHandlerContext context, Throwable thrown) {
+    Throwable cause =
+        thrown instanceof DecoderException && thrown.getCause() != null
+            ? thrown.getCause()
+            : thrown;
+    if (cause instanceof SSLException && !isEnded()) {
+      server.load.refused.increment();
+      warn(cause);
+    } else if (!(cause instanceof IOException) && server.gate.mayWarn()) {
+      LOG.error("a client's connection failed; report it with the stack trace", cause);
+    }
+    release();
+  }
+
+  @Override
+  public void channelInactive(ChannelHandlerContext context) throws Exception {
+    release();
+    super.channelInactive(context);
+  }
+
+  private void release() {
+    if (end()) {
+      lane.remove(this);
+      server.load.arrivingBytes.give(arrivingBytes);
+      server.load.unsentBytes.give(unsentBytes);
+      if (principal != null) {
+        server.load.connections.give(1);
+      }
+      if (served != null) {
+        served.watches().close();
+      }
+    }
+  }
+}

@@ -1,0 +1,352 @@
+package io.github.multipaxos.client.member;
+
+import io.github.multipaxos.PaxosConfig;
+import io.github.multipaxos.client.wire.Address;
+import io.github.multipaxos.client.wire.Protocol;
+import io.github.multipaxos.model.Members;
+import io.github.multipaxos.model.NodeId;
+import io.github.multipaxos.text.Secret;
+import io.github.multipaxos.transport.netty.tls.KeyFiles;
+import io.github.multipaxos.transport.netty.tls.RotatingContext;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.UnknownHostException;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.Supplier;
+import javax.net.ssl.SSLContext;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The port on which a member serves clients in other processes. Thread-safe.
+ *
+ * <pre>{@code
+ * var server = ClientServer.builder(endpoint).port(7101).tls(files).authorizer(rules).start();
+ * }</pre>
+ *
+ * <p>Close it before its endpoint, so that its clients move to another member at once.
+ */
+public final class ClientServer implements AutoCloseable {
+
+  private final Acceptor<?, ?, ?> acceptor;
+  private final Load load;
+  private final InetSocketAddress address;
+
+  private ClientServer(Acceptor<?, ?, ?> acceptor, Load load, InetSocketAddress address) {
+    this.acceptor = acceptor;
+    this.load = load;
+    this.address = address;
+  }
+
+  /** Returns a builder for a server of a member. */
+  public static <C> Builder<C> builder(Endpoint<C, ?, ?> endpoint) {
+    return new Builder<>(Objects.requireNonNull(endpoint, "endpoint"));
+  }
+
+  /** Returns the address on which the server listens. */
+  public InetSocketAddress address() {
+    return address;
+  }
+
+  /** Returns the port on which the server listens. */
+  public int port() {
+    return address.getPort();
+  }
+
+  /** Returns the number of authenticated connections. */
+  public int connections() {
+    return (int) load.connections.used();
+  }
+
+  /** Returns the number of open watches. */
+  public int watches() {
+    return (int) load.watches.used();
+  }
+
+  /** Returns the number of requests that wait for the node, without keep-alives. */
+  public int requestsInFlight() {
+    return (int) load.requests.used();
+  }
+
+  /** Returns how many requests have arrived since the start, with keep-alives. */
+  public long requests() {
+    return load.arrived.sum();
+  }
+
+  /** Returns how many connections, requests and watches were refused as invalid or denied. */
+  public long refusals() {
+    return load.refused.sum();
+  }
+
+  /** Returns how many connections, requests and watches were turned away at a limit. */
+  public long overloads() {
+    return load.overloaded.sum();
+  }
+
+  /**
+   * Tells the clients to leave, and closes the port. Their sessions continue on other members. The
+   * endpoint stays open.
+   */
+  @Override
+  public void close() {
+    acceptor.close();
+  }
+
+  /**
+   * Configures and starts a server. The methods throw an {@link IllegalArgumentException} for a
+   * value that is out of range.
+   *
+   * @param <C> the type of commands and queries
+   */
+  public static final class Builder<C> {
+
+    private static final int DEFAULT_PORT = 7101;
+
+    private final Endpoint<C, ?, ?> endpoint;
+    private final Map<String, Secret> passwords = new HashMap<>();
+    private Map<NodeId, Address> addresses = Map.of();
+    private Authorizer<? super C> authorizer = Authorizer.allowingAll();
+    private @Nullable Supplier<SSLContext> tls;
+    private @Nullable String host;
+    private int port = DEFAULT_PORT;
+    private boolean isTrusted;
+    private boolean acceptsCertificates;
+    private int connections = 16_384;
+    private int payloadBytes = 1 << 20;
+    private int requestsEach = 256;
+    private int requests = 16_384;
+    private long bytesEach = 4 << 20;
+    private long bytes = 32 << 20;
+    private int perSecond = 100_000;
+    private int watchesEach = 1024;
+    private int watches = 65_536;
+    private Duration handshake = Duration.ofSeconds(10);
+    private Duration idle = Duration.ofSeconds(30);
+
+    private Builder(Endpoint<C, ?, ?> endpoint) {
+      this.endpoint = endpoint;
+    }
+
+    /** Sets the port; the default is 7101, and 0 leaves the choice to the system. */
+    public Builder<C> port(int port) {
+      check("port", port, 0, 65_535);
+      this.port = port;
+      return this;
+    }
+
+    /**
+     * Sets the address to listen on. The default is every address with TLS or {@link
+     * #onTrustedNetwork}, and otherwise the loopback address.
+     */
+    public Builder<C> bind(String host) {
+      this.host = Objects.requireNonNull(host, "host");
+      return this;
+    }
+
+    /**
+     * Uses TLS 1.3 with files, which are read again when they change. The certificate must name the
+     * hosts that clients dial. The authorities issue it and the certificates of clients; they
+     * should not be those of the members, whose certificates open the whole log.
+     *
+     * @throws IOException if a file cannot be read or used
+     */
+    public Builder<C> tls(KeyFiles files) throws IOException {
+      return tls(RotatingContext.of(files));
+    }
+
+    /** Uses TLS 1.3 with a context, whose trust managers decide which clients are valid. */
+    public Builder<C> tls(SSLContext context) {
+      Objects.requireNonNull(context, "context");
+      return tls(() -> context);
+    }
+
+    /** Uses TLS 1.3 with a context that is asked for at the start and every ten seconds. */
+    public Builder<C> tls(Supplier<SSLContext> context) {
+      this.tls = Objects.requireNonNull(context, "context");
+      return this;
+    }
+
+    /** Admits clients that send this password, as the principal {@code default}. */
+    public Builder<C> password(Secret password) {
+      return password(Protocol.DEFAULT_USER, password);
+    }
+
+    /** Admits a user with a password. Call it once for each user. */
+    public Builder<C> password(String user, Secret password) {
+      Protocol.checkLogin(user, password);
+      passwords.put(user, password);
+      return this;
+    }
+
+    /**
+     * Admits clients with a certificate although there are passwords. That is not the default,
+     * because the authority of a server that asks for passwords may be a public one. With TLS and
+     * no password, every client needs a certificate.
+     */
+    public Builder<C> acceptCertificates() {
+      this.acceptsCertificates = true;
+      return this;
+    }
+
+    /** Allows plain text on any address. Without a password, whoever can connect is admitted. */
+    public Builder<C> onTrustedNetwork() {
+      this.isTrusted = true;
+      return this;
+    }
+
+    /** Sets what clients may do; by default everything. */
+    public Builder<C> authorizer(Authorizer<? super C> authorizer) {
+      this.authorizer = Objects.requireNonNull(authorizer, "authorizer");
+      return this;
+    }
+
+    /**
+     * Sets the addresses at which clients reach the members, as {@code 1=host:port,2=host:port,…}.
+     * A member that is not listed is announced with its own host and the port of this server.
+     */
+    public Builder<C> clientAddresses(String addresses) {
+      Map<NodeId, Address> byId = new HashMap<>();
+      Members.parse(addresses).all().forEach(it -> byId.put(it.id(), Address.parse(it.address())));
+      this.addresses = byId;
+      return this;
+    }
+
+    /** Sets the number of connections; the default is 16,384. */
+    public Builder<C> maxConnections(int connections) {
+      check("maxConnections", connections, 1, Integer.MAX_VALUE);
+      this.connections = connections;
+      return this;
+    }
+
+    /** Sets the size of an encoded command or query; the default is 1 MiB. */
+    public Builder<C> maxRequestBytes(int bytes) {
+      check("maxRequestBytes", bytes, 1, PaxosConfig.COMMAND_BYTES_LIMIT);
+      this.payloadBytes = bytes;
+      return this;
+    }
+
+    /**
+     * Sets the number of unanswered requests; the defaults are 256 and 16,384. Keep the total, plus
+     * two keep-alives for each connection, below {@link PaxosConfig#maxPendingOperations}.
+     */
+    public Builder<C> maxRequestsInFlight(int perConnection, int total) {
+      check("maxRequestsInFlight in total", total, 1, Integer.MAX_VALUE);
+      check("maxRequestsInFlight per connection", perConnection, 1, total);
+      this.requestsEach = perConnection;
+      this.requests = total;
+      return this;
+    }
+
+    /**
+     * Sets the size of unanswered requests; the defaults are 4 MiB and 32 MiB. Keep the total below
+     * {@link PaxosConfig#maxPendingBytes}, so that keep-alives pass.
+     */
+    public Builder<C> maxBytesInFlight(long perConnection, long total) {
+      check("maxBytesInFlight in total", total, 1, 1L << 40);
+      check("maxBytesInFlight per connection", perConnection, 1, total);
+      this.bytesEach = perConnection;
+      this.bytes = total;
+      return this;
+    }
+
+    /** Sets the requests and new watches a second of one connection; the default is 100,000. */
+    public Builder<C> maxRequestsPerSecond(int perConnection) {
+      check("maxRequestsPerSecond", perConnection, 1, 1_000_000_000);
+      this.perSecond = perConnection;
+      return this;
+    }
+
+    /** Sets the number of watches; the defaults are 1,024 and 65,536. */
+    public Builder<C> maxWatches(int perConnection, int total) {
+      check("maxWatches in total", total, 1, Integer.MAX_VALUE);
+      check("maxWatches per connection", perConnection, 1, total);
+      this.watchesEach = perConnection;
+      this.watches = total;
+      return this;
+    }
+
+    /** Sets how long a new connection may take to authenticate; the default is 10 s. */
+    public Builder<C> handshakeTimeout(Duration timeout) {
+      this.handshake = checked("handshakeTimeout", timeout);
+      return this;
+    }
+
+    /** Sets how long a client may send nothing, or read nothing; the default is 30 s. */
+    public Builder<C> idleTimeout(Duration timeout) {
+      this.idle = checked("idleTimeout", timeout);
+      return this;
+    }
+
+    private static Duration checked(String name, Duration timeout) {
+      check(name + " in seconds", timeout.toSeconds(), 1, 86_400);
+      return timeout;
+    }
+
+    private static void check(String name, long value, long least, long most) {
+      if (value < least || value > most) {
+        throw new IllegalArgumentException(
+            name + " must be " + least + " to " + most + ", was " + value);
+      }
+    }
+
+    /**
+     * Starts the server, and returns when it listens.
+     *
+     * @throws IOException if the server cannot listen, or cannot use its TLS context
+     * @throws IllegalArgumentException if it would serve plain text off the loopback address
+     *     without {@link #onTrustedNetwork}, or if options contradict each other
+     */
+    public ClientServer start() throws IOException {
+      check("maxRequestBytes, which must fit in maxBytesInFlight,", payloadBytes, 1, bytesEach);
+      if (acceptsCertificates && tls == null) {
+        throw new IllegalArgumentException("acceptCertificates() needs TLS; call tls(…) too");
+      }
+      InetSocketAddress wanted = listenAddress();
+      Limits limits =
+          new Limits(
+              connections,
+              payloadBytes,
+              requestsEach,
+              requests,
+              bytesEach,
+              bytes,
+              perSecond,
+              watchesEach,
+              watches,
+              handshake,
+              idle);
+      Load load = new Load(limits);
+      Logins logins =
+          new Logins(passwords, tls != null && (acceptsCertificates || passwords.isEmpty()));
+      Acceptor<C, ?, ?> acceptor =
+          new Acceptor<>(new Gate<>(endpoint, authorizer), limits, load, logins, tls, addresses);
+      return new ClientServer(acceptor, load, acceptor.listen(wanted));
+    }
+
+    private InetSocketAddress listenAddress() throws IOException {
+      boolean mayBePublic = tls != null || isTrusted;
+      if (host == null) {
+        return mayBePublic
+            ? new InetSocketAddress(port)
+            : new InetSocketAddress(InetAddress.getLoopbackAddress(), port);
+      }
+      InetSocketAddress address = new InetSocketAddress(host, port);
+      if (address.isUnresolved()) {
+        throw new UnknownHostException(
+            "cannot listen for clients on '"
+                + host
+                + "': unknown host; give an address of this machine");
+      }
+      if (!mayBePublic && !address.getAddress().isLoopbackAddress()) {
+        throw new IllegalArgumentException(
+            "the client port would serve plain text on "
+                + host
+                + "; call tls(…), or onTrustedNetwork() if nobody else can reach or read that network");
+      }
+      return address;
+    }
+  }
+}

@@ -1,0 +1,173 @@
+package io.github.multipaxos.client.member;
+
+import com.google.protobuf.ByteString;
+import com.google.protobuf.UnsafeByteOperations;
+import io.github.multipaxos.Codec;
+import io.github.multipaxos.Consistency;
+import io.github.multipaxos.PaxosException;
+import io.github.multipaxos.client.Answer;
+import io.github.multipaxos.client.RefusedException;
+import io.github.multipaxos.client.proto.Wire;
+import io.github.multipaxos.client.wire.Messages;
+import io.github.multipaxos.client.wire.Protocol;
+import io.github.multipaxos.logging.AsyncLogger;
+import io.github.multipaxos.session.SessionCommand;
+import io.github.multipaxos.session.SessionRequest;
+import io.github.multipaxos.session.SessionResponse;
+import io.github.multipaxos.watch.Update;
+import java.time.Duration;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.Flow;
+import java.util.function.BooleanSupplier;
+import org.slf4j.Logger;
+
+/**
+ * Stands between the network and an endpoint: only what is well-formed, valid and allowed gets
+ * through. Thread-safe.
+ *
+ * @param <C> the type of commands and queries
+ * @param <R> the result type
+ * @param <E> the event type
+ */
+final class Gate<C, R, E> {
+
+  private static final Logger LOG = AsyncLogger.of(ClientServer.class);
+
+  private final Endpoint<C, R, E> endpoint;
+  private final Authorizer<? super C> authorizer;
+  private final Rate warnings = new Rate(1, System.nanoTime());
+
+  Gate(Endpoint<C, R, E> endpoint, Authorizer<? super C> authorizer) {
+    this.endpoint = endpoint;
+    this.authorizer = authorizer;
+  }
+
+  Endpoint<C, R, E> endpoint() {
+    return endpoint;
+  }
+
+  /** Proposes a request of a session. Throws if it is not proposed. */
+  CompletableFuture<SessionResponse<R>> propose(String principal, long key, Wire.Request request) {
+    SessionCommand<C> command =
+        switch (request.getKindCase()) {
+          case OPEN -> new SessionCommand.Open<>(request.getOpen().getTtlMillis());
+          case KEEP_ALIVE ->
+              new SessionCommand.KeepAlive<>(Messages.fromWire(request.getKeepAlive()));
+          case CLOSE -> new SessionCommand.Close<>(Messages.fromWire(request.getClose()));
+          case EXEC -> exec(principal, request.getExec());
+          case QUERY, KIND_NOT_SET ->
+              throw RefusedException.invalid(
+                  "the server does not know this kind of request; upgrade the members first");
+        };
+    return endpoint.propose(SessionRequest.of(key, command), timeout(request));
+  }
+
+  /**
+   * The log gets the bytes that the codec writes, not those that the client sent. So what counts is
+   * the command that those bytes decode to.
+   */
+  private SessionCommand<C> exec(String principal, Wire.Exec exec) {
+    Codec<C> codec = endpoint.service().requests();
+    C sent = decode(exec.getCommand());
+    ByteString logged = UnsafeByteOperations.unsafeWrap(codec.encode(sent));
+    boolean isCanonical = logged.equals(exec.getCommand());
+    C applied = isCanonical ? sent : decode(logged);
+    require(() -> authorizer.mayExec(principal, applied), principal, "send this command");
+    if (!isCanonical) {
+      endpoint.service().check(applied, endpoint.node().commandVersion());
+    }
+    return new SessionCommand.Exec<>(
+        Messages.fromWire(exec.getSession()),
+        exec.getSequence(),
+        exec.getAcknowledgedThrough(),
+        sent);
+  }
+
+  /** Runs a query. Throws if it is not run. */
+  CompletableFuture<Answer<R>> query(String principal, Wire.Request request) {
+    Wire.Query query = request.getQuery();
+    Consistency level =
+        switch (query.getLevel()) {
+          case LINEARIZABLE -> Consistency.LINEARIZABLE;
+          case LEASE -> Consistency.LEASE;
+          case LOCAL -> Consistency.LOCAL;
+          case AT_MOST_STALE -> Consistency.atMostStale(Duration.ofNanos(query.getMaxAgeNanos()));
+          case UNRECOGNIZED ->
+              throw RefusedException.invalid(
+                  "the server does not know this level of consistency; upgrade the members first");
+        };
+    C decoded = decode(query.getQuery());
+    require(() -> authorizer.mayQuery(principal, decoded), principal, "run this query");
+    return endpoint.query(level, decoded, timeout(request));
+  }
+
+  /** Returns the events of a watch. Throws if it is refused. */
+  Flow.Publisher<Update<E>> watch(String principal, Wire.Watch watch, Executor executor) {
+    RefusedException tooLong = Protocol.refusalOf(watch.getPrefix());
+    if (tooLong != null) {
+      throw tooLong;
+    }
+    require(
+        () -> authorizer.mayWatch(principal, watch.getPrefix()), principal, "watch this prefix");
+    return endpoint.feed().watch(watch.getPrefix(), watch.getAfterSlot(), executor);
+  }
+
+  private C decode(ByteString payload) {
+    try {
+      return Objects.requireNonNull(
+          endpoint.service().requests().decode(payload.asReadOnlyByteBuffer().slice()));
+    } catch (Throwable e) { // a forged length or depth causes an Error
+      throw RefusedException.invalid(
+          "the server cannot decode the request; give the client the codec of the members, or"
+              + " upgrade them first ("
+              + e
+              + ")");
+    }
+  }
+
+  private static Duration timeout(Wire.Request request) {
+    if (request.getTimeoutMillis() < 1) {
+      throw RefusedException.invalid(
+          "timeout_millis must be at least 1, was " + request.getTimeoutMillis());
+    }
+    return Duration.ofMillis(Math.min(request.getTimeoutMillis(), Protocol.MAX_TIMEOUT_MILLIS));
+  }
+
+  private void require(BooleanSupplier rule, String principal, String action) {
+    try {
+      if (rule.getAsBoolean()) {
+        return;
+      }
+    } catch (Throwable e) {
+      if (mayWarn()) {
+        LOG.warn(
+            "the authorizer failed, which denies the request principal=\"{}\"",
+            Messages.harmless(principal),
+            e);
+      }
+    }
+    throw RefusedException.denied(
+        "'"
+            + principal
+            + "' may not "
+            + action
+            + "; use other credentials, or change the authorizer of the servers");
+  }
+
+  /** Returns true once a second at most, so that clients cannot flood the log. */
+  synchronized boolean mayWarn() {
+    return warnings.take(System.nanoTime());
+  }
+
+  /** Returns what a method of this class has thrown, as the client gets it. */
+  static RuntimeException refusal(Throwable thrown) {
+    if (thrown instanceof RefusedException || thrown instanceof PaxosException) {
+      return (RuntimeException) thrown;
+    }
+    return RefusedException.invalid(
+        "the request is invalid: "
+            + Objects.requireNonNullElse(thrown.getMessage(), thrown.toString()));
+  }
+}

@@ -1,0 +1,120 @@
+package io.github.multipaxos.client.member;
+
+import io.github.multipaxos.Consistency;
+import io.github.multipaxos.Moment;
+import io.github.multipaxos.NodeStatus;
+import io.github.multipaxos.PaxosNode;
+import io.github.multipaxos.PeerStatus;
+import io.github.multipaxos.RejectedException;
+import io.github.multipaxos.RejectionReason;
+import io.github.multipaxos.client.logic.Futures;
+import io.github.multipaxos.client.proto.Wire;
+import io.github.multipaxos.client.wire.Address;
+import io.github.multipaxos.client.wire.Messages;
+import io.github.multipaxos.model.NodeId;
+import java.time.Duration;
+import java.util.Map;
+import java.util.concurrent.Executor;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Finds out, with one linearizable read for all connections, whether this member can serve, and
+ * what clients should know about the cluster. Thread-safe.
+ */
+final class Pulse {
+
+  static final long PERIOD_MILLIS = 500;
+  private static final Duration TIMEOUT = Duration.ofSeconds(2);
+  private static final long FRESH_NANOS = 750_000_000;
+
+  private final PaxosNode<?, ?> node;
+  private final Map<NodeId, Address> addresses;
+  private volatile @Nullable Beat last;
+
+  /** What a successful read has found. */
+  record Beat(int node, Wire.Cluster cluster, long nanos) {}
+
+  Pulse(PaxosNode<?, ?> node, Map<NodeId, Address> addresses) {
+    this.node = node;
+    this.addresses = addresses;
+  }
+
+  /**
+   * Starts a read, and later calls at most one of the functions on an executor.
+   *
+   * @param onGone is told why this member will serve nobody
+   */
+  void probe(int port, Executor executor, Consumer<Beat> onBeat, Consumer<Throwable> onGone) {
+    Futures.when(
+        node.read(Consistency.LINEARIZABLE, Moment::slot, TIMEOUT),
+        executor,
+        slot -> {
+          NodeStatus status = node.status();
+          Beat beat =
+              new Beat(status.identity().node().value(), cluster(status, port), System.nanoTime());
+          last = beat;
+          onBeat.accept(beat);
+        },
+        failure -> {
+          if (Messages.meansGone(failure)) {
+            last = null;
+            onGone.accept(failure);
+          }
+        });
+  }
+
+  /** Returns the latest beat; null if one is overdue. */
+  @Nullable Beat fresh() {
+    Beat beat = last;
+    return beat != null && System.nanoTime() - beat.nanos() < FRESH_NANOS ? beat : null;
+  }
+
+  long appliedSlot() {
+    return node.status().appliedSlot();
+  }
+
+  RejectedException whyNot() {
+    return new RejectedException(
+        RejectionReason.NO_QUORUM,
+        "the member cannot serve: "
+            + node.status().health().reasons().stream().findFirst().orElse("it reaches no quorum"));
+  }
+
+  private Wire.Cluster cluster(NodeStatus status, int port) {
+    Wire.Cluster.Builder cluster =
+        Wire.Cluster.newBuilder()
+            .setName(status.identity().cluster().name())
+            .setId(status.members().clusterId())
+            .setLeader(status.leader().map(NodeId::value).orElse(0));
+    status
+        .members()
+        .members()
+        .forEach(
+            (id, member) -> {
+              PeerStatus peer = status.peers().get(id);
+              Address address =
+                  address(
+                      id,
+                      peer == null || peer.address().isEmpty() ? member.address() : peer.address(),
+                      port);
+              if (address != null && !member.isWitness()) {
+                cluster.addMembers(
+                    Wire.Member.newBuilder().setNode(id.value()).setAddress(address.toString()));
+              }
+            });
+    return cluster.build();
+  }
+
+  private @Nullable Address address(NodeId id, String memberAddress, int port) {
+    Address given = addresses.get(id);
+    if (given != null || memberAddress.isEmpty()) {
+      return given;
+    }
+    try {
+      return new Address(Address.parse(memberAddress).host(), port);
+    } catch (IllegalArgumentException e) {
+      return null; // a custom transport has addresses of its own
+    }
+  }
+}

@@ -1,0 +1,181 @@
+package io.github.multipaxos.client.remote;
+
+import com.google.protobuf.ByteString;
+import com.google.protobuf.UnsafeByteOperations;
+import io.github.multipaxos.Consistency;
+import io.github.multipaxos.OutcomeUnknownException;
+import io.github.multipaxos.RejectedException;
+import io.github.multipaxos.RejectionReason;
+import io.github.multipaxos.UnknownOutcomeReason;
+import io.github.multipaxos.client.Answer;
+import io.github.multipaxos.client.RefusedException;
+import io.github.multipaxos.client.Service;
+import io.github.multipaxos.client.proto.Wire;
+import io.github.multipaxos.client.wire.Address;
+import io.github.multipaxos.client.wire.Messages;
+import io.github.multipaxos.session.SessionCommand;
+import io.github.multipaxos.session.SessionReply;
+import io.github.multipaxos.session.SessionRequest;
+import io.github.multipaxos.session.SessionResponse;
+import io.netty.util.concurrent.Future;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One attempt of a request. Created by any thread, and then used only by the client's event loop.
+ *
+ * @param <T> the result type
+ */
+final class Call<T> {
+
+  final CompletableFuture<T> result = new CompletableFuture<>();
+  final int size;
+  final long deadlineNanos;
+
+  /** Whether it has reserved capacity, and so waits behind no other. */
+  final boolean isUrgent;
+
+  @Nullable Future<?> timer;
+  private final boolean isQuery;
+  private final Function<Wire.Reply, T> decoder;
+  private final Wire.Request.Builder request;
+  private @Nullable Address server;
+
+  private Call(
+      Wire.Request.Builder request, int size, Duration timeout, Function<Wire.Reply, T> decoder) {
+    this.request = request;
+    this.size = size;
+    this.deadlineNanos = System.nanoTime() + timeout.toNanos();
+    this.isQuery = request.hasQuery();
+    this.isUrgent = request.hasKeepAlive() || request.hasClose();
+    this.decoder = decoder;
+  }
+
+  static <C, R> Call<SessionResponse<R>> of(
+      Service<C, R, ?> service, SessionRequest<C> request, Duration timeout) {
+    Wire.Request.Builder out = Wire.Request.newBuilder().setKey(request.key());
+    SessionCommand<C> command = request.command().orElseThrow();
+    int size = 0;
+    if (command instanceof SessionCommand.Exec<C> exec) {
+      ByteString payload = encode(service, exec.command());
+      size = payload.size();
+      out.setExec(
+          Wire.Exec.newBuilder()
+              .setSession(Messages.toWire(exec.session()))
+              .setSequence(exec.sequence())
+              .setAcknowledgedThrough(exec.acknowledgedThrough())
+              .setCommand(payload));
+    } else if (command instanceof SessionCommand.Open<C> open) {
+      out.setOpen(Wire.Open.newBuilder().setTtlMillis(open.ttlMillis()));
+    } else if (command instanceof SessionCommand.KeepAlive<C> keepAlive) {
+      out.setKeepAlive(Messages.toWire(keepAlive.session()));
+    } else {
+      out.setClose(Messages.toWire(((SessionCommand.Close<C>) command).session()));
+    }
+    return new Call<>(
+        out,
+        size,
+        timeout,
+        reply -> new SessionResponse<>(reply.getSlot(), sessionReply(service, reply)));
+  }
+
+  static <C, R> Call<Answer<R>> of(
+      Service<C, R, ?> service, Consistency level, C query, Duration timeout) {
+    ByteString payload = encode(service, query);
+    Wire.Query.Builder out = Wire.Query.newBuilder().setQuery(payload);
+    if (level instanceof Consistency.AtMostStale stale) {
+      out.setLevel(Wire.Query.Level.AT_MOST_STALE)
+          .setMaxAgeNanos(TimeUnit.NANOSECONDS.convert(stale.age()));
+    } else if (level.equals(Consistency.LOCAL)) {
+      out.setLevel(Wire.Query.Level.LOCAL);
+    } else if (level.equals(Consistency.LEASE)) {
+      out.setLevel(Wire.Query.Level.LEASE);
+    }
+    return new Call<>(
+        Wire.Request.newBuilder().setQuery(out),
+        payload.size(),
+        timeout,
+        reply -> new Answer<>(result(service, reply), reply.getSlot()));
+  }
+
+  private static <C> ByteString encode(Service<C, ?, ?> service, C request) {
+    return UnsafeByteOperations.unsafeWrap(service.requests().encode(request));
+  }
+
+  private static <R> R result(Service<?, R, ?> service, Wire.Reply reply) {
+    if (!reply.hasResult()) {
+      throw new IllegalArgumentException("a reply of the kind " + reply.getKindCase());
+    }
+    return service.replies().decode(reply.getResult().asReadOnlyByteBuffer().slice());
+  }
+
+  private static <R> SessionReply<R> sessionReply(Service<?, R, ?> service, Wire.Reply reply) {
+    return switch (reply.getKindCase()) {
+      case RESULT_DROPPED -> new SessionReply.ResultDropped<>();
+      case OPENED ->
+          new SessionReply.Opened<>(
+              Messages.fromWire(reply.getOpened().getSession()),
+              reply.getOpened().getTtlMillis(),
+              reply.getOpened().getMaxInFlight());
+      case KEPT_ALIVE -> new SessionReply.KeptAlive<>();
+      case CLOSED -> new SessionReply.Closed<>();
+      case SESSION_REJECTION ->
+          new SessionReply.Rejected<>(
+              SessionReply.RejectionCause.valueOf(reply.getSessionRejection()));
+      case RESULT, FAILURE, KIND_NOT_SET -> new SessionReply.Applied<>(result(service, reply));
+    };
+  }
+
+  /** The server gets less time than the call has, because it knows better why it failed. */
+  Wire.ToServer sentTo(Address address, long id, long clusterId) {
+    server = address;
+    long millis = Math.max(1, (deadlineNanos - System.nanoTime()) / 1_000_000 * 9 / 10);
+    return Wire.ToServer.newBuilder()
+        .setRequest(request.setId(id).setClusterId(clusterId).setTimeoutMillis(millis))
+        .build();
+  }
+
+  void complete(Wire.Reply reply) {
+    T value;
+    try {
+      value = decoder.apply(reply);
+    } catch (Throwable e) {
+      String message =
+          "the client cannot decode the result; give it the codec of the members (" + e + ")";
+      fail(
+          isQuery
+              ? RefusedException.invalid(message)
+              : new OutcomeUnknownException(UnknownOutcomeReason.RESULT_LOST, message));
+      return;
+    }
+    stopTimer();
+    result.complete(value);
+  }
+
+  /** Fails the call because no reply will come in time. */
+  void abandon(String message) {
+    fail(
+        server == null || isQuery
+            ? new RejectedException(RejectionReason.DEADLINE, message)
+            : new OutcomeUnknownException(UnknownOutcomeReason.DEADLINE, message));
+  }
+
+  /** Returns where the request was sent; null if it waits. */
+  @Nullable Address server() {
+    return server;
+  }
+
+  void fail(Throwable failure) {
+    stopTimer();
+    result.completeExceptionally(failure);
+  }
+
+  private void stopTimer() {
+    if (timer != null) {
+      timer.cancel(false);
+    }
+  }
+}

@@ -1,0 +1,35 @@
+package io.github.multipaxos.client.remote;
+
+import io.github.multipaxos.client.proto.Wire;
+import io.github.multipaxos.client.wire.Address;
+import java.util.List;
+import java.util.function.Supplier;
+import javax.net.ssl.SSLContext;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * How a client connects.
+ *
+ * @param seeds the addresses that it never forgets
+ * @param hello its first frame
+ * @param tls null for plain text
+ * @param isTrusted whether plain text may leave this machine
+ * @param prefersLeader whether it moves to the leader
+ * @param patienceNanos how long it stays with a server that sends no ping
+ * @param lookup resolves names
+ */
+record DialOptions(
+    List<Address> seeds,
+    Wire.ToServer hello,
+    @Nullable Supplier<SSLContext> tls,
+    boolean isTrusted,
+    boolean prefersLeader,
+    long patienceNanos,
+    SharedThreads.Lookup lookup) {
+
+  /** Leaves out the password. */
+  @Override
+  public String toString() {
+    return seeds.toString();
+  }
+}

@@ -1,0 +1,348 @@
+package io.github.multipaxos.client.remote;
+
+import io.github.multipaxos.client.RefusedException;
+import io.github.multipaxos.client.proto.Wire;
+import io.github.multipaxos.client.wire.Messages;
+import io.github.multipaxos.logging.AsyncLogger;
+import io.netty.channel.EventLoop;
+import io.netty.util.concurrent.Future;
+import java.io.IOException;
+import java.util.ArrayDeque;
+import java.util.Objects;
+import java.util.Queue;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+
+/**
+ * Keeps a client connected: to any member that serves, and if it can to the leader. Used only by
+ * the client's event loop.
+ */
+final class Navigator implements ServerConnection.Listener {
+
+  private static final Logger LOG = AsyncLogger.of(RemoteClient.class);
+  private static final long MILLIS = 1_000_000;
+
+  /** An attempt that takes longer goes on, but the next address is tried beside it. */
+  private static final long STAGGER_NANOS = 300 * MILLIS;
+
+  private static final long REFUSAL_NANOS = 1000 * MILLIS;
+  private static final long SETTLE_NANOS = 1000 * MILLIS;
+  private static final long SEARCH_AGAIN_NANOS = 30_000 * MILLIS;
+  private static final long OTHER_CLUSTER_NANOS = 1000 * MILLIS;
+  private static final long OTHER_CLUSTER_IF_BUSY_NANOS = 10_000 * MILLIS;
+
+  private final DialOptions options;
+  private final SharedThreads threads;
+  private final EventLoop loop;
+  private final Routes routes;
+  private final Queue<Route> search = new ArrayDeque<>(1);
+  private @Nullable Passenger passenger;
+  private @Nullable ServerConnection current;
+
+  /** The connection before a move to the leader, until its calls and watches have left it. */
+  private @Nullable ServerConnection former;
+
+  private Wire.@Nullable Cluster cluster;
+  private long sessionsClusterId;
+  private @Nullable Future<?> timer;
+  private @Nullable RefusedException refusal;
+
+  /** When the client lost its connection, or was refused. */
+  private long sinceNanos = System.nanoTime();
+
+  private boolean isClosed;
+
+  /** Uses the connections. */
+  interface Passenger {
+    /** Reports that there may be a connection, or room on it. */
+    void sendWaiting();
+
+    void onRefused(RefusedException why);
+
+    /** Called while there is no connection. */
+    void onOtherCluster();
+  }
+
+  Navigator(DialOptions options, SharedThreads threads, EventLoop loop) {
+    this.options = options;
+    this.threads = threads;
+    this.loop = loop;
+    this.routes = new Routes(options.seeds());
+  }
+
+  void start(Passenger passenger) {
+    this.passenger = passenger;
+    connect();
+  }
+
+  private Passenger passenger() {
+    return Objects.requireNonNull(passenger);
+  }
+
+  @Nullable ServerConnection current() {
+    return current;
+  }
+
+  /** Returns the id that the cluster had at the first contact, which the keys of sessions need. */
+  long sessionsClusterId() {
+    return sessionsClusterId;
+  }
+
+  String describe() {
+    return routes.toString();
+  }
+
+  /**
+   * Returns the refusal of the servers while it is fresh. A refused client dials only when it has a
+   * request, so that a wrong password is not tried for ever.
+   */
+  @Nullable RefusedException wake() {
+    if (refusal != null && System.nanoTime() - sinceNanos >= REFUSAL_NANOS) {
+      refusal = null;
+      routes.all().forEach(it -> it.failure = null);
+      connect();
+    }
+    return refusal;
+  }
+
+  private void connect() {
+    if (isClosed || current != null || refusal != null) {
+      return;
+    }
+    long now = System.nanoTime();
+    RefusedException refused = routes.refusal(cluster != null, now);
+    if (refused != null) {
+      refusal = refused;
+      sinceNanos = now;
+      passenger().onRefused(refused);
+      return;
+    }
+    Route next =
+        routes.next(options.prefersLeader() && cluster != null ? cluster.getLeader() : 0, now);
+    if (next != null) {
+      dial(next);
+    }
+    after(
+        next == null ? Math.min(STAGGER_NANOS, routes.untilNext(now)) : STAGGER_NANOS,
+        this::connect);
+  }
+
+  private void after(long nanos, Runnable task) {
+    stopTimer();
+    timer = loop.schedule(task, nanos, TimeUnit.NANOSECONDS);
+  }
+
+  private void stopTimer() {
+    if (timer != null) {
+      timer.cancel(false);
+    }
+  }
+
+  private void dial(Route route) {
+    Dial dial = new Dial(route, options, threads, loop, this, why -> onDialFailed(route, why));
+    route.dial = dial;
+    dial.start();
+  }
+
+  private void onDialFailed(Route route, Throwable why) {
+    route.dial = null;
+    route.onFailure(why);
+    if (current == null) {
+      connect();
+    } else {
+      searchOn();
+    }
+  }
+
+  private static void cancelDial(Route route) {
+    if (route.dial != null) {
+      route.dial.cancel();
+      route.dial = null;
+    }
+  }
+
+  @Override
+  public void onWelcome(ServerConnection connection) {
+    Route route = connection.route;
+    Wire.Welcome welcome = connection.welcome();
+    if (!connection.dial.equals(route.dial)) {
+      connection.close(new IOException("it answered too late"));
+    } else if (isOther(welcome.getCluster()) && !mayChangeCluster(route)) {
+      connection.close(
+          new IOException(
+              "it belongs to another cluster, '"
+                  + Messages.harmless(welcome.getCluster().getName())
+                  + "'"));
+    } else {
+      route.node = welcome.getNode();
+      route.failure = null;
+      route.dial = null;
+      connection.dial.finish();
+      if (current == null || welcome.getNode() == welcome.getCluster().getLeader()) {
+        use(connection);
+      } else {
+        connection.close(new IOException("it does not lead"));
+        searchOn();
+      }
+    }
+  }
+
+  private boolean isOther(Wire.Cluster found) {
+    return cluster != null
+        && (!cluster.getName().equals(found.getName())
+            || (cluster.getId() != 0 && found.getId() != 0 && cluster.getId() != found.getId()));
+  }
+
+  /** A stray address must not cost the session while the client's own cluster can be reached. */
+  private boolean mayChangeCluster(Route route) {
+    return current == null
+        && route.isSeed
+        && System.nanoTime() - sinceNanos
+            >= (routes.isAnyBusy() ? OTHER_CLUSTER_IF_BUSY_NANOS : OTHER_CLUSTER_NANOS);
+  }
+
+  private void use(ServerConnection connection) {
+    Wire.Cluster found = connection.welcome().getCluster();
+    routes.all().forEach(Navigator::cancelDial);
+    refusal = null;
+    if (isOther(found)) {
+      LOG.warn(
+          "the servers now belong to another cluster name={} address={}",
+          Messages.harmless(found.getName()),
+          connection.route.address);
+      closeFormer();
+      cluster = null;
+      passenger().onOtherCluster();
+    }
+    boolean isFirst = cluster == null;
+    if (isFirst) {
+      sessionsClusterId = found.getId();
+    }
+    if (current != null) {
+      closeFormer();
+      former = current;
+    }
+    current = connection;
+    LOG.debug(
+        "uses a member node={} address={}",
+        connection.welcome().getNode(),
+        connection.route.address);
+    learn(found);
+    planSearch(isFirst ? 0 : settleNanos());
+    passenger().sendWaiting();
+    drainFormer();
+  }
+
+  @Override
+  public void onCluster(ServerConnection connection, Wire.Cluster found) {
+    if (connection.equals(current)) {
+      learn(found);
+      planSearch(settleNanos());
+    }
+  }
+
+  private void learn(Wire.Cluster found) {
+    cluster =
+        found.getId() == 0 && cluster != null
+            ? found.toBuilder().setId(cluster.getId()).build()
+            : found;
+    routes.announce(found).forEach(Navigator::cancelDial);
+  }
+
+  /** A leader must last before clients move to it, and they must not all come at once. */
+  private static long settleNanos() {
+    return ThreadLocalRandom.current().nextLong(SETTLE_NANOS, 3 * SETTLE_NANOS);
+  }
+
+  private void planSearch(long nanos) {
+    stopTimer();
+    search.clear();
+    int leader = cluster == null ? 0 : cluster.getLeader();
+    if (options.prefersLeader()
+        && current != null
+        && leader != 0
+        && leader != current.welcome().getNode()) {
+      after(
+          nanos,
+          () -> {
+            planSearch(SEARCH_AGAIN_NANOS);
+            search.addAll(routes.toward(leader));
+            searchOn();
+          });
+    }
+  }
+
+  /** Tries the next address that may be the leader's, while the present connection serves. */
+  private void searchOn() {
+    for (Route next = search.poll(); next != null && current != null; next = search.poll()) {
+      if (next.dial == null && !next.equals(current.route)) {
+        dial(next);
+        return;
+      }
+    }
+  }
+
+  @Override
+  public void onProgress(ServerConnection connection) {
+    if (connection.equals(current)) {
+      passenger().sendWaiting();
+    } else if (connection.equals(former)) {
+      drainFormer();
+    }
+  }
+
+  /** A watch moves only when it cannot meet a gap by moving. */
+  private void drainFormer() {
+    ServerConnection from = former;
+    ServerConnection to = current;
+    if (from != null && to != null) {
+      from.watches.values().stream()
+          .filter(it -> it.canMoveTo(to))
+          .toList()
+          .forEach(it -> it.moveTo(to));
+      if (from.watches.isEmpty() && from.calls.isEmpty()) {
+        closeFormer();
+      }
+    }
+  }
+
+  private void closeFormer() {
+    if (former != null) {
+      former.close(new IOException("the client uses another member"));
+    }
+  }
+
+  @Override
+  public void onClosed(ServerConnection connection, Throwable why) {
+    Route route = connection.route;
+    if (connection.equals(former)) {
+      former = null;
+    } else if (connection.equals(current)) {
+      current = null;
+      if (!isClosed) {
+        LOG.debug("leaves a member address={} reason=\"{}\"", route.address, why.getMessage());
+        sinceNanos = System.nanoTime();
+        search.clear();
+        routes.all().forEach(it -> it.failure = null);
+        route.onFailure(why);
+        connect();
+      }
+    } else if (connection.dial.equals(route.dial)) {
+      connection.dial.finish();
+      onDialFailed(route, why);
+    }
+  }
+
+  void close() {
+    isClosed = true;
+    stopTimer();
+    search.clear();
+    routes.all().forEach(Navigator::cancelDial);
+    closeFormer();
+    if (current != null) {
+      current.close(new IOException("the client is closed"));
+    }
+  }
+}

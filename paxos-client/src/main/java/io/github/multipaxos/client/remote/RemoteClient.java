@@ -1,0 +1,191 @@
+package io.github.multipaxos.client.remote;
+
+import com.google.protobuf.ByteString;
+import io.github.multipaxos.client.ClientOptions;
+import io.github.multipaxos.client.PaxosClient;
+import io.github.multipaxos.client.RefusedException;
+import io.github.multipaxos.client.Service;
+import io.github.multipaxos.client.logic.LinkedClient;
+import io.github.multipaxos.client.proto.Wire;
+import io.github.multipaxos.client.wire.Address;
+import io.github.multipaxos.client.wire.Protocol;
+import io.github.multipaxos.text.Secret;
+import io.github.multipaxos.transport.netty.tls.ClientContexts;
+import io.github.multipaxos.transport.netty.tls.KeyFiles;
+import io.github.multipaxos.transport.netty.tls.RotatingContext;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import javax.net.ssl.SSLContext;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Starts a {@link PaxosClient} in a process that is not a member.
+ *
+ * <pre>{@code
+ * PaxosClient<Command, Reply, Change> client =
+ *     RemoteClient.builder(SEATS).seeds("a:7101,b:7101").tls(files).start();
+ * }</pre>
+ *
+ * <p>The client learns the other members from the first that answers, and moves to another when its
+ * member fails or loses its quorum. All clients of a process share a few daemon threads.
+ */
+public final class RemoteClient {
+
+  private RemoteClient() {}
+
+  /** Returns a builder for a client of a service. */
+  public static <C, R, E> Builder<C, R, E> builder(Service<C, R, E> service) {
+    return new Builder<>(Objects.requireNonNull(service, "service"));
+  }
+
+  /**
+   * Configures and starts clients; {@code seeds} is required.
+   *
+   * @param <C> the type of commands and queries
+   * @param <R> the result type
+   * @param <E> the event type
+   */
+  public static final class Builder<C, R, E> {
+
+    private final Service<C, R, E> service;
+    private List<Address> seeds = List.of();
+    private ClientOptions options = ClientOptions.defaults();
+    private @Nullable Supplier<SSLContext> tls;
+    private String user = "";
+    private Secret password = Secret.EMPTY;
+    private boolean isTrusted;
+    private boolean prefersLeader = true;
+    private SharedThreads.Lookup lookup = SharedThreads.SYSTEM;
+
+    private Builder(Service<C, R, E> service) {
+      this.service = service;
+    }
+
+    /**
+     * Sets the client ports of some members, as {@code host:port,host:port,…}. The client never
+     * forgets them, and resolves their names at each attempt.
+     *
+     * @throws IllegalArgumentException if an address is malformed
+     */
+    public Builder<C, R, E> seeds(String seeds) {
+      this.seeds =
+          Stream.of(seeds.split("[,\\s]+", -1))
+              .filter(it -> !it.isEmpty())
+              .map(Address::parse)
+              .distinct()
+              .toList();
+      return this;
+    }
+
+    /** Sets the options; the default is {@link ClientOptions#defaults}. */
+    public Builder<C, R, E> options(ClientOptions options) {
+      this.options = Objects.requireNonNull(options, "options");
+      return this;
+    }
+
+    /**
+     * Uses TLS 1.3, and presents a certificate. The files are read again when they change. With
+     * every kind of TLS, the certificate of a server must name the host that the client dials.
+     *
+     * @throws IOException if a file cannot be read or used
+     */
+    public Builder<C, R, E> tls(KeyFiles files) throws IOException {
+      return tls(RotatingContext.of(files));
+    }
+
+    /**
+     * Uses TLS 1.3 without a certificate of the client, which then needs a password.
+     *
+     * @param authorities the certificates of those who issue the servers' certificates; read once
+     * @throws IOException if the file cannot be read or used
+     */
+    public Builder<C, R, E> tls(Path authorities) throws IOException {
+      return tls(ClientContexts.trusting(authorities, Secret.EMPTY));
+    }
+
+    /** Uses TLS 1.3 with a context. */
+    public Builder<C, R, E> tls(SSLContext context) {
+      Objects.requireNonNull(context, "context");
+      return tls(() -> context);
+    }
+
+    /** Uses TLS 1.3 with a context that is asked for before each connection. */
+    public Builder<C, R, E> tls(Supplier<SSLContext> context) {
+      this.tls = Objects.requireNonNull(context, "context");
+      return this;
+    }
+
+    /** Sends the password of the user {@code default}. */
+    public Builder<C, R, E> password(Secret password) {
+      return password(Protocol.DEFAULT_USER, password);
+    }
+
+    /**
+     * Sends a user and a password.
+     *
+     * @throws IllegalArgumentException if the name is malformed, or the password empty or too long
+     */
+    public Builder<C, R, E> password(String user, Secret password) {
+      Protocol.checkLogin(user, password);
+      this.user = user;
+      this.password = password;
+      return this;
+    }
+
+    /** Allows plain text, the password included, to other addresses than loopback. */
+    public Builder<C, R, E> onTrustedNetwork() {
+      this.isTrusted = true;
+      return this;
+    }
+
+    /**
+     * Stays with the first seed that serves, until that fails. By default the client moves to the
+     * leader, which answers one hop sooner.
+     */
+    public Builder<C, R, E> stayWithFirstSeed() {
+      this.prefersLeader = false;
+      return this;
+    }
+
+    Builder<C, R, E> lookup(SharedThreads.Lookup lookup) {
+      this.lookup = lookup;
+      return this;
+    }
+
+    /**
+     * Starts a client, without waiting for a connection. If the servers refuse it, its operations
+     * fail with a {@link RefusedException}.
+     *
+     * @throws IllegalArgumentException if there is no seed
+     */
+    public PaxosClient<C, R, E> start() {
+      if (seeds.isEmpty()) {
+        throw new IllegalArgumentException(
+            "a remote client needs an address; call seeds(\"host:port,…\")");
+      }
+      Wire.Hello hello =
+          Wire.Hello.newBuilder()
+              .setVersion(Protocol.VERSION)
+              .setService(service.name())
+              .setUser(user)
+              .setPassword(ByteString.copyFromUtf8(password.reveal()))
+              .build();
+      long patienceMillis = Math.min(2000, Math.max(1000, options.ttl().toMillis() / 4));
+      DialOptions dial =
+          new DialOptions(
+              seeds,
+              Wire.ToServer.newBuilder().setHello(hello).build(),
+              tls,
+              isTrusted,
+              prefersLeader,
+              TimeUnit.MILLISECONDS.toNanos(patienceMillis),
+              lookup);
+      return LinkedClient.start(new RemoteLink<>(service, dial), options);
+    }
+  }
+}

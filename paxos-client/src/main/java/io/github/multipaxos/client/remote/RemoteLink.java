@@ -1,0 +1,221 @@
+package io.github.multipaxos.client.remote;
+
+import io.github.multipaxos.Consistency;
+import io.github.multipaxos.RejectedException;
+import io.github.multipaxos.RejectionReason;
+import io.github.multipaxos.client.Answer;
+import io.github.multipaxos.client.RefusedException;
+import io.github.multipaxos.client.Service;
+import io.github.multipaxos.client.logic.Link;
+import io.github.multipaxos.client.wire.Loops;
+import io.github.multipaxos.client.wire.Protocol;
+import io.github.multipaxos.session.SessionRequest;
+import io.github.multipaxos.session.SessionResponse;
+import io.github.multipaxos.watch.Update;
+import io.netty.channel.EventLoop;
+import java.time.Duration;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Flow;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
+
+/**
+ * The link of a client to the members over the network. It queues what cannot be sent yet. Its
+ * state belongs to one event loop.
+ *
+ * @param <C> the type of commands and queries
+ * @param <R> the result type
+ * @param <E> the event type
+ */
+final class RemoteLink<C, R, E> implements Link<C, R, E>, Navigator.Passenger {
+
+  private static final int MAX_WAITING = 10_000;
+
+  private final Service<C, R, E> service;
+  private final SharedThreads threads = SharedThreads.acquire();
+  private final EventLoop loop = threads.loops.next();
+  private final Navigator navigator;
+  private final Set<Call<?>> waiting = new LinkedHashSet<>();
+  private final Set<Call<?>> urgent = new LinkedHashSet<>();
+  private final Set<RemoteWatch<?>> unplaced = new LinkedHashSet<>();
+  private final AtomicBoolean isClosed = new AtomicBoolean();
+  private volatile Runnable onOtherCluster = () -> {};
+
+  /** Counts the clusters, so that nothing that was meant for one is sent to the next. */
+  private final AtomicInteger era = new AtomicInteger();
+
+  RemoteLink(Service<C, R, E> service, DialOptions options) {
+    this.service = service;
+    this.navigator = new Navigator(options, threads, loop);
+  }
+
+  @Override
+  public void start(Runnable onOtherCluster) {
+    this.onOtherCluster = onOtherCluster;
+    Loops.execute(loop, () -> navigator.start(this));
+  }
+
+  @Override
+  public CompletableFuture<SessionResponse<R>> propose(
+      SessionRequest<C> request, Duration timeout) {
+    return submit(Call.of(service, request, timeout));
+  }
+
+  @Override
+  public CompletableFuture<Answer<R>> query(Consistency level, C query, Duration timeout) {
+    return submit(Call.of(service, level, query, timeout));
+  }
+
+  private <T> CompletableFuture<T> submit(Call<T> call) {
+    int madeIn = era.get();
+    if (isClosed.get() || !Loops.execute(loop, () -> accept(call, madeIn))) {
+      call.fail(closed());
+    }
+    return call.result;
+  }
+
+  private void accept(Call<?> call, int madeIn) {
+    RefusedException refusal = navigator.wake();
+    if (isClosed.get()) {
+      call.fail(closed());
+    } else if (madeIn != era.get()) {
+      call.fail(otherCluster());
+    } else if (refusal != null && !call.isUrgent) {
+      call.fail(refusal);
+    } else if (waiting.size() >= MAX_WAITING && !call.isUrgent) {
+      call.fail(
+          new RejectedException(
+              RejectionReason.OVERLOADED,
+              MAX_WAITING + " requests of this client wait to be sent; retry after a pause"));
+    } else {
+      call.timer =
+          loop.schedule(
+              () -> expire(call), call.deadlineNanos - System.nanoTime(), TimeUnit.NANOSECONDS);
+      (call.isUrgent ? urgent : waiting).add(call);
+      sendWaiting();
+    }
+  }
+
+  private void expire(Call<?> call) {
+    waiting.remove(call);
+    urgent.remove(call);
+    if (call.server() != null) {
+      call.abandon(call.server() + " has not answered in time");
+    } else if (navigator.current() != null) {
+      call.abandon("the request timed out behind earlier requests of this client");
+    } else {
+      call.abandon("no member could be reached: " + navigator.describe());
+    }
+  }
+
+  @Override
+  public void sendWaiting() {
+    ServerConnection connection = navigator.current();
+    if (connection == null) {
+      return;
+    }
+    take(urgent).forEach(call -> connection.start(call, navigator.sessionsClusterId()));
+    take(unplaced).forEach(watch -> watch.moveTo(connection));
+    while (!waiting.isEmpty() && !connection.isEnded()) {
+      Call<?> call = waiting.iterator().next();
+      if (!connection.hasRoomFor(call)) {
+        return;
+      }
+      waiting.remove(call);
+      connection.start(call, navigator.sessionsClusterId());
+    }
+  }
+
+  private static <T> List<T> take(Set<T> all) {
+    if (all.isEmpty()) {
+      return List.of();
+    }
+    List<T> taken = List.copyOf(all);
+    all.clear();
+    return taken;
+  }
+
+  @Override
+  public Flow.Publisher<Update<E>> watch(String prefix, long afterSlot) {
+    return subscriber -> {
+      RemoteWatch<E> watch =
+          new RemoteWatch<>(
+              loop, service.events(), prefix, afterSlot, subscriber, unplaced::remove);
+      int madeIn = era.get();
+      subscriber.onSubscribe(watch);
+      if (!Loops.execute(loop, () -> place(watch, prefix, madeIn))) {
+        subscriber.onError(closed());
+      }
+    };
+  }
+
+  private void place(RemoteWatch<E> watch, String prefix, int madeIn) {
+    RuntimeException failure = isClosed.get() ? closed() : Protocol.refusalOf(prefix);
+    failure = failure == null ? navigator.wake() : failure;
+    if (failure != null) {
+      watch.fail(failure);
+    } else if (madeIn != era.get()) {
+      watch.fail(otherCluster());
+    } else {
+      unplaced.add(watch);
+      sendWaiting();
+    }
+  }
+
+  /** Keep-alives go on waiting: a refusal would end a session that the grace period may save. */
+  @Override
+  public void onRefused(RefusedException why) {
+    failWaiting(why);
+  }
+
+  @Override
+  public void onOtherCluster() {
+    failAll(otherCluster());
+    onOtherCluster.run();
+    era.incrementAndGet();
+  }
+
+  private static RejectedException otherCluster() {
+    return new RejectedException(
+        RejectionReason.DEADLINE, "the servers now belong to another cluster");
+  }
+
+  private void failWaiting(Throwable why) {
+    take(waiting).forEach(call -> call.fail(why));
+    take(unplaced).forEach(watch -> watch.fail(why));
+  }
+
+  private void failAll(Throwable why) {
+    take(urgent).forEach(call -> call.fail(why));
+    failWaiting(why);
+  }
+
+  @Override
+  public boolean hasOtherMembers() {
+    return true;
+  }
+
+  @Override
+  public void close() {
+    if (isClosed.compareAndSet(false, true)) {
+      Loops.execute(
+          loop,
+          () -> {
+            try {
+              navigator.close();
+              failAll(closed());
+            } finally {
+              SharedThreads.release(threads);
+            }
+          });
+    }
+  }
+
+  private static RejectedException closed() {
+    return new RejectedException(RejectionReason.STOPPED, "the client is closed");
+  }
+}

@@ -1,0 +1,68 @@
+package io.github.multipaxos.client.remote;
+
+import io.github.multipaxos.RejectedException;
+import io.github.multipaxos.client.RefusedException;
+import io.github.multipaxos.client.wire.Address;
+import java.util.concurrent.ThreadLocalRandom;
+import org.jspecify.annotations.Nullable;
+
+/** An address, and what a client has learnt about it. Used only by the client's event loop. */
+final class Route {
+
+  private static final long FIRST_PAUSE_NANOS = 50_000_000;
+  private static final long MAX_PAUSE_NANOS = 1_000_000_000;
+
+  final Address address;
+  final boolean isSeed;
+
+  /** The member that answered here, and the one that a server has announced; 0 for none. */
+  int node;
+
+  int announcedNode;
+
+  /** Which of the addresses of the name to try first. */
+  int turn;
+
+  @Nullable Dial dial;
+  @Nullable Throwable failure;
+  long notBeforeNanos = System.nanoTime();
+  private long pauseNanos = FIRST_PAUSE_NANOS;
+
+  Route(Address address, boolean isSeed) {
+    this.address = address;
+    this.isSeed = isSeed;
+  }
+
+  void onFailure(Throwable why) {
+    failure = why;
+    turn++;
+    if (why instanceof RefusedException) {
+      pauseNanos = MAX_PAUSE_NANOS;
+    }
+    notBeforeNanos =
+        System.nanoTime() + ThreadLocalRandom.current().nextLong(pauseNanos / 2, pauseNanos);
+    pauseNanos = Math.min(2 * pauseNanos, MAX_PAUSE_NANOS);
+  }
+
+  /** Only a ping ends the back-off, because a server may welcome a client and drop it at once. */
+  void onPing() {
+    pauseNanos = FIRST_PAUSE_NANOS;
+  }
+
+  /** Returns whether a server here knows the client, but could not serve it. */
+  boolean isBusy() {
+    return failure instanceof RejectedException;
+  }
+
+  boolean mayLeadTo(int member) {
+    return node == member || (node == 0 && announcedNode == member);
+  }
+
+  @Override
+  public String toString() {
+    if (failure != null) {
+      return address + " (" + failure.getMessage() + ")";
+    }
+    return address + (dial == null ? " (not tried yet)" : " (no answer yet)");
+  }
+}

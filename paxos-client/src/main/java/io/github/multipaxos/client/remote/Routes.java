@@ -1,0 +1,124 @@
+package io.github.multipaxos.client.remote;
+
+import io.github.multipaxos.client.RefusedException;
+import io.github.multipaxos.client.proto.Wire;
+import io.github.multipaxos.client.wire.Address;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/** The seeds and the announced addresses of a client. Used only by its event loop. */
+final class Routes {
+
+  private static final int MAX_ANNOUNCED = 255;
+  private static final long SLOW_NANOS = 1_000_000_000;
+
+  private final Map<Address, Route> routes = new LinkedHashMap<>();
+
+  Routes(List<Address> seeds) {
+    seeds.forEach(seed -> routes.put(seed, new Route(seed, true)));
+  }
+
+  /** Returns the seeds, and then the announced addresses. */
+  Collection<Route> all() {
+    return routes.values();
+  }
+
+  /** Replaces the announced addresses, and returns those that are dropped. */
+  List<Route> announce(Wire.Cluster cluster) {
+    Map<Address, Integer> announced = new LinkedHashMap<>();
+    for (Wire.Member member : cluster.getMembersList()) {
+      try {
+        if (announced.size() < MAX_ANNOUNCED) {
+          // Members on one machine are all announced with one address, which then tells nothing.
+          announced.merge(Address.parse(member.getAddress()), member.getNode(), (one, other) -> 0);
+        }
+      } catch (IllegalArgumentException e) {
+        // It was only a hint.
+      }
+    }
+    List<Route> dropped =
+        all().stream().filter(it -> !it.isSeed && !announced.containsKey(it.address)).toList();
+    dropped.forEach(it -> routes.remove(it.address));
+    announced
+        .keySet()
+        .forEach(address -> routes.computeIfAbsent(address, it -> new Route(it, false)));
+    all().forEach(it -> it.announcedNode = announced.getOrDefault(it.address, 0));
+    return dropped;
+  }
+
+  /**
+   * Returns the address to try next; null if all are being tried or backed off from. One that has
+   * not failed comes first, and among those that of the favourite member.
+   */
+  @Nullable Route next(int favourite, long nowNanos) {
+    return all().stream()
+        .filter(it -> it.dial == null && it.notBeforeNanos - nowNanos <= 0)
+        .min(
+            Comparator.comparing(
+                    (Route it) ->
+                        it.failure == null ? Long.MIN_VALUE : it.notBeforeNanos - nowNanos)
+                .thenComparing(it -> favourite == 0 || it.node != favourite))
+        .orElse(null);
+  }
+
+  /** Returns the time until the next back-off ends. */
+  long untilNext(long nowNanos) {
+    return all().stream()
+        .filter(it -> it.dial == null)
+        .mapToLong(it -> it.notBeforeNanos - nowNanos)
+        .min()
+        .orElse(Long.MAX_VALUE);
+  }
+
+  /** Returns the addresses that may lead to a member, the likeliest first. */
+  List<Route> toward(int member) {
+    return all().stream()
+        .filter(
+            it ->
+                it.mayLeadTo(member)
+                    || it.announcedNode == member
+                    || (it.node == 0 && it.announcedNode == 0))
+        .sorted(
+            Comparator.comparing((Route it) -> it.node != member)
+                .thenComparing(it -> !it.mayLeadTo(member)))
+        .toList();
+  }
+
+  boolean isAnyBusy() {
+    return all().stream().anyMatch(Route::isBusy);
+  }
+
+  /**
+   * Returns the refusal that the user should see, if any. A seed must have refused, and no other
+   * address may promise success. A client that has been served needs the refusal of all seeds,
+   * because one misconfigured member must not end its watches during an outage of the others.
+   */
+  @Nullable RefusedException refusal(boolean wasServed, long nowNanos) {
+    RefusedException first = null;
+    for (Route route : all()) {
+      boolean isSlow = route.dial != null && nowNanos - route.dial.startedNanos >= SLOW_NANOS;
+      if (route.isSeed && route.failure instanceof RefusedException refused) {
+        first = first == null ? refused : first;
+      } else if (route.isBusy()
+          || (route.isSeed && wasServed)
+          || (route.failure == null && !isSlow)) {
+        return null;
+      }
+    }
+    if (first == null) {
+      return null;
+    }
+    String message = "the client cannot connect: " + this;
+    return first.isDenied() ? RefusedException.denied(message) : RefusedException.invalid(message);
+  }
+
+  @Override
+  public String toString() {
+    return all().stream().map(Route::toString).collect(Collectors.joining(", "));
+  }
+}

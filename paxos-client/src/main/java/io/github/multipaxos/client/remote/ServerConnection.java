@@ -1,0 +1,283 @@
+package io.github.multipaxos.client.remote;
+
+import io.github.multipaxos.RejectedException;
+import io.github.multipaxos.RejectionReason;
+import io.github.multipaxos.client.RefusedException;
+import io.github.multipaxos.client.proto.Wire;
+import io.github.multipaxos.client.wire.FramedConnection;
+import io.github.multipaxos.client.wire.Messages;
+import io.github.multipaxos.client.wire.Protocol;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.handler.codec.DecoderException;
+import io.netty.handler.ssl.NotSslRecordException;
+import io.netty.util.concurrent.Future;
+import java.io.IOException;
+import java.security.cert.CertificateException;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.TimeUnit;
+import javax.net.ssl.SSLException;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The client's end of a connection: its calls and watches, and whether the server still shows signs
+ * of a quorum. Used only by the client's event loop.
+ */
+final class ServerConnection extends FramedConnection<Wire.ToClient> {
+
+  private static final Wire.ToServer PONG =
+      Wire.ToServer.newBuilder().setPong(Protocol.EMPTY).build();
+
+  /** The largest result or event, and the part of a slot before it. */
+  private static final int MAX_FRAME_BYTES = Protocol.MAX_RESULT_BYTES + (64 << 10);
+
+  private static final int MAX_WELCOME_BYTES = 128 << 10;
+  private static final String FOREIGN =
+      "it does not speak the protocol of clients; give the client port, not that of the members";
+
+  final Route route;
+  final Dial dial;
+  final Map<Long, Call<?>> calls = new HashMap<>();
+  final Map<Long, RemoteWatch<?>> watches = new HashMap<>();
+  private final DialOptions options;
+  private final Listener listener;
+  private Wire.Welcome welcome = Wire.Welcome.getDefaultInstance();
+  private boolean isWelcome;
+  private @Nullable Future<?> timer;
+  private long pingNanos;
+  private long pongNanos;
+  private long lastId;
+  private int requests;
+  private long bytes;
+
+  /** Hears what happens to connections. */
+  interface Listener {
+    void onWelcome(ServerConnection connection);
+
+    void onCluster(ServerConnection connection, Wire.Cluster cluster);
+
+    /** Reports that a ping, a reply or an update has been dealt with. */
+    void onProgress(ServerConnection connection);
+
+    /** Called once, before the calls and watches of the connection fail. */
+    void onClosed(ServerConnection connection, Throwable why);
+  }
+
+  ServerConnection(
+      Channel channel, Route route, Dial dial, DialOptions options, Listener listener) {
+    super(channel, Wire.ToClient.parser());
+    this.route = route;
+    this.dial = dial;
+    this.options = options;
+    this.listener = listener;
+  }
+
+  Wire.Welcome welcome() {
+    return welcome;
+  }
+
+  @Override
+  protected boolean admits(long length, boolean isWhole) {
+    if (length > (isWelcome ? MAX_FRAME_BYTES : MAX_WELCOME_BYTES)) {
+      onMalformed();
+    }
+    return !isEnded();
+  }
+
+  @Override
+  protected void onMalformed() {
+    close(
+        isWelcome
+            ? new IOException("it has sent a malformed frame")
+            : RefusedException.invalid(FOREIGN));
+  }
+
+  @Override
+  protected void onFrame(Wire.ToClient frame) {
+    if (frame.hasGoodbye()) {
+      RuntimeException why = Messages.exception(frame.getGoodbye());
+      close(isWelcome ? new IOException(why.getMessage()) : why);
+    } else if (isWelcome == frame.hasWelcome()) {
+      onMalformed();
+    } else {
+      switch (frame.getKindCase()) {
+        case WELCOME -> onWelcome(frame.getWelcome());
+        case REPLY -> onReply(frame.getReply());
+        case UPDATE -> onUpdate(frame.getUpdate());
+        case CLUSTER -> listener.onCluster(this, frame.getCluster());
+        case PING -> {
+          pingNanos = System.nanoTime();
+          route.onPing();
+        }
+        case GOODBYE, KIND_NOT_SET -> {}
+      }
+      listener.onProgress(this);
+    }
+  }
+
+  private void onWelcome(Wire.Welcome received) {
+    welcome = received;
+    isWelcome = true;
+    pingNanos = System.nanoTime();
+    pongNanos = pingNanos;
+    watchOver();
+    listener.onWelcome(this);
+  }
+
+  private void watchOver() {
+    long now = System.nanoTime();
+    long untilSilent = pingNanos + options.patienceNanos() - now;
+    if (untilSilent <= 0) {
+      close(
+          new IOException(
+              "it has shown no sign of a quorum for "
+                  + options.patienceNanos() / 1_000_000
+                  + " ms"));
+      return;
+    }
+    long pongEvery = TimeUnit.MILLISECONDS.toNanos(Math.max(100, welcome.getIdleMillis() / 3));
+    if (now - pongNanos >= pongEvery) {
+      pongNanos = now;
+      send(PONG);
+    }
+    timer =
+        channel
+            .eventLoop()
+            .schedule(
+                this::watchOver,
+                Math.min(untilSilent, pongEvery - (now - pongNanos)),
+                TimeUnit.NANOSECONDS);
+  }
+
+  boolean hasRoomFor(Call<?> call) {
+    return requests == 0
+        || (requests < welcome.getMaxRequests() && bytes + call.size <= welcome.getMaxBytes());
+  }
+
+  void start(Call<?> call, long clusterId) {
+    if (call.size > welcome.getMaxPayloadBytes()) {
+      call.fail(
+          new RejectedException(
+              RejectionReason.TOO_LARGE,
+              "the request has "
+                  + call.size
+                  + " bytes; send at most "
+                  + welcome.getMaxPayloadBytes()
+                  + ", or raise maxRequestBytes of the servers"));
+      return;
+    }
+    calls.put(++lastId, call);
+    count(call, 1);
+    send(call.sentTo(route.address, lastId, clusterId));
+  }
+
+  private void count(Call<?> call, int sign) {
+    if (!call.isUrgent) {
+      requests += sign;
+      bytes += (long) sign * call.size;
+    }
+  }
+
+  /** A call that has timed out keeps its room until here, as it does on the server. */
+  private void onReply(Wire.Reply reply) {
+    Call<?> call = calls.remove(reply.getId());
+    if (call == null) {
+      return;
+    }
+    count(call, -1);
+    if (reply.hasFailure()) {
+      RuntimeException failure = Messages.exception(reply.getFailure());
+      leaveIfGone(failure);
+      call.fail(failure);
+    } else {
+      call.complete(reply);
+    }
+  }
+
+  private void leaveIfGone(RuntimeException failure) {
+    if (Messages.meansGone(failure)) {
+      close(new IOException(failure.getMessage()));
+    }
+  }
+
+  long add(RemoteWatch<?> watch) {
+    watches.put(++lastId, watch);
+    return lastId;
+  }
+
+  private void onUpdate(Wire.Update update) {
+    RemoteWatch<?> watch = watches.get(update.getId());
+    if (watch != null && update.hasFailure()) {
+      RuntimeException failure = Messages.exception(update.getFailure());
+      watch.fail(failure);
+      leaveIfGone(failure);
+    } else if (watch != null) {
+      watch.onUpdate(update);
+    }
+  }
+
+  @Override
+  public void exceptionCaught(ChannelHandlerContext context, Throwable thrown) {
+    onFailure(thrown);
+  }
+
+  void onFailure(Throwable thrown) {
+    Throwable cause =
+        thrown instanceof DecoderException && thrown.getCause() != null
+            ? thrown.getCause()
+            : thrown;
+    String message =
+        Messages.harmless(Objects.requireNonNullElse(cause.getMessage(), cause.toString()));
+    if (isWelcome) {
+      close(new IOException("the connection failed: " + message));
+    } else if (cause instanceof NotSslRecordException) {
+      close(
+          RefusedException.denied(
+              "the client uses TLS, and the server does not; give both TLS, or neither"));
+    } else if (cause instanceof SSLException && message.contains("Received fatal alert")) {
+      close(
+          RefusedException.denied(
+              "the server ends the TLS handshake; check that the clients' authority has"
+                  + " issued the certificate of the client, and that it is valid: "
+                  + message));
+    } else if (cause instanceof SSLException && cause.getCause() instanceof CertificateException) {
+      close(
+          RefusedException.denied(
+              "the client does not trust the certificate of the server; check its dates, and"
+                  + " the authorities of the client: "
+                  + message));
+    } else {
+      close(new IOException("the handshake failed: " + message));
+    }
+  }
+
+  @Override
+  public void channelInactive(ChannelHandlerContext context) throws Exception {
+    super.channelInactive(context);
+    close(
+        new IOException(
+            isWelcome
+                ? "it has closed the connection"
+                : "it closed the connection without an answer; check that this is a client port"));
+  }
+
+  /** Closes the connection, and fails its calls and watches in a way that has them repeated. */
+  void close(Throwable why) {
+    if (!isEnded()) {
+      end();
+      if (timer != null) {
+        timer.cancel(false);
+      }
+      listener.onClosed(this, why);
+      String message = "the client has left " + route.address + ": " + why.getMessage();
+      List<Call<?>> lost = List.copyOf(calls.values());
+      calls.clear();
+      lost.forEach(call -> call.abandon(message));
+      List.copyOf(watches.values())
+          .forEach(watch -> watch.fail(new RejectedException(RejectionReason.DEADLINE, message)));
+    }
+  }
+}
