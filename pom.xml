@@ -110,7 +110,8 @@
     <build.directory.name>target</build.directory.name>
 
     <!-- Small heap and one collector thread: several JVMs share two cores in the process tests. -->
-    <argLine>-Xmx768m -XX:+UseSerialGC ${tests.compiler} -Djava.io.tmpdir=${java.io.tmpdir}</argLine>
+    <!-- Tests measure the heap, where three of four full collections would leave dead space. -->
+    <argLine>-Xmx768m -XX:+UseSerialGC -XX:MarkSweepAlwaysCompactCount=1 ${tests.compiler} -Djava.io.tmpdir=${java.io.tmpdir}</argLine>
     <!-- On two cores, the optimizing compiler takes more time from short tests than it saves them. -->
     <tests.compiler>-XX:TieredStopAtLevel=1</tests.compiler>
     <!-- Test classes run in JVMs side by side, each with ports of its own. Three keep two cores
