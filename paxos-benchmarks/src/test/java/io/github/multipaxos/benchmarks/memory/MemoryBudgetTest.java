@@ -19,6 +19,7 @@ import io.github.multipaxos.session.SessionMachine;
 import io.github.multipaxos.session.SessionReply;
 import java.io.InputStream;
 import java.lang.management.ManagementFactory;
+import java.lang.management.MemoryType;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
@@ -114,8 +115,15 @@ class MemoryBudgetTest {
     assertThat(machine.sessions()).isPositive(); // also keeps the table reachable until here
   }
 
+  /**
+   * Returns what a collection left. The current usage would include the allocation buffers that
+   * other threads have taken since. Needs MarkSweepAlwaysCompactCount=1, as in the root pom.xml.
+   */
   private static long usedBytes() {
     System.gc();
-    return ManagementFactory.getMemoryMXBean().getHeapMemoryUsage().getUsed();
+    return ManagementFactory.getMemoryPoolMXBeans().stream()
+        .filter(pool -> pool.getType() == MemoryType.HEAP)
+        .mapToLong(pool -> pool.getCollectionUsage().getUsed())
+        .sum();
   }
 }

@@ -16,9 +16,14 @@ class BallotRunsTest {
 
   private final BallotRuns runs = new BallotRuns();
 
+  /** The lowest reading, because another thread may take an allocation buffer before one. */
   private static long usedBytes() {
-    System.gc();
-    return Runtime.getRuntime().totalMemory() - Runtime.getRuntime().freeMemory();
+    long used = Long.MAX_VALUE;
+    for (int reading = 0; reading < 2; reading++) {
+      System.gc();
+      used = Math.min(used, Runtime.getRuntime().totalMemory() - Runtime.getRuntime().freeMemory());
+    }
+    return used;
   }
 
   static long numberOf(BallotRuns runs) {

@@ -10,6 +10,7 @@ import io.github.multipaxos.testkit.memory.MemoryDisk;
 import io.github.multipaxos.testkit.memory.MemoryLog;
 import io.github.multipaxos.testkit.memory.MemoryNetwork;
 import java.lang.management.ManagementFactory;
+import java.lang.management.MemoryType;
 import java.time.Duration;
 import java.util.Arrays;
 import org.junit.jupiter.api.Test;
@@ -27,9 +28,16 @@ class PendingMemoryTest {
     }
   }
 
+  /**
+   * Returns what a collection left. The current usage would include the allocation buffers that
+   * other threads have taken since. Needs MarkSweepAlwaysCompactCount=1, as in the root pom.xml.
+   */
   private static long usedBytes() {
     System.gc();
-    return ManagementFactory.getMemoryMXBean().getHeapMemoryUsage().getUsed();
+    return ManagementFactory.getMemoryPoolMXBeans().stream()
+        .filter(pool -> pool.getType() == MemoryType.HEAP)
+        .mapToLong(pool -> pool.getCollectionUsage().getUsed())
+        .sum();
   }
 
   private static long growthOfBatch(PaxosNode<Long, Long> node) {
