@@ -70,16 +70,18 @@ final class Ring<E> {
       if (!events.isEmpty()) {
         retain(new Slot<>(at.slot(), events, eventBytes));
         events.forEach(it -> idle.moveMatching(it.key(), woken));
+        advance(woken);
+        woken.forEach(this::idleIfCaughtUp); // those that begin after this slot
       }
       // By volume too, so that a watch can resume on another member before its slot is dropped.
       if (at.timeMillis() - progressMillis >= PROGRESS_MILLIS
           || bytesSinceProgress > maxBytes / 4) {
         progressMillis = at.timeMillis();
         bytesSinceProgress = 0;
+        // Idle cursors stay idle, or a late executor would cost them a gap.
         cursors.forEach(it -> it.isOwedProgress = true);
-        idle.moveAll(woken);
+        woken.addAll(cursors);
       }
-      advance(woken);
       applied = at.slot();
     }
     woken.forEach(it -> it.wake.run());
@@ -112,6 +114,7 @@ final class Ring<E> {
       bytes = 0;
       applied = at.slot();
       droppedThrough = at.slot();
+      cursors.forEach(this::idleIfCaughtUp);
     }
     woken.forEach(it -> it.wake.run());
   }
@@ -132,6 +135,14 @@ final class Ring<E> {
 
   synchronized void open(Cursor cursor) {
     cursors.add(cursor);
+    idleIfCaughtUp(cursor);
+  }
+
+  /** Does not wait for the next demand, because a subscriber may take its time to ask again. */
+  private void idleIfCaughtUp(Cursor cursor) {
+    if (cursor.afterSlot >= droppedThrough && slots.higherKey(cursor.afterSlot) == null) {
+      idle.add(cursor.prefix, cursor);
+    }
   }
 
   synchronized void close(Cursor cursor) {
@@ -145,23 +156,25 @@ final class Ring<E> {
 
   /** Moves a cursor on. Returns null if there is nothing; the cursor is woken when there is. */
   synchronized @Nullable Found<E> next(Cursor cursor) {
-    if (!cursors.contains(cursor) || idle.contains(cursor.prefix, cursor)) {
+    if (!cursors.contains(cursor)) {
       return null;
     }
-    if (cursor.afterSlot < droppedThrough) {
-      return new Notice<>(new Update.Gap<>(applied));
+    if (!idle.contains(cursor.prefix, cursor)) {
+      if (cursor.afterSlot < droppedThrough) {
+        return new Notice<>(new Update.Gap<>(applied));
+      }
+      Map.Entry<Long, Slot<E>> next = slots.higherEntry(cursor.afterSlot);
+      if (next != null) {
+        cursor.afterSlot = next.getKey();
+        idleIfCaughtUp(cursor);
+        return next.getValue();
+      }
+      idle.add(cursor.prefix, cursor);
     }
-    Map.Entry<Long, Slot<E>> next = slots.higherEntry(cursor.afterSlot);
-    if (next != null) {
-      cursor.afterSlot = next.getKey();
-      return next.getValue();
+    if (!cursor.isOwedProgress) {
+      return null;
     }
-    cursor.afterSlot = Math.max(cursor.afterSlot, applied);
-    if (cursor.isOwedProgress) {
-      cursor.isOwedProgress = false;
-      return new Notice<>(new Update.Progress<>(applied));
-    }
-    idle.add(cursor.prefix, cursor);
-    return null;
+    cursor.isOwedProgress = false;
+    return new Notice<>(new Update.Progress<>(applied));
   }
 }

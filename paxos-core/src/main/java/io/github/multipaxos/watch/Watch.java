@@ -89,7 +89,7 @@ final class Watch<E> implements Flow.Subscription {
   private void guarded(Runnable calls) {
     try {
       calls.run();
-    } catch (RuntimeException | Error e) {
+    } catch (Exception | Error e) { // other languages throw checked exceptions too
       fail(e);
     }
   }
@@ -97,12 +97,17 @@ final class Watch<E> implements Flow.Subscription {
   private void fail(Throwable failure) {
     if (!isOver) {
       cancel();
-      try {
-        subscriber.onError(failure);
-      } catch (RuntimeException e) {
-        Thread thread = Thread.currentThread();
-        thread.getUncaughtExceptionHandler().uncaughtException(thread, e);
-      }
+      last(() -> subscriber.onError(failure));
+    }
+  }
+
+  /** Sends the last signal. If that throws, the subscriber can no longer be told. */
+  private static void last(Runnable signal) {
+    try {
+      signal.run();
+    } catch (Exception | Error e) {
+      Thread thread = Thread.currentThread();
+      thread.getUncaughtExceptionHandler().uncaughtException(thread, e);
     }
   }
 
@@ -140,8 +145,10 @@ final class Watch<E> implements Flow.Subscription {
     } else if (found instanceof Ring.Notice<E> notice) {
       if (notice.update() instanceof Update.Gap) {
         deliver(notice.update());
-        cancel();
-        subscriber.onComplete();
+        if (!isOver) {
+          cancel();
+          last(subscriber::onComplete);
+        }
       } else if (notice.update().slot() > toldThrough) {
         deliver(notice.update());
       }
