@@ -130,9 +130,9 @@ public final class Timers<K extends Comparable<? super K>> {
     for (int left = data.readInt(); left > 0; left--) {
       long atMillis = data.readLong();
       int length = data.readInt();
-      byte[] key = data.readNBytes(length);
-      if (key.length < length) {
-        throw new EOFException("the timers in the snapshot are truncated");
+      byte[] key = data.readNBytes(Math.max(0, length));
+      if (key.length != length) {
+        throw new EOFException("the timers in the snapshot are truncated or damaged");
       }
       schedule(keys.decode(ByteBuffer.wrap(key).asReadOnlyBuffer()), atMillis);
     }

@@ -1,0 +1,194 @@
+package io.github.multipaxos.testkit.node;
+
+import static io.github.multipaxos.testkit.node.Alarms.allBut;
+import static io.github.multipaxos.testkit.node.Alarms.await;
+import static io.github.multipaxos.testkit.node.Alarms.leaderOf;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.github.multipaxos.Grant;
+import io.github.multipaxos.Registration;
+import io.github.multipaxos.testkit.memory.MemoryCluster;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+/** Tasks that run while their node leads. Only tests about elections have a second voter. */
+class LeaderTaskTest {
+
+  private final BlockingQueue<Run> runs = new LinkedBlockingQueue<>();
+  private MemoryCluster<Alarms, String, Long> cluster;
+
+  private record Run(int node, Grant grant, String rung, CompletableFuture<Void> interrupted) {
+    void assertEnds() {
+      interrupted.join();
+      grant.lost().join();
+      assertThat(grant.isValid()).isFalse();
+    }
+  }
+
+  @AfterEach
+  void close() {
+    cluster.close();
+  }
+
+  private Registration register(int id) {
+    Alarms alarms = cluster.machine(id);
+    return cluster.node(id).whileLeading(grant -> runUntilInterrupted(id, grant, alarms.rung));
+  }
+
+  private void runUntilInterrupted(int id, Grant grant, String rung) {
+    Run run = new Run(id, grant, rung, new CompletableFuture<>());
+    runs.add(run);
+    try {
+      new CountDownLatch(1).await();
+    } catch (InterruptedException e) {
+      run.interrupted.complete(null);
+    }
+  }
+
+  private void beginEpoch() {
+    cluster.join(2);
+    cluster.node(1).changeMembers(it -> it.addLearner(2, cluster.addressOf(2))).join();
+  }
+
+  @Test
+  void movesToTheNextLeaderWithAHigherTokenAndTheWholeState() throws Exception {
+    cluster = Alarms.cluster(3);
+    cluster.node(1).propose("before 0").join();
+    int first = leaderOf(cluster, 1, 2, 3);
+    for (int id = 1; id <= 3; id++) {
+      register(id);
+    }
+    Run old = runs.take();
+    long slot = cluster.node(first).propose("last 0").join();
+
+    cluster.isolate(old.node);
+
+    old.assertEnds();
+    leaderOf(cluster, allBut(old.node));
+    Run next = runs.take();
+    assertThat(next.grant.token()).isGreaterThan(old.grant.token());
+    if (next.grant.token() > slot) { // a slow machine may have had an election before the command
+      assertThat(next.rung).contains("last@");
+    }
+  }
+
+  @Test
+  void beginsAgainAfterAChangeOfTheMembers() throws Exception {
+    cluster = Alarms.cluster(1);
+    register(1);
+    Run old = runs.take();
+    await(old.grant::isValid);
+
+    beginEpoch();
+
+    old.assertEnds();
+    assertThat(runs.take().grant.token()).isGreaterThan(old.grant.token());
+  }
+
+  @Test
+  void waitsForTheRunOfTheEarlierTerm() throws Exception {
+    cluster = Alarms.cluster(1);
+    CompletableFuture<Void> mayReturn = new CompletableFuture<>();
+    BlockingQueue<Boolean> starts = new LinkedBlockingQueue<>();
+    cluster
+        .node(1)
+        .whileLeading(
+            grant -> {
+              starts.add(mayReturn.isDone());
+              mayReturn.join();
+            });
+    register(1);
+    starts.take();
+    runs.take();
+
+    beginEpoch();
+    runs.take(); // the other task shows that the next term has begun
+    cluster.node(1).propose("a 0").join();
+    mayReturn.complete(null);
+
+    assertThat(starts.take()).isTrue();
+  }
+
+  @Test
+  void hasReturnedWhenItsRegistrationOrItsNodeIsClosed() throws Exception {
+    cluster = Alarms.cluster(1);
+    Registration registration = register(1);
+    Run first = runs.take();
+    register(1);
+    Run second = runs.take();
+
+    registration.close();
+    registration.close();
+    assertThat(first.interrupted).isDone();
+    assertThat(second.interrupted).isNotDone();
+
+    cluster.node(1).close();
+    assertThat(second.interrupted).isDone();
+    register(1).close();
+    assertThat(runs).isEmpty();
+  }
+
+  @Test
+  void endsWhenItsNodeFails() throws Exception {
+    cluster = Alarms.cluster(1);
+    register(1);
+    Run run = runs.take();
+
+    cluster.machine(1).isFragile = true;
+    var unused = cluster.node(1).propose(Alarms.CRASH);
+
+    run.assertEnds();
+  }
+
+  @Test
+  void mayCloseItsOwnNode() throws Exception {
+    cluster = Alarms.cluster(1);
+    var node = cluster.node(1);
+
+    node.whileLeading(grant -> node.close());
+
+    assertThat(node.awaitStop()).isEmpty();
+  }
+
+  @Test
+  void runsAgainInItsTermAfterAnExceptionButNotAfterAReturn() throws Exception {
+    cluster = Alarms.cluster(1);
+    BlockingQueue<Grant> returning = new LinkedBlockingQueue<>();
+    cluster.node(1).whileLeading(returning::add);
+    Grant kept = returning.take();
+    AtomicInteger attempts = new AtomicInteger();
+    cluster
+        .node(1)
+        .whileLeading(
+            grant -> {
+              if (attempts.incrementAndGet() == 1) {
+                throw new IllegalStateException("a bug");
+              }
+              runUntilInterrupted(1, grant, "");
+            });
+
+    assertThat(runs.take().grant.token()).isEqualTo(kept.token());
+    assertThat(returning).isEmpty();
+    await(kept::isValid);
+    cluster.node(1).close();
+    kept.lost().join();
+  }
+
+  @Test
+  void neverLosesAGrantThatItHasClosed() throws Exception {
+    cluster = Alarms.cluster(1);
+    Registration registration = register(1);
+    Run run = runs.take();
+
+    run.grant.close();
+
+    assertThat(run.grant.isValid()).isFalse();
+    registration.close();
+    assertThat(run.grant.lost()).isNotDone();
+  }
+}
