@@ -35,6 +35,7 @@ final class ClientState<C, R, E> {
   private final CompletableFuture<Void> closed = new CompletableFuture<>();
   private volatile @Nullable LiveSession<C, R> session;
   private volatile boolean isClosing;
+  private volatile boolean hasChangedCluster;
 
   ClientState(Link<C, R, E> link, ClientOptions options, ClientClock clock, LongSupplier keys) {
     this.context =
@@ -49,6 +50,7 @@ final class ClientState<C, R, E> {
 
   private void onOtherCluster() {
     context.seenSlot().set(0);
+    hasChangedCluster = true;
     LiveSession<C, R> last = session;
     context
         .serial()
@@ -145,6 +147,8 @@ final class ClientState<C, R, E> {
               watch.start();
               if (isClosing) {
                 watch.fail(stopped());
+              } else if (hasChangedCluster && afterSlot > context.seenSlot().get()) {
+                watch.onOtherCluster(); // the slot may be from a query of the former cluster
               }
             });
   }

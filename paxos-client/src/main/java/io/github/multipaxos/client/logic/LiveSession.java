@@ -74,8 +74,9 @@ final class LiveSession<C, R> {
         this::onOpened,
         failure ->
             end(
-                failure instanceof RefusedException refused
-                    ? refused
+                failure instanceof RuntimeException lasting
+                        && (lasting instanceof RefusedException || isStopped(lasting))
+                    ? lasting
                     : noSession("no session could be opened: " + failure.getMessage())));
   }
 

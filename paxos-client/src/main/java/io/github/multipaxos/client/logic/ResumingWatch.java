@@ -80,6 +80,8 @@ final class ResumingWatch<E> implements Flow.Subscription {
 
     @Override
     public void onNext(Update<E> update) {
+      // At once: by the time that the task runs, the slot may be one of a former cluster.
+      context.onSeen(update.slot());
       ifCurrent(
           () -> {
             asked--;
@@ -143,7 +145,6 @@ final class ResumingWatch<E> implements Flow.Subscription {
     }
     if (update.slot() > afterSlot) {
       afterSlot = update.slot();
-      context.onSeen(afterSlot);
       demand--;
       undelivered++;
       signal(
@@ -179,13 +180,13 @@ final class ResumingWatch<E> implements Flow.Subscription {
   private void endWithGap(long slot) {
     if (end()) {
       signal(() -> subscriber.onNext(new Update.Gap<>(slot)));
-      signal(subscriber::onComplete);
+      signalLast(subscriber::onComplete);
     }
   }
 
   void fail(Throwable failure) {
     if (end()) {
-      signal(() -> subscriber.onError(failure));
+      signalLast(() -> subscriber.onError(failure));
     }
   }
 
@@ -212,9 +213,19 @@ final class ResumingWatch<E> implements Flow.Subscription {
             if (!isCancelled) {
               call.run();
             }
-          } catch (RuntimeException | Error e) {
+          } catch (Exception | Error e) { // other languages throw checked exceptions too
             cancel();
             subscriber.onError(e);
+          }
+        });
+  }
+
+  /** Sends the signal that no other may follow. What it throws is only logged. */
+  private void signalLast(Runnable call) {
+    delivery.execute(
+        () -> {
+          if (!isCancelled) {
+            call.run();
           }
         });
   }

@@ -53,7 +53,7 @@ public final class Serial implements Executor {
     do {
       try {
         tasks.remove().run();
-      } catch (RuntimeException | Error e) {
+      } catch (Exception | Error e) { // even a checked one must not stop the later tasks
         LOG.error("a callback of a client threw", e);
       }
     } while (waiting.decrementAndGet() > 0);

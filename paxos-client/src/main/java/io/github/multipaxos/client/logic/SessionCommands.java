@@ -154,14 +154,25 @@ final class SessionCommands<C, R> {
         },
         failure -> {
           onCompleted(sequence);
-          call.result.completeExceptionally(
-              retry.mayBeApplied() && !(failure instanceof PaxosException)
-                  ? new OutcomeUnknownException(
-                      UnknownOutcomeReason.DEADLINE,
-                      "an earlier attempt may have been applied; the last one failed: "
-                          + failure.getMessage())
-                  : failure);
+          call.result.completeExceptionally(retry.mayBeApplied() ? unknown(failure) : failure);
         });
+  }
+
+  /** Returns the failure of a command that an earlier attempt may have applied. */
+  private Throwable unknown(Throwable last) {
+    if (last instanceof OutcomeUnknownException unknown) {
+      if (closed == null || unknown.reason() != UnknownOutcomeReason.DEADLINE) {
+        return unknown;
+      }
+      boolean isStopped =
+          closed instanceof RejectedException why && why.reason() == RejectionReason.STOPPED;
+      return new OutcomeUnknownException(
+          isStopped ? UnknownOutcomeReason.STOPPED : UnknownOutcomeReason.NO_SESSION,
+          "the command may have been applied, and cannot be repeated: " + closed.getMessage());
+    }
+    return new OutcomeUnknownException(
+        UnknownOutcomeReason.DEADLINE,
+        "an earlier attempt may have been applied; the last one failed: " + last.getMessage());
   }
 
   private void onCompleted(long sequence) {

@@ -1,0 +1,212 @@
+package io.github.multipaxos.client.logic;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.github.multipaxos.Codec;
+import io.github.multipaxos.Moment;
+import io.github.multipaxos.OutcomeUnknownException;
+import io.github.multipaxos.RejectedException;
+import io.github.multipaxos.RejectionReason;
+import io.github.multipaxos.Snapshot;
+import io.github.multipaxos.UnknownOutcomeReason;
+import io.github.multipaxos.client.RefusedException;
+import io.github.multipaxos.session.OwningSessions;
+import io.github.multipaxos.session.OwningStateMachine;
+import io.github.multipaxos.session.SessionCommand.Exec;
+import io.github.multipaxos.session.SessionLimits;
+import io.github.multipaxos.session.SessionReply;
+import io.github.multipaxos.session.SessionReply.Applied;
+import io.github.multipaxos.session.SessionRequest;
+import java.io.InputStream;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Random;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class SessionCommandsTest extends WithFakeLink {
+
+  private List<CompletableFuture<String>> execMany(int count) {
+    return IntStream.rangeClosed(1, count).mapToObj(i -> client.exec("c" + i, MINUTE)).toList();
+  }
+
+  /** Returns a command whose first attempt got no reply, and whose second is pending. */
+  private CompletableFuture<String> repeated() {
+    var result = client.exec("a", Duration.ofSeconds(2));
+    link.only(Exec.class).fail(FakeLink.lost());
+    clock.advance(20);
+    return result;
+  }
+
+  @Test
+  void repeatsACommandUnderItsNumber() {
+    open();
+    var result = repeated();
+
+    assertThat(link.only(Exec.class).command()).isEqualTo(new Exec<>(ID, 1, 0, "a"));
+    link.only(Exec.class).reply(new Applied<>("done"));
+    assertThat(result).isCompletedWithValue("done");
+  }
+
+  @Test
+  void movesTheWindowOnlyWhenItsOldestCommandCompletes() {
+    open();
+    execMany(WINDOW + 2);
+    var sent = link.pending(Exec.class);
+    assertThat(sent).hasSize(WINDOW);
+
+    sent.get(1).reply(new Applied<>("2"));
+    sent.get(2).reply(new Applied<>("3"));
+    link.only(Exec.class).reply(new Applied<>("1"));
+
+    assertThat(link.pending(Exec.class))
+        .extracting(FakeLink.Proposal::command)
+        .containsExactly(new Exec<>(ID, 4, 3, "c4"), new Exec<>(ID, 5, 3, "c5"));
+  }
+
+  @Test
+  void neverSendsACommandThatTimedOutOrWasCancelledWhileItWaited() {
+    var timedOut = client.exec("a", Duration.ofMillis(100));
+    client.exec("b").cancel(false);
+    var unused = client.exec("c");
+    clock.advance(100);
+    open();
+
+    assertThat(reasonOf(timedOut)).isEqualTo(RejectionReason.DEADLINE);
+    assertThat(link.only(Exec.class).command()).isEqualTo(new Exec<>(ID, 1, 0, "c"));
+  }
+
+  @Test
+  void boundsTheCommandsThatWait() {
+    assertThat(execMany(10_000)).noneMatch(CompletableFuture::isDone);
+    assertThat(reasonOf(client.exec("more"))).isEqualTo(RejectionReason.OVERLOADED);
+  }
+
+  @Test
+  void waitsAsLongAsTheMemberAsks() {
+    open();
+    var unused = client.exec("a");
+    link.only(Exec.class)
+        .fail(new RejectedException(RejectionReason.OVERLOADED, "busy", Duration.ofSeconds(1)));
+
+    clock.advance(999);
+    assertThat(link.pending(Exec.class)).isEmpty();
+    clock.advance(1);
+    assertThat(link.pending(Exec.class)).hasSize(1);
+  }
+
+  @Test
+  void saysNotAppliedIfNoAttemptCanHaveBeen() {
+    open();
+    var large = client.exec("a");
+    link.only(Exec.class).fail(rejected(RejectionReason.TOO_LARGE));
+    assertThat(reasonOf(large)).isEqualTo(RejectionReason.TOO_LARGE);
+
+    var invalid = client.exec("b");
+    link.only(Exec.class).fail(RefusedException.invalid("no such seat"));
+    assertThat(failureOf(invalid)).isInstanceOf(RefusedException.class);
+
+    var expired = client.exec("c");
+    link.only(Exec.class).reply(EXPIRED);
+    assertThat(reasonOf(expired)).isEqualTo(RejectionReason.NO_SESSION);
+  }
+
+  @Test
+  void saysUnknownIfAnEarlierAttemptMayHaveBeenApplied() {
+    open();
+    var timedOut = repeated();
+    clock.advance(1980);
+    assertThat(reasonOf(timedOut)).isEqualTo(UnknownOutcomeReason.DEADLINE);
+
+    var large = repeated();
+    link.only(Exec.class).fail(rejected(RejectionReason.TOO_LARGE));
+    assertThat(failureOf(large)).isInstanceOf(OutcomeUnknownException.class);
+
+    var denied = repeated();
+    link.only(Exec.class).fail(RefusedException.denied("wrong password"));
+    assertThat(failureOf(denied)).isInstanceOf(OutcomeUnknownException.class);
+
+    var dropped = repeated();
+    link.only(Exec.class).reply(new SessionReply.ResultDropped<>());
+    assertThat(reasonOf(dropped)).isEqualTo(UnknownOutcomeReason.RESULT_LOST);
+
+    var expired = repeated();
+    link.only(Exec.class).reply(EXPIRED);
+    assertThat(reasonOf(expired)).isEqualTo(UnknownOutcomeReason.NO_SESSION);
+  }
+
+  @Test
+  void survivesAStoppedMemberOnlyIfThereAreOthers() {
+    open();
+    var result = client.exec("a");
+    link.only(Exec.class).fail(rejected(RejectionReason.STOPPED));
+    clock.advance(20);
+    link.hasOtherMembers = false;
+    link.only(Exec.class).fail(rejected(RejectionReason.STOPPED));
+
+    assertThat(reasonOf(result)).isEqualTo(RejectionReason.STOPPED);
+  }
+
+  private record Echo(List<String> applied) implements OwningStateMachine<String, String> {
+    @Override
+    public String apply(String command, Moment at) {
+      applied.add(command);
+      return command;
+    }
+
+    @Override
+    public Snapshot snapshot() {
+      return out -> {};
+    }
+
+    @Override
+    public void restore(InputStream in) {}
+  }
+
+  /** Requests are lost, rejected, delayed past their timeout, and applied without a reply. */
+  @ParameterizedTest
+  @ValueSource(ints = {1, 2, 3, 4, 5})
+  void appliesEachCommandAsItsOutcomeSays(int seed) {
+    Random random = new Random(seed);
+    List<String> applied = new ArrayList<>();
+    var limits = SessionLimits.defaults().withMaxInFlightCommands(WINDOW).withMaxTtlMillis(2000);
+    var cluster = new OwningSessions<>(new Echo(applied), Codec.strings(), limits);
+    List<CompletableFuture<String>> results = new ArrayList<>();
+    long slot = 0;
+    long millis = 0;
+    for (int step = 0; step < 3000; step++) {
+      if (random.nextInt(5) == 0) {
+        results.add(client.exec("c" + results.size(), Duration.ofMillis(random.nextInt(4000))));
+      }
+      if (!link.proposals.isEmpty() && step % 500 > 80) {
+        var proposal = link.proposals.remove(random.nextInt(link.proposals.size()));
+        switch (random.nextInt(8)) {
+          case 0 -> proposal.fail(rejected(RejectionReason.OVERLOADED));
+          case 1 -> proposal.fail(FakeLink.lost());
+          case 2 -> cluster.apply(proposal.request(), new Moment(++slot, millis));
+          default ->
+              proposal
+                  .result()
+                  .complete(cluster.apply(proposal.request(), new Moment(++slot, millis)));
+        }
+      }
+      clock.advance(40);
+      millis += 40;
+      cluster.apply(SessionRequest.tick(), new Moment(++slot, millis));
+    }
+    clock.advance(4000);
+
+    assertThat(applied).doesNotHaveDuplicates().hasSizeGreaterThan(100);
+    for (int i = 0; i < results.size(); i++) {
+      if (!results.get(i).isCompletedExceptionally()) {
+        assertThat(results.get(i)).isCompletedWithValue("c" + i);
+      } else if (reasonOf(results.get(i)) instanceof RejectionReason) {
+        assertThat(applied).doesNotContain("c" + i);
+      }
+    }
+  }
+}
