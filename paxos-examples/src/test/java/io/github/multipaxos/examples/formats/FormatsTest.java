@@ -30,6 +30,8 @@ class FormatsTest {
               WireFormats.all(),
               CodecFormats.all(),
               SessionFormats.all(),
+              OwningFormats.all(),
+              PartFormats.all(),
               RegisterFormats.all(),
               KvFormats.all())
           .flatMap(List::stream)
