@@ -17,6 +17,7 @@ import io.github.multipaxos.examples.kv.store.KvStateMachine.StateSummary;
 import io.github.multipaxos.examples.kv.store.Query;
 import io.github.multipaxos.examples.kv.store.Replies;
 import io.github.multipaxos.examples.kv.store.Reply;
+import io.github.multipaxos.examples.kv.store.TimeCommand;
 import io.github.multipaxos.model.ConfiguredMember.Kind;
 import io.github.multipaxos.model.Members;
 import io.github.multipaxos.model.NodeId;
@@ -37,16 +38,19 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
-/** A node of the key-value store: the state machine, its {@link PaxosNode} and the expiry timer. */
+/** A node of the key-value store: the state machine and its {@link PaxosNode}. */
 public final class KvNode implements KvStore, AutoCloseable {
 
   private static final Reply WAITING = new Reply.Status("WAITING");
+
+  /** Moves the replicated clock, so that keys expire on an idle cluster too. */
+  private static final SessionCommand<KvCommand> ADVANCE =
+      new SessionCommand.Plain<>(new TimeCommand.Advance());
 
   private final Members members;
   private final KvStateMachine machine;
   private final SessionMachine<KvCommand, Reply> sessions;
   private final PaxosNode<SessionCommand<KvCommand>, SessionReply<Reply>> node;
-  private final ExpiryTimer expiryTimer;
 
   private KvNode(
       Members members,
@@ -57,7 +61,6 @@ public final class KvNode implements KvStore, AutoCloseable {
     this.machine = machine;
     this.sessions = sessions;
     this.node = node;
-    this.expiryTimer = new ExpiryTimer(node, machine);
   }
 
   /**
@@ -111,7 +114,8 @@ public final class KvNode implements KvStore, AutoCloseable {
     PaxosNode.Builder<SessionCommand<KvCommand>, SessionReply<Reply>> builder =
         (settings.start() == Start.WITNESS
                 ? PaxosNode.<SessionCommand<KvCommand>, SessionReply<Reply>>witness()
-                : PaxosNode.builder(sessions, KvSessions.codec()))
+                : PaxosNode.builder(sessions, KvSessions.codec())
+                    .wakeUp(machine::earliestExpiryMillis, ADVANCE))
             .cluster(settings.cluster())
             .self(settings.id())
             .members(settings.members())
@@ -227,7 +231,6 @@ public final class KvNode implements KvStore, AutoCloseable {
 
   @Override
   public void close() {
-    expiryTimer.close();
     node.close();
   }
 }
