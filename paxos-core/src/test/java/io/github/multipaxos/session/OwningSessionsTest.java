@@ -75,7 +75,7 @@ class OwningSessionsTest {
 
     @Override
     public long digest() {
-      return 1 + tally.applied();
+      return 1L + tally.applied();
     }
 
     @Override
