@@ -229,8 +229,9 @@ public final class PaxosNode<C, R> implements AutoCloseable {
    *
    * <p>A deposed leader may learn that late, so tasks on two nodes can overlap: protect what they
    * write with {@link Grant#token}. That is a slot, so it is unrelated to {@link Tokens}, and after
-   * {@code paxos recover} or {@code restore} it can be lower than before. Closing the grant does
-   * not give up the leadership. Closing the registration waits up to five seconds for the task.
+   * {@code paxos recover} it can be lower than before; a backup and a restore make it rise again.
+   * Closing the grant does not give up the leadership. Closing the registration waits up to five
+   * seconds for the task.
    */
   public Registration whileLeading(LeaderTask task) {
     return node.whileLeading(required(task, "a task"));
@@ -472,7 +473,8 @@ public final class PaxosNode<C, R> implements AutoCloseable {
      *     nothing is. It is proposed again, once per tick at most, while the deadline stays due
      */
     public Builder<C, R> wakeUp(LongSupplier deadlineMillis, C command) {
-      required(command, "a command for wakeUp(…)");
+      // A command that cannot be encoded fails here, and not on the leader when it is due.
+      var unused = codec.encode(required(command, "a command for wakeUp(…)"));
       wakeUps.add(
           new Attachments.WakeUp<>(
               required(deadlineMillis, "a deadline for wakeUp(…)"), () -> command));

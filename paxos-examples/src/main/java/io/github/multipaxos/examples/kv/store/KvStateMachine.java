@@ -17,10 +17,10 @@ public final class KvStateMachine implements StateMachine<KvCommand, Reply> {
 
   private final KeySpace keys = new KeySpace();
 
-  /** Written by the apply thread after each command, read by the expiry timer. */
+  /** Written by the apply thread after each command, read by any thread. */
   private volatile long earliestExpiryMillis = Entry.NEVER;
 
-  /** Written by the apply thread before each command, read by the expiry timer. */
+  /** Written by the apply thread before each command, read by any thread. */
   private volatile long timeMillis;
 
   @Override
