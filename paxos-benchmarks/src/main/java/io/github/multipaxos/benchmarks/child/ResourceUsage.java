@@ -19,7 +19,7 @@ import java.util.stream.Stream;
  * @param peakBytes the peak resident memory, or the heap size if the system does not report it
  * @param writtenBytes the bytes written to disk, or -1 if the system does not report them
  */
-record ResourceUsage(
+public record ResourceUsage(
     long cpuNanos, long compilerNanos, long allocatedBytes, long peakBytes, long writtenBytes) {
 
   private static final Path STATUS = Path.of("/proc/self/status");
@@ -27,7 +27,7 @@ record ResourceUsage(
   private static final Path DISK = Path.of("/proc/self/io");
   private static final String WRITTEN = "write_bytes: ";
 
-  static ResourceUsage now() {
+  public static ResourceUsage now() {
     OperatingSystemMXBean system = ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class);
     return new ResourceUsage(
         system.getProcessCpuTime(), compilerSoFar(), allocatedSoFar(), peakSoFar(), writtenSoFar());

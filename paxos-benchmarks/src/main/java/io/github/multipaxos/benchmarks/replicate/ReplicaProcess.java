@@ -16,7 +16,7 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /** Starts and controls a process that runs replicas. */
-final class ReplicaProcess implements AutoCloseable {
+public final class ReplicaProcess implements AutoCloseable {
 
   private static final Duration REPLY_TIMEOUT = Duration.ofSeconds(90);
   private static final long CLOSE_SECONDS = 5;
@@ -39,8 +39,8 @@ final class ReplicaProcess implements AutoCloseable {
   }
 
   /** Starts a process. Use {@link #awaitReady} to wait until its replicas accept connections. */
-  static ReplicaProcess start(String name, List<Integer> ids, List<String> command, Path errors)
-      throws IOException {
+  public static ReplicaProcess start(
+      String name, List<Integer> ids, List<String> command, Path errors) throws IOException {
     Process process = new ProcessBuilder(command).redirectError(errors.toFile()).start();
     ReplicaProcess replica = new ReplicaProcess(name, ids, process, errors);
     Thread reader = new Thread(replica::read, "benchmark-answers-" + name);
@@ -66,16 +66,16 @@ final class ReplicaProcess implements AutoCloseable {
     return ids.contains(id);
   }
 
-  boolean isAlive() {
+  public boolean isAlive() {
     return process.isAlive();
   }
 
-  void awaitReady() throws FailedRunException, InterruptedException {
+  public void awaitReady() throws FailedRunException, InterruptedException {
     expect("ready");
   }
 
   /** Sends a request and waits for the reply, which must have the expected verb. */
-  Line call(Line request, String expected) throws FailedRunException, InterruptedException {
+  public Line call(Line request, String expected) throws FailedRunException, InterruptedException {
     send(request);
     return expect(expected);
   }
@@ -134,7 +134,7 @@ final class ReplicaProcess implements AutoCloseable {
   }
 
   /** Kills the process with SIGKILL. */
-  void kill() throws InterruptedException {
+  public void kill() throws InterruptedException {
     process.destroyForcibly();
     process.waitFor(CLOSE_SECONDS, TimeUnit.SECONDS);
   }

@@ -33,15 +33,20 @@ public final class Table {
     List<List<String>> rows = new ArrayList<>();
     rows.add(HEADER);
     summaries.forEach(summary -> rows.add(row(summary)));
-    int[] widths = new int[HEADER.size()];
+    return aligned(rows, TEXT_COLUMNS);
+  }
+
+  /** Returns the lines of a table whose first row is its header. Text columns come first. */
+  public static List<String> aligned(List<List<String>> rows, int textColumns) {
+    int[] widths = new int[rows.get(0).size()];
     for (List<String> row : rows) {
       for (int i = 0; i < widths.length; i++) {
         widths[i] = Math.max(widths[i], row.get(i).length());
       }
     }
     List<String> lines = new ArrayList<>();
-    rows.forEach(row -> lines.add(line(row, widths)));
-    lines.add(1, rule(widths));
+    rows.forEach(row -> lines.add(line(row, widths, textColumns)));
+    lines.add(1, rule(widths, textColumns));
     return lines;
   }
 
@@ -73,21 +78,21 @@ public final class Table {
         Locale.ROOT, "%.2f (%.2f..%.2f)", ratio.median(), ratio.min(), ratio.max());
   }
 
-  private static String line(List<String> row, int[] widths) {
+  private static String line(List<String> row, int[] widths, int textColumns) {
     StringBuilder line = new StringBuilder("|");
     for (int i = 0; i < widths.length; i++) {
       String pad = " ".repeat(widths[i] - row.get(i).length());
       line.append(' ');
-      line.append(i < TEXT_COLUMNS ? row.get(i) + pad : pad + row.get(i));
+      line.append(i < textColumns ? row.get(i) + pad : pad + row.get(i));
       line.append(" |");
     }
     return line.toString();
   }
 
-  private static String rule(int[] widths) {
+  private static String rule(int[] widths, int textColumns) {
     StringBuilder line = new StringBuilder("|");
     for (int i = 0; i < widths.length; i++) {
-      line.append("-".repeat(widths[i] + 1)).append(i < TEXT_COLUMNS ? "-|" : ":|");
+      line.append("-".repeat(widths[i] + 1)).append(i < textColumns ? "-|" : ":|");
     }
     return line.toString();
   }
