@@ -38,6 +38,14 @@
       <artifactId>paxos-operations</artifactId>
     </dependency>
     <dependency>
+      <groupId>io.github.multipaxos</groupId>
+      <artifactId>paxos-client</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.github.multipaxos</groupId>
+      <artifactId>paxos-coordination</artifactId>
+    </dependency>
+    <dependency>
       <groupId>io.micrometer</groupId>
       <artifactId>micrometer-registry-prometheus</artifactId>
     </dependency>
@@ -136,10 +144,16 @@
         <!-- Otherwise a later build without the adapters finds a stale list of them. -->
         <build.directory.name>target/peers</build.directory.name>
         <aeron.version>1.51.0</aeron.version>
+        <curator.version>5.9.0</curator.version>
+        <dropwizard-metrics.version>4.2.40</dropwizard-metrics.version>
+        <!-- Older versions need Netty 4.1. -->
+        <jetcd.version>0.8.6</jetcd.version>
         <jgroups-raft.version>1.1.4.Final</jgroups-raft.version>
         <!-- 1.4.1 names a parent that Maven Central does not have. -->
         <jraft.version>1.3.15.bugfix</jraft.version>
         <ratis.version>3.3.0</ratis.version>
+        <snappy.version>1.1.10.12</snappy.version>
+        <zookeeper.version>3.9.6</zookeeper.version>
       </properties>
       <dependencies>
         <dependency>
@@ -173,6 +187,39 @@
           <artifactId>ratis-metrics-default</artifactId>
           <version>${ratis.version}</version>
         </dependency>
+        <dependency>
+          <groupId>org.apache.curator</groupId>
+          <artifactId>curator-recipes</artifactId>
+          <version>${curator.version}</version>
+        </dependency>
+        <dependency>
+          <groupId>org.apache.zookeeper</groupId>
+          <artifactId>zookeeper</artifactId>
+          <version>${zookeeper.version}</version>
+          <exclusions>
+            <exclusion>
+              <!-- Netty would find it, and the TLS of paxos-tls could differ between the jars. -->
+              <groupId>io.netty</groupId>
+              <artifactId>netty-tcnative-boringssl-static</artifactId>
+            </exclusion>
+          </exclusions>
+        </dependency>
+        <dependency>
+          <!-- ZooKeeper's server needs this and the next, but leaves them to its distribution. -->
+          <groupId>io.dropwizard.metrics</groupId>
+          <artifactId>metrics-core</artifactId>
+          <version>${dropwizard-metrics.version}</version>
+        </dependency>
+        <dependency>
+          <groupId>org.xerial.snappy</groupId>
+          <artifactId>snappy-java</artifactId>
+          <version>${snappy.version}</version>
+        </dependency>
+        <dependency>
+          <groupId>io.etcd</groupId>
+          <artifactId>jetcd-core</artifactId>
+          <version>${jetcd.version}</version>
+        </dependency>
       </dependencies>
       <build>
         <plugins>
@@ -198,6 +245,15 @@
                 </configuration>
               </execution>
             </executions>
+          </plugin>
+          <plugin>
+            <artifactId>maven-compiler-plugin</artifactId>
+            <configuration>
+              <compilerArgs combine.children="append">
+                <!-- ZooKeeper's classes name annotations that are not among its dependencies. -->
+                <arg>-Xlint:-classfile</arg>
+              </compilerArgs>
+            </configuration>
           </plugin>
         </plugins>
       </build>

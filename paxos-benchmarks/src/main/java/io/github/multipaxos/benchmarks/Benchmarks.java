@@ -3,6 +3,8 @@ package io.github.multipaxos.benchmarks;
 import io.github.multipaxos.benchmarks.child.ReplicaCommand;
 import io.github.multipaxos.benchmarks.lag.LagCommand;
 import io.github.multipaxos.benchmarks.line.Commands;
+import io.github.multipaxos.benchmarks.locks.LockLimitsCommand;
+import io.github.multipaxos.benchmarks.locks.LocksCommand;
 import io.github.multipaxos.benchmarks.open.OpenCommand;
 import io.github.multipaxos.benchmarks.open.ReopenCommand;
 import io.github.multipaxos.benchmarks.replicate.ReplicateCommand;
@@ -21,12 +23,14 @@ import picocli.CommandLine.Spec;
       LagCommand.class,
       OpenCommand.class,
       TransferCommand.class,
+      LocksCommand.class,
+      LockLimitsCommand.class,
       ReplicaCommand.class,
       ReopenCommand.class
     },
     description =
         "Measures the throughput and latency of replicated commands, the lag of followers, the"
-            + " time to open a log, and catch-up over slow lines.")
+            + " time to open a log, catch-up over slow lines, and the lock service.")
 public final class Benchmarks implements Runnable {
 
   @CommandLine.Option(names = "--help", usageHelp = true, description = "Print this help and exit.")
@@ -49,6 +53,7 @@ public final class Benchmarks implements Runnable {
   @Override
   public void run() {
     throw new ParameterException(
-        spec.commandLine(), "missing command; use replicate, lag, open, transfer or --help");
+        spec.commandLine(),
+        "missing command; use replicate, lag, open, transfer, locks, lock-limits or --help");
   }
 }

@@ -1,0 +1,8 @@
+/**
+ * The commands {@code locks} and {@code lock-limits}. Both start a {@code LockCluster}, whose
+ * servers and clients are processes of {@code LockProcess}.
+ */
+@NullMarked
+package io.github.multipaxos.benchmarks.locks;
+
+import org.jspecify.annotations.NullMarked;
