@@ -95,21 +95,33 @@ final class Clients<C, R> {
       C command,
       Duration timeout,
       Consumer<Boolean> whenDone) {
+    var unused = submit(client, process, command, timeout, whenDone);
+  }
+
+  /** Works like {@link #propose}, and returns the outcome. */
+  CompletableFuture<PlacedResult<R>> submit(
+      int client,
+      SimulatedProcess<C, R> process,
+      C command,
+      Duration timeout,
+      Consumer<Boolean> whenDone) {
     requirePreserved(command);
     OperationTracker.TrackedOperation operation = begin(client, command);
     world.reference().onProposed(operation.number(), command);
     SteppedNode<NumberedCommand<C>, PlacedResult<R>> node = process.node();
-    node.propose(new NumberedCommand<>(operation.number(), command), timeout)
-        .whenComplete(
-            completing(
-                operation,
-                whenDone,
-                placed -> {
-                  world.operations().onAnswered(operation, placed.place());
-                  noteAnswered();
-                  world.observer().onAnswer(operation.number(), placed.result(), nanos());
-                }));
+    CompletableFuture<PlacedResult<R>> outcome =
+        node.propose(new NumberedCommand<>(operation.number(), command), timeout)
+            .whenComplete(
+                completing(
+                    operation,
+                    whenDone,
+                    placed -> {
+                      world.operations().onAnswered(operation, placed.place());
+                      noteAnswered();
+                      world.observer().onAnswer(operation.number(), placed.result(), nanos());
+                    }));
     process.wake();
+    return outcome;
   }
 
   /**

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
@@ -72,6 +73,11 @@ final class LivenessPhase<C, R> {
   }
 
   void run(Runner runner) {
+    run(runner, healthy -> {});
+  }
+
+  /** Runs the phase, and lets other clients finish their work on the replicas of the core. */
+  void run(Runner runner, Consumer<List<SimulatedNode<C, R>>> finishWork) {
     if (world.faults().has(Fault.MEMBERSHIP_CHANGE)) {
       finishChanges(runner);
       if (random.chance(0.5)) { // so that the core has to elect a leader
@@ -93,12 +99,15 @@ final class LivenessPhase<C, R> {
         () -> "no leader in " + describe());
     answer(runner, ANSWER_TIMEOUTS * electionNanos + catchUpNanos);
     isWriting = false;
+    finishWork.accept(replicas());
+    world.wakeUps().finish(runner, ANSWER_TIMEOUTS * electionNanos + catchUpNanos);
     runner.until(
         AGREEMENT_TIMEOUT.toNanos() + catchUpNanos,
         this::agrees,
         () -> "no agreement in " + describe());
     // A short run has too few commands for the periodic comparison.
     replicas().forEach(node -> node.process().orElseThrow().stateMachine().compareLastState());
+    world.feeds().finish(runner, replicas().stream().map(SimulatedNode::id).toList());
     Ballot ballot = leadingBallot();
     long sinceMillis = world.times().latestMillis();
     long sinceNanos = world.timeline().nanos();

@@ -22,6 +22,7 @@ final class Machines<C, R> {
   private final Releases releases;
   private final List<SimulatedNode<C, R>> nodes = new ArrayList<>();
   private int newestId;
+  private long wallStepMillis;
 
   /** Creates an instance without machines. Those that are added later draw from this source. */
   Machines(World<C, R> world, RandomSource membersRandom, Releases releases) {
@@ -70,8 +71,22 @@ final class Machines<C, R> {
       SimulatedNode<C, R> node =
           new SimulatedNode<>(world, NodeId.of(id), members(known), true, membersRandom.fork());
       nodes.add(node);
+      if (wallStepMillis != 0) {
+        step(node, wallStepMillis);
+      }
       node.start();
     }
+  }
+
+  /** Moves the wall clocks of all machines, also of those that are added later. */
+  void stepWallClocks(long millis) {
+    wallStepMillis += millis;
+    nodes.forEach(node -> step(node, millis));
+  }
+
+  private void step(SimulatedNode<C, R> node, long millis) {
+    node.clock().jump(millis);
+    world.times().onSet(node.id());
   }
 
   /** Removes a machine permanently, with its disk. */

@@ -40,7 +40,7 @@ final class OtherCluster<C, R> {
     Faults faults = Faults.none().with(Fault.WRONG_ADDRESS, 1);
     this.other =
         new World<>(
-            new Plan<>(own.plan().application(), line, faults, new RunObserver<>() {}),
+            new Plan<>(own.plan().application(), line, faults, new RunObserver<>() {}, null),
             own.timeline());
     this.clients = new Clients<>(other, random.fork());
   }

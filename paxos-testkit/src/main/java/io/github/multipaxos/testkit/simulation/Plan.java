@@ -2,9 +2,14 @@ package io.github.multipaxos.testkit.simulation;
 
 import io.github.multipaxos.Codec;
 import io.github.multipaxos.StateMachine;
+import io.github.multipaxos.testkit.simulation.engine.Servers;
+import io.github.multipaxos.testkit.simulation.engine.Workload;
+import io.github.multipaxos.watch.Feed;
+import java.util.List;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -16,12 +21,14 @@ import org.jspecify.annotations.Nullable;
  * @param line the seed, the duration, and the numbers of nodes and clients
  * @param faults the faults, or null to draw them from the seed
  * @param observer observes the run
+ * @param workload creates further clients, or is null
  */
 record Plan<C, R>(
     Application<C, R> application,
     SeedLine line,
     @Nullable Faults faults,
-    RunObserver<C, R> observer) {
+    RunObserver<C, R> observer,
+    @Nullable Function<Servers<StateMachine<C, R>, C, R>, Workload> workload) {
 
   private static final long NANOS_PER_MILLI = 1_000_000;
 
@@ -33,13 +40,23 @@ record Plan<C, R>(
    * @param command draws a command that a client proposes
    * @param digest returns a value that is equal for equal states
    * @param reads what clients read
+   * @param wakeUps its sources of deadlines
+   * @param watched its feeds, once for each prefix that is watched
    */
   record Application<C, R>(
       Supplier<? extends StateMachine<C, R>> machine,
       Codec<C> codec,
       Function<RandomSource, C> command,
       Function<? super StateMachine<C, R>, Object> digest,
-      ReadPlan<C, R> reads) {}
+      ReadPlan<C, R> reads,
+      List<WakeUp<C, R>> wakeUps,
+      List<Watched<C, R>> watched) {}
+
+  /** A source of deadlines, and the command that the leader proposes when one is due. */
+  record WakeUp<C, R>(ToLongFunction<StateMachine<C, R>> deadlineMillis, C command) {}
+
+  /** A feed, and a prefix of its keys. */
+  record Watched<C, R>(Function<StateMachine<C, R>, Feed<?>> feed, String prefix) {}
 
   /**
    * The reads of clients, which do not go through the log.
@@ -60,6 +77,6 @@ record Plan<C, R>(
   }
 
   Plan<C, R> with(SeedLine other) {
-    return new Plan<>(application, other, faults, observer);
+    return new Plan<>(application, other, faults, observer, workload);
   }
 }

@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -45,6 +46,7 @@ final class Reference<C, R> {
   private final List<Integer> placeAfterSlot = new ArrayList<>(List.of(0));
   private final Set<Long> numbers = new HashSet<>();
   private final Map<NodeId, Long> boots = new TreeMap<>();
+  private Consumer<Moment> listener = at -> {};
   private long timeMillis;
   private int commandVersion = 1;
 
@@ -83,6 +85,11 @@ final class Reference<C, R> {
     proposed.put(number, command);
   }
 
+  /** Sets what is called after each command. */
+  void afterEachCommand(Consumer<Moment> listener) {
+    this.listener = listener;
+  }
+
   /** Applies the decree of the next slot. */
   void apply(long slot, Decree decree) {
     if (decree instanceof CommandBatch batch) {
@@ -100,6 +107,7 @@ final class Reference<C, R> {
                 wanted == null ? numbered.command() : wanted,
                 at,
                 encoded(command)));
+        listener.accept(at);
         if (applied.size() % DIGEST_PLACES == 0) {
           digests.add(digest.apply(machine));
         }

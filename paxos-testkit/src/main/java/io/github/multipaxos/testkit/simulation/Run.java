@@ -1,6 +1,7 @@
 package io.github.multipaxos.testkit.simulation;
 
 import io.github.multipaxos.testkit.simulation.engine.Timeline;
+import io.github.multipaxos.testkit.simulation.engine.Workload;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -66,13 +67,17 @@ final class Run<C, R> implements LivenessPhase.Runner {
     world.nodes().forEach(SimulatedNode::start);
     faultInjector.start();
     clients.start();
+    WorkloadRun<C, R> servers = new WorkloadRun<>(world, clients);
+    Optional<Workload> workload = Optional.ofNullable(plan.workload()).map(it -> it.apply(servers));
+    workload.ifPresent(it -> world.reference().afterEachCommand(it::onApplied));
+    workload.ifPresent(Workload::start);
     other.ifPresent(OtherCluster::start);
     new RecoveryCheck(world).runWithChecks(this, plan.durationNanos());
     faultInjector.stop();
     clients.stop();
     other.ifPresent(OtherCluster::stop);
     phase = Phase.LIVENESS;
-    livenessPhase.run(this);
+    livenessPhase.run(this, healthy -> workload.ifPresent(it -> servers.finish(it, healthy, this)));
     phase = Phase.AUDIT;
     new Audit(world).run();
     phase = Phase.OTHER_CLUSTER;

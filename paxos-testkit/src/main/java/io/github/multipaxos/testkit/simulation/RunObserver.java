@@ -29,6 +29,16 @@ public interface RunObserver<C, R> {
   /** A node that starts has read its log, with these records and marks of lost records. */
   default void onLogRead(NodeId node, List<LogRecord> found) {}
 
+  /**
+   * A term begins on a node, in which {@code PaxosNode.whileLeading} would run its task with this
+   * token. The term of a deposed leader may overlap those of its successors, and even begin after
+   * them.
+   */
+  default void onTermStart(NodeId node, long token) {}
+
+  /** A term ends: its leader task would be interrupted, or its process has ended. */
+  default void onTermEnd(NodeId node, long token) {}
+
   /** A client starts an operation. */
   default void onRequest(long operation, int client, @Nullable C command, long nanos) {}
 

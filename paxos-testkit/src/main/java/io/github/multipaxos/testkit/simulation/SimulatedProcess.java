@@ -1,10 +1,12 @@
 package io.github.multipaxos.testkit.simulation;
 
+import io.github.multipaxos.model.Ballot;
 import io.github.multipaxos.model.ClusterConfiguration;
 import io.github.multipaxos.model.ClusterId;
 import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.model.Role;
 import io.github.multipaxos.model.WantedMembers;
+import io.github.multipaxos.node.base.Attachments;
 import io.github.multipaxos.node.base.NoStateMachine;
 import io.github.multipaxos.node.base.NodeSettings;
 import io.github.multipaxos.node.host.SteppedNode;
@@ -51,6 +53,8 @@ final class SimulatedProcess<C, R> {
   private boolean isApplyPlanned;
   private long busyUntilNanos;
   private Role role = Role.FOLLOWER;
+  private Ballot ballot = Ballot.NONE;
+  private long leaderToken;
 
   /**
    * Starts a process.
@@ -63,10 +67,23 @@ final class SimulatedProcess<C, R> {
     this.stateMachine = new CheckedStateMachine<>(world, machine.id());
     this.delays = new DelayCheck(machine.id(), world.config());
     this.transfers = new TransferCheck(machine.id(), world.config(), machine.clock());
-    this.node = SteppedNode.start(settings(), this::read, this::observe, machine::appliesInline);
+    this.node =
+        SteppedNode.start(
+            settings().with(attachments()), this::read, this::observe, machine::appliesInline);
     tick();
     watch();
     planApply();
+    if (!machine.isWitness()) {
+      world.feeds().watch(machine.id(), this);
+    }
+  }
+
+  private Attachments<NumberedCommand<C>> attachments() {
+    return machine.isWitness()
+        ? Attachments.none()
+        : new Attachments<>(
+            world.wakeUps().of(stateMachine.machine()),
+            world.feeds().feedsOf(stateMachine.machine()));
   }
 
   private NodeSettings<NumberedCommand<C>, PlacedResult<R>> settings() {
@@ -168,11 +185,13 @@ final class SimulatedProcess<C, R> {
   void end() {
     isOver = true;
     node.crash("the process is gone");
+    observeTerm();
   }
 
   // Scheduling
 
-  private void after(long nanos, Runnable task) {
+  /** Runs a task in this process after some true time. */
+  void after(long nanos, Runnable task) {
     world.timeline().after(nanos, () -> whenRunning(task));
   }
 
@@ -342,6 +361,7 @@ final class SimulatedProcess<C, R> {
     } catch (RuntimeException e) {
       throw new SimulationFailure("I18", "node " + machine.id() + " throws " + e.getMessage(), e);
     }
+    observeTerm();
     Optional<String> failure = node.failure();
     if (failure.isPresent() && !isOver) {
       machine.onHalted(failure.get());
@@ -349,6 +369,18 @@ final class SimulatedProcess<C, R> {
   }
 
   // Checks
+
+  private void observeTerm() {
+    long ended = leaderToken;
+    leaderToken = node.leaderToken();
+    if (leaderToken != ended && ended != 0) {
+      world.observer().onTermEnd(machine.id(), ended);
+    }
+    if (leaderToken != ended && leaderToken != 0) {
+      world.leaderTokens().onTerm(machine.id(), ballot, leaderToken);
+      world.observer().onTermStart(machine.id(), leaderToken);
+    }
+  }
 
   private void observeLease(ProtocolCore core, Effects effects) {
     if (!world.config().leaseDuration().isZero()) {
@@ -361,6 +393,7 @@ final class SimulatedProcess<C, R> {
 
   private void observe(ProtocolCore core, List<Event> events, Effects effects) {
     role = core.role();
+    ballot = core.leader();
     observeLease(core, effects);
     world.steps().onStep(machine.id(), effects);
     machine.memory().requirePromised(core.promised());

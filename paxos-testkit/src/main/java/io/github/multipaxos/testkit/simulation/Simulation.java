@@ -2,14 +2,21 @@ package io.github.multipaxos.testkit.simulation;
 
 import io.github.multipaxos.Codec;
 import io.github.multipaxos.StateMachine;
+import io.github.multipaxos.testkit.simulation.engine.Servers;
+import io.github.multipaxos.testkit.simulation.engine.Workload;
+import io.github.multipaxos.watch.Feed;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.EnumSet;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.function.ToLongFunction;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -49,6 +56,13 @@ public final class Simulation<M extends StateMachine<C, R>, C, R> {
   private final @Nullable Faults faults;
   private final Plan.ReadPlan<C, R> reads;
   private final RunObserver<C, R> observer;
+  private final Parts<C, R> parts;
+
+  /** What only some simulations have. */
+  private record Parts<C, R>(
+      List<Plan.WakeUp<C, R>> wakeUps,
+      List<Plan.Watched<C, R>> watched,
+      @Nullable Function<Servers<StateMachine<C, R>, C, R>, Workload> workload) {}
 
   private Simulation(
       Supplier<M> machine,
@@ -58,7 +72,8 @@ public final class Simulation<M extends StateMachine<C, R>, C, R> {
       SeedLine line,
       @Nullable Faults faults,
       Plan.ReadPlan<C, R> reads,
-      RunObserver<C, R> observer) {
+      RunObserver<C, R> observer,
+      Parts<C, R> parts) {
     this.machine = machine;
     this.codec = codec;
     this.command = command;
@@ -67,6 +82,7 @@ public final class Simulation<M extends StateMachine<C, R>, C, R> {
     this.faults = faults;
     this.reads = reads;
     this.observer = observer;
+    this.parts = parts;
   }
 
   /**
@@ -83,19 +99,20 @@ public final class Simulation<M extends StateMachine<C, R>, C, R> {
         SeedLine.of(1).withNodes(nodes),
         null,
         new Plan.ReadPlan<>(random -> null, (any, nothing) -> null),
-        new RunObserver<>() {});
+        new RunObserver<>() {},
+        new Parts<>(List.of(), List.of(), null));
   }
 
   /** Sets the codec and the commands that clients propose. Required. */
   public Simulation<M, C, R> commands(Codec<C> codec, Function<RandomSource, C> command) {
-    return new Simulation<>(machine, codec, command, digest, line, faults, reads, observer);
+    return new Simulation<>(machine, codec, command, digest, line, faults, reads, observer, parts);
   }
 
   /**
    * Sets how states are compared: by a value with {@code equals} that is equal for equal states.
    */
   public Simulation<M, C, R> digest(Function<? super M, ?> digest) {
-    return new Simulation<>(machine, codec, command, digest, line, faults, reads, observer);
+    return new Simulation<>(machine, codec, command, digest, line, faults, reads, observer, parts);
   }
 
   /**
@@ -110,7 +127,52 @@ public final class Simulation<M extends StateMachine<C, R>, C, R> {
       Function<RandomSource, C> read, BiFunction<? super M, C, R> peek) {
     Plan.ReadPlan<C, R> changed =
         new Plan.ReadPlan<>(read::apply, (any, what) -> peek.apply((M) any, what));
-    return new Simulation<>(machine, codec, command, digest, line, faults, changed, observer);
+    return new Simulation<>(
+        machine, codec, command, digest, line, faults, changed, observer, parts);
+  }
+
+  /**
+   * Adds a source of deadlines, as {@code PaxosNode.Builder.wakeUp} does. When the cluster is
+   * healthy and idle, the run fails if a deadline of the next 20 seconds stays overdue. An {@link
+   * #observer} sees each of these commands as an operation of client -1, with an unknown outcome.
+   */
+  @SuppressWarnings("unchecked") // the plan passes only state machines of this simulation
+  public Simulation<M, C, R> wakeUp(ToLongFunction<? super M> deadlineMillis, C command) {
+    Objects.requireNonNull(deadlineMillis, "wakeUp(…) needs a deadline, which is null");
+    Objects.requireNonNull(command, "wakeUp(…) needs a command, which is null");
+    List<Plan.WakeUp<C, R>> wakeUps = new ArrayList<>(parts.wakeUps());
+    wakeUps.add(new Plan.WakeUp<>(any -> deadlineMillis.applyAsLong((M) any), command));
+    return with(new Parts<>(wakeUps, parts.watched(), parts.workload()));
+  }
+
+  /**
+   * Adds a feed, as {@code PaxosNode.Builder.feed} does, and watches it on every node. The run
+   * fails unless each watch gets the same events, whole and in order, or a gap. Events are compared
+   * with {@code equals}.
+   *
+   * @param feed returns the feed of a state machine; the same one at every call
+   * @param prefixes further prefixes to watch, besides the empty one
+   */
+  @SuppressWarnings("unchecked") // the plan passes only state machines of this simulation
+  public Simulation<M, C, R> feed(Function<? super M, ? extends Feed<?>> feed, String... prefixes) {
+    Objects.requireNonNull(feed, "feed(…) needs a function, which is null");
+    List<Plan.Watched<C, R>> watched = new ArrayList<>(parts.watched());
+    Stream.concat(Stream.of(""), Stream.of(prefixes))
+        .forEach(prefix -> watched.add(new Plan.Watched<>(any -> feed.apply((M) any), prefix)));
+    return with(new Parts<>(parts.wakeUps(), watched, parts.workload()));
+  }
+
+  /** Sets what creates clients with logic of their own, once for each run. */
+  @SuppressWarnings("unchecked") // the plan passes only state machines of this simulation
+  Simulation<M, C, R> workload(Function<Servers<M, C, R>, Workload> workload) {
+    return with(
+        new Parts<>(
+            parts.wakeUps(), parts.watched(), any -> workload.apply((Servers<M, C, R>) any)));
+  }
+
+  private Simulation<M, C, R> with(Parts<C, R> changed) {
+    return new Simulation<>(
+        machine, codec, command, digest, line, faults, reads, observer, changed);
   }
 
   /** Sets the seed, which determines everything that is not set otherwise. */
@@ -144,17 +206,17 @@ public final class Simulation<M extends StateMachine<C, R>, C, R> {
 
   /** Sets everything that a line contains. */
   public Simulation<M, C, R> like(SeedLine line) {
-    return new Simulation<>(machine, codec, command, digest, line, faults, reads, observer);
+    return new Simulation<>(machine, codec, command, digest, line, faults, reads, observer, parts);
   }
 
   /** Sets the faults, instead of drawing them from the seed. */
   public Simulation<M, C, R> faults(Faults faults) {
-    return new Simulation<>(machine, codec, command, digest, line, faults, reads, observer);
+    return new Simulation<>(machine, codec, command, digest, line, faults, reads, observer, parts);
   }
 
   /** Sets the observer of the run. */
   public Simulation<M, C, R> observer(RunObserver<C, R> observer) {
-    return new Simulation<>(machine, codec, command, digest, line, faults, reads, observer);
+    return new Simulation<>(machine, codec, command, digest, line, faults, reads, observer, parts);
   }
 
   /**
@@ -226,6 +288,11 @@ public final class Simulation<M extends StateMachine<C, R>, C, R> {
     Function<? super StateMachine<C, R>, Object> digestOf =
         any -> Objects.requireNonNull(digest.apply((M) any), "a digest must not be null");
     return new Plan<>(
-        new Plan.Application<>(machine, codec, command, digestOf, reads), line, faults, observer);
+        new Plan.Application<>(
+            machine, codec, command, digestOf, reads, parts.wakeUps(), parts.watched()),
+        line,
+        faults,
+        observer,
+        parts.workload());
   }
 }

@@ -40,6 +40,9 @@ final class World<C, R> {
   private final OperationTracker operations = new OperationTracker();
   private final LeaseTimes leases = new LeaseTimes();
   private final PastAnswers pastAnswers = new PastAnswers();
+  private final LeaderTokens leaderTokens = new LeaderTokens();
+  private final WakeUpCheck<C, R> wakeUps = new WakeUpCheck<>(this);
+  private final FeedCheck<C, R> feeds;
   private final ReplicatedTimes times;
   private final Reference<C, R> reference;
   private final EpochHistory epochs;
@@ -66,6 +69,7 @@ final class World<C, R> {
     Plan.Application<C, R> application = plan.application();
     StateMachine<C, R> referenceMachine = application.machine().get();
     this.reference = new Reference<>(referenceMachine, codec(), application.digest());
+    this.feeds = new FeedCheck<>(this, referenceMachine);
     this.global = new GlobalLog(epochs, operations, this::place);
     this.votingRights = new VotingRights(settings.size(), epochs);
     this.linkFaults = new LinkFaults(faults, random.fork(), timeline, settings.lastId());
@@ -88,7 +92,9 @@ final class World<C, R> {
     if (decree.bytes() > LARGE_DECREE_BYTES) {
       coverage.mark("decree of more than 4 KiB");
     }
+    feeds.beforeSlot();
     reference.apply(slot, decree);
+    feeds.afterSlot(slot, reference.timeMillis());
     times.onApplied(slot, reference.timeMillis(), timeline.nanos());
     for (int place = first; place < reference.places(); place++) {
       operations.onPlaced(reference.at(place).number(), place);
@@ -190,6 +196,18 @@ final class World<C, R> {
 
   LeaseTimes leases() {
     return leases;
+  }
+
+  LeaderTokens leaderTokens() {
+    return leaderTokens;
+  }
+
+  WakeUpCheck<C, R> wakeUps() {
+    return wakeUps;
+  }
+
+  FeedCheck<C, R> feeds() {
+    return feeds;
   }
 
   ReplicatedTimes times() {
