@@ -112,7 +112,9 @@ final class Acquisition {
     }
     Reply.Status status = reply.getStatus();
     stage = status == Reply.Status.OK || status == Reply.Status.QUEUED ? Stage.CLAIMED : Stage.OVER;
-    if (!isWanted || status == Reply.Status.BUSY) {
+    if (!isWanted) {
+      withdraw(); // also a permit whose event came first, and which has been closed since
+    } else if (status == Reply.Status.BUSY) {
       detach();
     } else if (status == Reply.Status.OK) {
       onGranted(reply.getToken());
