@@ -101,4 +101,44 @@
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <profile>
+      <!-- mvn -Pmutants, from the root: the testkit's runner, for the bugs that need real clients. -->
+      <id>mutants</id>
+      <properties>
+        <mutants />
+        <seeds>2000</seeds>
+        <seconds>60</seconds>
+        <first>1</first>
+      </properties>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.codehaus.mojo</groupId>
+            <artifactId>exec-maven-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>mutants</id>
+                <phase>verify</phase>
+                <goals>
+                  <goal>exec</goal>
+                </goals>
+                <configuration>
+                  <executable>${java.home}/bin/java</executable>
+                  <workingDirectory>${project.basedir}/..</workingDirectory>
+                  <classpathScope>test</classpathScope>
+                  <inheritIo>true</inheritIo>
+                  <commandlineArgs>-Dcoordination=true -Dmutants=${mutants} -Dseeds=${seeds}
+                    -Dseconds=${seconds} -Dfirst=${first}
+                    -classpath "%classpath${path.separator}${project.basedir}/../paxos-testkit/target/test-classes"
+                    io.github.multipaxos.testkit.simulation.mutants.Mutants</commandlineArgs>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+  </profiles>
 </project>

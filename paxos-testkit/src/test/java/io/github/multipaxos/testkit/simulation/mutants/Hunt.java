@@ -8,6 +8,7 @@ import io.github.multipaxos.testkit.simulation.suite.Suite;
 import io.github.multipaxos.testkit.simulation.work.StepCounter;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.LongFunction;
 
 /**
  * Runs seeds until one of them finds something, in a JVM whose class path begins with a mutant's
@@ -20,6 +21,9 @@ final class Hunt {
 
   /** The profile of the mutants that do harm only between two clusters. */
   static final String IDENTITY = "identity";
+
+  /** The profile of the mutants that need the tests of paxos-coordination on the class path. */
+  static final String COORDINATION = "coordination";
 
   private Hunt() {}
 
@@ -36,9 +40,11 @@ final class Hunt {
     long began = System.nanoTime();
     for (int spent = 1; spent <= seeds; spent++) {
       Optional<String> failure =
-          arguments[6].equals(IDENTITY)
-              ? IdentitySearch.run(first + spent).failure().map(Throwable::getMessage)
-              : run(arguments[5], arguments[4], tier, first + spent);
+          switch (arguments[6]) {
+            case IDENTITY -> IdentitySearch.run(first + spent).failure().map(Throwable::getMessage);
+            case COORDINATION -> coordination().apply(first + spent);
+            default -> run(arguments[5], arguments[4], tier, first + spent);
+          };
       long nanos = System.nanoTime() - began;
       if (failure.isPresent()) {
         print("found", spent, nanos, failure.get());
@@ -50,6 +56,14 @@ final class Hunt {
       }
     }
     print("nothing", seeds, System.nanoTime() - began, "");
+  }
+
+  @SuppressWarnings("unchecked") // that module is built after this one
+  private static LongFunction<Optional<String>> coordination() throws ReflectiveOperationException {
+    return Class.forName("io.github.multipaxos.coordination.CoordinationSimulation")
+        .asSubclass(LongFunction.class)
+        .getConstructor()
+        .newInstance();
   }
 
   private static Optional<String> run(String name, String expected, Tier tier, long seed)

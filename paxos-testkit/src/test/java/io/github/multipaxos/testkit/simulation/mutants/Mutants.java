@@ -21,11 +21,14 @@ import java.util.concurrent.TimeUnit;
  *
  * <p>Settings are system properties: {@code root}, the checkout; {@code mutants}, the numbers of
  * those to run, with commas between (all); {@code seeds}, how many each may take (2000); {@code
- * seconds}, how long (60); {@code first}, the first seed (1).
+ * seconds}, how long (60); {@code first}, the first seed (1); {@code coordination}, whether to run
+ * the mutants of that profile, instead of all others (false).
  */
 final class Mutants {
 
   private static final String ROW = "%-48s %-8s %6s %7s  %-5s %-5s %s%n";
+
+  private static final boolean IS_COORDINATION = Boolean.getBoolean(Hunt.COORDINATION);
 
   private final Path root;
   private final String first = setting("first", "1");
@@ -65,7 +68,8 @@ final class Mutants {
       System.err.println("no mutant is called any of " + wanted + "; see src/test/mutants");
       System.exit(64);
     }
-    System.exit(new Mutants(root).run(mutants) ? 0 : 1);
+    mutants.removeIf(it -> it.profile().equals(Hunt.COORDINATION) != IS_COORDINATION);
+    System.exit(mutants.isEmpty() || new Mutants(root).run(mutants) ? 0 : 1);
   }
 
   private boolean run(List<Mutant> mutants) throws InterruptedException, ExecutionException {
@@ -74,8 +78,12 @@ final class Mutants {
         Executors.newFixedThreadPool(Runtime.getRuntime().availableProcessors());
     try {
       List<Future<Boolean>> hunts = new ArrayList<>();
-      for (Tier tier : Tier.values()) {
-        hunts.add(hunters.submit(() -> showControl(tier, "")));
+      if (IS_COORDINATION) {
+        hunts.add(hunters.submit(() -> showControl(Tier.MODEL, Hunt.COORDINATION)));
+      } else {
+        for (Tier tier : Tier.values()) {
+          hunts.add(hunters.submit(() -> showControl(tier, "")));
+        }
       }
       if (mutants.stream().anyMatch(it -> it.profile().equals(Hunt.IDENTITY))) {
         hunts.add(hunters.submit(() -> showControl(Tier.FULL, Hunt.IDENTITY)));
