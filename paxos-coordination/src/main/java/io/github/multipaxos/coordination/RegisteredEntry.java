@@ -10,7 +10,10 @@ import io.github.multipaxos.client.logic.Futures;
 import io.github.multipaxos.coordination.proto.Reply;
 import io.github.multipaxos.coordination.proto.Request;
 import io.github.multipaxos.logging.AsyncLogger;
+import io.github.multipaxos.session.SessionId;
 import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -25,12 +28,16 @@ public final class RegisteredEntry implements Registration {
   private static final Logger LOG = AsyncLogger.of("io.github.multipaxos.coordination");
   private static final Duration RETRY = Duration.ofMillis(500);
 
+  /** As many as coordination.proto allows. */
+  private static final int MAX_ABANDONED = 8;
+
   private final Calls calls;
   private final Holdings.Current sessions;
   private final Request request;
   private final CompletableFuture<Long> written = new CompletableFuture<>();
 
   // These change in serial tasks.
+  private final Deque<String> abandoned = new ArrayDeque<>();
   private long firstVersion;
   private long version;
   private @Nullable Holdings holder;
@@ -55,13 +62,32 @@ public final class RegisteredEntry implements Registration {
     if (!isOver) {
       Holdings holdings = sessions.get();
       Request put =
-          request.toBuilder().setPut(request.getPut().toBuilder().setRenews(firstVersion)).build();
+          request.toBuilder()
+              .setPut(
+                  request.getPut().toBuilder()
+                      .setRenews(firstVersion)
+                      .addAllAbandonedSessions(abandoned))
+              .build();
       Futures.when(
           holdings.session().exec(put, ClientClock.FOREVER),
           calls.serial(),
           answer -> onReply(holdings, answer.value()),
-          this::onFailure);
+          failure -> {
+            if (failure instanceof OutcomeUnknownException
+                && holdings.session().status() == SessionStatus.ENDED) {
+              holdings.session().id().ifPresent(this::onAbandoned);
+            }
+            onFailure(failure);
+          });
     }
+  }
+
+  /** The cluster may not have ended that session yet, and apply its write after the next one. */
+  private void onAbandoned(SessionId session) {
+    if (abandoned.size() == MAX_ABANDONED) {
+      abandoned.remove();
+    }
+    abandoned.add(session.toString());
   }
 
   private void onReply(Holdings holdings, Reply reply) {

@@ -40,6 +40,9 @@ final class Entries {
         || (put.getRenews() != 0 && old != null && old.getRegistration() != put.getRenews())) {
       return Replies.CONFLICT;
     }
+    if (put.getIsRegistered() && old != null && old.getAbandonedSessionsList().contains(session)) {
+      return Replies.CONFLICT;
+    }
     long version = tokens.next(at);
     Entry.Builder builder =
         Entry.newBuilder().setKey(key).setValue(put.getValue()).setVersion(version);
@@ -47,6 +50,7 @@ final class Entries {
       builder.setExpiresMillis(at.timeMillis() + put.getTtlMillis());
     }
     if (put.getIsRegistered()) {
+      builder.addAllAbandonedSessions(put.getAbandonedSessionsList());
       builder.setSession(session).setRegistration(put.getRenews() == 0 ? version : put.getRenews());
     }
     Entry entry = builder.build();

@@ -66,6 +66,12 @@ final class RequestCheck {
   private static Message check(String key, Request.Put put) {
     within("the size of a value in bytes", put.getValue().size(), 0, Limits.VALUE_BYTES);
     within("the time to live of an entry in ms", put.getTtlMillis(), 0, Limits.TTL_MILLIS);
+    within(
+        "the number of abandoned sessions",
+        put.getAbandonedSessionsCount(),
+        0,
+        Limits.ABANDONED_SESSIONS);
+    put.getAbandonedSessionsList().forEach(it -> line("a session", it, Limits.SESSION_BYTES));
     return named("a key", key, put);
   }
 

@@ -114,6 +114,17 @@ class CoordinationMachineTest {
   }
 
   @Test
+  void aLateRegistrationOfAnAbandonedSessionDoesNotTakeTheEntryBack() {
+    Request late = put("w", value(1).setIsRegistered(true));
+    replica.apply(2, put("w", value(1).setIsRegistered(true).addAbandonedSessions("1-0")));
+
+    assertThat(status(1, late)).isEqualTo(Status.CONFLICT);
+    replica.end(1, true);
+    assertThat(replica.entries("", "").getEntriesCount()).isOne();
+    assertThat(status(3, late)).isEqualTo(Status.OK);
+  }
+
+  @Test
   void aFullConfigurationCanShrinkAndStopsNoLock() {
     Request.Put.Builder large = value(Limits.VALUE_BYTES);
     int count = 0;

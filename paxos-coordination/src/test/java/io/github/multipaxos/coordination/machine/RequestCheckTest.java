@@ -45,6 +45,7 @@ class RequestCheckTest {
         arguments("lock delay", acquire("a", waiting(1, 1).setLockDelayMillis(-1))),
         arguments("size of a value", put("a", value(Limits.VALUE_BYTES + 1))),
         arguments("time to live", put("a", value(1).setTtlMillis(Long.MAX_VALUE))),
+        arguments("size of a session", put("a", value(1).addAbandonedSessions("1".repeat(33)))),
         arguments("1 to 1024, was 0", ids(0)),
         arguments("does not know", Request.getDefaultInstance()),
         arguments("does not know", put("a", value(1).setUnknownFields(unknown))),
