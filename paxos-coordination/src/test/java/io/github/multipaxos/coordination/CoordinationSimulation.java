@@ -76,7 +76,9 @@ public final class CoordinationSimulation implements LongFunction<Optional<Strin
       faults = faults.with(fault, share * faults.degree(fault));
     }
     if (clocks == SimulatedClocks.FAULTY) {
-      return faults.with(Fault.WALL_JUMP, random.fraction());
+      return faults
+          .with(Fault.WALL_JUMP, random.fraction())
+          .with(Fault.CLOCK_RATE, random.chance(0.5) ? random.fraction() : 0);
     }
     // At degree 1, rates are wrong by a half.
     return faults.without(Fault.WALL_JUMP).with(Fault.CLOCK_RATE, 2 * clocks.memberDrift);

@@ -41,6 +41,15 @@ final class SimulatedClients implements Workload {
     planFault(random.pick(List.of(1, 2, 8)) * SECONDS);
     if (world.clocks == SimulatedClocks.STEPS) {
       planStep();
+    } else if (world.clocks == SimulatedClocks.FAULTY && random.chance(0.5)) {
+      stepOften();
+    }
+  }
+
+  private void stepOften() {
+    if (!world.isCalm()) {
+      world.servers.stepWallClocks(random.between(1, 1000));
+      world.after(random.tailed(0, SECONDS), this::stepOften);
     }
   }
 

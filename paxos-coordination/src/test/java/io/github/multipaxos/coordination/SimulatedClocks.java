@@ -14,8 +14,8 @@ enum SimulatedClocks {
   STEPS(0, 0.01),
 
   /**
-   * The members' clocks have the simulator's faults. That is beyond what sessions assume, so a
-   * permit may be valid for too long; tokens must protect all the same.
+   * The members' clocks have the simulator's faults, and may step every second. That is beyond what
+   * sessions assume, so a permit may be valid for too long; tokens must protect all the same.
    */
   FAULTY(Double.NaN, 0.01);
 
