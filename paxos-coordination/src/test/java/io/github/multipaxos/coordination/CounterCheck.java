@@ -22,6 +22,7 @@ final class CounterCheck {
   private final Map<String, Versioned<String>> last = new HashMap<>();
   private final Set<String> applied = new HashSet<>();
   private final Set<String> refused = new HashSet<>();
+  private final Map<String, Long> guards = new HashMap<>();
   private long writes;
   private long outsideCount;
   private long outsideToken;
@@ -41,6 +42,13 @@ final class CounterCheck {
     return (countOf(entry.orElse(null)) + 1) + "#" + ++writes;
   }
 
+  /** Works like {@link #next(Optional)}, for a write that needs the permit with a token. */
+  String next(Optional<Versioned<String>> entry, long token) {
+    String value = next(entry);
+    guards.put(value, token);
+    return value;
+  }
+
   void check() {
     world.entries(PREFIX).forEach(this::check);
   }
@@ -56,6 +64,11 @@ final class CounterCheck {
           !refused.contains(now.value()),
           "G5",
           () -> now + " was refused, and is written to " + key);
+      Long guard = guards.remove(now.value());
+      world.require(
+          guard == null || world.queues.isHeld(guard),
+          "G5",
+          () -> now + " is written with token " + guard + ", which is not held");
       applied.add(now.value());
       world.mark("written " + key);
     }

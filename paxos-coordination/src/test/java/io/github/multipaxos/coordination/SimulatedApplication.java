@@ -205,7 +205,7 @@ final class SimulatedApplication {
     when(
         config.get(CounterCheck.GUARDED),
         entry -> {
-          String value = world.counters.next(entry);
+          String value = world.counters.next(entry, permit.token());
           work(
               () ->
                   report(
