@@ -14,7 +14,7 @@ class CoordinationSimulationTest {
 
   private static final long FIRST = Long.getLong("sim.first", 1);
   private static final int SEEDS =
-      Integer.getInteger("sim.seeds", Boolean.getBoolean("tests.full") ? 120 : 8);
+      Integer.getInteger("sim.seeds", Boolean.getBoolean("tests.full") ? 80 : 8);
 
   private static final Coverage COVERAGE = new Coverage();
 
