@@ -245,7 +245,7 @@ final class Acceptor<C, R, E> {
         port,
         task -> Loops.execute(loop, task),
         beat -> forAll(connection -> connection.onBeat(beat)),
-        why -> forAll(connection -> connection.onGone(why)));
+        (cluster, why) -> forAll(connection -> connection.onGone(cluster, why)));
   }
 
   private void forAll(Consumer<ClientConnection<C, R, E>> action) {

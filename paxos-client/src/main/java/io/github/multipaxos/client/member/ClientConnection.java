@@ -89,7 +89,7 @@ final class ClientConnection<C, R, E> extends FramedConnection<Wire.ToServer> {
                       + " bytes exceeds the limit of "
                       + limit
                       + "; this port speaks the protocol of client.proto"));
-    } else if (!isWhole && served != null && length > SMALL_FRAME_BYTES && arrivingBytes == 0) {
+    } else if (!isWhole && served != null && length > SMALL_FRAME_BYTES) {
       if (server.load.arrivingBytes.take(length)) {
         arrivingBytes = length;
       } else {
@@ -232,7 +232,10 @@ final class ClientConnection<C, R, E> extends FramedConnection<Wire.ToServer> {
             .build());
   }
 
-  void onGone(Throwable why) {
+  void onGone(Wire.Cluster latest, Throwable why) {
+    if (served != null && latest.getMembersCount() > 0) {
+      send(Wire.ToClient.newBuilder().setCluster(latest).build());
+    }
     if (principal != null) {
       dismiss(why);
     }
@@ -332,9 +335,8 @@ final class ClientConnection<C, R, E> extends FramedConnection<Wire.ToServer> {
   }
 
   @Override
-  public void channelInactive(ChannelHandlerContext context) throws Exception {
+  public void channelInactive(ChannelHandlerContext context) {
     release();
-    super.channelInactive(context);
   }
 
   private void release() {

@@ -21,6 +21,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Flow;
 import java.util.function.BooleanSupplier;
+import java.util.function.IntConsumer;
 import org.slf4j.Logger;
 
 /**
@@ -48,15 +49,20 @@ final class Gate<C, R, E> {
     return endpoint;
   }
 
-  /** Proposes a request of a session. Throws if it is not proposed. */
-  CompletableFuture<SessionResponse<R>> propose(String principal, long key, Wire.Request request) {
+  /**
+   * Proposes a request of a session. Throws if it is not proposed.
+   *
+   * @param onSize is told the size that a command will have in the log, and may throw
+   */
+  CompletableFuture<SessionResponse<R>> propose(
+      String principal, long key, Wire.Request request, IntConsumer onSize) {
     SessionCommand<C> command =
         switch (request.getKindCase()) {
           case OPEN -> new SessionCommand.Open<>(request.getOpen().getTtlMillis());
           case KEEP_ALIVE ->
               new SessionCommand.KeepAlive<>(Messages.fromWire(request.getKeepAlive()));
           case CLOSE -> new SessionCommand.Close<>(Messages.fromWire(request.getClose()));
-          case EXEC -> exec(principal, request.getExec());
+          case EXEC -> exec(principal, request.getExec(), onSize);
           case QUERY, KIND_NOT_SET ->
               throw RefusedException.invalid(
                   "the server does not know this kind of request; upgrade the members first");
@@ -68,10 +74,11 @@ final class Gate<C, R, E> {
    * The log gets the bytes that the codec writes, not those that the client sent. So what counts is
    * the command that those bytes decode to.
    */
-  private SessionCommand<C> exec(String principal, Wire.Exec exec) {
+  private SessionCommand<C> exec(String principal, Wire.Exec exec, IntConsumer onSize) {
     Codec<C> codec = endpoint.service().requests();
     C sent = decode(exec.getCommand());
     ByteString logged = UnsafeByteOperations.unsafeWrap(codec.encode(sent));
+    onSize.accept(logged.size());
     boolean isCanonical = logged.equals(exec.getCommand());
     C applied = isCanonical ? sent : decode(logged);
     require(() -> authorizer.mayExec(principal, applied), principal, "send this command");

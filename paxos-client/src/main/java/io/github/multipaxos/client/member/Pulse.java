@@ -14,7 +14,9 @@ import io.github.multipaxos.client.wire.Messages;
 import io.github.multipaxos.model.NodeId;
 import java.time.Duration;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.Executor;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -43,9 +45,13 @@ final class Pulse {
   /**
    * Starts a read, and later calls at most one of the functions on an executor.
    *
-   * @param onGone is told why this member will serve nobody
+   * @param onGone is told the last known members, and why this one will serve nobody
    */
-  void probe(int port, Executor executor, Consumer<Beat> onBeat, Consumer<Throwable> onGone) {
+  void probe(
+      int port,
+      Executor executor,
+      Consumer<Beat> onBeat,
+      BiConsumer<Wire.Cluster, Throwable> onGone) {
     Futures.when(
         node.read(Consistency.LINEARIZABLE, Moment::slot, TIMEOUT),
         executor,
@@ -59,7 +65,7 @@ final class Pulse {
         failure -> {
           if (Messages.meansGone(failure)) {
             last = null;
-            onGone.accept(failure);
+            onGone.accept(cluster(node.status(), port), failure);
           }
         });
   }
@@ -98,9 +104,11 @@ final class Pulse {
                       id,
                       peer == null || peer.address().isEmpty() ? member.address() : peer.address(),
                       port);
-              if (address != null && !member.isWitness()) {
+              if (!member.isWitness()) {
                 cluster.addMembers(
-                    Wire.Member.newBuilder().setNode(id.value()).setAddress(address.toString()));
+                    Wire.Member.newBuilder()
+                        .setNode(id.value())
+                        .setAddress(Objects.toString(address, "")));
               }
             });
     return cluster.build();

@@ -20,7 +20,6 @@ import java.util.Queue;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The requests of one connection: keeps them within the limits, and answers them. Used only by its
@@ -74,38 +73,29 @@ final class Requests<C, R> {
   void accept(Wire.Request request, Wire.Cluster cluster, long nowNanos) {
     load.arrived.increment();
     long id = request.getId();
-    int size = request.getExec().getCommand().size() + request.getQuery().getQuery().size();
-    boolean isReserved =
-        (request.hasKeepAlive() || request.hasClose())
-            && reserved < Protocol.RESERVED_REQUESTS
-            && reservedRate.take(nowNanos);
-    RejectedException excess = isReserved ? null : admit(size, nowNanos);
-    if (excess != null) {
-      send(failed(id, excess));
-      return;
-    }
-    reserved += isReserved ? 1 : 0;
+    Room room = new Room();
     Consumer<Throwable> onFailure =
         failure -> {
-          release(isReserved, size);
+          room.release();
           send(failed(id, failure));
         };
     try {
+      room.take(request, nowNanos);
       if (request.hasQuery()) {
         Futures.when(
             gate.query(principal, request),
             loop,
             answer -> {
-              release(isReserved, size);
+              room.release();
               onAnswer(id, answer);
             },
             onFailure);
       } else {
         Futures.when(
-            gate.propose(principal, keys.of(cluster, request), request),
+            gate.propose(principal, keys.of(cluster, request), request, room::growTo),
             loop,
             response -> {
-              release(isReserved, size);
+              room.release();
               onResponse(id, response);
             },
             onFailure);
@@ -115,46 +105,65 @@ final class Requests<C, R> {
     }
   }
 
-  /** Takes room for a request, or returns why there is none. */
-  private @Nullable RejectedException admit(int size, long nowNanos) {
-    if (size > limits.payloadBytes()) {
-      return new RejectedException(
-          RejectionReason.TOO_LARGE,
-          "the request has "
-              + size
-              + " bytes; send at most "
-              + limits.payloadBytes()
-              + ", or raise maxRequestBytes");
-    } else if (inFlight + held.size() >= limits.requestsEach()) {
-      return busy("connection", limits.requestsEach() + " requests in flight");
-    } else if (bytes + size > limits.bytesEach()) {
-      return busy("connection", limits.bytesEach() + " bytes in flight");
-    } else if (!rate.take(nowNanos)) {
-      return busy("connection", limits.perSecond() + " requests a second");
-    } else if (!load.requests.take(1)) {
-      return busy("server", limits.requests() + " requests in flight");
-    } else if (!load.bytes.take(size)) {
-      load.requests.give(1);
-      return busy("server", limits.bytes() + " bytes in flight");
+  /** What one request takes of the limits. Its methods throw if there is not enough. */
+  private final class Room {
+    private boolean isReserved;
+    private boolean isCounted;
+    private int size;
+
+    void take(Wire.Request request, long nowNanos) {
+      if ((request.hasKeepAlive() || request.hasClose())
+          && reserved < Protocol.RESERVED_REQUESTS
+          && reservedRate.take(nowNanos)) {
+        isReserved = true;
+        reserved++;
+        return;
+      }
+      growTo(request.getExec().getCommand().size() + request.getQuery().getQuery().size());
+      if (inFlight + held.size() >= limits.requestsEach()) {
+        throw busy("connection", limits.requestsEach() + " requests in flight");
+      } else if (!rate.take(nowNanos)) {
+        throw busy("connection", limits.perSecond() + " requests a second");
+      } else if (!load.requests.take(1)) {
+        throw busy("server", limits.requests() + " requests in flight");
+      }
+      isCounted = true;
+      inFlight++;
     }
-    inFlight++;
-    bytes += size;
-    return null;
+
+    void growTo(int total) {
+      int more = Math.max(0, total - size);
+      if (total > limits.payloadBytes()) {
+        throw new RejectedException(
+            RejectionReason.TOO_LARGE,
+            "the request has "
+                + total
+                + " bytes; send at most "
+                + limits.payloadBytes()
+                + ", or raise maxRequestBytes");
+      } else if (bytes + more > limits.bytesEach()) {
+        throw busy("connection", limits.bytesEach() + " bytes in flight");
+      } else if (!load.bytes.take(more)) {
+        throw busy("server", limits.bytes() + " bytes in flight");
+      }
+      size += more;
+      bytes += more;
+    }
+
+    void release() {
+      if (isReserved) {
+        reserved--;
+      } else if (isCounted) {
+        inFlight--;
+        load.requests.give(1);
+      }
+      bytes -= size;
+      load.bytes.give(size);
+    }
   }
 
   private static RejectedException busy(String what, String limit) {
     return Load.overload("the " + what + " is at its limit of " + limit + "; retry after a pause");
-  }
-
-  private void release(boolean isReserved, int size) {
-    if (isReserved) {
-      reserved--;
-    } else {
-      inFlight--;
-      bytes -= size;
-      load.requests.give(1);
-      load.bytes.give(size);
-    }
   }
 
   private void onAnswer(long id, Answer<R> answer) {

@@ -38,6 +38,7 @@ final class Call<T> {
   /** Whether it has reserved capacity, and so waits behind no other. */
   final boolean isUrgent;
 
+  final boolean isOpen;
   @Nullable Future<?> timer;
   private final boolean isQuery;
   private final Function<Wire.Reply, T> decoder;
@@ -51,6 +52,7 @@ final class Call<T> {
     this.deadlineNanos = System.nanoTime() + timeout.toNanos();
     this.isQuery = request.hasQuery();
     this.isUrgent = request.hasKeepAlive() || request.hasClose();
+    this.isOpen = request.hasOpen();
     this.decoder = decoder;
   }
 

@@ -59,6 +59,9 @@ final class Navigator implements ServerConnection.Listener {
     /** Reports that there may be a connection, or room on it. */
     void sendWaiting();
 
+    /** Reports that an attempt to connect has failed, or takes long. */
+    void onDelay();
+
     void onRefused(RefusedException why);
 
     /** Called while there is no connection. */
@@ -126,7 +129,12 @@ final class Navigator implements ServerConnection.Listener {
     }
     after(
         next == null ? Math.min(STAGGER_NANOS, routes.untilNext(now)) : STAGGER_NANOS,
-        this::connect);
+        this::connectAgain);
+  }
+
+  private void connectAgain() {
+    connect();
+    passenger().onDelay();
   }
 
   private void after(long nanos, Runnable task) {
@@ -150,7 +158,7 @@ final class Navigator implements ServerConnection.Listener {
     route.dial = null;
     route.onFailure(why);
     if (current == null) {
-      connect();
+      connectAgain();
     } else {
       searchOn();
     }

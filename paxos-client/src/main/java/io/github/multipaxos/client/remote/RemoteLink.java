@@ -42,6 +42,7 @@ final class RemoteLink<C, R, E> implements Link<C, R, E>, Navigator.Passenger {
   private final Set<Call<?>> waiting = new LinkedHashSet<>();
   private final Set<Call<?>> urgent = new LinkedHashSet<>();
   private final Set<RemoteWatch<?>> unplaced = new LinkedHashSet<>();
+  private String toldToOpen = "";
   private final AtomicBoolean isClosed = new AtomicBoolean();
   private volatile Runnable onOtherCluster = () -> {};
 
@@ -108,7 +109,24 @@ final class RemoteLink<C, R, E> implements Link<C, R, E>, Navigator.Passenger {
     } else if (navigator.current() != null) {
       call.abandon("the request timed out behind earlier requests of this client");
     } else {
-      call.abandon("no member could be reached: " + navigator.describe());
+      call.abandon(unreachable());
+    }
+  }
+
+  private String unreachable() {
+    return "no member could be reached: " + navigator.describe();
+  }
+
+  /**
+   * Commands that wait for a session time out with the last failure of its Open. So that attempt
+   * ends as soon as there is something new to say.
+   */
+  @Override
+  public void onDelay() {
+    Call<?> open = waiting.stream().filter(it -> it.isOpen).findFirst().orElse(null);
+    if (open != null && navigator.current() == null && !unreachable().equals(toldToOpen)) {
+      toldToOpen = unreachable();
+      expire(open);
     }
   }
 

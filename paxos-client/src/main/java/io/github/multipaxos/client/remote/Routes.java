@@ -5,9 +5,11 @@ import io.github.multipaxos.client.proto.Wire;
 import io.github.multipaxos.client.wire.Address;
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -31,9 +33,12 @@ final class Routes {
   /** Replaces the announced addresses, and returns those that are dropped. */
   List<Route> announce(Wire.Cluster cluster) {
     Map<Address, Integer> announced = new LinkedHashMap<>();
+    Set<Integer> unlocated = new HashSet<>();
     for (Wire.Member member : cluster.getMembersList()) {
       try {
-        if (announced.size() < MAX_ANNOUNCED) {
+        if (member.getAddress().isEmpty()) {
+          unlocated.add(member.getNode());
+        } else if (announced.size() < MAX_ANNOUNCED) {
           // Members on one machine are all announced with one address, which then tells nothing.
           announced.merge(Address.parse(member.getAddress()), member.getNode(), (one, other) -> 0);
         }
@@ -42,7 +47,13 @@ final class Routes {
       }
     }
     List<Route> dropped =
-        all().stream().filter(it -> !it.isSeed && !announced.containsKey(it.address)).toList();
+        all().stream()
+            .filter(
+                it ->
+                    !it.isSeed
+                        && !announced.containsKey(it.address)
+                        && !unlocated.contains(it.node))
+            .toList();
     dropped.forEach(it -> routes.remove(it.address));
     announced
         .keySet()

@@ -197,8 +197,10 @@ final class ServerConnection extends FramedConnection<Wire.ToClient> {
     }
   }
 
+  /** A member with a full disk may go on pinging, although it takes no keep-alive. */
   private void leaveIfGone(RuntimeException failure) {
-    if (Messages.meansGone(failure)) {
+    if (Messages.meansGone(failure)
+        || (failure instanceof RejectedException it && it.reason() == RejectionReason.STORAGE)) {
       close(new IOException(failure.getMessage()));
     }
   }
@@ -255,8 +257,7 @@ final class ServerConnection extends FramedConnection<Wire.ToClient> {
   }
 
   @Override
-  public void channelInactive(ChannelHandlerContext context) throws Exception {
-    super.channelInactive(context);
+  public void channelInactive(ChannelHandlerContext context) {
     close(
         new IOException(
             isWelcome

@@ -6,8 +6,9 @@ import com.google.protobuf.Parser;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
-import io.netty.handler.codec.ByteToMessageDecoder;
-import java.util.List;
+import io.netty.channel.ChannelInboundHandlerAdapter;
+import java.nio.ByteBuffer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * One end of a connection: cuts what arrives into frames, and flushes once for each burst of frames
@@ -15,10 +16,16 @@ import java.util.List;
  *
  * @param <I> the type of the frames that arrive
  */
-public abstract class FramedConnection<I> extends ByteToMessageDecoder {
+public abstract class FramedConnection<I> extends ChannelInboundHandlerAdapter {
 
   protected final Channel channel;
   private final Parser<I> parser;
+  private long length;
+  private int lengthBytes;
+
+  /** The frame that is arriving. It is copied, so that it holds no larger buffer of the socket. */
+  private @Nullable ByteBuffer arriving;
+
   private boolean isFlushDue;
   private boolean isEnded;
 
@@ -28,8 +35,9 @@ public abstract class FramedConnection<I> extends ByteToMessageDecoder {
   }
 
   /**
-   * Returns whether the next frame may be read, and ends the connection if not. Called whenever a
-   * part of the frame has arrived.
+   * Returns whether the next frame may be read, and ends the connection if not.
+   *
+   * @param isWhole whether all of it has arrived
    */
   protected abstract boolean admits(long length, boolean isWhole);
 
@@ -38,23 +46,43 @@ public abstract class FramedConnection<I> extends ByteToMessageDecoder {
   protected abstract void onMalformed();
 
   @Override
-  protected void decode(ChannelHandlerContext context, ByteBuf in, List<Object> out) {
-    while (!isEnded && in.readableBytes() >= Integer.BYTES) {
-      long length = in.getUnsignedInt(in.readerIndex());
-      boolean isWhole = in.readableBytes() - Integer.BYTES >= length;
-      if (!admits(length, isWhole) || !isWhole) {
-        break;
+  public final void channelRead(ChannelHandlerContext context, Object message) {
+    ByteBuf in = (ByteBuf) message;
+    try {
+      while (!isEnded && in.isReadable()) {
+        ByteBuffer frame = arriving == null ? begin(in) : arriving;
+        if (frame != null) {
+          fill(frame, in);
+        }
       }
-      byte[] bytes = new byte[(int) length];
-      in.skipBytes(Integer.BYTES).readBytes(bytes);
-      try {
-        onFrame(parser.parseFrom(bytes));
-      } catch (InvalidProtocolBufferException e) {
-        onMalformed();
-      }
+    } finally {
+      in.release();
     }
-    if (isEnded) {
-      in.skipBytes(in.readableBytes());
+  }
+
+  private @Nullable ByteBuffer begin(ByteBuf in) {
+    for (; lengthBytes < Integer.BYTES && in.isReadable(); lengthBytes++) {
+      length = length << Byte.SIZE | in.readUnsignedByte();
+    }
+    return lengthBytes == Integer.BYTES && admits(length, in.readableBytes() >= length)
+        ? ByteBuffer.allocate((int) length)
+        : null;
+  }
+
+  private void fill(ByteBuffer frame, ByteBuf in) {
+    int count = Math.min(frame.remaining(), in.readableBytes());
+    in.readBytes(frame.array(), frame.position(), count);
+    if (frame.position(frame.position() + count).hasRemaining()) {
+      arriving = frame;
+      return;
+    }
+    arriving = null;
+    length = 0;
+    lengthBytes = 0;
+    try {
+      onFrame(parser.parseFrom(frame.array()));
+    } catch (InvalidProtocolBufferException e) {
+      onMalformed();
     }
   }
 
