@@ -106,6 +106,9 @@
                 <include>RemoteClientTest</include>
               </includes>
               <reportNameSuffix>oldest-netty</reportNameSuffix>
+              <systemPropertyVariables>
+                <netty.expected>${netty.oldest}</netty.expected>
+              </systemPropertyVariables>
               <classpathDependencyExcludes>
                 <exclude>io.netty:netty-buffer</exclude>
                 <exclude>io.netty:netty-codec-base</exclude>
@@ -140,6 +143,9 @@
               </includes>
               <forkCount>1</forkCount>
               <reportNameSuffix>newest-protobuf</reportNameSuffix>
+              <systemPropertyVariables>
+                <protobuf.expected>${protobuf.version}</protobuf.expected>
+              </systemPropertyVariables>
               <classpathDependencyExcludes>
                 <exclude>com.google.protobuf:protobuf-java</exclude>
               </classpathDependencyExcludes>

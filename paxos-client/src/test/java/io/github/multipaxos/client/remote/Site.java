@@ -1,6 +1,8 @@
 package io.github.multipaxos.client.remote;
 
-import io.github.multipaxos.PaxosConfig;
+import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+
 import io.github.multipaxos.PaxosNode;
 import io.github.multipaxos.client.ClientOptions;
 import io.github.multipaxos.client.PaxosClient;
@@ -8,6 +10,7 @@ import io.github.multipaxos.client.Service;
 import io.github.multipaxos.client.member.ClientServer;
 import io.github.multipaxos.client.member.Endpoint;
 import io.github.multipaxos.model.Members;
+import io.github.multipaxos.spi.ForwardingTransport;
 import io.github.multipaxos.testkit.memory.MemoryDisk;
 import io.github.multipaxos.testkit.memory.MemoryLog;
 import io.github.multipaxos.transport.netty.Loopback;
@@ -17,7 +20,10 @@ import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
@@ -27,11 +33,23 @@ import java.util.stream.IntStream;
 final class Site implements AutoCloseable {
 
   static final Duration LONG = Duration.ofSeconds(30);
-  static final PaxosConfig CONFIG = PaxosConfig.defaults();
 
   private final ArrayDeque<AutoCloseable> open = new ArrayDeque<>();
   Service<String, String, String> service = Tally.SERVICE;
   long feedBytes = 64 << 20;
+  final CompletableFuture<Boolean> unblocked = new CompletableFuture<>();
+
+  /** Founds a cluster without first listening for an older one, which takes seconds. */
+  private static final class Founding extends ForwardingTransport {
+    Founding() {
+      super(NettyTransport.create());
+    }
+
+    @Override
+    public Duration redialTime() {
+      return Duration.ZERO;
+    }
+  }
 
   <T extends AutoCloseable> T own(T resource) {
     open.push(resource);
@@ -43,13 +61,12 @@ final class Site implements AutoCloseable {
     return own(
         Endpoint.start(
             service,
-            new Tally(id, feedBytes),
+            new Tally(id, feedBytes, unblocked),
             node ->
                 options.accept(
                     node.self(id)
-                        .config(CONFIG)
                         .log(MemoryLog.threaded(new MemoryDisk()))
-                        .transport(NettyTransport.create()))));
+                        .transport(new Founding()))));
   }
 
   List<Endpoint<String, String, String>> cluster(int size) throws Exception {
@@ -89,12 +106,26 @@ final class Site implements AutoCloseable {
     return own(to(server.port()).start());
   }
 
+  RawClient raw(ClientServer server) throws IOException {
+    return own(new RawClient(server.port()));
+  }
+
+  static Throwable failure(CompletableFuture<?> future) {
+    return Objects.requireNonNull(
+        assertThrows(ExecutionException.class, () -> get(future)).getCause());
+  }
+
+  static void until(Callable<Boolean> condition) {
+    await().atMost(LONG).pollInterval(Duration.ofMillis(10)).until(condition);
+  }
+
   static <T> T get(CompletableFuture<T> future) throws Exception {
     return future.get(60, TimeUnit.SECONDS);
   }
 
   @Override
   public void close() {
+    unblocked.complete(true);
     while (!open.isEmpty()) {
       try {
         open.pop().close();

@@ -10,11 +10,13 @@ import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 
 /**
- * A counter. Commands are {@code add}, {@code big BYTES} and {@code events COUNT BYTES}; queries
- * are {@code get}, {@code where} and {@code big BYTES}. Anything else returns its length.
+ * A counter. Commands are {@code add}, {@code block}, {@code big BYTES} and {@code events COUNT
+ * BYTES}; queries are {@code get}, {@code where} and {@code big BYTES}. Anything else returns its
+ * length.
  */
 final class Tally implements ServiceMachine<String, String, String> {
 
@@ -23,9 +25,11 @@ final class Tally implements ServiceMachine<String, String, String> {
 
   private final Feed<String> feed;
   private final int node;
+  private final CompletableFuture<?> unblocked;
   private long count;
 
-  Tally(int node, long feedBytes) {
+  Tally(int node, long feedBytes, CompletableFuture<?> unblocked) {
+    this.unblocked = unblocked;
     this.node = node;
     this.feed = Feed.retaining(feedBytes, String::length);
   }
@@ -35,7 +39,9 @@ final class Tally implements ServiceMachine<String, String, String> {
     if (command.equals("add")) {
       feed.publish("count", Long.toString(++count));
       return Long.toString(count);
-    } else if (command.matches("events [0-9]{1,5} [0-9]{1,7}")) {
+    } else if (command.equals("block")) {
+      unblocked.join();
+    } else if (command.matches("events [0-9]{1,4} [0-9]{1,7}")) {
       String[] words = command.split(" ", -1);
       String event = "e".repeat(Integer.parseInt(words[2]));
       IntStream.range(0, Integer.parseInt(words[1])).forEach(i -> feed.publish("bulk", event));

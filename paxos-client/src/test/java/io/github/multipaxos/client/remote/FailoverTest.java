@@ -1,0 +1,247 @@
+package io.github.multipaxos.client.remote;
+
+import static io.github.multipaxos.client.remote.Site.failure;
+import static io.github.multipaxos.client.remote.Site.get;
+import static io.github.multipaxos.client.remote.Site.until;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assumptions.abort;
+
+import io.github.multipaxos.Consistency;
+import io.github.multipaxos.RejectedException;
+import io.github.multipaxos.client.PaxosClient;
+import io.github.multipaxos.client.SessionStatus;
+import io.github.multipaxos.client.member.ClientServer;
+import io.github.multipaxos.client.member.Endpoint;
+import io.github.multipaxos.model.NodeId;
+import io.github.multipaxos.transport.netty.Loopback;
+import io.github.multipaxos.watch.Update;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.UnknownHostException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicReference;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+class FailoverTest {
+
+  private final Site site = new Site();
+
+  @AfterEach
+  void close() {
+    site.close();
+  }
+
+  private static String where(PaxosClient<String, String, String> client) throws Exception {
+    return get(client.query("where")).value();
+  }
+
+  private static String leader(Endpoint<?, ?, ?> member) {
+    return member.node().status().leader().map(NodeId::toString).orElse("none");
+  }
+
+  @Test
+  void appliesACommandOnceIfItsReplyIsLost() throws Exception {
+    var member = site.single();
+    var local = site.own(member.client());
+    ClientServer first = site.serve(member);
+    Relay relay = site.own(new Relay(first.port()));
+    var client = site.own(Site.to(relay.port()).start());
+    Watcher watcher = Watcher.of(client, "count", Long.MAX_VALUE);
+    get(client.exec("add"));
+    var session = client.session().id();
+
+    relay.swallowsReplies = true;
+    CompletableFuture<String> sum = client.exec("add");
+    until(() -> get(local.query("get")).value().equals("2"));
+    relay.cut();
+    relay.swallowsReplies = false;
+
+    assertThat(get(sum)).isEqualTo("2");
+    assertThat(get(client.exec("add"))).isEqualTo("3");
+    assertThat(client.session().id()).isEqualTo(session);
+    assertThat(List.of(watcher.events(), watcher.events(), watcher.events()))
+        .containsExactly(List.of("1"), List.of("2"), List.of("3"));
+  }
+
+  @Test
+  @Tag("full")
+  void leavesASilentServer() throws Exception {
+    var member = site.single();
+    Relay relay = site.own(new Relay(site.serve(member).port()));
+    ClientServer second = site.serve(member);
+    var client = site.own(Site.to(relay.port(), second.port()).stayWithFirstSeed().start());
+    get(client.exec("add"));
+
+    relay.swallowsReplies = true;
+
+    assertThat(get(client.exec("add"))).isEqualTo("2");
+    assertThat(second.connections()).isEqualTo(1);
+  }
+
+  @Test
+  void closingServerSaysGoodbye() throws Exception {
+    ClientServer server = site.serve(site.single());
+    RawClient client = site.raw(server).welcomed();
+
+    server.close();
+
+    assertThat(client.next().getGoodbye().getReason()).isEqualTo("STOPPED");
+  }
+
+  @Test
+  void timeoutNamesTheAddressesAndWhyTheyFailed() throws Exception {
+    ClientServer down = site.serve(site.single());
+    down.close();
+    var client =
+        site.own(
+            Site.to()
+                .seeds("127.0.0.1:" + down.port() + ",gone.test:7101")
+                .lookup(
+                    host -> {
+                      if (host.equals("gone.test")) {
+                        throw new UnknownHostException(host);
+                      }
+                      return InetAddress.getAllByName(host);
+                    })
+                .start());
+    Duration brief = Duration.ofMillis(100);
+
+    await()
+        .atMost(Site.LONG)
+        .untilAsserted(
+            () -> {
+              for (var call :
+                  List.of(
+                      client.exec("add", brief), client.query(Consistency.LOCAL, "get", brief))) {
+                assertThat(failure(call))
+                    .isInstanceOf(RejectedException.class)
+                    .hasMessageContaining(down.port() + " (cannot connect")
+                    .hasMessageContaining("gone.test:7101 (unknown host)");
+              }
+            });
+  }
+
+  @Test
+  void resolvesNamesAtEachAttempt() throws Exception {
+    var member = site.single();
+    ClientServer before = site.serve(member);
+    try {
+      site.own(Site.server(member).bind("127.0.0.2").port(before.port()).start());
+    } catch (IOException e) {
+      abort("this system has only one loopback address");
+    }
+    AtomicReference<String> target = new AtomicReference<>("127.0.0.1");
+    var client =
+        site.own(
+            Site.to()
+                .seeds("tally.test:" + before.port())
+                .lookup(host -> InetAddress.getAllByName(target.get()))
+                .start());
+    get(client.exec("add"));
+    var session = client.session().id();
+
+    target.set("127.0.0.2");
+    before.close();
+
+    assertThat(get(client.exec("add"))).isEqualTo("2");
+    assertThat(client.session().id()).isEqualTo(session);
+  }
+
+  @Test
+  @Tag("full")
+  void followsTheLeaderWithItsWatchesUnlessToldToStay() throws Exception {
+    var members = site.cluster(3);
+    List<ClientServer> servers = new ArrayList<>();
+    for (var member : members) {
+      servers.add(site.serve(member));
+    }
+    int[] ports = servers.stream().mapToInt(ClientServer::port).toArray();
+    var mover = site.own(Site.to(ports).start());
+    var stayer = site.own(Site.to(ports).stayWithFirstSeed().start());
+    String stay = where(stayer);
+    Watcher watcher = Watcher.of(mover, "count", Long.MAX_VALUE);
+    long added = 0;
+
+    for (int target : List.of(2, 3)) {
+      int leader = Integer.parseInt(leader(members.get(0)));
+      if (leader != target) {
+        get(members.get(leader - 1).node().transferLeadership(NodeId.of(target)));
+      }
+      until(() -> leader(members.get(0)).equals("" + target) && where(mover).equals("" + target));
+      get(mover.exec("add"));
+      assertThat(watcher.events()).containsExactly("" + ++added);
+      until(
+          () ->
+              servers.get(target - 1).watches() == 1
+                  && servers.stream().mapToInt(ClientServer::connections).sum() == 2);
+    }
+    assertThat(where(stayer)).isEqualTo(stay);
+  }
+
+  @Test
+  @Tag("full")
+  void memberWithoutAQuorumKeepsNoClient() throws Exception {
+    var members = site.cluster(2);
+    ClientServer server = site.serve(members.get(0));
+    var client = site.client(server);
+    get(client.exec("add"));
+
+    members.get(1).close();
+
+    until(
+        () ->
+            failure(client.query(Consistency.LINEARIZABLE, "get", Duration.ofMillis(200)))
+                .getMessage()
+                .contains("the member cannot serve"));
+    assertThat(site.raw(server).greet("", "").getGoodbye().getReason()).isEqualTo("NO_QUORUM");
+  }
+
+  @Test
+  @Tag("full")
+  void keepsItsSessionWhenEveryMemberIsReplaced() throws Exception {
+    var old = site.single();
+    String address = "127.0.0.1:" + Loopback.freePort();
+    var next = site.member(2, node -> node.joinsAs(2, address));
+    int port = site.serve(next).port();
+    ClientServer seed = site.own(Site.server(old).clientAddresses("2=127.0.0.1:" + port).start());
+    var client = site.own(Site.to(seed.port()).stayWithFirstSeed().start());
+    get(client.exec("add"));
+    var session = client.session().id();
+
+    get(old.node().changeMembers(to -> to.replace(1, 2, address)));
+
+    assertThat(get(client.exec("add"))).isEqualTo("2");
+    assertThat(where(client)).isEqualTo("2");
+    assertThat(client.session().id()).isEqualTo(session);
+  }
+
+  @Test
+  @Tag("full")
+  void anotherClusterEndsTheSessionAndTheWatches() throws Exception {
+    var member = site.single();
+    until(() -> member.node().status().members().clusterId() != 0);
+    var other = site.single();
+    until(() -> other.node().status().members().clusterId() != 0);
+    ClientServer before = site.serve(member);
+    var client = site.client(before);
+    get(client.exec("add"));
+    var session = client.session();
+    Watcher watcher = Watcher.of(client, "count", Long.MAX_VALUE);
+    watcher.events();
+
+    before.close();
+    site.own(Site.server(other).port(before.port()).start());
+
+    assertThat(watcher.next()).isInstanceOf(Update.Gap.class);
+    until(() -> session.status() == SessionStatus.ENDED);
+    assertThat(session.end().orElseThrow()).hasMessageContaining("another cluster");
+    assertThat(get(client.query("get")).value()).isEqualTo("0");
+    assertThat(get(client.exec("add"))).isEqualTo("1");
+  }
+}
