@@ -7,7 +7,6 @@ import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
-import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,7 +23,9 @@ public abstract class FramedConnection<I> extends ChannelInboundHandlerAdapter {
   private int lengthBytes;
 
   /** The frame that is arriving. It is copied, so that it holds no larger buffer of the socket. */
-  private @Nullable ByteBuffer arriving;
+  private byte @Nullable [] arriving;
+
+  private int arrivedBytes;
 
   private boolean isFlushDue;
   private boolean isEnded;
@@ -50,7 +51,7 @@ public abstract class FramedConnection<I> extends ChannelInboundHandlerAdapter {
     ByteBuf in = (ByteBuf) message;
     try {
       while (!isEnded && in.isReadable()) {
-        ByteBuffer frame = arriving == null ? begin(in) : arriving;
+        byte[] frame = arriving == null ? begin(in) : arriving;
         if (frame != null) {
           fill(frame, in);
         }
@@ -60,27 +61,29 @@ public abstract class FramedConnection<I> extends ChannelInboundHandlerAdapter {
     }
   }
 
-  private @Nullable ByteBuffer begin(ByteBuf in) {
+  private byte @Nullable [] begin(ByteBuf in) {
     for (; lengthBytes < Integer.BYTES && in.isReadable(); lengthBytes++) {
       length = length << Byte.SIZE | in.readUnsignedByte();
     }
     return lengthBytes == Integer.BYTES && admits(length, in.readableBytes() >= length)
-        ? ByteBuffer.allocate((int) length)
+        ? new byte[(int) length]
         : null;
   }
 
-  private void fill(ByteBuffer frame, ByteBuf in) {
-    int count = Math.min(frame.remaining(), in.readableBytes());
-    in.readBytes(frame.array(), frame.position(), count);
-    if (frame.position(frame.position() + count).hasRemaining()) {
+  private void fill(byte[] frame, ByteBuf in) {
+    int count = Math.min(frame.length - arrivedBytes, in.readableBytes());
+    in.readBytes(frame, arrivedBytes, count);
+    arrivedBytes += count;
+    if (arrivedBytes < frame.length) {
       arriving = frame;
       return;
     }
     arriving = null;
+    arrivedBytes = 0;
     length = 0;
     lengthBytes = 0;
     try {
-      onFrame(parser.parseFrom(frame.array()));
+      onFrame(parser.parseFrom(frame));
     } catch (InvalidProtocolBufferException e) {
       onMalformed();
     }

@@ -7,6 +7,7 @@ import io.github.multipaxos.client.proto.Wire;
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.nio.ByteBuffer;
@@ -20,7 +21,7 @@ final class RawClient implements AutoCloseable {
 
   RawClient(int port) throws IOException {
     socket.setReceiveBufferSize(64 << 10);
-    socket.connect(new InetSocketAddress("127.0.0.1", port));
+    socket.connect(new InetSocketAddress(InetAddress.getAllByName("127.0.0.1")[0], port));
     socket.setSoTimeout((int) Site.LONG.toMillis());
     socket.setTcpNoDelay(true);
     in = new DataInputStream(socket.getInputStream());
