@@ -14,7 +14,7 @@ import java.util.concurrent.Executors;
 final class Relay implements AutoCloseable {
 
   private final ServerSocket listener =
-      new ServerSocket(Loopback.freePort(), 10, InetAddress.getByName("127.0.0.1"));
+      new ServerSocket(Loopback.freePort(), 10, InetAddress.getAllByName("127.0.0.1")[0]);
   private final List<Socket> sockets = new CopyOnWriteArrayList<>();
   private final ExecutorService threads = Executors.newCachedThreadPool();
   volatile boolean swallowsReplies;
@@ -26,7 +26,7 @@ final class Relay implements AutoCloseable {
               while (true) {
                 Socket client = listener.accept();
                 sockets.add(client);
-                Socket server = new Socket("127.0.0.1", target);
+                Socket server = new Socket(listener.getInetAddress(), target);
                 sockets.add(server);
                 var unusedUp = threads.submit(() -> copy(client, server, false));
                 var unusedDown = threads.submit(() -> copy(server, client, true));
