@@ -85,11 +85,14 @@ final class Acceptor<C, R, E> {
       this.loop = loop;
     }
 
-    /** A stranger that dawdles makes room, so that idle sockets cannot keep clients out. */
+    /**
+     * A stranger that dawdles makes room, so that idle sockets cannot keep clients out. One that
+     * has begun TLS stays: in a rush it waits for this server, and is the next to be served.
+     */
     private void add(Channel channel) {
       if (strangers.size() >= MAX_STRANGERS / lanes.size()) {
         ClientConnection<C, R, E> oldest = strangers.iterator().next();
-        if (System.nanoTime() - oldest.sinceNanos() < STRANGER_NANOS) {
+        if (System.nanoTime() - oldest.sinceNanos() < STRANGER_NANOS || oldest.usesTls()) {
           load.overloaded.increment();
           var unused = channel.close();
           return;

@@ -69,6 +69,10 @@ final class ClientConnection<C, R, E> extends FramedConnection<Wire.ToServer> {
     this.lane = lane;
   }
 
+  boolean usesTls() {
+    return channel.pipeline().get(SslHandler.class) != null;
+  }
+
   long sinceNanos() {
     return sinceNanos;
   }

@@ -48,6 +48,7 @@ final class Dial {
   private final EventLoop loop;
   private final ServerConnection.Listener listener;
   private final Consumer<Throwable> onFailure;
+  private final Runnable onTurn = () -> later(this::resolve);
   private @Nullable Future<?> deadline;
   private @Nullable Channel channel;
   private boolean isOver;
@@ -74,6 +75,10 @@ final class Dial {
   }
 
   void start() {
+    threads.handshakes.enter(route.address, onTurn);
+  }
+
+  private void resolve() {
     deadline =
         loop.schedule(
             () -> fail(new IOException("no answer within " + TIMEOUT_SECONDS + " s")),
@@ -211,6 +216,9 @@ final class Dial {
 
   /** Ends the attempt, and leaves its connection open. */
   void finish() {
+    if (!isOver) {
+      threads.handshakes.leave(route.address, onTurn);
+    }
     isOver = true;
     if (deadline != null) {
       deadline.cancel(false);

@@ -127,9 +127,7 @@ final class Navigator implements ServerConnection.Listener {
     if (next != null) {
       dial(next);
     }
-    after(
-        next == null ? Math.min(STAGGER_NANOS, routes.untilNext(now)) : STAGGER_NANOS,
-        this::connectAgain);
+    after(Math.max(next == null ? 0 : STAGGER_NANOS, routes.untilNext(now)), this::connectAgain);
   }
 
   private void connectAgain() {

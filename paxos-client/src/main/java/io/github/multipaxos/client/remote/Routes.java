@@ -18,6 +18,7 @@ final class Routes {
 
   private static final int MAX_ANNOUNCED = 255;
   private static final long SLOW_NANOS = 1_000_000_000;
+  private static final long NEVER_NANOS = 60 * SLOW_NANOS;
 
   private final Map<Address, Route> routes = new LinkedHashMap<>();
 
@@ -77,13 +78,17 @@ final class Routes {
         .orElse(null);
   }
 
-  /** Returns the time until the next back-off ends. */
+  /** Returns the time until a back-off ends, or an attempt counts as slow. */
   long untilNext(long nowNanos) {
-    return all().stream()
-        .filter(it -> it.dial == null)
-        .mapToLong(it -> it.notBeforeNanos - nowNanos)
-        .min()
-        .orElse(Long.MAX_VALUE);
+    long least = NEVER_NANOS;
+    for (Route route : all()) {
+      if (route.dial == null) {
+        least = Math.min(least, route.notBeforeNanos - nowNanos);
+      } else if (nowNanos - route.dial.startedNanos < SLOW_NANOS) {
+        least = Math.min(least, route.dial.startedNanos + SLOW_NANOS - nowNanos);
+      }
+    }
+    return least;
   }
 
   /** Returns the addresses that may lead to a member, the likeliest first. */

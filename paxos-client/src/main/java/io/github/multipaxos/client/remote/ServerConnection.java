@@ -34,6 +34,7 @@ final class ServerConnection extends FramedConnection<Wire.ToClient> {
   /** The largest result or event, and the part of a slot before it. */
   private static final int MAX_FRAME_BYTES = Protocol.MAX_RESULT_BYTES + (64 << 10);
 
+  private static final long LAST_CHANCE_NANOS = 10_000_000;
   private static final int MAX_WELCOME_BYTES = 128 << 10;
   private static final String FOREIGN =
       "it does not speak the protocol of clients; give the client port, not that of the members";
@@ -48,6 +49,7 @@ final class ServerConnection extends FramedConnection<Wire.ToClient> {
   private boolean isWelcome;
   private @Nullable Future<?> timer;
   private long pingNanos;
+  private long lastChanceNanos;
   private long pongNanos;
   private long lastId;
   private int requests;
@@ -130,7 +132,11 @@ final class ServerConnection extends FramedConnection<Wire.ToClient> {
   private void watchOver() {
     long now = System.nanoTime();
     long untilSilent = pingNanos + options.patienceNanos() - now;
-    if (untilSilent <= 0) {
+    if (untilSilent <= 0 && lastChanceNanos != pingNanos) {
+      // If this process was held up, the ping waits in the socket.
+      lastChanceNanos = pingNanos;
+      untilSilent = LAST_CHANCE_NANOS;
+    } else if (untilSilent <= 0) {
       close(
           new IOException(
               "it has shown no sign of a quorum for "

@@ -21,6 +21,7 @@ final class SharedThreads {
   private static @Nullable SharedThreads current;
 
   final Loops loops = new Loops("paxos-client-io", 0);
+  final Turnstile handshakes = new Turnstile();
   private final ExecutorService resolvers =
       Executors.newCachedThreadPool(Loops.threads("paxos-client-resolver", 0));
   private final Map<Question, CompletableFuture<List<InetAddress>>> asked =
