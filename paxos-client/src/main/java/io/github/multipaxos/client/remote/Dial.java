@@ -48,7 +48,7 @@ final class Dial {
   private final EventLoop loop;
   private final ServerConnection.Listener listener;
   private final Consumer<Throwable> onFailure;
-  private final Runnable onTurn = () -> later(this::resolve);
+  private final Runnable ticket = this::onTurn;
   private @Nullable Future<?> deadline;
   private @Nullable Channel channel;
   private boolean isOver;
@@ -75,7 +75,11 @@ final class Dial {
   }
 
   void start() {
-    threads.handshakes.enter(route.address, onTurn);
+    threads.handshakes.enter(route.address, ticket);
+  }
+
+  private void onTurn() {
+    later(this::resolve);
   }
 
   private void resolve() {
@@ -217,7 +221,7 @@ final class Dial {
   /** Ends the attempt, and leaves its connection open. */
   void finish() {
     if (!isOver) {
-      threads.handshakes.leave(route.address, onTurn);
+      threads.handshakes.leave(route.address, ticket);
     }
     isOver = true;
     if (deadline != null) {
