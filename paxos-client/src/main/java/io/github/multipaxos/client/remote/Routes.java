@@ -5,9 +5,11 @@ import io.github.multipaxos.client.proto.Wire;
 import io.github.multipaxos.client.wire.Address;
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -16,6 +18,7 @@ final class Routes {
 
   private static final int MAX_ANNOUNCED = 255;
   private static final long SLOW_NANOS = 1_000_000_000;
+  private static final long NEVER_NANOS = 60 * SLOW_NANOS;
 
   private final Map<Address, Route> routes = new LinkedHashMap<>();
 
@@ -31,9 +34,12 @@ final class Routes {
   /** Replaces the announced addresses, and returns those that are dropped. */
   List<Route> announce(Wire.Cluster cluster) {
     Map<Address, Integer> announced = new LinkedHashMap<>();
+    Set<Integer> unlocated = new HashSet<>();
     for (Wire.Member member : cluster.getMembersList()) {
       try {
-        if (announced.size() < MAX_ANNOUNCED) {
+        if (member.getAddress().isEmpty()) {
+          unlocated.add(member.getNode());
+        } else if (announced.size() < MAX_ANNOUNCED) {
           // Members on one machine are all announced with one address, which then tells nothing.
           announced.merge(Address.parse(member.getAddress()), member.getNode(), (one, other) -> 0);
         }
@@ -42,7 +48,13 @@ final class Routes {
       }
     }
     List<Route> dropped =
-        all().stream().filter(it -> !it.isSeed && !announced.containsKey(it.address)).toList();
+        all().stream()
+            .filter(
+                it ->
+                    !it.isSeed
+                        && !announced.containsKey(it.address)
+                        && !unlocated.contains(it.node))
+            .toList();
     dropped.forEach(it -> routes.remove(it.address));
     announced
         .keySet()
@@ -66,13 +78,17 @@ final class Routes {
         .orElse(null);
   }
 
-  /** Returns the time until the next back-off ends. */
+  /** Returns the time until a back-off ends, or an attempt counts as slow. */
   long untilNext(long nowNanos) {
-    return all().stream()
-        .filter(it -> it.dial == null)
-        .mapToLong(it -> it.notBeforeNanos - nowNanos)
-        .min()
-        .orElse(Long.MAX_VALUE);
+    long least = NEVER_NANOS;
+    for (Route route : all()) {
+      if (route.dial == null) {
+        least = Math.min(least, route.notBeforeNanos - nowNanos);
+      } else if (nowNanos - route.dial.startedNanos < SLOW_NANOS) {
+        least = Math.min(least, route.dial.startedNanos + SLOW_NANOS - nowNanos);
+      }
+    }
+    return least;
   }
 
   /** Returns the addresses that may lead to a member, the likeliest first. */
