@@ -54,6 +54,7 @@
     <module>paxos-client</module>
     <module>paxos-coordination</module>
     <module>paxos-operations</module>
+    <module>paxos-spring-boot-starter</module>
     <module>paxos-bom</module>
     <module>paxos-examples</module>
     <module>paxos-benchmarks</module>
@@ -77,6 +78,12 @@
     <micrometer.version>1.18.0</micrometer.version>
     <jackson.version>2.22.3</jackson.version>
     <picocli.version>4.7.7</picocli.version>
+    <!-- The starter is compiled against Spring Boot 3, and also tested with 4. -->
+    <spring-boot.oldest>3.5.16</spring-boot.oldest>
+    <spring.oldest>6.2.19</spring.oldest>
+    <spring-integration.oldest>6.5.10</spring-integration.oldest>
+    <spring-boot.version>4.2.0</spring-boot.version>
+    <shedlock.version>6.6.1</shedlock.version>
     <jmh.version>1.37</jmh.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
     <jedis.version>8.0.2</jedis.version>
@@ -165,6 +172,11 @@
       <dependency>
         <groupId>io.github.multipaxos</groupId>
         <artifactId>paxos-operations</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.github.multipaxos</groupId>
+        <artifactId>paxos-spring-boot-starter</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
@@ -898,6 +910,7 @@
       <id>full</id>
       <modules>
         <module>paxos-frameworks</module>
+        <module>paxos-seats</module>
       </modules>
       <properties>
         <excludedGroups>spec</excludedGroups>
@@ -940,6 +953,30 @@
     <profile>
       <!-- mvn -Pdemo: build what the demo needs, check nothing, and run it (see paxos-examples). -->
       <id>demo</id>
+      <properties>
+        <maven.test.skip>true</maven.test.skip>
+        <!-- A newer JDK may have new warnings. -->
+        <maven.compiler.failOnWarning>false</maven.compiler.failOnWarning>
+        <lint.main>-g</lint.main>
+        <lint.tests>-g</lint.tests>
+        <enforcer.skip>true</enforcer.skip>
+        <spotless.check.skip>true</spotless.check.skip>
+        <checkstyle.skip>true</checkstyle.skip>
+        <japicmp.skip>true</japicmp.skip>
+        <maven.source.skip>true</maven.source.skip>
+        <maven.javadoc.skip>true</maven.javadoc.skip>
+      </properties>
+      <build>
+        <defaultGoal>verify</defaultGoal>
+      </build>
+    </profile>
+
+    <profile>
+      <!-- mvn -Pseats: build the example for Spring Boot, check nothing, and run it (see paxos-seats). -->
+      <id>seats</id>
+      <modules>
+        <module>paxos-seats</module>
+      </modules>
       <properties>
         <maven.test.skip>true</maven.test.skip>
         <!-- A newer JDK may have new warnings. -->

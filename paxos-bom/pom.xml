@@ -54,6 +54,11 @@
       </dependency>
       <dependency>
         <groupId>io.github.multipaxos</groupId>
+        <artifactId>paxos-spring-boot-starter</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.github.multipaxos</groupId>
         <artifactId>paxos-testkit</artifactId>
         <version>${project.version}</version>
       </dependency>
