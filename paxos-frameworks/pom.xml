@@ -5,8 +5,9 @@
   <modelVersion>4.0.0</modelVersion>
 
   <!-- Applications that use the library under the BOM of a framework; part of -Pfull. Each runs
-       FrameworkIT of paxos-examples with the versions that Maven selects for it. They do not inherit
-       from paxos-parent, because its versions would override those of the frameworks. -->
+       FrameworkIT of paxos-examples, or a test of the starter, with the versions that Maven selects
+       for it. They do not inherit from paxos-parent, because its versions would override those of
+       the frameworks. -->
   <groupId>io.github.multipaxos.frameworks</groupId>
   <artifactId>paxos-frameworks</artifactId>
   <version>1</version>
@@ -15,6 +16,7 @@
   <modules>
     <module>spring-boot-3</module>
     <module>spring-boot-4</module>
+    <module>starter-boot-4</module>
     <module>quarkus</module>
   </modules>
 

@@ -1,0 +1,79 @@
+package io.github.multipaxos.spring.boot;
+
+import io.github.multipaxos.PaxosNode;
+import io.github.multipaxos.client.ClientOptions;
+import io.github.multipaxos.client.PaxosClient;
+import io.github.multipaxos.client.member.Endpoint;
+import io.github.multipaxos.coordination.Coordination;
+import io.github.multipaxos.coordination.proto.Event;
+import io.github.multipaxos.coordination.proto.Reply;
+import io.github.multipaxos.coordination.proto.Request;
+import io.github.multipaxos.text.Values;
+import java.time.Duration;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Function;
+import org.springframework.boot.autoconfigure.condition.ConditionOutcome;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
+import org.springframework.boot.autoconfigure.condition.SpringBootCondition;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.ConditionContext;
+import org.springframework.context.annotation.Conditional;
+import org.springframework.context.annotation.Configuration;
+import org.springframework.core.ResolvableType;
+import org.springframework.core.type.AnnotatedTypeMetadata;
+
+/** Derives the node, a client and coordination from an endpoint, or from a remote client. */
+@Configuration(proxyBeanMethods = false)
+final class ClientBeans {
+
+  @Bean
+  @ConditionalOnMissingBean
+  ClientOptions paxosClientOptions(PaxosProperties properties) {
+    ClientOptions options = ClientOptions.defaults();
+    options = with(properties, "client.ttl", options::withTtl).orElse(options);
+    options = with(properties, "client.grace", options::withGrace).orElse(options);
+    return with(properties, "client.timeout", options::withTimeout).orElse(options);
+  }
+
+  private static Optional<ClientOptions> with(
+      PaxosProperties properties, String key, Function<Duration, ClientOptions> change) {
+    return properties.get(key, change.compose(Values::duration));
+  }
+
+  @Bean(destroyMethod = "") // the endpoint closes it, after its clients
+  @ConditionalOnBean(Endpoint.class)
+  @ConditionalOnMissingBean(PaxosNode.class)
+  PaxosNode<?, ?> paxosEndpointNode(Endpoint<?, ?, ?> endpoint) {
+    return endpoint.node();
+  }
+
+  @Bean
+  @ConditionalOnBean(Endpoint.class)
+  @ConditionalOnMissingBean({PaxosClient.class, Coordination.class})
+  PaxosClient<?, ?, ?> paxosClient(Endpoint<?, ?, ?> endpoint, ClientOptions options) {
+    return endpoint.client(options);
+  }
+
+  @Bean
+  @Conditional(OnCoordination.class)
+  @ConditionalOnMissingBean(Coordination.class)
+  @SuppressWarnings("unchecked") // the condition has checked the types
+  Coordination paxosCoordination(PaxosClient<?, ?, ?> client) {
+    return Coordination.over((PaxosClient<Request, Reply, Event>) client);
+  }
+
+  /** Matches if the client is one of the coordination service. */
+  static final class OnCoordination extends SpringBootCondition {
+    @Override
+    public ConditionOutcome getMatchOutcome(
+        ConditionContext context, AnnotatedTypeMetadata unused) {
+      ResolvableType[] types =
+          GenericTypes.ofClient(Objects.requireNonNull(context.getBeanFactory()));
+      return new ConditionOutcome(
+          types.length > 0 && types[0].toClass() == Request.class,
+          "needs a client of the coordination service");
+    }
+  }
+}

@@ -1,0 +1,81 @@
+package io.github.multipaxos.spring.boot;
+
+import io.github.multipaxos.Codec;
+import io.github.multipaxos.PaxosNode;
+import io.github.multipaxos.StateMachine;
+import io.github.multipaxos.client.Service;
+import io.github.multipaxos.client.member.Endpoint;
+import io.github.multipaxos.client.member.ServiceMachine;
+import io.github.multipaxos.coordination.Coordination;
+import io.github.multipaxos.coordination.machine.CoordinationService;
+import io.github.multipaxos.coordination.proto.Event;
+import io.github.multipaxos.coordination.proto.Reply;
+import io.github.multipaxos.coordination.proto.Request;
+import io.github.multipaxos.session.SessionLimits;
+import java.io.IOException;
+import java.util.Arrays;
+import org.springframework.beans.factory.BeanFactory;
+import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Conditional;
+import org.springframework.context.annotation.Configuration;
+import org.springframework.core.ResolvableType;
+
+/** Starts the member that the application's state machine calls for, unless it has its own. */
+@Configuration(proxyBeanMethods = false)
+@Conditional(OnProperties.AsMember.class)
+@ConditionalOnMissingBean({PaxosNode.class, Endpoint.class, Coordination.class})
+final class MemberBeans {
+
+  @Bean
+  NodeSetup paxosNodeSetup(PaxosProperties properties, Bundles bundles, BeanFactory beans) {
+    return new NodeSetup(properties, bundles, beans);
+  }
+
+  @Bean
+  @ConditionalOnBean(ServiceMachine.class)
+  <C, R, E> Endpoint<C, R, E> paxosEndpoint(
+      NodeSetup setup, ObjectProvider<SessionLimits> limits, ConfigurableListableBeanFactory beans)
+      throws IOException {
+    ResolvableType[] types = GenericTypes.argumentsOf(ServiceMachine.class, beans);
+    Service<C, R, E> service = required(Service.class, types, beans);
+    ServiceMachine<C, R, E> machine = required(ServiceMachine.class, types, beans);
+    return Endpoint.start(service, machine, limits.getIfAvailable(SessionLimits::defaults), setup);
+  }
+
+  @Bean
+  @ConditionalOnBean(StateMachine.class)
+  @ConditionalOnMissingBean(ServiceMachine.class)
+  <C, R> PaxosNode<C, R> paxosNode(NodeSetup setup, ConfigurableListableBeanFactory beans)
+      throws IOException {
+    ResolvableType[] types = GenericTypes.argumentsOf(StateMachine.class, beans);
+    StateMachine<C, R> machine = required(StateMachine.class, types, beans);
+    Codec<C> codec = required(Codec.class, Arrays.copyOf(types, Math.min(1, types.length)), beans);
+    PaxosNode.Builder<C, R> builder = PaxosNode.builder(machine, codec);
+    setup.accept(builder);
+    return builder.start();
+  }
+
+  @Bean
+  @ConditionalOnMissingBean(StateMachine.class)
+  Endpoint<Request, Reply, Event> paxosCoordinationEndpoint(NodeSetup setup) throws IOException {
+    return CoordinationService.start(setup);
+  }
+
+  @SuppressWarnings({"unchecked", "TypeParameterUnusedInFormals"}) // Spring matches the arguments
+  private static <T> T required(Class<?> raw, ResolvableType[] arguments, BeanFactory beans) {
+    ResolvableType type =
+        arguments.length == 0
+            ? ResolvableType.forRawClass(raw)
+            : ResolvableType.forClassWithGenerics(raw, arguments);
+    Object bean = beans.getBeanProvider(type).getIfAvailable();
+    if (bean == null) {
+      throw new IllegalStateException(
+          "the state machine needs a bean of type " + type + "; add one");
+    }
+    return (T) bean;
+  }
+}

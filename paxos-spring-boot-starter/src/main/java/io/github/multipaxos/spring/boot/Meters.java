@@ -1,0 +1,37 @@
+package io.github.multipaxos.spring.boot;
+
+import io.github.multipaxos.operations.NodeMetrics;
+import io.micrometer.core.instrument.Gauge;
+import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.binder.MeterBinder;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+
+/** Adds the metrics of the member, or those of a remote client, to the application's registry. */
+final class Meters implements MeterBinder, AutoCloseable {
+
+  private final Connection connection;
+  private final List<Runnable> removals = new CopyOnWriteArrayList<>();
+
+  Meters(Connection connection) {
+    this.connection = connection;
+  }
+
+  @Override
+  public void bindTo(MeterRegistry registry) {
+    if (connection.node().isPresent()) {
+      removals.add(NodeMetrics.bind(connection.node().get(), registry)::close);
+      return;
+    }
+    Gauge safe =
+        Gauge.builder("paxos.client.safe", connection, it -> it.health().isReady() ? 1 : 0)
+            .description("1 if the session of the remote client cannot have expired")
+            .register(registry);
+    removals.add(() -> registry.remove(safe));
+  }
+
+  @Override
+  public void close() {
+    removals.forEach(Runnable::run);
+  }
+}

@@ -1,0 +1,59 @@
+package io.github.multipaxos.spring.boot;
+
+import io.github.multipaxos.PaxosConfig;
+import io.github.multipaxos.PaxosNode;
+import io.github.multipaxos.log.FileLog;
+import io.github.multipaxos.spi.DurableLog;
+import io.github.multipaxos.spi.Transport;
+import io.github.multipaxos.spring.NodeCustomizer;
+import io.github.multipaxos.text.Settings;
+import io.github.multipaxos.transport.netty.NettyOptions;
+import io.github.multipaxos.transport.netty.NettyTransport;
+import io.github.multipaxos.transport.netty.Tls;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import org.springframework.beans.factory.BeanFactory;
+
+/** Sets the options of a node from the properties, and from the beans that replace its parts. */
+final class NodeSetup implements Consumer<PaxosNode.Builder<?, ?>> {
+
+  private final PaxosProperties properties;
+  private final Bundles bundles;
+  private final BeanFactory beans;
+
+  NodeSetup(PaxosProperties properties, Bundles bundles, BeanFactory beans) {
+    this.properties = properties;
+    this.bundles = bundles;
+    this.beans = beans;
+  }
+
+  @Override
+  @SuppressWarnings("unchecked") // the application declares the command type of its customizer
+  public void accept(PaxosNode.Builder<?, ?> node) {
+    Settings settings = properties.settings();
+    if (!properties.hasSettings("id")) {
+      throw new IllegalArgumentException(
+          "paxos.id is missing; set paxos.id, paxos.members and paxos.data for a member, or"
+              + " paxos.servers for a remote client");
+    }
+    beans.getBeanProvider(PaxosConfig.class).ifAvailable(node::config);
+    node.settings(settings)
+        .log(beans.getBeanProvider(DurableLog.class).getIfAvailable(() -> FileLog.from(settings)))
+        .transport(beans.getBeanProvider(Transport.class).getIfAvailable(this::transport));
+    beans.getBeanProvider(NodeCustomizer.class).orderedStream().forEach(it -> it.customize(node));
+  }
+
+  private Transport transport() {
+    NettyOptions options =
+        bundles
+            .ofMembers()
+            .map(context -> NettyOptions.defaults().withTls(Tls.fromContext(context)))
+            .orElse(NettyOptions.defaults());
+    if (options.tls().isPresent()
+        && Stream.of("tls.c", "tls.key").anyMatch(properties::hasSettings)) {
+      throw new IllegalArgumentException(
+          "paxos.ssl-bundle replaces the files of paxos.tls.*; give one or the other");
+    }
+    return NettyTransport.create(options.with(properties.settings()));
+  }
+}

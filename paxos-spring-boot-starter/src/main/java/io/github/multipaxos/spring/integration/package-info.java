@@ -1,0 +1,9 @@
+/**
+ * Locks for Spring Integration 6 and 7. Does not need Spring Boot.
+ *
+ * @since 0.1.0
+ */
+@NullMarked
+package io.github.multipaxos.spring.integration;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,26 @@
+/** A starter for Spring Boot 3 and 4, and locks for ShedLock and Spring Integration. */
+module io.github.multipaxos.spring {
+  requires transitive io.github.multipaxos.coordination;
+  requires io.github.multipaxos.log;
+  requires io.github.multipaxos.operations;
+  requires io.github.multipaxos.transport.netty;
+  requires static micrometer.core;
+  requires static net.javacrumbs.shedlock.core;
+  requires static org.jspecify;
+  requires static spring.beans;
+  requires static spring.boot;
+  requires static spring.boot.actuator; // health in Boot 3
+  requires static spring.boot.autoconfigure;
+  requires static spring.boot.health; // health in Boot 4
+  requires static spring.context;
+  requires static spring.core;
+  requires static spring.integration.core;
+  requires static spring.web;
+
+  exports io.github.multipaxos.spring;
+  exports io.github.multipaxos.spring.integration;
+  exports io.github.multipaxos.spring.shedlock;
+
+  opens io.github.multipaxos.spring;
+  opens io.github.multipaxos.spring.boot;
+}

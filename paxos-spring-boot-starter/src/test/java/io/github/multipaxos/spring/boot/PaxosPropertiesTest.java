@@ -1,0 +1,105 @@
+package io.github.multipaxos.spring.boot;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.github.multipaxos.model.Member;
+import io.github.multipaxos.model.Members;
+import io.github.multipaxos.text.Settings;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.springframework.boot.env.YamlPropertySourceLoader;
+import org.springframework.core.env.StandardEnvironment;
+import org.springframework.core.env.SystemEnvironmentPropertySource;
+import org.springframework.core.io.ByteArrayResource;
+
+class PaxosPropertiesTest {
+
+  private static final String LIST = "paxos:\n  members:\n    - 1=a:1\n    - 2=b:1\n    - 3=c:1";
+
+  @Test
+  void aVariableOverridesAnotherSpelling() throws IOException {
+    PaxosProperties properties =
+        read(
+            "paxos: {electionTimeout: 2s, cluster: '${NAME}', client: {ttl: 3s}}",
+            Map.of("PAXOS_ELECTION_TIMEOUT", "4s", "PAXOS_CLIENT_TTL", "5s", "NAME", "shop"));
+
+    assertThat(properties.settings().get("election-timeout", it -> it)).contains("4s");
+    assertThat(properties.settings().get("cluster", it -> it)).contains("shop");
+    assertThat(properties.get("client.ttl", it -> it)).contains("5s");
+  }
+
+  @Test
+  void aListIsReplacedAsAWholeAndAMapByEntry() throws IOException {
+    assertThat(members(LIST, Map.of())).containsExactly("a:1", "b:1", "c:1");
+    assertThat(members(LIST, Map.of("PAXOS_MEMBERS", "1=x:1"))).containsExactly("x:1");
+    assertThat(members(LIST, Map.of("PAXOS_MEMBERS_0", "1=x:1"))).containsExactly("x:1");
+    assertThat(members("paxos.members: {1: 'a:1', 2: 'b:1'}", Map.of("PAXOS_MEMBERS_2", "x:1")))
+        .containsExactly("a:1", "x:1");
+    assertThat(read("paxos.servers: ['a:1', 'b:1']", Map.of()).get("servers", it -> it))
+        .contains("a:1,b:1");
+  }
+
+  @Test
+  void theVariablesOfOthersEnableNothing() throws IOException {
+    Map<String, Object> variables =
+        Map.of("PAXOS_SERVICE_HOST", "10.0.0.1", "PAXOS_ENDPOINT", "a:1", "PAXOS_LOCK_TOKEN", "7");
+
+    assertThat(read("paxos-like: 1", variables).isEnabled()).isFalse();
+    assertThat(read("paxos: {enabled: false, id: 1}", Map.of()).isEnabled()).isFalse();
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          paxos.membres: x              | the nearest known key is 'members'
+          paxos.server: x               | The starter adds these keys: enabled
+          paxos.enabled: perhaps        | paxos.enabled: expected true or false
+          paxos: {servers: x, id: 1}    | paxos.id is for a member
+          paxos.client.password: secret | paxos.client.password needs paxos.servers
+          """)
+  void refuses(String yaml, String message) {
+    assertThatThrownBy(() -> read(yaml, Map.of())).hasMessageContaining(message);
+  }
+
+  @Test
+  void theMetadataForIdesHasEveryKey() throws IOException {
+    Path file = Path.of("src/main/resources/META-INF/spring-configuration-metadata.json");
+
+    assertThat(new ObjectMapper().readTree(file.toFile()).findValuesAsText("name"))
+        .filteredOn(name -> name.startsWith("paxos."))
+        .containsExactlyInAnyOrderElementsOf(
+            Stream.concat(Settings.keys().stream(), PaxosProperties.OWN_KEYS.stream())
+                .map(key -> "paxos." + key)
+                .toList());
+  }
+
+  private static List<String> members(String yaml, Map<String, Object> variables)
+      throws IOException {
+    Members members = read(yaml, variables).settings().get("members", Members::parse).orElseThrow();
+    return members.all().stream().map(Member::address).toList();
+  }
+
+  private static PaxosProperties read(String yaml, Map<String, Object> variables)
+      throws IOException {
+    StandardEnvironment environment = new StandardEnvironment();
+    String name = StandardEnvironment.SYSTEM_ENVIRONMENT_PROPERTY_SOURCE_NAME;
+    environment
+        .getPropertySources()
+        .replace(name, new SystemEnvironmentPropertySource(name, variables));
+    new YamlPropertySourceLoader()
+        .load("yaml", new ByteArrayResource(yaml.getBytes(StandardCharsets.UTF_8)))
+        .forEach(environment.getPropertySources()::addLast);
+    return PaxosProperties.of(environment);
+  }
+}
