@@ -29,7 +29,7 @@ final class ManySessions implements AutoCloseable {
   private final Set<ClientSession<?, ?>> jeopardized = ConcurrentHashMap.newKeySet();
   private volatile boolean hasAnyEnded;
 
-  /** Opens sessions. The ports begin with the leader's, which clients prefer. */
+  /** Opens sessions, whose clients spread over the ports. */
   void open(List<Integer> ports, int count, Duration ttl, Consumer<String> lines)
       throws InterruptedException, FailedRunException {
     Progress progress = Progress.of(count, "sessions opened", lines);

@@ -79,12 +79,12 @@ final class PaxosLocks implements LockService {
 
   @Override
   public LockClient connect(int port) {
-    // By default it would move to the leader, which the clients of the other services do not.
+    // By default a busy client moves to the leader, which the clients of the other services do not.
     return new PaxosLockClient(
         Coordination.over(builder(List.of(port), TIME_TO_LIVE).stayWithFirstSeed().start()));
   }
 
-  /** Returns a client that follows the leader, as by default. */
+  /** Returns a client that chooses its server, as by default. */
   static Coordination connect(List<Integer> ports, Duration ttl) {
     return Coordination.over(builder(ports, ttl).start());
   }

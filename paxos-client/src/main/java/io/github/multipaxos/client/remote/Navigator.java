@@ -2,12 +2,16 @@ package io.github.multipaxos.client.remote;
 
 import io.github.multipaxos.client.RefusedException;
 import io.github.multipaxos.client.proto.Wire;
+import io.github.multipaxos.client.wire.Address;
 import io.github.multipaxos.client.wire.Messages;
 import io.github.multipaxos.logging.AsyncLogger;
 import io.netty.channel.EventLoop;
 import io.netty.util.concurrent.Future;
 import java.io.IOException;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
 import java.util.Objects;
 import java.util.Queue;
 import java.util.concurrent.ThreadLocalRandom;
@@ -16,8 +20,9 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 
 /**
- * Keeps a client connected: to any member that serves, and if it can to the leader. Used only by
- * the client's event loop.
+ * Keeps a client connected: to any member that serves, and while it is busy to the leader. Quiet
+ * clients stay spread over the members, so that a failed leader sends only its share of them
+ * dialling. Used only by the client's event loop.
  */
 final class Navigator implements ServerConnection.Listener {
 
@@ -32,6 +37,12 @@ final class Navigator implements ServerConnection.Listener {
   private static final long SEARCH_AGAIN_NANOS = 30_000 * MILLIS;
   private static final long OTHER_CLUSTER_NANOS = 1000 * MILLIS;
   private static final long OTHER_CLUSTER_IF_BUSY_NANOS = 10_000 * MILLIS;
+
+  /** A client is busy for a while after it has made this many requests within two seconds. */
+  private static final int BUSY_REQUESTS = 20;
+
+  private static final long COUNTING_NANOS = 2000 * MILLIS;
+  private static final long BUSY_NANOS = 30_000 * MILLIS;
 
   private final DialOptions options;
   private final SharedThreads threads;
@@ -52,6 +63,9 @@ final class Navigator implements ServerConnection.Listener {
   /** When the client lost its connection, or was refused. */
   private long sinceNanos = System.nanoTime();
 
+  private int requests;
+  private long countedSinceNanos = sinceNanos;
+  private long busyUntilNanos = sinceNanos;
   private boolean isClosed;
 
   /** Uses the connections. */
@@ -72,7 +86,11 @@ final class Navigator implements ServerConnection.Listener {
     this.options = options;
     this.threads = threads;
     this.loop = loop;
-    this.routes = new Routes(options.seeds());
+    List<Address> seeds = new ArrayList<>(options.seeds());
+    if (options.prefersLeader()) {
+      Collections.shuffle(seeds);
+    }
+    this.routes = new Routes(seeds);
   }
 
   void start(Passenger passenger) {
@@ -110,6 +128,26 @@ final class Navigator implements ServerConnection.Listener {
     return refusal;
   }
 
+  /** Counts a command or a query. */
+  void onRequest() {
+    long now = System.nanoTime();
+    if (now - countedSinceNanos > COUNTING_NANOS) {
+      countedSinceNanos = now;
+      requests = 0;
+    }
+    if (++requests == BUSY_REQUESTS) {
+      boolean wanted = wantsLeader();
+      busyUntilNanos = now + BUSY_NANOS;
+      if (!wanted && current != null) {
+        planSearch(0);
+      }
+    }
+  }
+
+  private boolean wantsLeader() {
+    return options.prefersLeader() && busyUntilNanos - System.nanoTime() > 0;
+  }
+
   private void connect() {
     if (isClosed || current != null || refusal != null) {
       return;
@@ -122,8 +160,7 @@ final class Navigator implements ServerConnection.Listener {
       passenger().onRefused(refused);
       return;
     }
-    Route next =
-        routes.next(options.prefersLeader() && cluster != null ? cluster.getLeader() : 0, now);
+    Route next = routes.next(wantsLeader() && cluster != null ? cluster.getLeader() : 0, now);
     if (next != null) {
       dial(next);
     }
@@ -266,16 +303,15 @@ final class Navigator implements ServerConnection.Listener {
     stopTimer();
     search.clear();
     int leader = cluster == null ? 0 : cluster.getLeader();
-    if (options.prefersLeader()
-        && current != null
-        && leader != 0
-        && leader != current.welcome().getNode()) {
+    if (wantsLeader() && current != null && leader != 0 && leader != current.welcome().getNode()) {
       after(
           nanos,
           () -> {
             planSearch(SEARCH_AGAIN_NANOS);
-            search.addAll(routes.toward(leader));
-            searchOn();
+            if (wantsLeader()) {
+              search.addAll(routes.toward(leader));
+              searchOn();
+            }
           });
     }
   }

@@ -144,8 +144,9 @@ public final class RemoteClient {
     }
 
     /**
-     * Stays with the first seed that serves, until that fails. By default the client moves to the
-     * leader, which answers one hop sooner.
+     * Stays with the first seed that serves, until that fails. By default the client begins with
+     * any seed, and moves to the leader, which answers one hop sooner, while it makes ten requests
+     * a second or more.
      */
     public Builder<C, R, E> stayWithFirstSeed() {
       this.prefersLeader = false;
@@ -175,7 +176,8 @@ public final class RemoteClient {
               .setUser(user)
               .setPassword(ByteString.copyFromUtf8(password.reveal()))
               .build();
-      long patienceMillis = Math.min(2000, Math.max(1000, options.ttl().toMillis() / 4));
+      // Longer than an election if the time to live allows, or every client would dial after one.
+      long patienceMillis = Math.min(3000, Math.max(1000, options.ttl().toMillis() * 3 / 10));
       DialOptions dial =
           new DialOptions(
               seeds,

@@ -97,6 +97,9 @@ final class RemoteLink<C, R, E> implements Link<C, R, E>, Navigator.Passenger {
           loop.schedule(
               () -> expire(call), call.deadlineNanos - System.nanoTime(), TimeUnit.NANOSECONDS);
       (call.isUrgent ? urgent : waiting).add(call);
+      if (!call.isUrgent) {
+        navigator.onRequest();
+      }
       sendWaiting();
     }
   }

@@ -185,6 +185,23 @@ class FailoverTest {
   }
 
   @Test
+  void quietClientsSpreadOverTheMembers() throws Exception {
+    var members = site.cluster(3);
+    int[] ports = new int[3];
+    for (int i = 0; i < 3; i++) {
+      ports[i] = site.serve(members.get(i)).port();
+    }
+    List<String> places = new ArrayList<>();
+    for (int i = 0; i < 60; i++) {
+      var client = site.own(Site.to(ports).start());
+      where(client);
+      places.add(where(client));
+    }
+
+    assertThat(places).contains("1", "2", "3");
+  }
+
+  @Test
   @Tag("full")
   void memberWithoutAQuorumKeepsNoClient() throws Exception {
     var members = site.cluster(2);
