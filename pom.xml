@@ -55,6 +55,7 @@
     <module>paxos-coordination</module>
     <module>paxos-operations</module>
     <module>paxos-bom</module>
+    <module>paxos-server</module>
     <module>paxos-examples</module>
     <module>paxos-benchmarks</module>
     <module>paxos-playground</module>

@@ -42,6 +42,11 @@
       <artifactId>paxos-operations</artifactId>
     </dependency>
     <dependency>
+      <groupId>io.github.multipaxos</groupId>
+      <artifactId>paxos-server</artifactId>
+      <version>${project.version}</version>
+    </dependency>
+    <dependency>
       <groupId>io.micrometer</groupId>
       <artifactId>micrometer-registry-prometheus</artifactId>
     </dependency>

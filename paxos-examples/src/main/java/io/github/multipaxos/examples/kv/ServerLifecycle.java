@@ -5,6 +5,7 @@ import io.github.multipaxos.examples.kv.resp.ClientOptions;
 import io.github.multipaxos.examples.kv.resp.RespServer;
 import io.github.multipaxos.operations.OperationsOptions;
 import io.github.multipaxos.operations.OperationsServer;
+import io.github.multipaxos.server.RunningServer;
 import io.github.multipaxos.spi.DurableLog;
 import io.github.multipaxos.spi.Transport;
 import java.io.IOException;
@@ -13,7 +14,7 @@ import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /** Starts and stops a node together with its server for clients. */
-final class ServerLifecycle implements AutoCloseable {
+final class ServerLifecycle implements RunningServer {
 
   private final CompletableFuture<String> failure = new CompletableFuture<>();
   private final KvNode node;
@@ -47,20 +48,20 @@ final class ServerLifecycle implements AutoCloseable {
     }
   }
 
-  /** Starts the status page and returns its address. */
-  synchronized URI serveStatus(OperationsOptions options) throws IOException {
+  @Override
+  public synchronized URI serveStatus(OperationsOptions options) throws IOException {
     OperationsServer started = node.serveStatus(options);
     statusPage = started;
     return started.page();
   }
 
-  /** Returns the port for clients. */
-  int port() {
+  @Override
+  public int port() {
     return server.port();
   }
 
-  /** Returns a future that completes with an error message if the node or the server fails. */
-  CompletableFuture<String> failure() {
+  @Override
+  public CompletableFuture<String> failure() {
     return failure;
   }
 

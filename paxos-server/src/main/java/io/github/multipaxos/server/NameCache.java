@@ -1,4 +1,4 @@
-package io.github.multipaxos.examples.kv;
+package io.github.multipaxos.server;
 
 import java.io.IOException;
 import java.io.InputStream;

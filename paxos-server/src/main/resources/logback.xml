@@ -6,7 +6,7 @@
       <pattern>%d{HH:mm:ss.SSS} %-5level %thread %msg%n</pattern>
     </encoder>
   </appender>
-  <!-- Logs asynchronously, so that a blocked terminal or pipe does not block the server. KvServer
+  <!-- Logs asynchronously, so that a blocked terminal or pipe does not block the server. The server
        writes the buffered events when the process exits. -->
   <appender name="background" class="ch.qos.logback.classic.AsyncAppender">
     <neverBlock>true</neverBlock>

@@ -1,7 +1,6 @@
-package io.github.multipaxos.examples.kv;
+package io.github.multipaxos.server;
 
 import com.sun.management.UnixOperatingSystemMXBean;
-import io.github.multipaxos.examples.kv.resp.ClientOptions;
 import java.lang.management.ManagementFactory;
 
 /**
@@ -12,13 +11,16 @@ import java.lang.management.ManagementFactory;
  * @param limit the maximum number of open descriptors
  * @param open the number of descriptors that are open now
  */
-record FileDescriptors(long limit, long open) {
+public record FileDescriptors(long limit, long open) {
 
   /** Descriptors reserved for log segments, snapshots, peers and clients that are being refused. */
   static final int RESERVE = 80;
 
+  /** The limit on clients without {@code --max-clients}, if there are enough descriptors. */
+  private static final int CLIENTS = 10_000;
+
   /** Reads the values from the operating system. Assumes no limit if it does not report one. */
-  static FileDescriptors ofThisProcess() {
+  public static FileDescriptors ofThisProcess() {
     return ManagementFactory.getOperatingSystemMXBean() instanceof UnixOperatingSystemMXBean system
         ? new FileDescriptors(
             system.getMaxFileDescriptorCount(), system.getOpenFileDescriptorCount())
@@ -31,7 +33,7 @@ record FileDescriptors(long limit, long open) {
    * @param wanted the value of {@code --max-clients}, or 0 if the option is not set
    * @throws IllegalArgumentException if the file descriptor limit is too low
    */
-  int maxClients(int wanted) {
+  public int maxClients(int wanted) {
     long most = limit - open - RESERVE;
     if (most < Math.max(1, wanted)) {
       throw new IllegalArgumentException(
@@ -42,8 +44,8 @@ record FileDescriptors(long limit, long open) {
               + " clients"
               + (wanted == 0 ? "" : ", but --max-clients is " + wanted)
               + "; raise the limit, for example with ulimit -n "
-              + (open + RESERVE + Math.max(wanted, ClientOptions.MAX_CLIENTS)));
+              + (open + RESERVE + Math.max(wanted, CLIENTS)));
     }
-    return wanted > 0 ? wanted : (int) Math.min(most, ClientOptions.MAX_CLIENTS);
+    return wanted > 0 ? wanted : (int) Math.min(most, CLIENTS);
   }
 }

@@ -1,4 +1,4 @@
-package io.github.multipaxos.examples.kv;
+package io.github.multipaxos.server;
 
 import io.github.multipaxos.operations.OperationsOptions;
 import io.github.multipaxos.text.Secret;
@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
 /** The command line options of the status page. picocli sets the fields. */
-final class StatusOptions {
+public final class StatusOptions {
 
   /** A command line would show the password to every user of the machine. */
   static final String PASSWORD = "PAXOS_STATUS_PASSWORD";
@@ -54,14 +54,12 @@ final class StatusOptions {
     if (port == null) {
       return Optional.empty();
     }
-    if (port < 0 || port > 65_535) {
-      throw new IllegalArgumentException("--status-port must be 0 to 65535, was " + port);
-    }
-    Options.requireNoPort("--status-bind", bind, "--status-port");
+    ListenOptions.requirePort("--status-port", port);
+    ListenOptions.requireNoPort("--status-bind", bind, "--status-port");
     return Optional.of(
         new OperationsOptions(
             new InetSocketAddress(bind, port),
-            SecurityOptions.secret(null, PASSWORD, System.getenv()).map(Secret::revealSource),
+            TlsOptions.secret(null, PASSWORD, System.getenv()).map(Secret::revealSource),
             Optional.of(data),
             Optional.empty(),
             allowsChanges,

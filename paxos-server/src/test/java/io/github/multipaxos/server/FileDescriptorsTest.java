@@ -1,4 +1,4 @@
-package io.github.multipaxos.examples.kv;
+package io.github.multipaxos.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
