@@ -8,6 +8,7 @@ import java.net.InetSocketAddress;
 import java.net.URI;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.function.BiConsumer;
@@ -44,9 +45,15 @@ public final class OperationsServer implements AutoCloseable {
   private final RequestThreads threads;
   private final MetricsText metrics;
   private final BackupTransfers backups;
+  private final StatusTables tables;
 
   private OperationsServer(
-      Listener server, RequestThreads threads, MetricsText metrics, BackupTransfers backups) {
+      Listener server,
+      RequestThreads threads,
+      MetricsText metrics,
+      BackupTransfers backups,
+      StatusTables tables) {
+    this.tables = tables;
     this.backups = backups;
     this.server = server;
     this.threads = threads;
@@ -68,15 +75,17 @@ public final class OperationsServer implements AutoCloseable {
     MetricsText metrics = MetricsText.of(node, options, threads);
     SlotRates rates = new SlotRates(node.status().chosenSlot(), System.nanoTime());
     threads.eachSecond(() -> rates.add(node.status().chosenSlot(), System.nanoTime()));
+    StatusTables tables = new StatusTables();
     StatusReport report =
-        new StatusReport(history, rates, options.data().map(DataDirectory::new), node::warnings);
+        new StatusReport(
+            history, rates, options.data().map(DataDirectory::new), node::warnings, tables);
     BackupTransfers backups = new BackupTransfers();
     threads.eachSecond(backups::abortStalled);
     OperatorRequests requests = new OperatorRequests(node, options, threads, backups);
     server
         .start()
         .accept(new RequestHandler(node::status, report, metrics, options, requests), threads);
-    return new OperationsServer(server, threads, metrics, backups);
+    return new OperationsServer(server, threads, metrics, backups, tables);
   }
 
   /** A bound server, with or without TLS. */
@@ -135,11 +144,26 @@ public final class OperationsServer implements AutoCloseable {
             + "/");
   }
 
+  /**
+   * Adds a table of the application to the page, to {@code /status} and to {@code /status.txt}.
+   * Cells are shown as text, whatever they contain; the first 200 rows are, with 200 characters of
+   * each cell.
+   *
+   * @param rows returns the rows, each with a cell for every column. It is called when somebody
+   *     looks, on a thread of its own, and never twice at the same time. If it throws, or takes
+   *     more than half a second, the table says so. Probes do not call it
+   * @throws IllegalArgumentException if there are no columns, or a table has this title already
+   */
+  public void addTable(String title, List<String> columns, Supplier<List<List<String>>> rows) {
+    tables.add(title, columns, rows);
+  }
+
   /** Stops listening and closes all connections. Does not close the node. */
   @Override
   public void close() {
     server.stop().run();
     backups.close();
+    tables.close();
     threads.close();
     metrics.close();
   }

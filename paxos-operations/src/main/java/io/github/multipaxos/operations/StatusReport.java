@@ -25,12 +25,15 @@ final class StatusReport {
   private final SlotRates rates;
   private final Optional<DataDirectory> disk;
   private final Supplier<List<String>> warnings;
+  private final StatusTables tables;
 
   StatusReport(
       EventHistory history,
       SlotRates rates,
       Optional<DataDirectory> disk,
-      Supplier<List<String>> warnings) {
+      Supplier<List<String>> warnings,
+      StatusTables tables) {
+    this.tables = tables;
     this.warnings = warnings;
     this.history = history;
     this.rates = rates;
@@ -47,7 +50,10 @@ final class StatusReport {
 
   /** Returns the text for terminals. */
   String text(NodeStatus status) {
-    return StatusText.of(status, health(status), history.newestFirst());
+    StringBuilder text =
+        new StringBuilder(StatusText.of(status, health(status), history.newestFirst()));
+    tables.read().forEach(it -> text.append('\n').append(it.text()));
+    return text.toString();
   }
 
   String json(NodeStatus status) {
@@ -83,6 +89,10 @@ final class StatusReport {
         .ifPresent(it -> report.put("certificateValidSeconds", it.toSeconds()));
     disk.ifPresent(it -> report.put("disk", disk(it)));
     report.put("events", history.newestFirst().stream().map(StatusReport::event).toList());
+    List<StatusTables.Content> contents = tables.read();
+    if (!contents.isEmpty()) {
+      report.put("tables", contents.stream().map(StatusTables.Content::json).toList());
+    }
     return Json.of(report);
   }
 

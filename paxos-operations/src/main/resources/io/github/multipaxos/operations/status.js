@@ -7,6 +7,7 @@ const SAMPLES = 300;
 const WIDTH = 600;
 const number = new Intl.NumberFormat('en');
 let answered = null; // when the node last answered
+let shownTables = ''; // as JSON
 
 const byId = (id) => document.getElementById(id);
 
@@ -150,6 +151,29 @@ function events(status) {
   byId('events').replaceChildren(...(shown.length ? shown : [element('li', 'None since the start')]));
 }
 
+/** Shows the tables of the application. Unchanged ones stay, and with them what is selected. */
+function tables(status) {
+  const now = JSON.stringify(status.tables ?? []);
+  if (now === shownTables) {
+    return;
+  }
+  shownTables = now;
+  const row = (name, cells) => element('tr', cells.map((it) => element(name, it)));
+  byId('tables').replaceChildren(...(status.tables ?? []).map((table) => {
+    const parts = [element('h2', table.title)];
+    if (table.rows.length) {
+      parts.push(element('table', [element('thead', row('th', table.columns)),
+        element('tbody', table.rows.map((it) => row('td', it)))]));
+    }
+    if (table.problem) {
+      parts.push(element('p', `Not available: ${table.problem}`));
+    } else if (table.more || !table.rows.length) {
+      parts.push(element('p', table.more ? `And ${number.format(table.more)} more` : 'None'));
+    }
+    return element('section', parts);
+  }));
+}
+
 async function update() {
   try {
     const answer = await fetch('status', { signal: AbortSignal.timeout(3000) });
@@ -162,6 +186,7 @@ async function update() {
     text('cluster', `cluster ${status.cluster}`);
     health(status);
     members(status);
+    tables(status);
     rate(status);
     facts(status);
     events(status);

@@ -7,6 +7,7 @@ import io.github.multipaxos.testkit.memory.MemoryCluster;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -34,9 +35,11 @@ class StatusPageTest {
     try (OperationsServer server =
         OperationsServer.start(cluster.node(1), OperationsOptions.onPort(0))) {
       cluster.node(1).propose(7L).join();
+      server.addTable("Jobs", List.of("Name"), () -> List.of(List.of("<b>a</b>" + "x".repeat(99))));
       browser.open(server.page(), 375, 812, true);
       awaitText(browser, "verdict", "Ready");
       assertThat(textOf(browser, "members")).contains("leader", "memory:2", "memory:3");
+      await().atMost(MAX_WAIT).until(() -> textOf(browser, "tables").contains("<b>a</b>x"));
       assertThat(browser.evaluate("`${document.documentElement.scrollWidth}`")).isEqualTo("375");
 
       cluster.kill(2);
