@@ -19,7 +19,12 @@
       <groupId>io.github.multipaxos</groupId>
       <artifactId>paxos-core</artifactId>
     </dependency>
-    <!-- These three only for the command paxos, whose jar includes them. -->
+    <!-- These four only for the command paxos, whose jar includes them. -->
+    <dependency>
+      <groupId>io.github.multipaxos</groupId>
+      <artifactId>paxos-coordination</artifactId>
+      <optional>true</optional>
+    </dependency>
     <dependency>
       <groupId>io.github.multipaxos</groupId>
       <artifactId>paxos-transport-netty</artifactId>
@@ -90,10 +95,14 @@
               <createDependencyReducedPom>false</createDependencyReducedPom>
               <artifactSet>
                 <includes>
+                  <include>com.google.protobuf:protobuf-java</include>
+                  <include>io.github.multipaxos:paxos-client</include>
+                  <include>io.github.multipaxos:paxos-coordination</include>
                   <include>io.github.multipaxos:paxos-core</include>
                   <include>io.github.multipaxos:paxos-log</include>
                   <include>io.github.multipaxos:paxos-operations</include>
                   <include>io.github.multipaxos:paxos-transport-netty</include>
+                  <include>io.netty:*</include>
                   <include>info.picocli:picocli</include>
                   <include>org.slf4j:slf4j-api</include>
                 </includes>
@@ -102,22 +111,20 @@
                 <transformer
                     implementation="org.apache.maven.plugins.shade.resource.ManifestResourceTransformer">
                   <mainClass>io.github.multipaxos.operations.command.PaxosCommand</mainClass>
+                  <manifestEntries>
+                    <!-- Netty loads a native library; JDK 24 and later ask for permission. -->
+                    <Enable-Native-Access>ALL-UNNAMED</Enable-Native-Access>
+                  </manifestEntries>
                 </transformer>
               </transformers>
               <filters>
-                <filter>
-                  <!-- Only what reads certificates, which does not need Netty. -->
-                  <artifact>io.github.multipaxos:paxos-transport-netty</artifact>
-                  <includes>
-                    <include>io/github/multipaxos/transport/netty/tls/**</include>
-                  </includes>
-                </filter>
                 <filter>
                   <artifact>*:*</artifact>
                   <excludes>
                     <exclude>module-info.class</exclude>
                     <exclude>META-INF/versions/*/module-info.class</exclude>
                     <exclude>META-INF/MANIFEST.MF</exclude>
+                    <exclude>META-INF/io.netty.versions.properties</exclude>
                     <exclude>META-INF/maven/**</exclude>
                   </excludes>
                 </filter>

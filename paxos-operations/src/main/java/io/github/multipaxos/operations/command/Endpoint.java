@@ -3,8 +3,6 @@ package io.github.multipaxos.operations.command;
 import io.github.multipaxos.log.tool.FileCommands;
 import io.github.multipaxos.log.tool.FileCommands.Failure;
 import io.github.multipaxos.text.Secret;
-import io.github.multipaxos.transport.netty.tls.ClientContexts;
-import io.github.multipaxos.transport.netty.tls.KeyFiles;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.ConnectException;
@@ -26,8 +24,8 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** The options that name a running node, and the connection to it. */
@@ -39,7 +37,6 @@ final class Endpoint {
   static final int NOT_ALLOWED = 77;
 
   private static final String PASSWORD = "PAXOS_STATUS_PASSWORD";
-  private static final String STORE_PASSWORD = "PAXOS_TLS_KEY_STORE_PASSWORD";
   private static final Duration TIMEOUT = Duration.ofSeconds(20);
 
   @Option(
@@ -61,51 +58,7 @@ final class Endpoint {
               + ".")
   private @Nullable Path passwordFile;
 
-  @Option(
-      names = "--tls-cert-file",
-      paramLabel = "FILE",
-      defaultValue = "${env:PAXOS_TLS_CERT_FILE}",
-      description =
-          "A certificate of an authority of the cluster, in PEM format: the status page uses TLS."
-              + " Requires --tls-key-file and --tls-ca-cert-file. Default: the environment variable"
-              + " PAXOS_TLS_CERT_FILE, and for the other two PAXOS_TLS_KEY_FILE and"
-              + " PAXOS_TLS_CA_CERT_FILE.")
-  private @Nullable Path certificate;
-
-  @Option(
-      names = "--tls-key-file",
-      paramLabel = "FILE",
-      defaultValue = "${env:PAXOS_TLS_KEY_FILE}",
-      description = "The private key of the certificate.")
-  private @Nullable Path key;
-
-  @Option(
-      names = "--tls-ca-cert-file",
-      paramLabel = "FILE",
-      defaultValue = "${env:PAXOS_TLS_CA_CERT_FILE}",
-      description =
-          "The certificates of the authorities of the cluster. With a password, no other --tls-..."
-              + " option is needed.")
-  private @Nullable Path authorities;
-
-  @Option(
-      names = "--tls-key-store",
-      paramLabel = "FILE",
-      defaultValue = "${env:PAXOS_TLS_KEY_STORE}",
-      description =
-          "A PKCS #12 key store, in place of --tls-cert-file and --tls-key-file. Default: the"
-              + " environment variable PAXOS_TLS_KEY_STORE.")
-  private @Nullable Path store;
-
-  @Option(
-      names = "--tls-key-store-password-file",
-      paramLabel = "FILE",
-      description =
-          "A file whose first line is the password of the key store. Default: the environment"
-              + " variable "
-              + STORE_PASSWORD
-              + ".")
-  private @Nullable Path storePasswordFile;
+  @Mixin private final CertificateOptions tls = new CertificateOptions();
 
   @Option(names = "--json", description = "Print the answer as JSON.")
   private boolean isJson;
@@ -113,39 +66,18 @@ final class Endpoint {
   private @Nullable HttpClient client;
   private @Nullable Secret password;
 
-  private boolean isEncrypted() {
-    return certificate != null || key != null || authorities != null || store != null;
-  }
-
   private HttpClient client() throws Failure, IOException {
     HttpClient present = client;
     if (present != null) {
       return present;
     }
     HttpClient.Builder builder = HttpClient.newBuilder().connectTimeout(TIMEOUT);
-    if (isEncrypted()) {
-      builder.sslContext(context());
+    if (tls.isEncrypted()) {
+      builder.sslContext(tls.context());
     }
     HttpClient created = builder.build();
     client = created;
     return created;
-  }
-
-  /** A key store comes first, because the environment may name the files of a node. */
-  private SSLContext context() throws Failure, IOException {
-    Path chainFile = store == null ? certificate : store;
-    Path keyFile = store == null ? key : store;
-    if (authorities == null || (chainFile == null) != (keyFile == null)) {
-      throw new Failure(
-          FileCommands.USAGE,
-          "TLS requires all of --tls-cert-file, --tls-key-file and --tls-ca-cert-file; the first two"
-              + " may be replaced by --tls-key-store, or by a password");
-    }
-    Secret opens =
-        Secret.from(storePasswordFile, STORE_PASSWORD, System.getenv()).orElse(Secret.EMPTY);
-    return chainFile == null || keyFile == null
-        ? ClientContexts.trusting(authorities, opens)
-        : ClientContexts.presenting(KeyFiles.of(chainFile, keyFile, authorities, opens));
   }
 
   boolean isJson() {
@@ -153,7 +85,7 @@ final class Endpoint {
   }
 
   private EndpointAddress place() throws Failure {
-    return EndpointAddress.parse(address, isEncrypted());
+    return EndpointAddress.parse(address, tls.isEncrypted());
   }
 
   private HttpRequest.Builder request(String path) throws Failure, IOException {
@@ -289,7 +221,7 @@ final class Endpoint {
             + reason
             + ". Check that the process of this node runs and serves the page there (kv-server:"
             + " --status-port), or name another node with --endpoint"
-            + (isEncrypted() ? "" : ". If the page uses TLS, add the --tls-... options"));
+            + (tls.isEncrypted() ? "" : ". If the page uses TLS, add the --tls-... options"));
   }
 
   private static void requireAllowed(int status, String text) throws Failure {

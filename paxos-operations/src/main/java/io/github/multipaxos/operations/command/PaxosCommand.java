@@ -1,5 +1,8 @@
 package io.github.multipaxos.operations.command;
 
+import static java.nio.charset.StandardCharsets.US_ASCII;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import io.github.multipaxos.log.tool.FileCommands;
 import io.github.multipaxos.operations.json.Json;
 import java.io.FileDescriptor;
@@ -7,6 +10,7 @@ import java.io.FileOutputStream;
 import java.io.OutputStreamWriter;
 import java.io.PrintWriter;
 import java.nio.charset.Charset;
+import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.AutoComplete.GenerateCompletion;
 import picocli.CommandLine;
@@ -33,17 +37,20 @@ import picocli.CommandLine.Spec;
       "  paxos backup shop.backup                      save the whole cluster",
       "  paxos restore shop.backup --to /data/new --cluster shop-2",
       "  paxos log verify /data/node                   look for damage",
+      "  paxos lock billing -- ./nightly.sh            run a job on one machine at a time",
       "  source <(paxos generate-completion)           complete words in bash and zsh"
     },
     exitCodeListHeading = "%nExit codes:%n",
     exitCodeList = {
       "0:done; of 'status': the node is ready",
-      "1:'status': the node is not ready; 'log': the log is damaged",
+      "1:'status': the node is not ready; 'log': the log is damaged; 'config', 'elect': there is none",
       "64:wrong arguments",
       "65:written by another release, in a format that a node of this one cannot open; 'migrate': there is nothing to migrate",
       "66:a file or directory does not exist, or cannot be read or written",
       "69:the node cannot be reached",
       "70:internal error of this command",
+      "73:somebody else holds the lock, or has changed the entry",
+      "74:the lock is lost, or may be",
       "75:rejected by the node, nothing was changed; the message says whether to retry",
       "76:the outcome is unknown; look before you retry",
       "77:not allowed: a password is missing, or the node does not allow changes"
@@ -58,10 +65,23 @@ public final class PaxosCommand implements Callable<Integer> {
   public static void main(String[] arguments) {
     System.setProperty("slf4j.internal.verbosity", "ERROR"); // the jar contains no logger
     FileOutputStream out = new FileOutputStream(FileDescriptor.out);
+    // Without a locale, the default would print question marks for names and values.
+    Charset charset = Charset.defaultCharset().equals(US_ASCII) ? UTF_8 : Charset.defaultCharset();
     CommandLine command =
-        commandLine()
-            .setOut(new PrintWriter(new OutputStreamWriter(out, Charset.defaultCharset())));
-    System.exit(FileCommands.execute(command, arguments));
+        commandLine().setOut(new PrintWriter(new OutputStreamWriter(out, charset)));
+    System.exit(FileCommands.execute(command, quoteUsersWords(arguments)));
+  }
+
+  /** Keeps {@code lock NAME -- curl -d @body} from reading {@code body} as a file of options. */
+  static String[] quoteUsersWords(String... arguments) {
+    String[] words = arguments.clone();
+    int dashes = List.of(words).indexOf("--");
+    if (dashes > 0 && words[0].matches("lock|elect|config|@.+")) {
+      for (int i = dashes + 1; i < words.length; i++) {
+        words[i] = words[i].startsWith("@") ? "@" + words[i] : words[i];
+      }
+    }
+    return words;
   }
 
   /** Returns the command with its subcommands. */
@@ -73,6 +93,10 @@ public final class PaxosCommand implements Callable<Integer> {
             .addSubcommand(new LeadershipTransferCommand())
             .addSubcommand(new SnapshotCommand())
             .addSubcommand(new BackupCommand())
+            .addSubcommand(new LockCommand())
+            .addSubcommand(new LocksCommand())
+            .addSubcommand(new ElectCommand())
+            .addSubcommand(new ConfigCommand())
             .addSubcommand(new GenerateCompletion());
     return FileCommands.addTo(paxos, Json::of);
   }

@@ -29,7 +29,7 @@ final class Terminal {
         PaxosCommand.commandLine()
             .setOut(new PrintWriter(out, true))
             .setErr(new PrintWriter(err, true)),
-        arguments);
+        PaxosCommand.quoteUsersWords(arguments));
   }
 
   String out() {

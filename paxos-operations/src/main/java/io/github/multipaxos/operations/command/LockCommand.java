@@ -1,0 +1,168 @@
+package io.github.multipaxos.operations.command;
+
+import io.github.multipaxos.OutcomeUnknownException;
+import io.github.multipaxos.RejectedException;
+import io.github.multipaxos.RejectionReason;
+import io.github.multipaxos.client.ClientOptions;
+import io.github.multipaxos.coordination.Coordination;
+import io.github.multipaxos.coordination.DistributedSemaphore;
+import io.github.multipaxos.coordination.LockInfo;
+import io.github.multipaxos.coordination.Permit;
+import io.github.multipaxos.log.tool.FileCommands.Failure;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.concurrent.CompletionException;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** The subcommand that runs a command while it holds a lock. */
+@Command(
+    name = "lock",
+    mixinStandardHelpOptions = true,
+    sortOptions = false,
+    customSynopsis = "paxos lock NAME [OPTIONS] -- COMMAND [ARGUMENT...]",
+    description = {
+      "Runs a command while it holds a lock of coordination servers.",
+      "",
+      "The command gets the fencing token in PAXOS_LOCK_TOKEN. If the lock may be lost, the command"
+          + " and its descendants get SIGTERM, then SIGKILL. That cannot help while this process is"
+          + " frozen: only a resource that checks the token is safe.",
+      ""
+    },
+    footer = {
+      "",
+      "Examples:",
+      "  paxos lock billing --servers a:7101,b:7101 --ttl 4s -- ./nightly.sh",
+      "  paxos lock billing --wait 0 -- ./nightly.sh   only if nobody else runs it",
+      "  paxos lock exports --permits 4 -- ./export    at most four at a time"
+    },
+    exitCodeListHeading = "%nExit codes: that of the command, or%n",
+    exitCodeList = {
+      "64:wrong arguments",
+      "69:no server with a quorum answers; the command did not run",
+      "73:somebody else still holds the lock after --wait",
+      "74:the lock may be lost, and the command was ended",
+      "75:a limit of the servers is reached",
+      "77:the password or the certificate is refused",
+      "126:the command cannot be executed",
+      "127:the command does not exist"
+    })
+final class LockCommand extends ServiceCommand {
+
+  private static final Duration FOREVER = Duration.ofDays(36_500);
+
+  @Parameters(index = "0", paramLabel = "NAME", description = "The name of the lock.")
+  private String name = "";
+
+  @Parameters(
+      index = "1..*",
+      arity = "1..*",
+      paramLabel = "COMMAND",
+      description = "The program and its arguments, after --.")
+  private List<String> command = new ArrayList<>();
+
+  @Option(
+      names = "--wait",
+      paramLabel = "TIME",
+      converter = Time.class,
+      description = "How long to wait for the lock; 0 asks once. Default: for ever.")
+  private Duration patience = FOREVER;
+
+  @Option(
+      names = "--permits",
+      defaultValue = "1",
+      paramLabel = "COUNT",
+      description = "How many may hold it at once; the same for all. Default: ${DEFAULT-VALUE}.")
+  private int permits;
+
+  @Option(
+      names = "--owner",
+      paramLabel = "TEXT",
+      description = "What others see as the holder. Default: PID@HOST.")
+  private @Nullable String owner;
+
+  @Mixin private final HolderOptions holder = new HolderOptions();
+
+  @Override
+  ClientOptions session(ClientOptions options) {
+    return holder.session(options);
+  }
+
+  /** Closing the session, which the caller does, releases the lock. */
+  @Override
+  int run(Coordination cluster, Termination termination) throws Failure {
+    requireAfterDashes(command);
+    DistributedSemaphore lock = cluster.semaphore(name, permits).withLockDelay(holder.lockDelay());
+    Permit permit = acquire(cluster, owner == null ? lock : lock.withOwner(owner), termination);
+    OptionalInt exitCode =
+        holder.job(name, command, this, termination).run(permit, permit.suspended());
+    if (exitCode.isEmpty()) {
+      throw new Failure(
+          LOST,
+          "the lock '"
+              + name
+              + "' may be lost, because its session was not renewed in time; the command was ended."
+              + " Check the servers and this machine, or raise --ttl");
+    }
+    return exitCode.getAsInt();
+  }
+
+  /** Asks without waiting first, so that a short --wait is not used up by connecting. */
+  private Permit acquire(Coordination cluster, DistributedSemaphore lock, Termination termination)
+      throws Failure {
+    long began = System.nanoTime();
+    servers.reach(cluster, termination);
+    Optional<Permit> permit = servers.await(lock.acquire(Duration.ZERO), termination);
+    while (permit.isEmpty()) {
+      String holders = holders(servers.await(cluster.locks(name), termination));
+      Duration left = patience.minusNanos(System.nanoTime() - began);
+      if (left.toMillis() <= 0) {
+        throw new Failure(CONFLICT, holders + "; the command did not run");
+      }
+      say(holders + "; waiting");
+      permit = servers.await(lock.acquire(left).exceptionally(this::queueAgain), termination);
+      permit.ifPresent(it -> say("got the lock '" + name + "' with token " + it.token()));
+    }
+    return permit.get();
+  }
+
+  /** A waiter whose session has ended loses only its place. */
+  private Optional<Permit> queueAgain(Throwable failure) {
+    Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
+    if (cause instanceof OutcomeUnknownException
+        || (cause instanceof RejectedException it && it.reason() == RejectionReason.NO_SESSION)) {
+      say("lost the place in the queue: " + cause.getMessage());
+      return Optional.empty();
+    }
+    throw new CompletionException(cause);
+  }
+
+  private String holders(List<LockInfo> locks) {
+    for (LockInfo lock : locks) {
+      if (lock.name().equals(name)) {
+        List<String> owners = lock.holders().stream().limit(3).map(LockCommand::describe).toList();
+        int more = lock.holders().size() - owners.size();
+        return "the lock '"
+            + name
+            + "' is held by "
+            + String.join(", ", owners)
+            + (more == 0 ? "" : " and " + more + " more");
+      }
+    }
+    return "the lock '" + name + "' was not free a moment ago";
+  }
+
+  private static String describe(LockInfo.Claimant holder) {
+    return holder.owner()
+        + holder
+            .closedUntil()
+            .map(it -> " (expired; its lock delay ends at " + LocksCommand.time(it) + ")")
+            .orElse(" since " + LocksCommand.time(holder.since()));
+  }
+}

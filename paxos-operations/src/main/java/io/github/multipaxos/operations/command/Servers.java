@@ -1,0 +1,153 @@
+package io.github.multipaxos.operations.command;
+
+import io.github.multipaxos.OutcomeUnknownException;
+import io.github.multipaxos.RejectedException;
+import io.github.multipaxos.client.ClientOptions;
+import io.github.multipaxos.client.RefusedException;
+import io.github.multipaxos.client.remote.RemoteClient;
+import io.github.multipaxos.coordination.Coordination;
+import io.github.multipaxos.coordination.NotHeldException;
+import io.github.multipaxos.coordination.machine.CoordinationService;
+import io.github.multipaxos.log.tool.FileCommands;
+import io.github.multipaxos.log.tool.FileCommands.Failure;
+import io.github.multipaxos.text.Secret;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** The options that name coordination servers, and what their failures mean to the command. */
+final class Servers {
+
+  static final String VARIABLE = "PAXOS_SERVERS";
+  private static final String PASSWORD = "PAXOS_PASSWORD";
+
+  @Option(
+      names = "--servers",
+      order = 1,
+      paramLabel = "HOST:PORT,...",
+      defaultValue = "${env:" + VARIABLE + ":-127.0.0.1:7101}",
+      description =
+          "Some of the servers, with their ports for clients. Default: the environment variable "
+              + VARIABLE
+              + ", or 127.0.0.1:7101.")
+  private String addresses = "";
+
+  @Option(
+      names = "--timeout",
+      order = 1,
+      defaultValue = "10s",
+      paramLabel = "TIME",
+      converter = ServiceCommand.Time.class,
+      description = "How long to wait for an answer of the servers. Default: ${DEFAULT-VALUE}.")
+  private Duration timeout = Duration.ZERO;
+
+  @Option(
+      names = "--password-file",
+      order = 1,
+      paramLabel = "FILE",
+      description =
+          "A file whose first line is the password for clients. Default: the environment variable "
+              + PASSWORD
+              + ".")
+  private @Nullable Path passwordFile;
+
+  @Option(
+      names = "--trusted-network",
+      order = 1,
+      defaultValue = "${env:PAXOS_TRUSTED_NETWORK:-false}",
+      description =
+          "Connect to other machines without TLS. Default: the environment variable"
+              + " PAXOS_TRUSTED_NETWORK.")
+  private boolean isTrustedNetwork;
+
+  @Mixin private final CertificateOptions tls = new CertificateOptions();
+
+  String addresses() {
+    return addresses;
+  }
+
+  ClientOptions options() {
+    return ClientOptions.defaults().withTimeout(timeout);
+  }
+
+  Coordination connect(ClientOptions options) throws Failure, IOException {
+    var client =
+        RemoteClient.builder(CoordinationService.SERVICE).seeds(addresses).options(options);
+    if (addresses.matches("[,\\s]*")) {
+      throw new IllegalArgumentException("--servers or " + VARIABLE + " names no server");
+    }
+    if (tls.isEncrypted()) {
+      client.tls(tls.context());
+    }
+    if (isTrustedNetwork) {
+      client.onTrustedNetwork();
+    }
+    Secret.from(passwordFile, PASSWORD, System.getenv()).ifPresent(client::password);
+    return Coordination.over(client.start());
+  }
+
+  /** Fails unless a server with a quorum answers. After that failure nothing has been changed. */
+  void reach(Coordination cluster, Termination termination) throws Failure {
+    await(cluster.isHeld(0), termination);
+  }
+
+  /** Waits for an answer, or for a signal. */
+  <T> T await(CompletableFuture<T> answer, Termination termination) throws Failure {
+    if (!termination.await(answer)) {
+      throw new Failure(Termination.SIGNALLED, "terminated");
+    }
+    return result(answer);
+  }
+
+  /** Waits for an answer even after a signal, so that the exit code tells what has happened. */
+  <T> T result(CompletableFuture<T> answer) throws Failure {
+    try {
+      return answer.join();
+    } catch (CompletionException e) {
+      throw explain(Objects.requireNonNullElse(e.getCause(), e));
+    }
+  }
+
+  private Failure explain(Throwable cause) {
+    String message =
+        String.valueOf(cause.getMessage())
+            .replace(
+                "call tls(…), or onTrustedNetwork()",
+                "add --tls-ca-cert-file, or --trusted-network");
+    if (cause instanceof Failure failure) {
+      return failure;
+    } else if (cause instanceof NotHeldException) {
+      return new Failure(ServiceCommand.LOST, message);
+    } else if (cause instanceof RefusedException refused) {
+      return refused.isDenied()
+          ? new Failure(
+              Endpoint.NOT_ALLOWED,
+              message + "; check " + PASSWORD + " or --password-file, and the --tls-... options")
+          : new Failure(FileCommands.USAGE, message);
+    } else if (cause instanceof OutcomeUnknownException) {
+      return new Failure(
+          Endpoint.UNKNOWN, "the outcome is unknown, so look before you retry: " + message);
+    } else if (cause instanceof RejectedException rejected) {
+      return switch (rejected.reason()) {
+        case OVERLOADED, TOO_LARGE, STORAGE -> new Failure(Endpoint.REJECTED, message);
+        default ->
+            new Failure(
+                Endpoint.UNREACHABLE,
+                "cannot reach a server with a quorum at "
+                    + addresses
+                    + ": "
+                    + message
+                    + ". Check --servers or "
+                    + VARIABLE
+                    + ", and 'paxos status' of each server");
+      };
+    }
+    throw cause instanceof RuntimeException known ? known : new IllegalStateException(cause);
+  }
+}

@@ -1,0 +1,120 @@
+package io.github.multipaxos.operations.command;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.github.multipaxos.Grant;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalInt;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Future;
+import java.util.concurrent.FutureTask;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Ends real processes when a grant is in doubt. */
+@DisabledOnOs(OS.WINDOWS)
+class JobTest {
+
+  @TempDir private Path directory;
+  private final Termination termination = new Termination();
+  private final CompletableFuture<Void> doubt = new CompletableFuture<>();
+  private volatile boolean isValid = true;
+
+  private final Grant grant =
+      new Grant() {
+        @Override
+        public long token() {
+          return 42;
+        }
+
+        @Override
+        public boolean isValid() {
+          return isValid;
+        }
+
+        @Override
+        public CompletableFuture<Void> lost() {
+          return new CompletableFuture<>();
+        }
+
+        @Override
+        public void close() {}
+      };
+
+  @AfterEach
+  void close() {
+    isValid = false;
+    termination.close();
+  }
+
+  private Future<OptionalInt> start(Duration lockDelay, String script) {
+    List<String> words =
+        List.of("sh", "-c", "cd \"$0\"; exec >out 2>&1; " + script, "" + directory);
+    Job job = new Job(words, Map.of(), lockDelay, termination, new PrintWriter(new StringWriter()));
+    FutureTask<OptionalInt> run = new FutureTask<>(() -> job.run(grant, doubt));
+    new Thread(run).start();
+    return run;
+  }
+
+  private String awaitLine() {
+    return await()
+        .pollInterval(Duration.ofMillis(10))
+        .atMost(Duration.ofMinutes(1))
+        .ignoreExceptions()
+        .until(() -> Files.readString(directory.resolve("out")), it -> it.endsWith("\n"))
+        .strip();
+  }
+
+  @Test
+  void killsDescendantsThatIgnoreTheSignalAndOutliveTheirParent() throws Exception {
+    var run = start(Duration.ZERO, "sh -c 'trap \"\" TERM; echo $$; exec sleep 600' & wait");
+    ProcessHandle child = ProcessHandle.of(Long.parseLong(awaitLine())).orElseThrow();
+    try {
+      doubt.complete(null);
+
+      assertThat(run.get()).isEmpty();
+      assertThat(ProcessTree.runs(child)).isFalse();
+    } finally {
+      child.destroyForcibly();
+    }
+  }
+
+  @Test
+  void letsTheCommandCleanUpDuringTheLockDelay() throws Exception {
+    var run =
+        start(Duration.ofHours(1), "trap 'sleep 0.4; : >clean; exit' TERM; sleep 600 & echo; wait");
+    awaitLine();
+
+    isValid = false;
+
+    assertThat(run.get()).isEmpty();
+    assertThat(directory.resolve("clean")).exists();
+  }
+
+  @Test
+  void startsNothingWithoutAValidGrant() throws Exception {
+    isValid = false;
+
+    assertThat(start(Duration.ZERO, "true").get()).isEmpty();
+    assertThat(directory).isEmptyDirectory();
+  }
+
+  @Test
+  void theWatchdogKillsNothingAfterANormalEnd() throws Exception {
+    assertThat(
+            start(Duration.ZERO, "(sleep 0.4; echo $PAXOS_LOCK_TOKEN) & sleep 0.2; exit 5").get())
+        .hasValue(5);
+
+    assertThat(awaitLine()).isEqualTo("42");
+  }
+}

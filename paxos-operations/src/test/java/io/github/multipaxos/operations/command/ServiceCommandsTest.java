@@ -1,0 +1,216 @@
+package io.github.multipaxos.operations.command;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.github.multipaxos.Codec;
+import io.github.multipaxos.PaxosConfig;
+import io.github.multipaxos.client.ClientOptions;
+import io.github.multipaxos.client.member.ClientServer;
+import io.github.multipaxos.coordination.Coordination;
+import io.github.multipaxos.coordination.Permit;
+import io.github.multipaxos.log.FileLog;
+import io.github.multipaxos.transport.netty.Loopback;
+import io.github.multipaxos.transport.netty.NettyTransport;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.concurrent.Future;
+import java.util.concurrent.FutureTask;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Runs the subcommands for coordination servers against one in this process. */
+@DisabledOnOs(OS.WINDOWS)
+class ServiceCommandsTest {
+
+  private static final Duration MAX_WAIT = Duration.ofMinutes(1);
+
+  private static final PaxosConfig QUICK =
+      PaxosConfig.builder()
+          .heartbeat(Duration.ofMillis(20))
+          .electionTimeout(Duration.ofMillis(100))
+          .build();
+
+  @TempDir private Path directory;
+  private final Terminal terminal = new Terminal();
+  private Coordination cluster;
+  private ClientServer server;
+
+  @BeforeEach
+  void start() throws IOException {
+    cluster =
+        Coordination.start(
+            ClientOptions.defaults().withTimeout(MAX_WAIT),
+            node ->
+                node.self(1)
+                    .members(Loopback.members(1))
+                    .config(QUICK)
+                    .log(FileLog.in(directory.resolve("data")))
+                    .transport(NettyTransport.create()));
+    server = ClientServer.builder(cluster.endpoint().orElseThrow()).port(0).start();
+  }
+
+  @AfterEach
+  void stop() {
+    server.close();
+    cluster.close();
+  }
+
+  private Object[] words(String line, Object... command) {
+    List<Object> words = new ArrayList<>(List.of(line.split(" ", -1)));
+    words.add("--servers=127.0.0.1:" + server.port());
+    if (command.length > 0) {
+      words.add("--");
+      words.addAll(List.of(command));
+    }
+    return words.toArray();
+  }
+
+  private int run(String line, Object... command) {
+    return terminal.run(words(line, command));
+  }
+
+  private Future<Integer> inBackground(Callable<Integer> command) {
+    FutureTask<Integer> task = new FutureTask<>(command);
+    new Thread(task).start();
+    return task;
+  }
+
+  private static void eventually(Callable<Boolean> condition) {
+    await().pollInterval(Duration.ofMillis(10)).atMost(MAX_WAIT).until(condition);
+  }
+
+  private Permit hold(String name) {
+    return cluster.lock(name).withOwner("alice").acquire(MAX_WAIT).join().orElseThrow();
+  }
+
+  @Test
+  void waitsForTheHolderAndRunsTheCommandWithAHigherToken() throws Exception {
+    Permit first = hold("billing");
+    Path file = Files.writeString(directory.resolve("file"), "not options");
+    assertThat(run("lock billing --wait 0", "false")).isEqualTo(73);
+    assertThat(terminal.err()).contains("the lock 'billing' is held by alice since ");
+    assertThat(run("lock billing --wait 300ms", "false")).isEqualTo(73);
+
+    Terminal other = new Terminal();
+    String script = "echo $PAXOS_LOCK_TOKEN $PAXOS_LOCK_NAME $1 >$0; exit 9";
+    var waiter =
+        inBackground(
+            () ->
+                other.run(words("lock billing --owner bob", "sh", "-c", script, file, "@" + file)));
+    eventually(() -> run("locks") == 0 && terminal.out().contains("bob"));
+    assertThat(terminal.out())
+        .containsPattern("billing +holds +alice +" + first.token() + " .*\nbilling +waits +bob +-");
+    assertThat(run("locks bill --json")).isZero();
+    assertThat(terminal.out()).contains("\"waiters\":[{\"owner\":\"bob\"", "\"waiting\":1");
+    assertThat(other.err()).contains("is held by alice", "; waiting");
+    first.close();
+
+    assertThat(waiter.get()).isEqualTo(9);
+    String[] seen = Files.readString(file).strip().split(" ", -1);
+    assertThat(Long.parseLong(seen[0])).isGreaterThan(first.token());
+    assertThat(seen).endsWith("billing", "@" + file);
+    assertThat(cluster.locks("").join()).isEmpty();
+  }
+
+  @Test
+  void sharesASemaphore() {
+    assertThat(cluster.semaphore("exports", 2).acquire(MAX_WAIT).join()).isPresent();
+
+    assertThat(run("lock exports --permits 2 --wait 1ms", "true")).isZero();
+    assertThat(run("lock exports", "true")).isEqualTo(64);
+    assertThat(terminal.err()).contains("in use with 2 permits");
+    assertThat(run("elect exports --value a")).isEqualTo(64);
+  }
+
+  @Test
+  void tellsItsOwnFailuresApart() throws IOException {
+    assertThat(run("lock a", directory.resolve("missing"))).isEqualTo(127);
+    assertThat(run("lock a", Files.createFile(directory.resolve("text")))).isEqualTo(126);
+    assertThat(run("lock a")).isEqualTo(64);
+    assertThat(run("lock a true --ttl 5s")).isEqualTo(64);
+    assertThat(terminal.err()).contains("write -- before the command");
+    assertThat(run("lock a --ttl 10ms", "true")).isEqualTo(64);
+    assertThat(run("lock a --permits 0", "true")).isEqualTo(64);
+    assertThat(run("lock b" + (char) 0xFFFD + "ro", "true")).isEqualTo(64);
+    assertThat(terminal.err()).contains("LC_ALL");
+    assertThat(cluster.locks("").join()).isEmpty();
+
+    String nobody = "--servers=127.0.0.1:" + Loopback.freePort();
+    assertThat(terminal.run("lock", "a", nobody, "--timeout=200ms", "--", "true")).isEqualTo(69);
+    assertThat(terminal.err()).startsWith("paxos: cannot reach a server");
+  }
+
+  @Test
+  void leadsUntilItsCommandEnds() throws Exception {
+    assertThat(run("elect cron")).isEqualTo(1);
+    Path stop = directory.resolve("stop");
+    String script = "while [ -d $1 -a ! -e $0 ]; do sleep 0.05; done; exit 4";
+    var candidate =
+        inBackground(
+            () ->
+                new Terminal()
+                    .run(words("elect cron --value host-a", "sh", "-c", script, stop, directory)));
+
+    eventually(() -> run("elect cron") == 0);
+    assertThat(terminal.out().lines()).containsExactly("host-a");
+    Files.createFile(stop);
+
+    assertThat(candidate.get()).isEqualTo(4);
+    assertThat(cluster.election("cron").leader().join()).isEmpty();
+  }
+
+  @Test
+  void writesOnlyIfTheConditionsHold() {
+    assertThat(run("config get k")).isEqualTo(1);
+    assertThat(run("config put k one --if-version 0")).isZero();
+    String version = terminal.out().strip();
+    assertThat(run("config put k two --if-version 0")).isEqualTo(73);
+    assertThat(run("config put k two --if-held 5")).isEqualTo(74);
+    assertThat(run("config delete k --if-held 5")).isEqualTo(74);
+    assertThat(run("config get k --with-version")).isZero();
+    assertThat(terminal.out()).isEqualTo(version + " one\n");
+
+    String conditions = " --if-version " + version + " --if-held " + hold("a").token();
+    assertThat(run("config put k" + conditions, "-two\nlines")).isZero();
+    assertThat(run("config delete k" + conditions)).isEqualTo(73);
+    assertThat(run("config list")).isZero();
+    assertThat(terminal.out()).matches("k\t\\d+\t-two\\\\nlines\\R");
+    assertThat(run("config delete k")).isZero();
+    assertThat(run("config delete k")).isEqualTo(1);
+    assertThat(run("config get k --json")).isEqualTo(1);
+    assertThat(terminal.out().strip()).isEqualTo("{\"key\":\"k\",\"version\":0}");
+  }
+
+  @Test
+  void watchesUntilNobodyReads() throws Exception {
+    long version = cluster.config(Codec.strings()).put("shop/a", "1").join();
+    StringWriter seen = new StringWriter();
+    PrintWriter out = new PrintWriter(seen);
+    String[] words =
+        Stream.of(words("config watch shop/")).map(Object::toString).toArray(String[]::new);
+    var watch = inBackground(() -> PaxosCommand.commandLine().setOut(out).execute(words));
+    eventually(() -> seen.toString().contains("put\tshop/a\t" + version + "\t1"));
+
+    assertThat(run("config put other 2")).isZero();
+    assertThat(run("config put shop/b 3 --ttl 50ms")).isZero();
+    eventually(() -> seen.toString().contains("delete\tshop/b"));
+    assertThat(seen.toString().lines()).hasSize(3);
+
+    out.close();
+    assertThat(run("config delete shop/a")).isZero();
+    assertThat(watch.get()).isZero();
+  }
+}
