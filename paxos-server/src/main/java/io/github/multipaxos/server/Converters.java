@@ -52,7 +52,8 @@ public final class Converters {
     }
   }
 
-  static final class MembersConverter extends Converter<Members> {
+  /** Reads id=host:port,id=host:port. */
+  public static final class MembersConverter extends Converter<Members> {
     MembersConverter() {
       super(Members::parse);
     }

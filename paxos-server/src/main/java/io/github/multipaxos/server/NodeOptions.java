@@ -59,7 +59,8 @@ public final class NodeOptions {
       names = "--existing",
       description =
           "Refuse to start if the data directory is missing or empty, and so never found a cluster."
-              + " Give it to a first member at every start but the very first.")
+              + " Give it to a first member at every start but the very first. The environment"
+              + " variable PAXOS_BOOTSTRAP=false does the same, except for a node that joins.")
   private boolean isExisting;
 
   @Option(

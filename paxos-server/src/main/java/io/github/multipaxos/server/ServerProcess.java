@@ -112,17 +112,20 @@ public final class ServerProcess {
     Optional<OperationsOptions> status =
         checked(() -> statusPage.settings(node.data(), tls.statusTls()));
     int id = checked(node::id);
-    checked(node::config); // reports a wrong size by the name of its option, which the log cannot
-    try (RunningServer started =
-        starter.start(
-            FileLog.in(node.data(), checked(node::log)),
-            NettyTransport.create(checked(() -> tls.secure(node.transport()))))) {
+    try (RunningServer started = start(node, tls, starter)) {
       running = started;
       String page = status.isEmpty() ? "" : " status=" + started.serveStatus(status.get());
       commandLine.getOut().println("ready id=" + id + " port=" + started.port() + page);
       commandLine.getOut().flush();
       return printError(started.failure().join(), FAILED);
     }
+  }
+
+  /** Starts the server with the log and the transport that the options describe. */
+  public RunningServer start(NodeOptions node, TlsOptions tls, Starter starter) throws IOException {
+    return starter.start(
+        FileLog.in(node.data(), checked(node::log)),
+        NettyTransport.create(checked(() -> tls.secure(node.transport()))));
   }
 
   /** Reads options, and reports an {@link IllegalArgumentException} as an invalid option. */

@@ -23,7 +23,7 @@ public final class TlsOptions {
       names = "--tls-cert-file",
       paramLabel = "FILE",
       description =
-          "Encrypt the connections of members and clients, and let only members with a certificate"
+          "Encrypt the connections between members, and let only members with a certificate"
               + " join. The certificate of this node in PEM format, with the URI paxos://CLUSTER/ID"
               + " or the host in"
               + " --members. Requires --tls-key-file and --tls-ca-cert-file. Default: no TLS.")

@@ -1,0 +1,136 @@
+package io.github.multipaxos.server.coordination;
+
+import io.github.multipaxos.Consistency;
+import io.github.multipaxos.client.Answer;
+import io.github.multipaxos.client.PaxosClient;
+import io.github.multipaxos.client.member.ClientServer;
+import io.github.multipaxos.client.member.Endpoint;
+import io.github.multipaxos.coordination.proto.Event;
+import io.github.multipaxos.coordination.proto.Reply;
+import io.github.multipaxos.coordination.proto.Request;
+import io.github.multipaxos.coordination.proto.Totals;
+import io.github.multipaxos.operations.NodeMetrics;
+import io.github.multipaxos.operations.OperationsOptions;
+import io.github.multipaxos.operations.OperationsServer;
+import io.micrometer.core.instrument.FunctionCounter;
+import io.micrometer.core.instrument.Gauge;
+import io.micrometer.core.instrument.Tags;
+import io.micrometer.core.instrument.binder.system.DiskSpaceMetrics;
+import io.micrometer.prometheusmetrics.PrometheusConfig;
+import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.function.Supplier;
+import java.util.function.ToDoubleFunction;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What the service adds to the status page and the metrics of its node. It reads the local replica,
+ * so that an operator sees the holders even without a quorum.
+ */
+final class ServiceStatus implements AutoCloseable {
+
+  private static final Duration TIMEOUT = Duration.ofSeconds(1);
+
+  private final Endpoint<Request, Reply, Event> endpoint;
+  private final ClientServer server;
+  private final PaxosClient<Request, Reply, Event> replica;
+  private final PrometheusMeterRegistry registry =
+      new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
+  private final Tags tags;
+
+  // Read once for each scrape; no value if the replica did not answer.
+  private volatile @Nullable Totals totals;
+  private volatile double sessions = Double.NaN;
+
+  ServiceStatus(Endpoint<Request, Reply, Event> endpoint, ClientServer server) {
+    this.endpoint = endpoint;
+    this.server = server;
+    this.replica = endpoint.client();
+    var identity = endpoint.node().status().identity();
+    this.tags = Tags.of("cluster", identity.cluster().name(), "node", identity.node().toString());
+  }
+
+  /** Starts the status page, which the caller closes. */
+  OperationsServer serve(OperationsOptions options) throws IOException {
+    NodeMetrics.bind(endpoint.node(), registry);
+    options.data().ifPresent(it -> new DiskSpaceMetrics(it.toFile(), tags).bindTo(registry));
+    addMetrics();
+    OperationsServer page =
+        OperationsServer.start(endpoint.node(), options.withMetrics(this::scrape));
+    Request list =
+        Request.newBuilder().setListLocks(Request.ListLocks.getDefaultInstance()).build();
+    page.addTable(LockTable.TITLE, LockTable.COLUMNS, () -> LockTable.rows(read(list).join()));
+    return page;
+  }
+
+  private CompletableFuture<Reply> read(Request query) {
+    return replica.query(Consistency.LOCAL, query, TIMEOUT).thenApply(Answer::value);
+  }
+
+  private void addMetrics() {
+    gauge("paxos.sessions", "open sessions", () -> sessions);
+    total("paxos.locks.held", "permits that are held, also in a lock delay", Totals::getHolders);
+    total("paxos.locks.waiters", "requests that wait for a permit", Totals::getWaiters);
+    total("paxos.locks.bytes", "the memory of holders and waiters", Totals::getLockBytes);
+    total("paxos.config.entries", "entries of the configuration", Totals::getEntries);
+    total("paxos.config.bytes", "the memory of the entries", Totals::getEntryBytes);
+    gauge("paxos.clients.connections", "clients connected to this node", server::connections);
+    gauge("paxos.clients.watches", "watches open on this node", server::watches);
+    count("paxos.clients.requests", "requests, with renewals", ClientServer::requests);
+    count("paxos.clients.refusals", "what was invalid or denied", ClientServer::refusals);
+    count("paxos.clients.overloads", "what was turned away at a limit", ClientServer::overloads);
+  }
+
+  private void total(String name, String description, ToDoubleFunction<Totals> value) {
+    gauge(
+        name,
+        description,
+        () -> {
+          Totals known = totals;
+          return known == null ? Double.NaN : value.applyAsDouble(known);
+        });
+  }
+
+  private void gauge(String name, String description, Supplier<Number> value) {
+    Gauge.builder(name, value).description(description).tags(tags).register(registry);
+  }
+
+  private void count(String name, String description, ToDoubleFunction<ClientServer> value) {
+    FunctionCounter.builder(name, server, value)
+        .description(description)
+        .tags(tags)
+        .register(registry);
+  }
+
+  /** A node that has failed or hangs must still report its other metrics. */
+  private String scrape() {
+    Request query =
+        Request.newBuilder().setGetTotals(Request.GetTotals.getDefaultInstance()).build();
+    CompletableFuture<Integer> open = endpoint.sessions();
+    totals = orNull(read(query).thenApply(Reply::getTotals));
+    Integer count = orNull(open);
+    sessions = count == null ? Double.NaN : count;
+    return registry.scrape();
+  }
+
+  private static <T> @Nullable T orNull(CompletableFuture<T> answer) {
+    try {
+      return answer.get(TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt(); // a probe needs this thread
+      return null;
+    } catch (ExecutionException | TimeoutException e) {
+      return null;
+    }
+  }
+
+  @Override
+  public void close() {
+    replica.close();
+  }
+}

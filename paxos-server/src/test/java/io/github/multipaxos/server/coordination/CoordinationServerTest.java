@@ -1,0 +1,279 @@
+package io.github.multipaxos.server.coordination;
+
+import static io.github.multipaxos.server.coordination.Programs.eventually;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.github.multipaxos.Codec;
+import io.github.multipaxos.client.ClientOptions;
+import io.github.multipaxos.client.RefusedException;
+import io.github.multipaxos.client.remote.RemoteClient;
+import io.github.multipaxos.coordination.Coordination;
+import io.github.multipaxos.coordination.DistributedLock;
+import io.github.multipaxos.coordination.machine.CoordinationService;
+import io.github.multipaxos.coordination.proto.Event;
+import io.github.multipaxos.coordination.proto.Reply;
+import io.github.multipaxos.coordination.proto.Request;
+import io.github.multipaxos.model.Member;
+import io.github.multipaxos.model.Members;
+import io.github.multipaxos.model.NodeId;
+import io.github.multipaxos.operations.OperationsOptions;
+import io.github.multipaxos.server.RunningServer;
+import io.github.multipaxos.text.Secret;
+import io.github.multipaxos.transport.netty.Loopback;
+import io.github.multipaxos.transport.netty.tls.PemFiles;
+import io.netty.pkitesting.CertificateBuilder;
+import io.netty.pkitesting.X509Bundle;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse.BodyHandlers;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import picocli.CommandLine;
+
+/** Runs servers in this process, from their command lines. */
+class CoordinationServerTest {
+
+  private static final String PASSWORD = "a long password";
+
+  @TempDir private Path directory;
+  private final Members members = Loopback.members(1);
+  private final List<AutoCloseable> open = new ArrayList<>();
+  private final HttpClient http = HttpClient.newHttpClient();
+
+  @AfterEach
+  void close() throws Exception {
+    Collections.reverse(open);
+    for (AutoCloseable next : open) {
+      next.close();
+    }
+  }
+
+  private String[] words(String more) {
+    return ("--id=1 --members=" + members + " --data=" + directory.resolve("data") + " " + more)
+        .split(" +", 0);
+  }
+
+  private RunningServer start(Map<String, String> environment, String... words) throws IOException {
+    CommandLine line = CoordinationServer.commandLine();
+    line.parseArgs(words);
+    CoordinationServer server = line.getCommand();
+    RunningServer running = server.start(environment);
+    open.add(running);
+    return running;
+  }
+
+  private static RemoteClient.Builder<Request, Reply, Event> client(RunningServer server) {
+    return RemoteClient.builder(CoordinationService.SERVICE)
+        .seeds("localhost:" + server.port())
+        .options(ClientOptions.defaults().withTimeout(Programs.MAX_WAIT));
+  }
+
+  private Coordination connect(RemoteClient.Builder<Request, Reply, Event> client) {
+    Coordination cluster = Coordination.over(client.start());
+    open.add(cluster);
+    return cluster;
+  }
+
+  private String get(URI page, String path) throws Exception {
+    return http.send(HttpRequest.newBuilder(page.resolve(path)).build(), BodyHandlers.ofString())
+        .body();
+  }
+
+  private int post(URI page, String path, String words) throws Exception {
+    HttpRequest request =
+        HttpRequest.newBuilder(page.resolve(path))
+            .header("Content-Type", "application/x-paxos")
+            .POST(HttpRequest.BodyPublishers.ofString(words))
+            .build();
+    return http.send(request, BodyHandlers.discarding()).statusCode();
+  }
+
+  @Test
+  void showsHoldersAndWaitersAndCountsThem() throws Exception {
+    RunningServer server = start(Map.of(), words("--port=0"));
+    URI page = server.serveStatus(OperationsOptions.onPort(0).withData(directory));
+    Coordination cluster = connect(client(server));
+    DistributedLock lock = cluster.lock("billing");
+    long token = lock.withOwner("alice").acquire(Programs.MAX_WAIT).join().orElseThrow().token();
+    for (int i = 0; i < 12; i++) {
+      var unused = lock.withOwner("bob").acquire(Programs.MAX_WAIT);
+    }
+    cluster.config(Codec.strings()).put("key", "value").join();
+
+    eventually()
+        .untilAsserted(
+            () ->
+                assertThat(get(page, "status.txt"))
+                    .containsPattern("billing +holds +alice +" + token)
+                    .containsPattern("(billing +waits +bob .*\n){10}billing +waits +2 more"));
+    String tags = "{cluster=\"default\",node=\"1\"} ";
+    eventually()
+        .untilAsserted(
+            () ->
+                assertThat(get(page, "metrics"))
+                    .contains(
+                        "paxos_sessions" + tags + "1.0",
+                        "paxos_locks_held" + tags + "1.0",
+                        "paxos_locks_waiters" + tags + "12.0",
+                        "paxos_config_entries" + tags + "1.0",
+                        "paxos_clients_connections" + tags + "1.0",
+                        "paxos_clients_refusals_total" + tags + "0.0",
+                        "paxos_leading" + tags + "1.0",
+                        "disk_free_bytes"));
+  }
+
+  @Test
+  @Tag("full")
+  void growsByAMemberAndAWitness() throws Exception {
+    RunningServer first = start(Map.of(), words("--port=0"));
+    URI page = first.serveStatus(OperationsOptions.onPort(0).withChanges());
+    connect(client(first)).config(Codec.strings()).put("key", "value").join();
+    String two = "127.0.0.1:" + Loopback.freePort();
+    String three = "127.0.0.1:" + Loopback.freePort();
+    RunningServer second =
+        start(
+            Map.of(), "--id=2", "--join-as=" + two, "--data=" + directory.resolve("2"), "--port=0");
+    RunningServer witness =
+        start(
+            Map.of(),
+            "--id=3",
+            "--join-as=" + three,
+            "--data=" + directory.resolve("3"),
+            "--witness");
+
+    assertThat(post(page, "members", "add 2 " + two + " witness 3 " + three)).isEqualTo(200);
+
+    assertThat(witness.port()).isZero();
+    assertThat(
+            connect(client(second).stayWithFirstSeed()).config(Codec.strings()).get("key").join())
+        .isPresent();
+    assertThat(post(page, "backup", "")).isEqualTo(200);
+  }
+
+  @Test
+  void encryptsThePasswordWithTheCertificateOfTheNode() throws Exception {
+    PemFiles node = issue("node", authority("members"));
+    RunningServer server =
+        start(Map.of("PAXOS_PASSWORD", PASSWORD), words("--port=0 " + options("--tls", node)));
+
+    assertAdmitted(client(server).tls(node.authorities()).password(Secret.of(PASSWORD)));
+    assertDenied(client(server).tls(node.authorities()).password(Secret.of("another password")));
+    assertDenied(client(server).tls(node));
+  }
+
+  @Test
+  void admitsCertificatesOfTheAuthorityOfClients() throws Exception {
+    X509Bundle clients = authority("clients");
+    PemFiles node = issue("node", authority("members"));
+    PemFiles port = issue("port", clients);
+    RunningServer server =
+        start(
+            Map.of(),
+            words("--port=0 " + options("--tls", node) + " " + options("--client-tls", port)));
+
+    assertAdmitted(client(server).tls(issue("client", clients)));
+    assertDenied(client(server).tls(port.authorities()));
+    assertThatIllegalArgumentException()
+        .isThrownBy(
+            () ->
+                start(
+                    Map.of(), words(options("--tls", node) + " " + options("--client-tls", node))))
+        .withMessageContaining("an authority of their own");
+  }
+
+  private void assertAdmitted(RemoteClient.Builder<Request, Reply, Event> client) {
+    assertThat(connect(client).isHeld(1).join()).isFalse();
+  }
+
+  private void assertDenied(RemoteClient.Builder<Request, Reply, Event> client) {
+    assertThatThrownBy(connect(client).isHeld(1)::join).hasCauseInstanceOf(RefusedException.class);
+  }
+
+  private static X509Bundle authority(String name) throws Exception {
+    return new CertificateBuilder()
+        .subject("CN=" + name)
+        .setIsCertificateAuthority(true)
+        .buildSelfSigned();
+  }
+
+  private PemFiles issue(String name, X509Bundle issuer) throws Exception {
+    X509Bundle issued =
+        new CertificateBuilder()
+            .subject("CN=" + name)
+            .addSanUriName("paxos://default/1")
+            .addSanDnsName("localhost")
+            .buildIssuedBy(issuer);
+    return new PemFiles(
+        Files.writeString(directory.resolve(name + ".crt"), issued.getCertificatePEM()),
+        Files.writeString(directory.resolve(name + ".key"), issued.getPrivateKeyPEM()),
+        Files.writeString(directory.resolve(name + ".ca"), issuer.getCertificatePEM()));
+  }
+
+  private static String options(String prefix, PemFiles files) {
+    return "%1$s-cert-file=%2$s %1$s-key-file=%3$s %1$s-ca-cert-file=%4$s"
+        .formatted(prefix, files.certificateChain(), files.privateKey(), files.authorities());
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "--port=70000            | --port must be 0 to 65535",
+        "--bind=7101             | give the port with --port",
+        "--bind=0.0.0.0          | lets other machines connect",
+        "--max-clients=0         | --max-clients must be at least 1",
+        "--advertise=a:7101      | write id=host:port",
+        "--client-tls-key-file=k | requires all of --client-tls-cert-file",
+        "--password=secret-word  | the rest is not shown"
+      })
+  void refusesAnOptionInOneLineBeforeItStoresAnything(String option, String message) {
+    StringWriter err = new StringWriter();
+
+    int exitCode =
+        CoordinationServer.commandLine().setErr(new PrintWriter(err)).execute(words(option));
+
+    assertThat(exitCode).isEqualTo(2);
+    assertThat(err.toString().lines())
+        .singleElement()
+        .asString()
+        .startsWith("coordination-server: ")
+        .contains(message);
+    assertThat(directory).isEmptyDirectory();
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "1=a:7001,2=b:7002 |                    | 7101 | ''",
+        "1=a:7001,2=a:7002 |                    | 7102 | 1=a:7101,2=a:7102",
+        "1=a:7001,2=a:7002 | --port=9002        | 9002 | 1=a:9001,2=a:9002",
+        "1=a:7001,2=a:7002 | --port=0           | 0    | ''",
+        "1=a:7001,2=b:7001 | --advertise=1=x:80 | 7101 | 1=x:80"
+      })
+  void tellsClientsWhereTheMembersAre(String list, String option, int port, String addresses) {
+    String[] words = option == null ? new String[0] : new String[] {option};
+    ClientPortOptions options = CommandLine.populateCommand(new ClientPortOptions(), words);
+    Members all = Members.parse(list);
+    Member self = all.get(NodeId.of(2)).orElseThrow();
+
+    assertThat(options.port(self, all)).isEqualTo(port);
+    assertThat(options.addresses(self, all)).isEqualTo(addresses);
+  }
+}
