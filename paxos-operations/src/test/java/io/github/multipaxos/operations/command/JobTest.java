@@ -92,7 +92,9 @@ class JobTest {
   @Test
   void letsTheCommandCleanUpDuringTheLockDelay() throws Exception {
     var run =
-        start(Duration.ofHours(1), "trap 'sleep 0.4; : >clean; exit' TERM; sleep 600 & echo; wait");
+        start(
+            Duration.ofHours(1),
+            "trap 'sleep 0.4; : >clean; exit' TERM; sh -c 'echo; exec sleep 600' & wait");
     awaitLine();
 
     isValid = false;

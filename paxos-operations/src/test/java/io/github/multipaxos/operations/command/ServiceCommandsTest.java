@@ -10,6 +10,7 @@ import io.github.multipaxos.client.member.ClientServer;
 import io.github.multipaxos.coordination.Coordination;
 import io.github.multipaxos.coordination.Permit;
 import io.github.multipaxos.log.FileLog;
+import io.github.multipaxos.log.FileLogOptions;
 import io.github.multipaxos.transport.netty.Loopback;
 import io.github.multipaxos.transport.netty.NettyTransport;
 import java.io.IOException;
@@ -24,14 +25,14 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Runs the subcommands for coordination servers against one in this process. */
+/** Runs the subcommands for coordination servers against one that all tests share. */
 @DisabledOnOs(OS.WINDOWS)
 class ServiceCommandsTest {
 
@@ -45,11 +46,11 @@ class ServiceCommandsTest {
 
   @TempDir private Path directory;
   private final Terminal terminal = new Terminal();
-  private Coordination cluster;
-  private ClientServer server;
+  private static Coordination cluster;
+  private static ClientServer server;
 
-  @BeforeEach
-  void start() throws IOException {
+  @BeforeAll
+  static void start(@TempDir Path data) throws IOException {
     cluster =
         Coordination.start(
             ClientOptions.defaults().withTimeout(MAX_WAIT),
@@ -57,13 +58,13 @@ class ServiceCommandsTest {
                 node.self(1)
                     .members(Loopback.members(1))
                     .config(QUICK)
-                    .log(FileLog.in(directory.resolve("data")))
+                    .log(FileLog.in(data, FileLogOptions.DEFAULT.withSegmentBytes(1 << 20)))
                     .transport(NettyTransport.create()));
     server = ClientServer.builder(cluster.endpoint().orElseThrow()).port(0).start();
   }
 
-  @AfterEach
-  void stop() {
+  @AfterAll
+  static void stop() {
     server.close();
     cluster.close();
   }
@@ -122,7 +123,7 @@ class ServiceCommandsTest {
     String[] seen = Files.readString(file).strip().split(" ", -1);
     assertThat(Long.parseLong(seen[0])).isGreaterThan(first.token());
     assertThat(seen).endsWith("billing", "@" + file);
-    assertThat(cluster.locks("").join()).isEmpty();
+    assertThat(cluster.locks("billing").join()).isEmpty();
   }
 
   @Test
@@ -146,7 +147,7 @@ class ServiceCommandsTest {
     assertThat(run("lock a --permits 0", "true")).isEqualTo(64);
     assertThat(run("lock b" + (char) 0xFFFD + "ro", "true")).isEqualTo(64);
     assertThat(terminal.err()).contains("LC_ALL");
-    assertThat(cluster.locks("").join()).isEmpty();
+    assertThat(cluster.locks("a").join()).isEmpty();
 
     String nobody = "--servers=127.0.0.1:" + Loopback.freePort();
     assertThat(terminal.run("lock", "a", nobody, "--timeout=200ms", "--", "true")).isEqualTo(69);
@@ -183,10 +184,10 @@ class ServiceCommandsTest {
     assertThat(run("config get k --with-version")).isZero();
     assertThat(terminal.out()).isEqualTo(version + " one\n");
 
-    String conditions = " --if-version " + version + " --if-held " + hold("a").token();
+    String conditions = " --if-version " + version + " --if-held " + hold("writer").token();
     assertThat(run("config put k" + conditions, "-two\nlines")).isZero();
     assertThat(run("config delete k" + conditions)).isEqualTo(73);
-    assertThat(run("config list")).isZero();
+    assertThat(run("config list k")).isZero();
     assertThat(terminal.out()).matches("k\t\\d+\t-two\\\\nlines\\R");
     assertThat(run("config delete k")).isZero();
     assertThat(run("config delete k")).isEqualTo(1);

@@ -65,7 +65,12 @@ class CoordinationServerTest {
   }
 
   private String[] words(String more) {
-    return ("--id=1 --members=" + members + " --data=" + directory.resolve("data") + " " + more)
+    return ("--id=1 --segment-size=1MiB --members="
+            + members
+            + " --data="
+            + directory.resolve("data")
+            + " "
+            + more)
         .split(" +", 0);
   }
 

@@ -34,6 +34,7 @@ import org.junit.jupiter.api.io.TempDir;
 class LockServiceIT {
 
   private static final List<Integer> IDS = List.of(1, 2, 3);
+  private static final String CHILD = "sh -c 'echo child=$$; exec sleep 600' & wait";
 
   @TempDir private Path directory;
   private final Members members = Loopback.members(3);
@@ -71,6 +72,7 @@ class LockServiceIT {
                 "--data=" + directory.resolve("data-" + id),
                 "--port=" + ports.get(id - 1),
                 "--advertise=" + advertised,
+                "--segment-size=1MiB",
                 "--status-port=" + pages.get(id - 1))));
   }
 
@@ -177,7 +179,7 @@ class LockServiceIT {
 
   @Test
   void theCommandRunsOnlyWhileItHoldsTheLock() throws Exception {
-    String script = "trap 'exit 7' TERM; sleep 600 & echo child=$!; wait";
+    String script = "trap 'exit 7' TERM; " + CHILD;
     Program terminated = lock("10s", script).awaitOutput("child=");
     Program killed =
         lock("4s", script).awaitOutput("is held by " + terminated.process().pid() + "@");
@@ -187,8 +189,7 @@ class LockServiceIT {
     assertThat(childRuns(terminated)).isFalse();
 
     killed.awaitOutput("child=");
-    Program cutOff =
-        lock("4s", "trap '' TERM; sleep 600 & echo child=$!; wait").awaitOutput("waiting");
+    Program cutOff = lock("4s", "trap '' TERM; " + CHILD).awaitOutput("waiting");
     killed.kill();
     eventually().until(() -> !childRuns(killed));
 
