@@ -56,6 +56,7 @@
     <module>paxos-operations</module>
     <module>paxos-spring-boot-starter</module>
     <module>paxos-bom</module>
+    <module>paxos-server</module>
     <module>paxos-examples</module>
     <module>paxos-benchmarks</module>
     <module>paxos-playground</module>
