@@ -55,9 +55,9 @@ public final class Permit implements Grant {
 
   /**
    * Returns a future that completes the first time that the permit is in doubt or lost. Stop work
-   * that no token protects then: another process may get the permit half a second later, while
-   * {@link #lost} can take the whole grace period. It never completes if the permit is closed
-   * first.
+   * that no token protects then: another process may get the permit half a second later (at once,
+   * if the cluster's clocks have just stepped forward), while {@link #lost} can take the whole
+   * grace period. It never completes if the permit is closed first.
    */
   public CompletableFuture<Void> suspended() {
     return suspended.copy();

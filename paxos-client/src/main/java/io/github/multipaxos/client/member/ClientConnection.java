@@ -55,6 +55,8 @@ final class ClientConnection<C, R, E> extends FramedConnection<Wire.ToServer> {
 
   private long writableNanos = sinceNanos;
   private long expiresMillis = Long.MAX_VALUE;
+  private long pingEveryNanos;
+  private long pingedNanos;
   private long arrivingBytes;
   private long unsentBytes;
   private @Nullable String principal;
@@ -149,6 +151,9 @@ final class ClientConnection<C, R, E> extends FramedConnection<Wire.ToServer> {
                 + " connections; use one client in each process, or raise maxConnections");
       }
       principal = known;
+      // Half a period less, because beats do not come on the dot.
+      long beats = Integer.toUnsignedLong(hello.getPingMillis()) / Pulse.PERIOD_MILLIS;
+      pingEveryNanos = beats < 2 ? 0 : (2 * beats - 1) * Pulse.PERIOD_MILLIS / 2 * 1_000_000;
       expiresMillis =
           certificate == null
               ? Long.MAX_VALUE
@@ -203,11 +208,15 @@ final class ClientConnection<C, R, E> extends FramedConnection<Wire.ToServer> {
     }
     if (served == null) {
       welcome(known, beat);
+      pingedNanos = beat.nanos();
     } else {
       if (!beat.cluster().equals(cluster)) {
         send(Wire.ToClient.newBuilder().setCluster(beat.cluster()).build());
       }
-      send(PING);
+      if (beat.nanos() - pingedNanos >= pingEveryNanos) {
+        pingedNanos = beat.nanos();
+        send(PING);
+      }
     }
     cluster = beat.cluster();
   }

@@ -169,15 +169,16 @@ public final class RemoteClient {
         throw new IllegalArgumentException(
             "a remote client needs an address; call seeds(\"host:port,…\")");
       }
+      // Longer than an election if the time to live allows, or every client would dial after one.
+      long patienceMillis = Math.min(3000, Math.max(1000, options.ttl().toMillis() * 3 / 10));
       Wire.Hello hello =
           Wire.Hello.newBuilder()
               .setVersion(Protocol.VERSION)
               .setService(service.name())
               .setUser(user)
               .setPassword(ByteString.copyFromUtf8(password.reveal()))
+              .setPingMillis((int) patienceMillis / 3)
               .build();
-      // Longer than an election if the time to live allows, or every client would dial after one.
-      long patienceMillis = Math.min(3000, Math.max(1000, options.ttl().toMillis() * 3 / 10));
       DialOptions dial =
           new DialOptions(
               seeds,
