@@ -622,6 +622,7 @@
                 <include>io.github.multipaxos</include>
                 <include>io.github.multipaxos.client</include>
                 <include>io.github.multipaxos.client.member</include>
+                <include>io.github.multipaxos.client.remote</include>
                 <include>io.github.multipaxos.codec</include>
                 <include>io.github.multipaxos.coordination</include>
                 <include>io.github.multipaxos.coordination.machine</include>

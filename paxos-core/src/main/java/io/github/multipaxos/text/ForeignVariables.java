@@ -22,6 +22,10 @@ final class ForeignVariables {
           """,
           Pattern.COMMENTS);
 
+  /** Those of {@code paxos lock} and the coordination server. A key of that name is a mistake. */
+  private static final Pattern OF_PROGRAMS =
+      Pattern.compile("PAXOS_(LOCK_TOKEN|LOCK_NAME|SERVERS|PASSWORD|BOOTSTRAP)");
+
   private ForeignVariables() {}
 
   /**
@@ -33,6 +37,7 @@ final class ForeignVariables {
   static boolean contains(String name, String value, boolean hasPrefix) {
     String variable = hasPrefix ? name : "PAXOS_" + name.replace('.', '_').toUpperCase(Locale.ROOT);
     return variable.equals("PAXOS_ENDPOINT")
+        || OF_PROGRAMS.matcher(name).matches()
         || SERVICE_LINK.matcher(variable + "=" + value).matches();
   }
 }

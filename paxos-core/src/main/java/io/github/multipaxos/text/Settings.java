@@ -69,9 +69,9 @@ public final class Settings {
 
   /**
    * Returns the settings whose keys begin with a prefix, and ignores other keys. It also ignores
-   * the variables that Kubernetes sets for a Service, and {@code PAXOS_ENDPOINT}. Members may have
-   * a key each: {@code members[0]} with {@code id=host:port}, or {@code members.1} with {@code
-   * host:port}.
+   * the variables that Kubernetes sets for a Service, and those of the command {@code paxos}, such
+   * as {@code PAXOS_ENDPOINT}. Members may have a key each: {@code members[0]} with {@code
+   * id=host:port}, or {@code members.1} with {@code host:port}.
    *
    * @param values a map or {@link Properties}. Values count as their text; a collection counts as a
    *     list with commas, and the keys of a nested map continue the outer key, as in YAML

@@ -165,9 +165,9 @@ public final class LockLimitsCommand implements Callable<Integer> {
         String.format(Locale.ROOT, "CPU of all three servers with %,d sessions", sessions),
         String.format(
             Locale.ROOT,
-            "%.2f cores, of which the JIT compilers %.2f",
+            "%.2f cores; the JIT compilers were at work for %.1f s",
             used.cpuNanos() / nanos,
-            used.compilerNanos() / nanos));
+            used.compilerNanos() / 1e9));
   }
 
   /** A session that is safe a whole time to live after the kill has been renewed since. */

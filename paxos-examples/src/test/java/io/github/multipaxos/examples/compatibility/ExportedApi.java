@@ -3,7 +3,9 @@ package io.github.multipaxos.examples.compatibility;
 import static java.util.stream.Collectors.toSet;
 
 import io.github.multipaxos.PaxosNode;
+import io.github.multipaxos.client.PaxosClient;
 import io.github.multipaxos.codec.CborCodec;
+import io.github.multipaxos.coordination.Coordination;
 import io.github.multipaxos.log.FileLog;
 import io.github.multipaxos.operations.OperationsServer;
 import io.github.multipaxos.testkit.simulation.Simulation;
@@ -17,6 +19,7 @@ import java.lang.reflect.Modifier;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -33,6 +36,8 @@ public final class ExportedApi {
             FileLog.class,
             NettyTransport.class,
             CborCodec.class,
+            PaxosClient.class,
+            Coordination.class,
             Simulation.class,
             OperationsServer.class)
         .map(it -> ModuleFinder.of(locationOf(it)).findAll().iterator().next())
@@ -56,7 +61,8 @@ public final class ExportedApi {
   public static List<Class<?>> types() throws IOException, ClassNotFoundException {
     List<Class<?>> types = new ArrayList<>();
     for (ModuleReference module : modules()) {
-      Set<String> exported = packages(module);
+      Set<String> exported = new HashSet<>(packages(module));
+      exported.removeIf(it -> it.endsWith(".proto")); // generated messages grow as protobuf allows
       try (ModuleReader reader = module.open();
           Stream<String> files = reader.list()) {
         for (String file : files.filter(it -> it.matches(".+/\\w+\\.class")).toList()) {

@@ -32,6 +32,7 @@ class FormatsTest {
               SessionFormats.all(),
               OwningFormats.all(),
               PartFormats.all(),
+              CoordinationFormats.all(),
               RegisterFormats.all(),
               KvFormats.all())
           .flatMap(List::stream)

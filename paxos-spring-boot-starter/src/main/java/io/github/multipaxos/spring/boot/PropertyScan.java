@@ -26,8 +26,9 @@ final class PropertyScan {
   private static final Pattern OWN = Pattern.compile("(?i)paxos[._].+");
   private static final Pattern LIST = Pattern.compile("(members|servers|serveaddresses)([0-9]*)");
 
-  /** What {@code paxos lock} and {@code paxos elect} give the program that they run. */
-  private static final Pattern FROM_COMMAND = Pattern.compile("PAXOS_LOCK_(TOKEN|NAME)");
+  /** What {@code paxos lock} and {@code paxos elect} give the program that they run, or need. */
+  private static final Pattern FROM_COMMAND =
+      Pattern.compile("PAXOS_(LOCK_TOKEN|LOCK_NAME|PASSWORD|BOOTSTRAP)");
 
   private final ConfigurableEnvironment environment;
   private final Map<String, String> found = new LinkedHashMap<>();
