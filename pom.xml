@@ -636,6 +636,9 @@
                 <include>io.github.multipaxos.session</include>
                 <include>io.github.multipaxos.session.client</include>
                 <include>io.github.multipaxos.spi</include>
+                <include>io.github.multipaxos.spring</include>
+                <include>io.github.multipaxos.spring.integration</include>
+                <include>io.github.multipaxos.spring.shedlock</include>
                 <include>io.github.multipaxos.testkit.check</include>
                 <include>io.github.multipaxos.testkit.check.history</include>
                 <include>io.github.multipaxos.testkit.conformance</include>

@@ -1,9 +1,8 @@
 package io.github.multipaxos.coordination;
 
 import io.github.multipaxos.OutcomeUnknownException;
+import io.github.multipaxos.PaxosException;
 import io.github.multipaxos.Registration;
-import io.github.multipaxos.RejectedException;
-import io.github.multipaxos.RejectionReason;
 import io.github.multipaxos.client.SessionStatus;
 import io.github.multipaxos.client.logic.ClientClock;
 import io.github.multipaxos.client.logic.Futures;
@@ -26,6 +25,9 @@ final class Acquisition {
 
   private static final Duration RETRY = Duration.ofMillis(100);
 
+  /** However short its timeout, a caller waits this long to hear whether a permit is free. */
+  private static final Duration FIRST_ANSWER = Duration.ofMillis(200);
+
   private enum Stage {
     UNSENT,
     SENT,
@@ -46,6 +48,7 @@ final class Acquisition {
   private long token;
   private @Nullable Permit permit;
   private boolean isWanted = true;
+  private boolean isOverdue;
 
   /**
    * Creates an acquisition that has not begun.
@@ -79,7 +82,7 @@ final class Acquisition {
 
   void begin(Duration timeout) {
     if (timeout.compareTo(ClientClock.FOREVER) < 0) {
-      timer = calls.after(timeout, this::detach);
+      timer = calls.after(timeout, () -> onTimeout(FIRST_ANSWER.minus(timeout)));
     }
     holdings.add(this);
     var unused =
@@ -89,6 +92,17 @@ final class Acquisition {
                 calls.serial().execute(this::detach);
               }
             });
+  }
+
+  private void onTimeout(Duration untilFirstAnswer) {
+    if (isWanted
+        && (stage == Stage.UNSENT || stage == Stage.SENT)
+        && !untilFirstAnswer.isNegative()) {
+      isOverdue = true;
+      timer = calls.after(untilFirstAnswer, this::detach);
+    } else {
+      detach();
+    }
   }
 
   void send() {
@@ -114,7 +128,7 @@ final class Acquisition {
     stage = status == Reply.Status.OK || status == Reply.Status.QUEUED ? Stage.CLAIMED : Stage.OVER;
     if (!isWanted) {
       withdraw(); // also a permit whose event came first, and which has been closed since
-    } else if (status == Reply.Status.BUSY) {
+    } else if (status == Reply.Status.BUSY || (status == Reply.Status.QUEUED && isOverdue)) {
       detach();
     } else if (status == Reply.Status.OK) {
       onGranted(reply.getToken());
@@ -229,13 +243,13 @@ final class Acquisition {
         failure -> {
           if (holdings.session().status() == SessionStatus.ENDED) {
             released.complete(false);
-          } else if (failure instanceof OutcomeUnknownException
-              || (failure instanceof RejectedException rejected
-                  && rejected.reason() != RejectionReason.STOPPED)) {
+          } else if (failure instanceof PaxosException) {
             calls.after(RETRY, this::sendRelease);
           } else {
-            onReleased();
+            // A refusal may pass, as when a password is changed, while the session keeps the
+            // permit.
             released.completeExceptionally(failure);
+            calls.after(Calls.AFTER_REFUSAL, this::sendRelease);
           }
         });
   }

@@ -28,6 +28,9 @@ import java.util.function.Function;
  */
 final class Calls {
 
+  /** The pause before something that was refused is tried again. */
+  static final Duration AFTER_REFUSAL = Duration.ofSeconds(1);
+
   private final Serial serial = Serial.inline();
   private final PaxosClient<Request, Reply, Event> client;
   private final Executor callbacks;

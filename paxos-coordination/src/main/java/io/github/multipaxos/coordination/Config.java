@@ -21,7 +21,8 @@ import java.util.function.Function;
 /**
  * The entries of the agreed configuration, seen through a codec. Immutable and cheap. Keys are
  * flat: a slash means nothing. Reads are linearizable, and a write applies exactly once; the writes
- * of one key apply in the order of the calls.
+ * of one key apply in the order of the calls, except that one with an unknown outcome may apply
+ * later.
  *
  * <p>A future fails with a {@code RejectedException} or a {@code RefusedException} if nothing was
  * changed, and with an {@code OutcomeUnknownException} if something may have been. An invalid key
@@ -198,7 +199,8 @@ public final class Config<T> {
   /**
    * Writes an entry that ends with the session, for instance the address of a worker. It replaces
    * an earlier value of the key. It is written again in each later session until the result is
-   * closed, unless another write has replaced or deleted it.
+   * closed, unless another write has replaced or deleted it. A deletion while this process is cut
+   * off may be undone.
    */
   public RegisteredEntry register(String key, T value) {
     RegisteredEntry entry =

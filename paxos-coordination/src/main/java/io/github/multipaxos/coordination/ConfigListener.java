@@ -22,8 +22,8 @@ public interface ConfigListener<T> {
   default void onLoaded() {}
 
   /**
-   * Reports that the values could not be loaded or decoded. The watch goes on, unless the failure
-   * is a {@code RefusedException}.
+   * Reports that the values could not be loaded or decoded. The watch goes on, unless its first
+   * loading fails with a {@code RefusedException}.
    */
   default void onFailure(Throwable failure) {}
 }

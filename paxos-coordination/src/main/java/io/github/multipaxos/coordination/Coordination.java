@@ -7,6 +7,7 @@ import io.github.multipaxos.client.PaxosClient;
 import io.github.multipaxos.client.logic.ClientClock;
 import io.github.multipaxos.client.logic.SystemClock;
 import io.github.multipaxos.client.member.Endpoint;
+import io.github.multipaxos.client.remote.RemoteClient;
 import io.github.multipaxos.coordination.machine.CoordinationService;
 import io.github.multipaxos.coordination.proto.Event;
 import io.github.multipaxos.coordination.proto.Reply;
@@ -23,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Locks, semaphores, elections, configuration and ids, on a member in this process ({@link #start})
- * or on remote servers ({@link #over}). Thread-safe; use one for each process.
+ * or on remote servers ({@link #connect}). Thread-safe; use one for each process.
  *
  * <p>Names and keys are one line of 1 to 512 bytes in UTF-8, and case matters; another name throws
  * an {@link IllegalArgumentException}. Locks, semaphores and elections share their names. Futures
@@ -78,6 +79,18 @@ public final class Coordination implements AutoCloseable {
   }
 
   /**
+   * Connects to remote members, without waiting for them. For TLS from files, which can fail, build
+   * the client yourself and call {@link #over}.
+   *
+   * @param client sets the options of the client: at least its seeds
+   */
+  public static Coordination connect(Consumer<RemoteClient.Builder<?, ?, ?>> client) {
+    var builder = RemoteClient.builder(CoordinationService.SERVICE);
+    client.accept(builder);
+    return over(builder.start());
+  }
+
+  /**
    * Uses a client of {@link CoordinationService#SERVICE}, which {@link #close} closes too. Make one
    * instance for each client.
    */
@@ -123,7 +136,8 @@ public final class Coordination implements AutoCloseable {
 
   /**
    * Reserves consecutive ids, and returns the first. Ids are unique in the cluster and rise, with
-   * gaps between the calls.
+   * gaps between the calls. Beyond a million ids a second in the cluster, the future fails with a
+   * {@code RejectedException}.
    *
    * @param count 1 to 1,024
    */
@@ -131,7 +145,14 @@ public final class Coordination implements AutoCloseable {
     Request request =
         Calls.checked(
             Calls.request("").setReserveIds(Request.ReserveIds.newBuilder().setCount(count)));
-    return calls.handOver(calls.client().exec(request), Reply::getToken);
+    return calls.handOver(
+        calls.client().exec(request),
+        reply -> {
+          if (reply.getStatus() != Reply.Status.OK) {
+            throw Calls.failure(reply);
+          }
+          return reply.getToken();
+        });
   }
 
   /** Returns whether a permit or a term of an election has this token, by a linearizable read. */
@@ -172,7 +193,8 @@ public final class Coordination implements AutoCloseable {
 
   /**
    * Ends the campaigns and the watches, closes the session, which releases every permit and deletes
-   * every registered entry, and closes the member if this instance has started one.
+   * every registered entry, and closes the member if this instance has started one. It waits five
+   * seconds for each task of a campaign; one that takes longer overlaps the next leader.
    */
   @Override
   public void close() {

@@ -35,8 +35,9 @@ public final class DistributedLock {
    * {@code PaxosException} if the session ends or a limit is reached, and with a {@code
    * RefusedException} if the client is not allowed to ask.
    *
-   * @param timeout how long to wait, including the way to the cluster. Zero asks once whether the
-   *     lock is free, and waits for that answer as long as the client's default timeout
+   * @param timeout how long to wait, including the way to the cluster; for the answer whether the
+   *     lock is free, at least 200 ms. Zero asks once whether the lock is free, and waits for that
+   *     answer as long as the client's default timeout
    */
   public CompletableFuture<Optional<Permit>> acquire(Duration timeout) {
     return permits.acquire(template, timeout);

@@ -69,13 +69,23 @@ public final class Election {
    * none. A listener that is cut off or slow may skip leaders.
    */
   public Registration watch(Consumer<Optional<Leader>> listener) {
+    return watch(listener, failure -> {});
+  }
+
+  /**
+   * Works like {@link #watch(Consumer)}, and reports failures as {@link ConfigListener#onFailure}
+   * does.
+   */
+  public Registration watch(Consumer<Optional<Leader>> listener, Consumer<Throwable> onFailure) {
     Follower follower =
         new Follower(
             calls,
             after -> query,
             CoordinationService.leaderEvents(template.getName()),
             calls.callbacks(),
-            new LeaderView(Objects.requireNonNull(listener, "listener")));
+            new LeaderView(
+                Objects.requireNonNull(listener, "listener"),
+                Objects.requireNonNull(onFailure, "onFailure")));
     calls.track(follower);
     follower.load();
     return follower;
@@ -83,9 +93,11 @@ public final class Election {
 
   private static final class LeaderView implements Follower.View {
     private final Consumer<Optional<Leader>> listener;
+    private final Consumer<Throwable> onFailure;
     private long token = -1;
 
-    LeaderView(Consumer<Optional<Leader>> listener) {
+    LeaderView(Consumer<Optional<Leader>> listener, Consumer<Throwable> onFailure) {
+      this.onFailure = onFailure;
       this.listener = listener;
     }
 
@@ -98,6 +110,11 @@ public final class Election {
     @Override
     public void onEvents(long slot, List<Event> events) {
       show(events.get(events.size() - 1).getLeader());
+    }
+
+    @Override
+    public void onFailure(Throwable failure) {
+      Follower.guarded(() -> onFailure.accept(failure));
     }
 
     private void show(Claim leader) {

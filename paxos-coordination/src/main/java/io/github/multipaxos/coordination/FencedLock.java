@@ -52,6 +52,9 @@ public final class FencedLock implements Lock {
     return reenter() || enter(acquire(Duration.ZERO));
   }
 
+  /**
+   * Waits as {@link DistributedLock#acquire} does: with a time of zero, like {@link #tryLock()}.
+   */
   @Override
   public boolean tryLock(long time, TimeUnit unit) throws InterruptedException {
     if (Thread.interrupted()) {

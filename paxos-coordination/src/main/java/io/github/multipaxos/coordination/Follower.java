@@ -23,12 +23,14 @@ final class Follower implements Registration, Flow.Subscriber<Update<Event>> {
 
   private static final Logger LOG = AsyncLogger.of("io.github.multipaxos.coordination");
   private static final Duration RETRY = Duration.ofMillis(200);
+  private static final Duration AFTER_REFUSAL = Duration.ofSeconds(5);
 
   private final Calls calls;
   private final Function<String, Request> query;
   private final String prefix;
   private final Executor executor;
   private final View view;
+  private boolean hasLoaded;
   private boolean hasFailed;
   private volatile boolean isClosed;
   private volatile Flow.@Nullable Subscription subscription;
@@ -66,6 +68,7 @@ final class Follower implements Registration, Flow.Subscriber<Update<Event>> {
 
   private void onLoaded(List<Answer<Reply>> pages) {
     if (!isClosed) {
+      hasLoaded = true;
       hasFailed = false;
       view.onLoaded(pages);
       calls.client().on(executor).watch(prefix, pages.get(0).slot()).subscribe(this);
@@ -99,8 +102,10 @@ final class Follower implements Registration, Flow.Subscriber<Update<Event>> {
     if (isClosed || calls.isClosed()) {
       return;
     }
-    boolean isFinal = failure instanceof RefusedException;
-    if (!hasFailed || isFinal) {
+    // A refusal of what was allowed before may pass, as when a password is changed.
+    boolean isRefused = failure instanceof RefusedException;
+    boolean isFinal = isRefused && !hasLoaded;
+    if (!hasFailed || isRefused) {
       hasFailed = true;
       LOG.warn(
           "a watch {} prefix={} cause={}",
@@ -110,7 +115,7 @@ final class Follower implements Registration, Flow.Subscriber<Update<Event>> {
       view.onFailure(failure);
     }
     if (!isFinal) {
-      calls.after(RETRY, () -> Serial.handOver(executor, this::load));
+      calls.after(isRefused ? AFTER_REFUSAL : RETRY, () -> Serial.handOver(executor, this::load));
     }
   }
 

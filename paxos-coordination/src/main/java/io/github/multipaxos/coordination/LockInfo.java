@@ -36,13 +36,13 @@ public final class LockInfo {
   }
 
   /** Returns the number of all waiters. */
-  public int waiting() {
+  public int waiterCount() {
     return state.getWaiting();
   }
 
   @Override
   public String toString() {
-    return name() + " holders=" + holders() + " waiting=" + waiting();
+    return name() + " holders=" + holders() + " waiting=" + waiterCount();
   }
 
   /** A holder or a waiter. */

@@ -71,7 +71,8 @@ public final class Permit implements Grant {
   /**
    * Closes the permit, and returns a future that completes when the cluster has released it: with
    * true, or with false if the session ended first. Without a quorum that takes until the session's
-   * grace period is over.
+   * grace period is over. If the servers refuse the release, the future fails, and the client keeps
+   * trying.
    */
   public CompletableFuture<Boolean> release() {
     return Futures.map(releaseInline(), callbacks, Function.identity());

@@ -1,6 +1,7 @@
 package io.github.multipaxos.coordination;
 
 import io.github.multipaxos.OutcomeUnknownException;
+import io.github.multipaxos.PaxosException;
 import io.github.multipaxos.Registration;
 import io.github.multipaxos.RejectedException;
 import io.github.multipaxos.RejectionReason;
@@ -111,7 +112,7 @@ public final class RegisteredEntry implements Registration {
   }
 
   private void onFailure(Throwable failure) {
-    if (!(failure instanceof RejectedException || failure instanceof OutcomeUnknownException)) {
+    if (firstVersion == 0 && !(failure instanceof PaxosException)) {
       end(failure);
     } else if (!isOver) {
       if (!hasWarned) {
@@ -119,7 +120,7 @@ public final class RegisteredEntry implements Registration {
         LOG.warn(
             "cannot register, retries key={} cause={}", request.getName(), failure.getMessage());
       }
-      calls.after(RETRY, this::write);
+      calls.after(failure instanceof PaxosException ? RETRY : Calls.AFTER_REFUSAL, this::write);
     }
   }
 
@@ -153,9 +154,8 @@ public final class RegisteredEntry implements Registration {
         calls.serial(),
         answer -> {},
         failure -> {
-          if (failure instanceof RejectedException
-              && holdings.session().status() != SessionStatus.ENDED) {
-            calls.after(RETRY, () -> delete(holdings));
+          if (holdings.session().status() != SessionStatus.ENDED) {
+            calls.after(Calls.AFTER_REFUSAL, () -> delete(holdings));
           }
         });
   }

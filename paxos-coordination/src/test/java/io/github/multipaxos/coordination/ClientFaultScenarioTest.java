@@ -17,12 +17,15 @@ import io.github.multipaxos.client.SessionStatus;
 import io.github.multipaxos.client.logic.SystemClock;
 import io.github.multipaxos.coordination.Site.Mode;
 import java.time.Duration;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.locks.LockSupport;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -214,6 +217,33 @@ class ClientFaultScenarioTest {
       kept.close();
       eventually().until(() -> config.get("w/2").join().isEmpty());
       assertThat(config.get("w/1").join().orElseThrow().value()).isEqualTo("new");
+    }
+  }
+
+  @Test
+  @Tag("full")
+  void aRefusalThatPassesLeavesNoPermitAndEndsNoWatch() {
+    try (Site site = Site.start(Mode.REMOTE)) {
+      Coordination client = site.client(1);
+      Config<String> config = client.config(Codec.strings());
+      Permit permit = acquire(client, "a");
+      RegisteredEntry entry = config.register("w", "v");
+      Map<String, String> seen = WatchScenarioTest.mirror(config);
+      CompletableFuture<Throwable> told = new CompletableFuture<>();
+      List<Optional<Leader>> leaders = new CopyOnWriteArrayList<>();
+      client.election("e").watch(leaders::add, told::complete);
+      eventually().until(() -> seen.containsKey("w") && !leaders.isEmpty());
+
+      site.refuse(true);
+      site.cutOff(client);
+      site.heal(); // the watches must be opened again
+      entry.close();
+      assertThatThrownBy(permit.release()::join).hasCauseInstanceOf(RefusedException.class);
+      assertThat(told.join()).isInstanceOf(RefusedException.class);
+      site.refuse(false);
+
+      acquire(site.client(2), "a");
+      eventually().until(seen::isEmpty);
     }
   }
 

@@ -97,6 +97,16 @@ class RecipeScenarioTest {
   }
 
   @Test
+  void aTimeoutShorterThanTheWayToTheClusterCanGetAFreeLock() {
+    try (Site site = Site.start(Mode.REMOTE)) {
+      DistributedLock lock = site.client(1).lock("a");
+
+      eventually().until(() -> lock.acquire(Duration.ofNanos(1)).join().isPresent());
+      assertThat(lock.acquire(Duration.ofNanos(1)).join()).isEmpty();
+    }
+  }
+
+  @Test
   void closingAClientReleasesWhatItOwns() {
     try (Site site = Site.start(Mode.REMOTE)) {
       Coordination leaving = site.client(1);

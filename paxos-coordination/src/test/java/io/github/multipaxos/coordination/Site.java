@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 import io.github.multipaxos.PaxosConfig;
 import io.github.multipaxos.PaxosNode;
 import io.github.multipaxos.client.ClientOptions;
+import io.github.multipaxos.client.member.Authorizer;
 import io.github.multipaxos.client.member.ClientServer;
 import io.github.multipaxos.client.member.Endpoint;
 import io.github.multipaxos.client.remote.RemoteClient;
@@ -69,12 +70,35 @@ final class Site implements AutoCloseable {
   private final Map<Integer, Integer> unused = new HashMap<>();
 
   private boolean announces;
+  private volatile boolean refuses;
   private volatile Duration ahead = Duration.ZERO;
 
   private Site(Mode mode) {
     this.mode = mode;
     IntStream.rangeClosed(1, MAX_ID).forEach(id -> ports.put(id, Loopback.freePort()));
     ports.keySet().forEach(id -> unused.put(id, Loopback.freePort()));
+  }
+
+  private final class Moody implements Authorizer<Request> {
+    @Override
+    public boolean mayExec(String principal, Request command) {
+      return !refuses;
+    }
+
+    @Override
+    public boolean mayQuery(String principal, Request query) {
+      return !refuses;
+    }
+
+    @Override
+    public boolean mayWatch(String principal, String prefix) {
+      return !refuses;
+    }
+  }
+
+  /** Sets whether the servers deny all commands, queries and new watches. */
+  void refuse(boolean refuses) {
+    this.refuses = refuses;
   }
 
   /** Starts members 1 to 3. */
@@ -113,7 +137,7 @@ final class Site implements AutoCloseable {
 
   static void awaitWaiting(Coordination client, String name, int count) {
     eventually()
-        .until(() -> client.locks(name).join().stream().anyMatch(it -> it.waiting() == count));
+        .until(() -> client.locks(name).join().stream().anyMatch(it -> it.waiterCount() == count));
   }
 
   /** Starts a member, or starts it again. One with an id above 3 waits to be added. */
@@ -147,7 +171,11 @@ final class Site implements AutoCloseable {
                 .collect(Collectors.joining(","));
         servers.put(
             id,
-            ClientServer.builder(endpoint).port(ports.get(id)).clientAddresses(addresses).start());
+            ClientServer.builder(endpoint)
+                .port(ports.get(id))
+                .clientAddresses(addresses)
+                .authorizer(new Moody())
+                .start());
       }
     } catch (IOException e) {
       throw new UncheckedIOException(e);

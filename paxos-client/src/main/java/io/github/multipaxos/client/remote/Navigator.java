@@ -33,6 +33,7 @@ final class Navigator implements ServerConnection.Listener {
   private static final long STAGGER_NANOS = 300 * MILLIS;
 
   private static final long REFUSAL_NANOS = 1000 * MILLIS;
+  private static final long WARN_NANOS = 500 * MILLIS;
   private static final long SETTLE_NANOS = 1000 * MILLIS;
   private static final long SEARCH_AGAIN_NANOS = 30_000 * MILLIS;
   private static final long OTHER_CLUSTER_NANOS = 1000 * MILLIS;
@@ -66,6 +67,7 @@ final class Navigator implements ServerConnection.Listener {
   private int requests;
   private long countedSinceNanos = sinceNanos;
   private long busyUntilNanos = sinceNanos;
+  private boolean hasWarned;
   private boolean isClosed;
 
   /** Uses the connections. */
@@ -169,6 +171,12 @@ final class Navigator implements ServerConnection.Listener {
 
   private void connectAgain() {
     connect();
+    if (!hasWarned
+        && now - sinceNanos >= WARN_NANOS
+        && routes.all().stream().anyMatch(it -> it.failure != null)) {
+      hasWarned = true;
+      LOG.warn("reaches no member, and keeps trying addresses=\"{}\"", routes);
+    }
     passenger().onDelay();
   }
 
@@ -250,6 +258,7 @@ final class Navigator implements ServerConnection.Listener {
     Wire.Cluster found = connection.welcome().getCluster();
     routes.all().forEach(Navigator::cancelDial);
     refusal = null;
+    hasWarned = false;
     if (isOther(found)) {
       LOG.warn(
           "the servers now belong to another cluster name={} address={}",

@@ -61,9 +61,17 @@ public final class CoordinationMachine implements ServiceMachine<Request, Reply,
           request.getDelete().hasIfHeld() && !locks.isHeld(request.getDelete().getIfHeld())
               ? Replies.NOT_HELD
               : entries.delete(name, request.getDelete());
-      case RESERVE_IDS -> Replies.token(tokens.next(at, request.getReserveIds().getCount()));
+      case RESERVE_IDS -> reserveIds(request.getReserveIds().getCount(), at);
       default -> Replies.of(Reply.Status.INVALID, "send this request as a query");
     };
+  }
+
+  /** Tokens that ran far ahead of the clock would be drawn again after a restore. */
+  private Reply reserveIds(int count, Moment at) {
+    return tokens.last() / 1000 - at.timeMillis() > Limits.TOKEN_LEAD_MILLIS
+        ? Replies.of(
+            Reply.Status.FULL, "more than a million ids a second are reserved; retry after a pause")
+        : Replies.token(tokens.next(at, count));
   }
 
   @Override

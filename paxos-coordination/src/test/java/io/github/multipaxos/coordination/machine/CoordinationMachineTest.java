@@ -160,6 +160,21 @@ class CoordinationMachineTest {
   }
 
   @Test
+  void idsCannotTakeTheTokensFarAheadOfTheClock() {
+    Request ids =
+        Request.newBuilder().setReserveIds(Request.ReserveIds.newBuilder().setCount(1000)).build();
+    int calls = 0;
+    while (calls < 5000 && status(1, ids) == Status.OK) {
+      calls++;
+    }
+
+    assertThat(calls).isBetween(1000, 1002);
+    assertThat(status(1, acquire("a", waiting(1, 1)))).isEqualTo(Status.OK);
+    replica.pass(5);
+    assertThat(status(1, ids)).isEqualTo(Status.OK);
+  }
+
+  @Test
   void listsAPrefixPageByPage() {
     List<String> keys = new ArrayList<>();
     for (int i = 10; i < 30; i++) {

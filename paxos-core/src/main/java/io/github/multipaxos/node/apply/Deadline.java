@@ -11,7 +11,7 @@ import io.github.multipaxos.Timers;
  */
 public record Deadline(long dueMillis, long appliedMillis, long appliedNanos) {
 
-  static final Deadline NONE = new Deadline(Timers.NONE, 0, 0);
+  public static final Deadline NONE = new Deadline(Timers.NONE, 0, 0);
 
   public boolean exists() {
     return dueMillis != Timers.NONE;

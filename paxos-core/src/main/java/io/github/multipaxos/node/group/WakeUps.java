@@ -1,5 +1,6 @@
 package io.github.multipaxos.node.group;
 
+import io.github.multipaxos.logging.AsyncLogger;
 import io.github.multipaxos.model.Role;
 import io.github.multipaxos.node.apply.Deadline;
 import io.github.multipaxos.node.apply.SlotObservers;
@@ -10,6 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
+import org.slf4j.Logger;
 
 /**
  * Moves the replicated clock of an idle cluster: while this node leads, it proposes the command of
@@ -20,12 +22,19 @@ import java.util.function.Function;
  */
 final class WakeUps<C> {
 
+  private static final Logger LOG = AsyncLogger.of("io.github.multipaxos.node");
+
+  /** After so many commands that passed a deadline and left it in place, the operator is told. */
+  private static final int SUSPICIOUS_REPEATS = 50;
+
   private final List<Attachments.WakeUp<C>> wakeUps;
   private final SlotObservers observers;
   private final Ticks ticks;
   private final Function<C, CompletableFuture<?>> proposer;
   private final List<CompletableFuture<?>> proposed = new ArrayList<>();
   private long checkedTick = -1;
+  private Deadline overdue = Deadline.NONE;
+  private int repeats;
 
   WakeUps(
       Attachments<C> attachments,
@@ -51,7 +60,20 @@ final class WakeUps<C> {
         Deadline deadline = observers.deadline(i);
         if (deadline.exists() && deadline.isDue(ticks.nanos(), core.quorumMillis())) {
           proposed.set(i, proposer.apply(wakeUps.get(i).command().get()));
+          countIfOverdue(deadline);
         }
+      }
+    }
+  }
+
+  private void countIfOverdue(Deadline deadline) {
+    if (deadline.dueMillis() <= deadline.appliedMillis() && !deadline.equals(overdue)) {
+      repeats = deadline.dueMillis() == overdue.dueMillis() ? repeats + 1 : 0;
+      overdue = deadline;
+      if (repeats == SUSPICIOUS_REPEATS) {
+        LOG.warn(
+            "the state machine leaves a deadline in place that has passed, so it is woken at every tick deadline_ms={} action=poll the timers in apply(), or in onTime() of an OwningStateMachine",
+            deadline.dueMillis());
       }
     }
   }

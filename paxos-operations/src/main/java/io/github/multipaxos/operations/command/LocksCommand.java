@@ -62,7 +62,7 @@ final class LocksCommand extends ServiceCommand {
     for (Claimant it : lock.waiters()) {
       rows.add(List.of(lock.name(), "waits", it.owner(), "-", time(it.since())));
     }
-    int more = lock.waiting() - lock.waiters().size();
+    int more = lock.waiterCount() - lock.waiters().size();
     if (more > 0) {
       rows.add(List.of(lock.name(), "waits", more + " more", "-", "-"));
     }
@@ -78,7 +78,7 @@ final class LocksCommand extends ServiceCommand {
     json.put("permits", lock.permits());
     json.put("holders", lock.holders().stream().map(LocksCommand::json).toList());
     json.put("waiters", lock.waiters().stream().map(LocksCommand::json).toList());
-    json.put("waiting", lock.waiting());
+    json.put("waiting", lock.waiterCount());
     return json;
   }
 

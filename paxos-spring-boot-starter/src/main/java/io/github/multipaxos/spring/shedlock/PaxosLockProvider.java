@@ -16,7 +16,6 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import net.javacrumbs.shedlock.core.AbstractSimpleLock;
-import net.javacrumbs.shedlock.core.ClockProvider;
 import net.javacrumbs.shedlock.core.ExtensibleLockProvider;
 import net.javacrumbs.shedlock.core.LockConfiguration;
 import net.javacrumbs.shedlock.core.SimpleLock;
@@ -135,6 +134,7 @@ public final class PaxosLockProvider implements ExtensibleLockProvider {
     private final String key;
     private final String value;
     private final long version;
+    private final long grantedNanos = System.nanoTime();
 
     Held(LockConfiguration configuration, String key, String value, long version) {
       super(configuration);
@@ -145,8 +145,9 @@ public final class PaxosLockProvider implements ExtensibleLockProvider {
 
     @Override
     protected void doUnlock() {
+      // From the grant and not from the request, which a failover may have held up.
       Duration rest =
-          Duration.between(ClockProvider.now(), lockConfiguration.getLockAtLeastUntil());
+          lockConfiguration.getLockAtLeastFor().minusNanos(System.nanoTime() - grantedNanos);
       if (rest.compareTo(Duration.ZERO) > 0) {
         expireAfter(rest);
         return;
