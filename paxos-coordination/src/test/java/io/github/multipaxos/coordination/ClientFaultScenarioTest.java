@@ -17,6 +17,7 @@ import io.github.multipaxos.client.SessionStatus;
 import io.github.multipaxos.client.logic.SystemClock;
 import io.github.multipaxos.coordination.Site.Mode;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.BlockingQueue;

@@ -35,6 +35,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.beans.factory.ListableBeanFactory;
+import org.springframework.boot.actuate.health.HealthIndicator;
+import org.springframework.boot.actuate.health.Status;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.ssl.DefaultSslBundleRegistry;
 import org.springframework.boot.ssl.SslBundle;
@@ -191,6 +193,27 @@ class AutoConfigurationTest {
                 assertThat(data).isEmptyDirectory();
               });
     }
+  }
+
+  @Test
+  void theHealthOfARemoteClientFollowsItsSession() {
+    remote("paxos.client.ttl=2s")
+        .run(
+            client -> {
+              HealthIndicator indicator =
+                  client.getBean("paxosHealthIndicator", HealthIndicator.class);
+              member("paxos.serve.listen=" + port)
+                  .run(
+                      server ->
+                          await()
+                              .atMost(PATIENCE)
+                              .until(() -> indicator.health().getStatus().equals(Status.UP)));
+
+              await()
+                  .atMost(PATIENCE)
+                  .until(() -> indicator.health().getStatus().equals(Status.OUT_OF_SERVICE));
+              assertThat(indicator.health().getDetails().toString()).contains("paxos.servers");
+            });
   }
 
   @Test

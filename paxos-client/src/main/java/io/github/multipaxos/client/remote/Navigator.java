@@ -172,7 +172,7 @@ final class Navigator implements ServerConnection.Listener {
   private void connectAgain() {
     connect();
     if (!hasWarned
-        && now - sinceNanos >= WARN_NANOS
+        && System.nanoTime() - sinceNanos >= WARN_NANOS
         && routes.all().stream().anyMatch(it -> it.failure != null)) {
       hasWarned = true;
       LOG.warn("reaches no member, and keeps trying addresses=\"{}\"", routes);

@@ -2,6 +2,7 @@ package io.github.multipaxos.examples.compatibility;
 
 import io.github.multipaxos.examples.kv.KvServer;
 import io.github.multipaxos.operations.command.PaxosCommand;
+import io.github.multipaxos.server.coordination.CoordinationServer;
 import io.github.multipaxos.testkit.check.cli.LinearizabilityCommand;
 import java.lang.reflect.Method;
 import java.time.Duration;
@@ -28,6 +29,7 @@ class FlagsTest {
 
     add("paxos", Commands.of(PaxosCommand.class));
     add("kv-server", Commands.of(KvServer.class));
+    add("coordination-server", Commands.of(CoordinationServer.class));
     add("linearizability", (CommandLine) checker.invoke(null, Duration.ofSeconds(1)));
 
     RecordedLines.check("flags.txt", lines);

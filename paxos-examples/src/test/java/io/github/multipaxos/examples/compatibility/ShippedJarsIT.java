@@ -62,12 +62,22 @@ class ShippedJarsIT {
   void keepTheirPaths() throws IOException {
     String version = PaxosNode.class.getPackage().getImplementationVersion();
     Stream<String> libraries =
-        Stream.of("core", "log", "transport-netty", "codec", "testkit", "operations")
+        Stream.of(
+                "core",
+                "log",
+                "transport-netty",
+                "codec",
+                "testkit",
+                "operations",
+                "client",
+                "coordination")
             .map(it -> "paxos-" + it + "/target/paxos-" + it + "-VERSION.jar");
 
     RecordedLines.check(
         "jars.txt",
-        Stream.concat(libraries, Stream.of(KV_SERVER, PAXOS, CHECKER))
+        Stream.concat(
+                libraries,
+                Stream.of(KV_SERVER, PAXOS, CHECKER, "paxos-server/target/coordination-server.jar"))
             .filter(it -> Files.isRegularFile(built(it.replace("VERSION", "" + version))))
             .toList());
   }

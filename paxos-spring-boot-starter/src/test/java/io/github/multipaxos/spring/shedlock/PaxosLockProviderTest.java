@@ -66,6 +66,15 @@ class PaxosLockProviderTest {
     flaky.close();
   }
 
+  @Test
+  void theLeastTimeCountsFromTheGrant() {
+    Instant asked = Instant.now().minus(HOUR);
+    provider.lock(new LockConfiguration(asked, name, HOUR, HOUR)).orElseThrow().unlock();
+
+    assertThat(other.lock(new LockConfiguration(Instant.now(), name, HOUR, Duration.ZERO)))
+        .isEmpty();
+  }
+
   /** Wraps a client or its session: commands take effect, but their replies can be lost. */
   private <T> T failing(Class<T> type, T real) {
     return type.cast(
