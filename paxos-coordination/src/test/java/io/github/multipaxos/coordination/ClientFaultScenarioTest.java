@@ -152,6 +152,7 @@ class ClientFaultScenarioTest {
     thread.join();
   }
 
+  @Tag("full")
   @ParameterizedTest
   @EnumSource
   void aLeaderThatIsCutOffStopsFirstAndNeverResumesItsTerm(Mode mode) throws Exception {
@@ -197,6 +198,7 @@ class ClientFaultScenarioTest {
     }
   }
 
+  @Tag("full")
   @ParameterizedTest
   @EnumSource
   void aRegistrationEndsWithItsSessionAndReturnsUnlessReplaced(Mode mode) {
@@ -249,6 +251,8 @@ class ClientFaultScenarioTest {
   }
 
   @Test
+  @Tag("full")
+  @SuppressWarnings("LockNotBeforeTry")
   void aLostFencedLockThrowsUntilItIsUnlocked() {
     try (Site site = Site.start(Mode.REMOTE)) {
       Coordination client =

@@ -86,7 +86,15 @@ class EverySettingTest {
 
     assertThat(builder)
         .containsOnly(
-            "self", "cluster", "members", "joins", "joinsAs", "existing", "config", "settings");
+            "self",
+            "cluster",
+            "members",
+            "joins",
+            "joinsAs",
+            "existing",
+            "config",
+            "settings",
+            "feed");
     assertThat(Tls.class.getRecordComponents())
         .extracting(RecordComponent::getName)
         .containsOnly("files", "names", "reload");

@@ -92,7 +92,7 @@ final class OperatorRequests {
           text(
               403,
               "this node does not allow changes over HTTP; start it with"
-                  + " OperationsOptions.withChanges(), or kv-server with --status-changes"));
+                  + " OperationsOptions.withChanges(), or the server with --status-changes"));
     }
     if (request.containsKey("Origin") || request.containsKey("Sec-Fetch-Site")) {
       return Optional.of(text(403, "browsers cannot change anything; use the command paxos"));

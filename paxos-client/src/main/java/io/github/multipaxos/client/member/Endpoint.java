@@ -66,7 +66,9 @@ public final class Endpoint<C, R, E> implements AutoCloseable {
    *
    * @param machine a new state machine
    * @param limits the limits for sessions: the same on every member, for the life of the cluster
-   * @param node sets the options of the node: at least its id, members, log and transport
+   * @param node sets the options of the node: at least its id, members, log and transport. The name
+   *     of the cluster is by default that of the service, which keeps out the nodes and the data
+   *     directories of other applications; a witness must set it
    * @throws IOException if {@link PaxosNode.Builder#start} throws it
    */
   public static <C, R, E> Endpoint<C, R, E> start(
@@ -79,7 +81,8 @@ public final class Endpoint<C, R, E> implements AutoCloseable {
     var builder =
         PaxosNode.builder(sessions, SessionRequest.codec(service.requests()))
             .wakeUp(sessions::nextDeadlineMillis, SessionRequest.tick())
-            .feed(machine.feed());
+            .feed(machine.feed())
+            .cluster(service.name());
     node.accept(builder);
     return new Endpoint<>(service, machine, sessions, builder.start());
   }

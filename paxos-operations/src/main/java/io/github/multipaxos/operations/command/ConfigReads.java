@@ -8,6 +8,9 @@ import io.github.multipaxos.coordination.Versioned;
 import io.github.multipaxos.log.tool.FileCommands.Failure;
 import io.github.multipaxos.operations.json.Json;
 import io.github.multipaxos.operations.text.TerminalText;
+import java.nio.ByteBuffer;
+import java.nio.charset.CharacterCodingException;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -32,6 +35,16 @@ final class ConfigReads {
     return json;
   }
 
+  /** Decodes a value. Replacing what is not UTF-8 would change it without notice. */
+  static String text(String what, ByteBuffer bytes) {
+    try {
+      return StandardCharsets.UTF_8.newDecoder().decode(bytes).toString();
+    } catch (CharacterCodingException e) {
+      throw new IllegalArgumentException(
+          what + " is not text in UTF-8; this command needs that, or base64", e);
+    }
+  }
+
   private static String line(String key, Versioned<String> entry) {
     return key + "\t" + entry.version() + "\t" + TerminalText.line(entry.value());
   }
@@ -54,7 +67,14 @@ final class ConfigReads {
 
     @Override
     int run(Coordination cluster, Termination termination) throws Failure {
-      var entry = servers.await(cluster.config(Codec.strings()).get(key), termination);
+      var entry =
+          servers
+              .await(cluster.config(Codec.bytes()).get(key), termination)
+              .map(
+                  it ->
+                      new Versioned<>(
+                          text("the value of '" + key + "'", ByteBuffer.wrap(it.value())),
+                          it.version()));
       if (isJson) {
         print(Json.of(json(key, entry)));
       } else if (entry.isPresent()) {
@@ -64,6 +84,7 @@ final class ConfigReads {
       } else {
         say("the key '" + key + "' does not exist");
       }
+      requirePrinted();
       return entry.isPresent() ? 0 : ABSENT;
     }
   }
@@ -91,6 +112,7 @@ final class ConfigReads {
       } else {
         entries.forEach((key, entry) -> out().println(line(key, entry)));
       }
+      requirePrinted();
       return 0;
     }
   }

@@ -9,6 +9,7 @@ import io.github.multipaxos.log.tool.FileCommands.Failure;
 import io.github.multipaxos.operations.json.Json;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Objects;
@@ -83,8 +84,8 @@ final class ConfigWrites {
         arity = "0..1",
         paramLabel = "VALUE",
         description =
-            "At most 256 KiB. Default: the standard input, which other users cannot see. Put --"
-                + " before a value that begins with - or @.")
+            "Text of at most 256 KiB. Default: the standard input, which other users cannot see. Put --"
+                + " before a value that begins with -.")
     private @Nullable String value;
 
     @Option(
@@ -101,6 +102,7 @@ final class ConfigWrites {
           value != null
               ? value.getBytes(UTF_8)
               : servers.await(CompletableFuture.supplyAsync(Put::input), termination);
+      ConfigReads.text("the value", ByteBuffer.wrap(bytes));
       servers.reach(cluster, termination);
       long written =
           version == null

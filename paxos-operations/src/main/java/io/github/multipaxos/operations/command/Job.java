@@ -112,6 +112,9 @@ final class Job {
         isTerminated = true;
         running = tree.running();
         running.forEach(ProcessHandle::destroy);
+        err.println(
+            "paxos: waits for process " + process.pid() + " to end, and holds the lock until then");
+        err.flush();
       } else if (hasEnded) {
         return true;
       } else if (System.nanoTime() - searched > SEARCH_NANOS) {

@@ -72,12 +72,16 @@ public final class PaxosCommand implements Callable<Integer> {
     System.exit(FileCommands.execute(command, quoteUsersWords(arguments)));
   }
 
-  /** Keeps {@code lock NAME -- curl -d @body} from reading {@code body} as a file of options. */
+  /**
+   * Keeps {@code lock NAME -- curl -d @body} from reading {@code body} as a file of options, and
+   * {@code config put KEY "$value"} from publishing a file.
+   */
   static String[] quoteUsersWords(String... arguments) {
     String[] words = arguments.clone();
-    int dashes = List.of(words).indexOf("--");
-    if (dashes > 0 && words[0].matches("lock|elect|config|@.+")) {
-      for (int i = dashes + 1; i < words.length; i++) {
+    boolean isConfig = words.length > 0 && words[0].equals("config");
+    int last = isConfig ? 0 : List.of(words).indexOf("--");
+    if (isConfig || (last > 0 && words[0].matches("lock|elect|@.+"))) {
+      for (int i = last + 1; i < words.length; i++) {
         words[i] = words[i].startsWith("@") ? "@" + words[i] : words[i];
       }
     }

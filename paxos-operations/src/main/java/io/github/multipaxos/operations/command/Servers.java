@@ -15,6 +15,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import org.jspecify.annotations.Nullable;
@@ -88,7 +89,13 @@ final class Servers {
     if (isTrustedNetwork) {
       client.onTrustedNetwork();
     }
-    Secret.from(passwordFile, PASSWORD, System.getenv()).ifPresent(client::password);
+    Optional<Secret> password = Secret.from(passwordFile, PASSWORD, System.getenv());
+    if (password.filter(Secret::isEmpty).isPresent()) {
+      throw new IllegalArgumentException(
+          (passwordFile == null ? PASSWORD : "the first line of " + passwordFile)
+              + " is empty; write the password there");
+    }
+    password.ifPresent(client::password);
     return Coordination.over(client.start());
   }
 
@@ -119,7 +126,8 @@ final class Servers {
         String.valueOf(cause.getMessage())
             .replace(
                 "call tls(…), or onTrustedNetwork()",
-                "add --tls-ca-cert-file, or --trusted-network");
+                "add --tls-ca-cert-file, or --trusted-network")
+            .replace("give the client TLS", "add --tls-ca-cert-file");
     if (cause instanceof Failure failure) {
       return failure;
     } else if (cause instanceof NotHeldException) {
@@ -145,7 +153,7 @@ final class Servers {
                     + message
                     + ". Check --servers or "
                     + VARIABLE
-                    + ", and 'paxos status' of each server");
+                    + " (the ports for clients), and 'paxos status' of each server");
       };
     }
     throw cause instanceof RuntimeException known ? known : new IllegalStateException(cause);

@@ -113,6 +113,14 @@ abstract class ServiceCommand implements Callable<Integer> {
     return !out().checkError();
   }
 
+  /** Fails if output was lost, so that a script does not go on with half a file. */
+  void requirePrinted() throws Failure {
+    if (out().checkError()) {
+      throw new Failure(
+          FileCommands.NO_FILE, "cannot write to the standard output; check where it leads");
+    }
+  }
+
   /** Reads a duration such as 4s. */
   static final class Time implements ITypeConverter<Duration> {
     @Override

@@ -196,6 +196,23 @@ class ServiceCommandsTest {
   }
 
   @Test
+  void neverChangesOrLosesAValueSilently() throws Exception {
+    Path file = Files.writeString(directory.resolve("private"), "secret");
+    assertThat(run("config put at @" + file)).isZero();
+    assertThat(cluster.config(Codec.strings()).get("at").join().orElseThrow().value())
+        .isEqualTo("@" + file);
+
+    cluster.config(Codec.bytes()).put("binary", new byte[] {(byte) 0xE9}).join();
+    assertThat(run("config get binary")).isEqualTo(64);
+    assertThat(terminal.err()).contains("'binary' is not text in UTF-8");
+
+    PrintWriter broken = new PrintWriter(new StringWriter());
+    broken.close();
+    String[] words = Stream.of(words("config get at")).map(Object::toString).toArray(String[]::new);
+    assertThat(PaxosCommand.commandLine().setOut(broken).execute(words)).isEqualTo(66);
+  }
+
+  @Test
   void watchesUntilNobodyReads() throws Exception {
     long version = cluster.config(Codec.strings()).put("shop/a", "1").join();
     StringWriter seen = new StringWriter();

@@ -3,6 +3,7 @@ package io.github.multipaxos.server.coordination;
 import io.github.multipaxos.PaxosConfig;
 import io.github.multipaxos.PaxosNode;
 import io.github.multipaxos.client.member.ClientServer;
+import io.github.multipaxos.coordination.machine.CoordinationService;
 import io.github.multipaxos.model.Member;
 import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.server.NodeOptions;
@@ -17,6 +18,7 @@ import java.util.function.Consumer;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Option;
 
 /** The main class of the coordination server. Each process runs one member. */
@@ -53,7 +55,17 @@ public final class CoordinationServer implements Callable<Integer> {
 
   private final ServerProcess process = new ServerProcess(this, BOOTSTRAP);
 
-  private CoordinationServer() {}
+  private CoordinationServer() {
+    // Unlike that of kv-server, whose commands would stop every member.
+    String cluster = CoordinationService.SERVICE.name();
+    process
+        .commandLine()
+        .setDefaultValueProvider(
+            it ->
+                it instanceof OptionSpec option && option.longestName().equals("--cluster")
+                    ? cluster
+                    : null);
+  }
 
   /** Runs a member until the process receives a signal or the node fails. */
   public static void main(String[] args) {

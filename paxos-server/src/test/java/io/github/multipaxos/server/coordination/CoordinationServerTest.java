@@ -172,6 +172,15 @@ class CoordinationServerTest {
   }
 
   @Test
+  void keepsItsDirectoryApartFromClustersWithTheDefaultName() throws Exception {
+    start(Map.of(), words("--port=0")).close();
+
+    assertThatThrownBy(() -> start(Map.of(), words("--port=0 --cluster=default")))
+        .isInstanceOf(IOException.class)
+        .hasMessageContaining("coordination");
+  }
+
+  @Test
   void encryptsThePasswordWithTheCertificateOfTheNode() throws Exception {
     PemFiles node = issue("node", authority("members"));
     RunningServer server =
@@ -221,7 +230,7 @@ class CoordinationServerTest {
     X509Bundle issued =
         new CertificateBuilder()
             .subject("CN=" + name)
-            .addSanUriName("paxos://default/1")
+            .addSanUriName("paxos://coordination/1")
             .addSanDnsName("localhost")
             .buildIssuedBy(issuer);
     return new PemFiles(
