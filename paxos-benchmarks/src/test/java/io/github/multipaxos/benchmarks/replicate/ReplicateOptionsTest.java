@@ -93,6 +93,6 @@ class ReplicateOptionsTest {
     assertThat(execute()).isEqualTo(BAD_OPTIONS);
 
     assertThat(err.toString())
-        .startsWith("benchmarks: missing command; use replicate, lag, open, transfer or --help");
+        .startsWith("benchmarks: missing command; use replicate, lag, open, transfer, locks,");
   }
 }
