@@ -15,8 +15,8 @@
   <description>Propose, read and watch through one interface, embedded or remote.</description>
 
   <properties>
-    <!-- The module is newer than api.baseline. -->
-    <japicmp.skip>true</japicmp.skip>
+    <!-- The module is newer than the baseline of the others. -->
+    <api.baseline>488d74cf</api.baseline>
   </properties>
 
   <dependencyManagement>

@@ -15,8 +15,8 @@
   <description>A member or a client from application.yml, and locks for ShedLock and Spring Integration.</description>
 
   <properties>
-    <!-- The module is newer than api.baseline. -->
-    <japicmp.skip>true</japicmp.skip>
+    <!-- The module is newer than the baseline of the others. -->
+    <api.baseline>488d74cf</api.baseline>
   </properties>
 
   <!-- Not the BOM of Spring Boot, which would also choose Netty and JUnit. -->

@@ -13,6 +13,7 @@ import io.github.multipaxos.Grant;
 import io.github.multipaxos.Registration;
 import io.github.multipaxos.RejectedException;
 import io.github.multipaxos.client.ClientOptions;
+import io.github.multipaxos.client.RefusedException;
 import io.github.multipaxos.client.SessionStatus;
 import io.github.multipaxos.client.logic.SystemClock;
 import io.github.multipaxos.coordination.Site.Mode;
