@@ -27,6 +27,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** The recipes on a healthy cluster. */
+@SuppressWarnings("LockNotBeforeTry") // a failed test closes its clients
 class RecipeScenarioTest {
 
   private long unguarded;
