@@ -127,7 +127,7 @@ class CoordinationServerTest {
                 assertThat(get(page, "status.txt"))
                     .containsPattern("billing +holds +alice +" + token)
                     .containsPattern("(billing +waits +bob .*\n){10}billing +waits +2 more"));
-    String tags = "{cluster=\"default\",node=\"1\"} ";
+    String tags = "{cluster=\"coordination\",node=\"1\"} ";
     eventually()
         .untilAsserted(
             () ->
