@@ -1,0 +1,98 @@
+package io.github.multipaxos;
+
+import io.github.multipaxos.files.FileTrees;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Optional;
+
+/**
+ * The part of a state machine's state that is kept in files, such as a RocksDB database. Pass it to
+ * {@link PaxosNode.Builder#diskState}. Without that, a restarted node applies its log again to
+ * files that already have its effects.
+ *
+ * <p>A snapshot then consists of the store's files and of what {@link StateMachine#snapshot}
+ * writes. The files belong to the node: at a start it replaces them with those of its newest
+ * snapshot, or with nothing, and applies the log since. The store need not sync anything.
+ *
+ * <p>A store that also implements {@link #open} and {@link #endSlot} keeps its files at a start,
+ * and receives only the commands that it lacks.
+ *
+ * <p>All methods but {@link #flush} are called one at a time, and never during {@code apply} or a
+ * query. The application closes the store, after it has closed the node.
+ *
+ * @since 0.1.0
+ */
+public interface DiskState {
+
+  /**
+   * Puts the store's files into an empty directory, so that they hold the effects of all commands
+   * applied so far. Called between two slots, and commands wait for it. The node syncs the files.
+   *
+   * <p>{@linkplain #linkOrCopy Link} the files that never change again, and copy the others. The
+   * node reads only the files that its snapshots do not have yet. Subdirectories are allowed, but
+   * empty ones are not kept.
+   *
+   * @throws IOException if the files cannot be provided. The node continues, and tries again later
+   */
+  void linkInto(Path directory) throws IOException;
+
+  /**
+   * Replaces the whole content of the store with the files that {@link #linkInto} has provided,
+   * perhaps on another node. An empty directory means an empty store. Called before {@link
+   * StateMachine#restore}. The store may be in any state, also that of an interrupted call.
+   *
+   * <p>The files are hard links into a snapshot: link those that the store never changes, and copy
+   * the others. The directory is deleted when this method returns.
+   *
+   * @throws IOException if the store cannot be replaced. The node stops
+   */
+  void restoreFrom(Path directory) throws IOException;
+
+  /**
+   * Opens the store, and returns the mark of the last {@link #endSlot} whose effects it holds.
+   * Called once, before all other methods. Return nothing if the store is new or damaged: {@link
+   * #restoreFrom} follows then.
+   *
+   * <p>The node skips the commands up to the mark only if the store holds the whole state: {@link
+   * StateMachine#snapshot} writes no bytes, and the state machine is not wrapped, for instance for
+   * sessions. Otherwise it restores the store, as if there were no mark.
+   *
+   * @throws IOException if the store must not be used, for instance because another process has
+   *     opened it. The node does not start
+   */
+  default Optional<byte[]> open() throws IOException {
+    return Optional.empty();
+  }
+
+  /**
+   * Writes the effects of all commands since the previous call and {@code mark}, in one atomic
+   * write. Called after the last command of each slot, and after a restore. A power cut may undo
+   * the latest writes, but only whole ones, and none without all later ones.
+   *
+   * <p>A slot has many commands. Each must see the effects of those before it, which are not
+   * written yet.
+   *
+   * @param slot the slot that ends
+   * @param mark under 100 bytes, which identify the slot and the history that led to it
+   * @throws IOException if the write fails. The node stops
+   */
+  default void endSlot(long slot, byte[] mark) throws IOException {}
+
+  /**
+   * Does slow work ahead of {@link #linkInto}, such as writing buffers to files, so that commands
+   * wait less. Called on a background thread while commands are applied, but never during {@link
+   * #restoreFrom}. A failure is only logged.
+   */
+  default void flush() throws IOException {}
+
+  /**
+   * Creates a hard link to a file that never changes again. Copies the file if no link is possible,
+   * as between two file systems.
+   *
+   * @param file the existing file
+   * @param link the new name, which must not exist
+   */
+  static void linkOrCopy(Path file, Path link) throws IOException {
+    FileTrees.linkOrCopy(file, link);
+  }
+}
