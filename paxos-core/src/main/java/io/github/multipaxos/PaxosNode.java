@@ -326,6 +326,7 @@ public final class PaxosNode<C, R> implements AutoCloseable {
     private TimeSource time = TimeSource.SYSTEM;
     private final List<Attachments.WakeUp<C>> wakeUps = new ArrayList<>();
     private final List<Feed<?>> feeds = new ArrayList<>();
+    private @Nullable DiskState diskState;
     private boolean isJoining;
     private boolean isExisting;
     private boolean hasSettings;
@@ -487,6 +488,19 @@ public final class PaxosNode<C, R> implements AutoCloseable {
       return this;
     }
 
+    /**
+     * Declares that the state machine keeps its state, or a part of it, in files. <b>The node
+     * replaces the store's content</b> with what its snapshots and log hold, which is nothing in a
+     * new cluster. Commands are then applied as with {@link PaxosConfig#applyApart}. Call it on
+     * every member but witnesses.
+     *
+     * @since 0.1.0
+     */
+    public Builder<C, R> diskState(DiskState store) {
+      this.diskState = required(store, "diskState(…)");
+      return this;
+    }
+
     /** Sets the listener that receives the events of the node. */
     public Builder<C, R> listener(NodeListener listener) {
       this.listener = required(listener, "listener(…)");
@@ -516,7 +530,7 @@ public final class PaxosNode<C, R> implements AutoCloseable {
           new NodeSettings<>(
                   cluster, id, all, isJoining, machine, codec, disk, network, config, listener,
                   time)
-              .with(new Attachments<>(wakeUps, feeds));
+              .with(new Attachments<>(wakeUps, feeds, diskState));
       return new PaxosNode<>(
           ThreadedNode.start(isExisting ? settings.existing() : settings),
           config.operationTimeout());

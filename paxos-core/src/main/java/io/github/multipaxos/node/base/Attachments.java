@@ -1,9 +1,11 @@
 package io.github.multipaxos.node.base;
 
+import io.github.multipaxos.DiskState;
 import io.github.multipaxos.watch.Feed;
 import java.util.List;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The parts of a state machine that the node serves.
@@ -11,8 +13,10 @@ import java.util.function.Supplier;
  * @param <C> the command type
  * @param wakeUps the sources of deadlines
  * @param feeds the feeds to which the state machine publishes
+ * @param store the files of the state machine; null if its state is in memory
  */
-public record Attachments<C>(List<WakeUp<C>> wakeUps, List<Feed<?>> feeds) {
+public record Attachments<C>(
+    List<WakeUp<C>> wakeUps, List<Feed<?>> feeds, @Nullable DiskState store) {
 
   /**
    * A source of deadlines.
@@ -25,6 +29,11 @@ public record Attachments<C>(List<WakeUp<C>> wakeUps, List<Feed<?>> feeds) {
   public Attachments {
     wakeUps = List.copyOf(wakeUps);
     feeds = List.copyOf(feeds);
+  }
+
+  /** Creates the attachments of a state machine whose state is in memory. */
+  public Attachments(List<WakeUp<C>> wakeUps, List<Feed<?>> feeds) {
+    this(wakeUps, feeds, null);
   }
 
   public static <C> Attachments<C> none() {
