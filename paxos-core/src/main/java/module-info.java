@@ -8,6 +8,8 @@ module io.github.multipaxos.core {
   exports io.github.multipaxos;
   exports io.github.multipaxos.concurrent to
       io.github.multipaxos.log;
+  exports io.github.multipaxos.files to
+      io.github.multipaxos.log;
   exports io.github.multipaxos.logging to
       io.github.multipaxos.client,
       io.github.multipaxos.coordination,

@@ -19,9 +19,10 @@ public record Versions(int level, int commands) {
   /**
    * The newest feature level that this release supports. Level 2 added the application's command
    * version to the cluster configuration, level 3 the {@linkplain ClusterConfiguration#clusterId id
-   * of the cluster}, and level 4 {@linkplain #hasFlatBatches flat batches}.
+   * of the cluster}, level 4 {@linkplain #hasFlatBatches flat batches}, and level 5 {@linkplain
+   * #hasFileSnapshots snapshots with files}.
    */
-  public static final int NEWEST_LEVEL = 4;
+  public static final int NEWEST_LEVEL = 5;
 
   /** The command version of a witness, which applies no commands and so supports every version. */
   public static final int ANY_COMMANDS = Integer.MAX_VALUE;
@@ -35,6 +36,7 @@ public record Versions(int level, int commands) {
   static final int ID_LEVEL = 3;
 
   private static final int FLAT_LEVEL = 4;
+  private static final int FILES_LEVEL = 5;
 
   /**
    * Checks that both versions are at least 1, and that the command version is 1 at feature level 1,
@@ -77,6 +79,16 @@ public record Versions(int level, int commands) {
    */
   public boolean hasFlatBatches() {
     return level >= FLAT_LEVEL;
+  }
+
+  /**
+   * Returns whether every member of a cluster that uses these versions can read a snapshot that has
+   * the files of a state machine.
+   *
+   * @since 0.1.0
+   */
+  public boolean hasFileSnapshots() {
+    return level >= FILES_LEVEL;
   }
 
   /** Returns the newest versions that both this and {@code other} support. */

@@ -15,8 +15,10 @@ enum Layer {
   LOGGING("logging"),
   CONCURRENT("concurrent"),
   TEXT("text"),
+  /** The files in snapshots. */
+  FILES("files", "model", "spi"),
   /** The API for applications: the root package, except for the entry class. */
-  API("", "model", "spi", "text"),
+  API("", "model", "spi", "text", "files"),
   /** Feeds, which a state machine fills and the node drives. */
   WATCH("watch", ""),
   /** Runs the tasks of leaders. */
@@ -34,6 +36,7 @@ enum Layer {
       "spi",
       "logging",
       "concurrent",
+      "files",
       ""),
   /** The entry class, the only class of the root package that uses the node layer. */
   DOOR("PaxosNode", "model", "spi", "", "node", "text", "watch"),

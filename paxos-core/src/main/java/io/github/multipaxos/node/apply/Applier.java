@@ -12,6 +12,7 @@ import io.github.multipaxos.model.SnapshotId;
 import io.github.multipaxos.node.base.Activity;
 import io.github.multipaxos.node.base.Scheduler;
 import io.github.multipaxos.node.base.StateMachineFailure;
+import io.github.multipaxos.node.base.Ticks;
 import io.github.multipaxos.node.client.ClientOperations;
 import io.github.multipaxos.node.client.PendingOperation;
 import io.github.multipaxos.node.client.PendingOperations;
@@ -64,6 +65,7 @@ public final class Applier<C, R> implements ReplicatedState.Outcomes<R> {
   private final Snapshots snapshots;
   private final Consumer<Event> inbox;
   private final SnapshotSchedule schedule;
+  private final SnapshotStart snapshotStart;
   private final ApplyQueue queue;
   private final Scheduler scheduler;
   private volatile SnapshotId toInstall = SnapshotId.NONE;
@@ -85,8 +87,10 @@ public final class Applier<C, R> implements ReplicatedState.Outcomes<R> {
       Snapshots snapshots,
       SnapshotSchedule schedule,
       Consumer<Event> inbox,
-      Scheduler scheduler) {
+      Scheduler scheduler,
+      Ticks ticks) {
     this.scheduler = scheduler;
+    this.snapshotStart = new SnapshotStart(state, snapshots, schedule, scheduler, ticks::nanos);
     this.inbox = inbox;
     this.state = state;
     this.history = history;
@@ -176,7 +180,7 @@ public final class Applier<C, R> implements ReplicatedState.Outcomes<R> {
 
   /** Returns whether all chosen decrees are applied, no read is queued and no snapshot is due. */
   public boolean isUpToDate() {
-    return queue.isEmpty() && state.slot() >= chosenThrough && !schedule.isDue();
+    return queue.isEmpty() && state.slot() >= chosenThrough && !snapshotStart.isDue();
   }
 
   public long appliedThrough() {
@@ -210,15 +214,15 @@ public final class Applier<C, R> implements ReplicatedState.Outcomes<R> {
       install();
       return true;
     }
-    if (schedule.isDue()) {
-      schedule.begin(state, snapshots);
-    }
+    snapshotStart.proceed();
     ApplyQueue.Item next = queue.peek();
     if (next == null) {
       return applyFromLog(chosenThrough);
     }
-    if (state.slot() < next.afterSlot()) {
-      return applyFromLog(next.afterSlot());
+    boolean isRead = !(next instanceof ApplyQueue.Item.Decided);
+    long afterSlot = Math.max(next.afterSlot(), isRead ? state.readableFrom() : 0);
+    if (state.slot() < afterSlot) {
+      return applyFromLog(afterSlot);
     }
     queue.remove();
     process(next);
@@ -329,12 +333,25 @@ public final class Applier<C, R> implements ReplicatedState.Outcomes<R> {
   }
 
   private void apply(long slot, Decree decree) throws StateMachineFailure {
-    observers.beforeSlot();
-    state.apply(slot, decree, this);
-    history.onApplied(slot);
-    observers.afterSlot();
+    if (state.isBehindStore()) {
+      skip(slot, decree);
+    } else {
+      observers.beforeSlot();
+      state.apply(slot, decree, this);
+      history.onApplied(slot);
+      observers.afterSlot();
+    }
     state.hashed().ifPresent(hash -> inbox.accept(new Event.StateHashed(hash)));
     schedule.onApplied(slot, decree.bytes());
+  }
+
+  /** Passes a slot that the store on disk has already. Its events are missing from the feeds. */
+  private void skip(long slot, Decree decree) throws StateMachineFailure {
+    state.apply(slot, decree, this);
+    history.onApplied(slot);
+    if (!state.isBehindStore()) {
+      observers.onRestore();
+    }
   }
 
   /**
@@ -343,7 +360,7 @@ public final class Applier<C, R> implements ReplicatedState.Outcomes<R> {
    */
   private void install() throws IOException, StateMachineFailure {
     SnapshotId snapshot = toInstall;
-    snapshots.restoreNewest(state);
+    snapshots.restoreFetched(snapshot, state);
     if (state.slot() < snapshot.slot()) {
       throw new IOException(
           "the snapshot of slot "

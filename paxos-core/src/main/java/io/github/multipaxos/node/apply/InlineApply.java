@@ -37,8 +37,8 @@ public final class InlineApply {
   private boolean hasYielded; // used by the protocol thread only
 
   /**
-   * Creates an instance. If {@code applyApart} is set in the configuration, all commands are
-   * applied on the apply thread.
+   * Creates an instance. If {@code applyApart} is set in the configuration, or the state is on
+   * disk, all commands are applied on the apply thread.
    */
   public InlineApply(
       Applier<?, ?> applier,
@@ -49,7 +49,7 @@ public final class InlineApply {
       Stopwatch stopwatch) {
     this.applier = applier;
     this.scheduler = scheduler;
-    this.isApart = settings.config().applyApart();
+    this.isApart = settings.config().applyApart() || settings.attachments().store() != null;
     this.inbox = inbox;
     this.largeBytes = settings.config().batchBytes() / 2;
     this.failStop = failStop;

@@ -6,6 +6,7 @@ import io.github.multipaxos.NodeStatus;
 import io.github.multipaxos.PaxosConfig;
 import io.github.multipaxos.RejectedException;
 import io.github.multipaxos.RejectionReason;
+import io.github.multipaxos.files.FileSnapshots;
 import io.github.multipaxos.message.Message;
 import io.github.multipaxos.model.ClusterConfiguration;
 import io.github.multipaxos.model.NodeId;
@@ -31,6 +32,7 @@ import io.github.multipaxos.node.state.HistoryCheck;
 import io.github.multipaxos.node.state.ReplicatedState;
 import io.github.multipaxos.node.state.StateSources;
 import io.github.multipaxos.node.storage.BackupTask;
+import io.github.multipaxos.node.storage.FileVerification;
 import io.github.multipaxos.node.storage.ReadablePrefix;
 import io.github.multipaxos.node.storage.SnapshotSchedule;
 import io.github.multipaxos.node.storage.Snapshots;
@@ -74,6 +76,7 @@ public final class Group<C, R> {
   private final InlineApply inlineApply;
   private final SlotObservers observers;
   private final LeaderTerms terms;
+  private final FileVerification verification;
   private final Stepper stepper;
   private final GroupStatus status;
   private final ReadyWaiters ready = new ReadyWaiters(this::status);
@@ -122,6 +125,11 @@ public final class Group<C, R> {
             inbox::put);
 
     ReplicatedState<C, R> state = GroupRecovery.recover(settings, host, snapshots);
+    verification =
+        new FileVerification(
+            FileSnapshots.of(host.log().snapshots()),
+            scheduler.background(Scheduler.Lane.SNAPSHOTS),
+            host.failStop());
     RecoveredState recovered = host.found().state();
 
     ReadablePrefix readable = new ReadablePrefix(recovered.chosenThrough());
@@ -131,7 +139,7 @@ public final class Group<C, R> {
         new SnapshotSchedule(
             config.snapshotBytes(),
             host.log()::storedBytes,
-            () -> snapshots.newest().bytes(),
+            snapshots::expectedBytes,
             state.slot());
     observers = new SlotObservers(settings.attachments(), state, host.ticks());
     try {
@@ -153,7 +161,8 @@ public final class Group<C, R> {
             snapshots,
             schedule,
             inbox::put,
-            scheduler);
+            scheduler,
+            host.ticks());
     inlineApply =
         new InlineApply(applier, inbox, scheduler, host.failStop(), settings, host.stopwatch());
     ProtocolCore core = new ProtocolCore(protocol, recovered);
@@ -326,6 +335,11 @@ public final class Group<C, R> {
   /** Answers the callers that wait for the group to be ready, if it is. */
   public void answerIfReady() {
     ready.check();
+  }
+
+  /** Verifies a little more of the files in snapshots, in the background. */
+  public void verifyFiles() {
+    verification.proceed(host.ticks().nanos());
   }
 
   /** Enforces the deadlines that the group misses while it takes no steps. */

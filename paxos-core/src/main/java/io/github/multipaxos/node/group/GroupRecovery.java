@@ -1,10 +1,11 @@
 package io.github.multipaxos.node.group;
 
+import io.github.multipaxos.DiskState;
 import io.github.multipaxos.logging.AsyncLogger;
 import io.github.multipaxos.model.ClusterConfiguration;
 import io.github.multipaxos.node.base.NodeSettings;
 import io.github.multipaxos.node.base.StateMachineFailure;
-import io.github.multipaxos.node.base.UserCode;
+import io.github.multipaxos.node.state.AttachedStore;
 import io.github.multipaxos.node.state.ReplicatedState;
 import io.github.multipaxos.node.storage.Snapshots;
 import io.github.multipaxos.protocol.slots.RecoveredState;
@@ -28,9 +29,10 @@ final class GroupRecovery {
   static <C, R> ReplicatedState<C, R> recover(
       NodeSettings<C, R> settings, HostResources host, Snapshots snapshots) throws IOException {
     RecoveredState recovered = host.found().state();
-    ReplicatedState<C, R> state = firstState(settings, host.userCode(), recovered);
+    ReplicatedState<C, R> state;
     try {
-      snapshots.restoreNewest(state);
+      state = firstState(settings, host, recovered);
+      snapshots.restoreAtStart(state);
     } catch (StateMachineFailure e) {
       throw new IOException(e.getMessage(), e);
     }
@@ -52,11 +54,18 @@ final class GroupRecovery {
   }
 
   private static <C, R> ReplicatedState<C, R> firstState(
-      NodeSettings<C, R> settings, UserCode userCode, RecoveredState recovered) throws IOException {
-    if (recovered.promised().epoch() > 0) { // the members come from the log
-      return new ReplicatedState<>(settings, userCode, ClusterConfiguration.UNKNOWN);
+      NodeSettings<C, R> settings, HostResources host, RecoveredState recovered)
+      throws IOException, StateMachineFailure {
+    ClusterConfiguration first = ClusterConfiguration.UNKNOWN; // the members come from the log
+    if (recovered.promised().epoch() == 0) {
+      settings.requireStateMachine();
+      first = settings.firstConfiguration();
     }
-    settings.requireStateMachine();
-    return new ReplicatedState<>(settings, userCode, settings.firstConfiguration());
+    DiskState files = settings.attachments().store();
+    AttachedStore store =
+        files == null || settings.isWitness()
+            ? null
+            : AttachedStore.open(files, settings.machine(), host.identity(), host.userCode());
+    return new ReplicatedState<>(settings, host.userCode(), first, store);
   }
 }

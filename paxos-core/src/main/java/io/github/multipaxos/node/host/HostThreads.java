@@ -87,6 +87,7 @@ final class HostThreads {
         userCodeWatch::check,
         group::failOverdue,
         group::answerIfReady,
+        group::verifyFiles,
         () -> noLeaderAlarm.check(group.statusView(), System.nanoTime()));
   }
 

@@ -3,6 +3,7 @@ package io.github.multipaxos.node.state;
 import io.github.multipaxos.Codec;
 import io.github.multipaxos.Moment;
 import io.github.multipaxos.StateMachine;
+import io.github.multipaxos.files.OpenedSnapshot;
 import io.github.multipaxos.model.ClusterConfiguration;
 import io.github.multipaxos.model.CommandId;
 import io.github.multipaxos.model.CommandRun;
@@ -18,7 +19,10 @@ import io.github.multipaxos.node.base.UserCode;
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.PushbackInputStream;
+import java.nio.file.Path;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The replicated state of a node: the application's state machine, the {@linkplain
@@ -38,6 +42,7 @@ public final class ReplicatedState<C, R> {
   private final Codec<C> codec;
   private final RollingHash hash = new RollingHash();
   private final AppliedResults results;
+  private final @Nullable AttachedStore store;
   private AppliedCommands applied = new AppliedCommands();
   private ClusterConfiguration configuration;
   private volatile PrefixHashes prefixes = new PrefixHashes();
@@ -53,6 +58,16 @@ public final class ReplicatedState<C, R> {
    */
   public ReplicatedState(
       NodeSettings<C, R> settings, UserCode userCode, ClusterConfiguration first) {
+    this(settings, userCode, first, null);
+  }
+
+  /** Creates the initial state of a state machine that may have a store on disk. */
+  public ReplicatedState(
+      NodeSettings<C, R> settings,
+      UserCode userCode,
+      ClusterConfiguration first,
+      @Nullable AttachedStore store) {
+    this.store = store;
     this.isWitness = settings.isWitness();
     this.self = settings.self();
     this.supported = settings.supported();
@@ -89,6 +104,21 @@ public final class ReplicatedState<C, R> {
     return prefixes;
   }
 
+  /** Returns the store on disk, if the state machine has one. */
+  public Optional<AttachedStore> store() {
+    return Optional.ofNullable(store);
+  }
+
+  /** Returns the slot that must be applied before the state machine may be read (rule L16). */
+  public long readableFrom() {
+    return store == null ? 0 : store.heldThrough();
+  }
+
+  /** Returns whether the store on disk has the effects of the next slot already. */
+  public boolean isBehindStore() {
+    return slot < readableFrom();
+  }
+
   public Moment moment() {
     return at(slot);
   }
@@ -112,15 +142,23 @@ public final class ReplicatedState<C, R> {
     }
     hash.add(next, decree, configuration.versions());
     prefixes.add(next, hash.value());
+    if (store != null) {
+      store.endSlot(next, hash.value(), results);
+    }
     slot = next;
   }
 
   private void apply(CommandRun run, Moment at, Outcomes<R> outcomes) throws StateMachineFailure {
+    boolean isApplied = !isWitness;
+    if (store != null && isBehindStore()) {
+      store.onSkipped(run);
+      isApplied = false;
+    }
     boolean areAllNew = applied.addIfNewest(run);
     for (int index = 0; index < run.size(); index++) {
       if (!areAllNew && !applied.add(run.id(index))) { // rule C6
         outcomes.skipped(run, index);
-      } else if (!isWitness) {
+      } else if (isApplied) {
         outcomes.applied(run, index, apply(run, index, at));
       }
     }
@@ -185,7 +223,7 @@ public final class ReplicatedState<C, R> {
    * states (rule L10).
    */
   public Optional<StateHash> hashed() throws StateMachineFailure {
-    if (isWitness || slot % StateHash.EVERY_SLOTS != 0) {
+    if (isWitness || slot % StateHash.EVERY_SLOTS != 0 || isBehindStore()) {
       return Optional.empty();
     }
     try {
@@ -258,6 +296,23 @@ public final class ReplicatedState<C, R> {
     }
   }
 
+  private void requireStore(OpenedSnapshot snapshot) throws StateMachineFailure {
+    if (snapshot.manifest().isPresent() && store == null && !isWitness) {
+      throw new StateMachineFailure(
+          "the snapshot has the files of a store on disk, but this node has none; start it with"
+              + " diskState(…), like the member that took the snapshot",
+          null);
+    }
+  }
+
+  private static boolean hasMore(PushbackInputStream in) throws IOException {
+    int next = in.read();
+    if (next >= 0) {
+      in.unread(next);
+    }
+    return next >= 0;
+  }
+
   /**
    * Reads the library's own state from a snapshot, and stops where the application's state begins.
    * Fails if the snapshot has a format that only a later release can read.
@@ -270,20 +325,60 @@ public final class ReplicatedState<C, R> {
     }
   }
 
-  /** Replaces the state with that of a snapshot whose checksum has been verified. */
+  /** Clears the store on disk, unless it is kept, because there is no snapshot to start from. */
+  public void restoreNothing(Path empty) throws StateMachineFailure {
+    if (store != null && !store.isKeptOver(0, false)) {
+      store.restoreFrom(empty);
+    }
+  }
+
+  /** Has the next restore replace the store on disk, which shares files with a damaged snapshot. */
+  public void onDamagedSnapshot() {
+    if (store != null) {
+      store.distrust();
+    }
+  }
+
+  /**
+   * Replaces the state of a node without a store on disk; see {@link #restore(InputStream, Path)}.
+   */
   public void restore(InputStream in) throws StateMachineFailure {
-    try (DataInputStream data = new DataInputStream(in)) {
+    restore(in, null);
+  }
+
+  /**
+   * Replaces the state with that of a snapshot whose checksum has been verified.
+   *
+   * @param files a directory with the snapshot's files that the stream lacks; null without a store
+   *     on disk
+   */
+  public void restore(InputStream in, @Nullable Path files) throws StateMachineFailure {
+    try (in) {
+      OpenedSnapshot snapshot = OpenedSnapshot.of(in);
+      requireStore(snapshot);
+      PushbackInputStream rest =
+          new PushbackInputStream(
+              files == null ? snapshot.skipFiles() : snapshot.extractFiles(files));
+      DataInputStream data = new DataInputStream(rest);
       Checkpoint from = readCheckpoint(data);
       requireSameMembers(from.configuration());
       requireSupport(from.configuration());
       StartedMachines.touch(machine);
-      machine.restore(data);
+      if (store == null || files == null) {
+        machine.restore(data);
+      } else if (!store.isKeptOver(from.slot(), hasMore(rest))) {
+        store.restoreFrom(files);
+        machine.restore(data);
+      }
       configuration = from.configuration();
       applied = from.applied();
       timeMillis = from.timeMillis();
       hash.reset(from.hash());
       prefixes = from.prefixes();
       results.reset(from.results());
+      if (store != null) {
+        store.endSlot(from.slot(), hash.value(), results);
+      }
       slot = from.slot();
     } catch (StateMachineFailure e) {
       throw e; // nothing was changed

@@ -1,10 +1,12 @@
 package io.github.multipaxos.node.state;
 
+import io.github.multipaxos.files.Manifest;
 import io.github.multipaxos.model.Bytes;
 import io.github.multipaxos.model.ClusterConfiguration;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
+import java.util.Optional;
 
 /**
  * The header of every snapshot: its format version, and the cluster configuration as of its slot.
@@ -29,13 +31,20 @@ public final class SnapshotPreamble {
   }
 
   /**
-   * Reads the cluster configuration from the header of a snapshot.
+   * Reads the cluster configuration from the header of a snapshot, and skips the files before it.
    *
    * @throws IOException if the format version is not supported, or if the header is damaged
    */
   public static ClusterConfiguration read(DataInputStream in) throws IOException {
-    int magic = in.readInt();
-    int version = in.readInt();
+    long first = in.readLong();
+    Optional<Manifest.Form> files = Manifest.Form.of(first);
+    if (files.isPresent()) {
+      long contentBytes = Manifest.readAfterForm(in).contentBytes();
+      in.skipNBytes(files.get() == Manifest.Form.WHOLE ? contentBytes : 0);
+      first = in.readLong();
+    }
+    int magic = (int) (first >> Integer.SIZE);
+    int version = (int) first;
     if (magic != MAGIC || version != VERSION) {
       throw new IOException(
           "the snapshot is written in format "

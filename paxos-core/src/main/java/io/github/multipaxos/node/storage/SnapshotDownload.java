@@ -1,5 +1,6 @@
 package io.github.multipaxos.node.storage;
 
+import io.github.multipaxos.files.FileSnapshots;
 import io.github.multipaxos.logging.AsyncLogger;
 import io.github.multipaxos.model.ClusterConfiguration;
 import io.github.multipaxos.model.SnapshotId;
@@ -54,7 +55,10 @@ public final class SnapshotDownload {
   }
 
   private ClusterConfiguration configurationOf(SnapshotId snapshot) throws IOException {
-    try (InputStream in = store.open(snapshot).orElseThrow(() -> new IOException("damaged"))) {
+    try (InputStream in =
+        FileSnapshots.of(store)
+            .openAnyForm(snapshot)
+            .orElseThrow(() -> new IOException("damaged"))) {
       return SnapshotPreamble.read(new DataInputStream(in));
     }
   }

@@ -5,6 +5,7 @@ import io.github.multipaxos.RejectionReason;
 import io.github.multipaxos.logging.AsyncLogger;
 import io.github.multipaxos.node.base.FailStop;
 import io.github.multipaxos.node.state.ReplicatedState;
+import java.io.IOException;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.LongBinaryOperator;
 import java.util.function.LongSupplier;
@@ -54,7 +55,7 @@ public final class SnapshotSchedule {
    *     on request
    * @param storedBytes returns the size of a range of slots in the log; see {@link
    *     io.github.multipaxos.spi.DurableLog#storedBytes}
-   * @param newestBytes returns the size of the newest snapshot
+   * @param newestBytes returns how many bytes of the newest snapshot the next one writes again
    * @param lastSlot the slot of the last snapshot; 0 if there is none
    */
   public SnapshotSchedule(
@@ -160,16 +161,21 @@ public final class SnapshotSchedule {
       return;
     }
     try {
-      snapshots.write(state.capture(), written);
-    } catch (RuntimeException | Error e) { // the state is unchanged
+      snapshots.take(state, written);
+    } catch (IOException | RuntimeException | Error e) { // the state is unchanged
       LOG.warn("cannot capture the state machine, the node continues slot={}", state.slot(), e);
       written.completeExceptionally(
           new RejectedException(
               RejectionReason.STORAGE, "the state machine cannot be captured: " + e));
       if (FailStop.isFatal(e)) {
-        throw e;
+        throw (Error) e;
       }
     }
+  }
+
+  /** Fails the pending snapshot requests. */
+  public void reject(RejectedException why) {
+    take().completeExceptionally(why);
   }
 
   private synchronized CompletableFuture<Long> take() {

@@ -4,6 +4,7 @@ import static java.util.stream.Collectors.toSet;
 
 import io.github.multipaxos.RejectedException;
 import io.github.multipaxos.RejectionReason;
+import io.github.multipaxos.files.FileSnapshots;
 import io.github.multipaxos.logging.AsyncLogger;
 import io.github.multipaxos.message.SnapshotPart;
 import io.github.multipaxos.model.Bytes;
@@ -28,6 +29,7 @@ import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -64,6 +66,7 @@ public final class Snapshots {
   private static final long MIN_PIN_NANOS = 10_000_000_000L;
 
   private final SnapshotStore store;
+  private final FileSnapshots files;
   private final SnapshotDownload download;
   private final Transport transport;
   private final FlightRecording recording;
@@ -117,6 +120,7 @@ public final class Snapshots {
       Executor writer,
       Consumer<Event> inbox) {
     this.store = store;
+    this.files = FileSnapshots.of(store);
     this.download = new SnapshotDownload(store, inbox);
     this.transport = transport;
     this.recording = recording;
@@ -132,6 +136,11 @@ public final class Snapshots {
     return newest;
   }
 
+  /** Returns about how many bytes the next snapshot will write. Never blocks. */
+  public long expectedBytes() {
+    return files.unsharedBytes(newest);
+  }
+
   /** Returns the snapshots that can be used, newest first. */
   private List<SnapshotId> readable() throws IOException {
     return store.list().stream().filter(it -> !unreadable.contains(it)).toList();
@@ -145,43 +154,87 @@ public final class Snapshots {
    */
   public void restoreNewest(ReplicatedState<?, ?> state) throws IOException, StateMachineFailure {
     for (SnapshotId snapshot : readable()) {
-      if (snapshot.slot() <= state.slot()) {
+      if (snapshot.slot() <= state.slot() || restore(snapshot, state)) {
         return;
       }
+      state.onDamagedSnapshot();
+    }
+  }
+
+  private boolean restore(SnapshotId snapshot, ReplicatedState<?, ?> state)
+      throws IOException, StateMachineFailure {
+    try (SnapshotFiles work = SnapshotFiles.of(state, files)) {
+      Path path = work.path();
       Optional<InputStream> in;
       try {
-        in = store.open(snapshot);
+        in = path == null ? files.openAnyForm(snapshot) : files.openLinking(snapshot, path);
       } catch (ShortageException e) {
         throw e; // it may be intact, and can be opened later
       } catch (IOException e) {
         LOG.warn("cannot read a snapshot, tries an older one slot={}", snapshot.slot(), e);
         unreadable.add(snapshot);
-        continue;
+        return false;
       }
-      if (in.isPresent()) {
-        LOG.info("restores snapshot slot={} bytes={}", snapshot.slot(), snapshot.bytes());
-        state.restore(in.get());
-        newest = snapshot;
-        fetched.complete(snapshot.slot());
-        return;
+      if (in.isEmpty()) {
+        LOG.warn("deletes a damaged snapshot slot={} bytes={}", snapshot.slot(), snapshot.bytes());
+        store.remove(snapshot);
+        return false;
       }
-      LOG.warn("deletes a damaged snapshot slot={} bytes={}", snapshot.slot(), snapshot.bytes());
-      store.remove(snapshot);
+      LOG.info("restores snapshot slot={} bytes={}", snapshot.slot(), snapshot.bytes());
+      state.restore(in.get(), path);
+    }
+    newest = snapshot;
+    fetched.complete(snapshot.slot());
+    return true;
+  }
+
+  /** Restores the state with which a node starts: that of its newest snapshot, or the empty one. */
+  public void restoreAtStart(ReplicatedState<?, ?> state) throws IOException, StateMachineFailure {
+    restoreNewest(state);
+    if (newest.isNone()) {
+      try (SnapshotFiles work = SnapshotFiles.of(state, files)) {
+        Path empty = work.path();
+        if (empty != null) {
+          state.restoreNothing(empty);
+        }
+      }
     }
   }
 
-  /**
-   * Writes a snapshot in the background, then completes {@code written} with the last slot that the
-   * snapshot covers. Called by the apply thread.
-   */
-  void write(Checkpoint checkpoint, CompletableFuture<Long> written) {
-    run(writer, () -> writeNow(checkpoint, written), "the node is closing", written);
+  /** Restores a fetched snapshot, or a newer one. The fetch may have repaired an unreadable one. */
+  public void restoreFetched(SnapshotId snapshot, ReplicatedState<?, ?> state)
+      throws IOException, StateMachineFailure {
+    unreadable.remove(snapshot);
+    restoreNewest(state);
   }
 
-  private void writeNow(Checkpoint checkpoint, CompletableFuture<Long> written) {
+  /**
+   * Captures the state, writes it in the background, and then completes {@code written} with the
+   * last slot that the snapshot covers. Called by the apply thread.
+   */
+  void take(ReplicatedState<?, ?> state, CompletableFuture<Long> written) throws IOException {
+    SnapshotFiles work = SnapshotFiles.of(state, files);
+    boolean isHandedOver = false;
+    try {
+      Path path = work.path();
+      if (path != null) {
+        state.store().orElseThrow().linkInto(path);
+      }
+      Checkpoint checkpoint = state.capture();
+      isHandedOver =
+          run(writer, () -> writeNow(checkpoint, work, written), "the node is closing", written);
+    } finally {
+      if (!isHandedOver) {
+        work.close();
+      }
+    }
+  }
+
+  private void writeNow(
+      Checkpoint checkpoint, SnapshotFiles work, CompletableFuture<Long> written) {
     FlightEvents.SnapshotWrite event = recording.snapshotWrite();
     try {
-      SnapshotId snapshot = store(checkpoint);
+      SnapshotId snapshot = store(checkpoint, work);
       if (event != null) {
         event.end(snapshot);
       }
@@ -239,7 +292,7 @@ public final class Snapshots {
         writer,
         () -> {
           try (InputStream in =
-              store.open(snapshot).orElseThrow(() -> new IOException("damaged"))) {
+              files.openAnyForm(snapshot).orElseThrow(() -> new IOException("damaged"))) {
             if (history.matches(snapshot, Checkpoint.readFrom(new DataInputStream(in)))) {
               LOG.info("keeps snapshot slot={} bytes={}", snapshot.slot(), snapshot.bytes());
               newest = snapshot;
@@ -257,8 +310,11 @@ public final class Snapshots {
         null);
   }
 
-  private SnapshotId store(Checkpoint checkpoint) throws IOException {
-    try (SnapshotStore.Draft draft = store.begin(checkpoint.slot())) {
+  private SnapshotId store(Checkpoint checkpoint, SnapshotFiles work) throws IOException {
+    Path path = work.path();
+    long slot = checkpoint.slot();
+    try (work;
+        SnapshotStore.Draft draft = path == null ? store.begin(slot) : files.begin(slot, path)) {
       checkpoint.writeTo(
           new DataOutputStream(new BufferedOutputStream(draft.stream(), BUFFER_BYTES)));
       return draft.finish();
@@ -281,6 +337,12 @@ public final class Snapshots {
         store.remove(all.get(i));
       }
     }
+    for (SnapshotId snapshot : List.copyOf(unreadable)) {
+      if (snapshot.slot() < compactThrough && files.hasLinkedFiles()) { // it would keep old files
+        store.remove(snapshot);
+        unreadable.remove(snapshot);
+      }
+    }
     return compactThrough;
   }
 
@@ -293,14 +355,17 @@ public final class Snapshots {
     }
   }
 
-  private static void run(
+  /** Returns false if the node is closing. */
+  private static boolean run(
       Executor executor, Runnable task, String why, @Nullable CompletableFuture<?> future) {
     try {
       executor.execute(task);
+      return true;
     } catch (RejectedExecutionException e) {
       if (future != null) {
         future.completeExceptionally(new RejectedException(RejectionReason.STOPPED, why));
       }
+      return false;
     }
   }
 

@@ -93,7 +93,8 @@ final class SnapshotFetch {
     this.self = config.self();
     begin(config.membership());
     this.snapshot = fetched.snapshot();
-    this.offset = fetched.bytes();
+    // With all bytes stored, any part makes the store finish the snapshot.
+    this.offset = fetched.bytes() < snapshot.bytes() ? fetched.bytes() : 0;
   }
 
   /**
@@ -184,7 +185,9 @@ final class SnapshotFetch {
       end(); // it contains nothing new
       return;
     }
-    if (!isSame && part.offset() != 0) {
+    // Replicas that take a snapshot at the same slot may still have different bytes.
+    boolean isTwin = !snapshot.isNone() && part.snapshot().slot() == snapshot.slot();
+    if (!isSame && part.offset() != 0 && !isTwin) {
       if (snapshot.isNone() && partBytes > 0) {
         end(); // the snapshot was discarded
       }

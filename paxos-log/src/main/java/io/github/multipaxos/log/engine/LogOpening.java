@@ -13,7 +13,7 @@ import io.github.multipaxos.log.identity.PeersFile;
 import io.github.multipaxos.log.recovery.LogRecovery;
 import io.github.multipaxos.log.recovery.RecoveredLog;
 import io.github.multipaxos.log.segment.SegmentAllocator;
-import io.github.multipaxos.log.snapshot.FileSnapshotStore;
+import io.github.multipaxos.log.snapshot.LinkingSnapshotStore;
 import io.github.multipaxos.logging.AsyncLogger;
 import io.github.multipaxos.model.ClusterId;
 import io.github.multipaxos.model.Identity;
@@ -111,8 +111,8 @@ final class LogOpening {
 
   private OpenLog open(IdentityFile identity, PeersFile peers, Consumer<LogRecord> replay)
       throws IOException {
-    FileSnapshotStore snapshots =
-        FileSnapshotStore.in(directory, identity.owner().cluster(), directory.list());
+    LinkingSnapshotStore snapshots =
+        LinkingSnapshotStore.in(directory, identity.owner().cluster(), directory.list());
     LogCompactor.deleteLeftovers(identity.firstSegment(), directory);
     SegmentAllocator allocator =
         new SegmentAllocator(directory, options.segmentBytes(), setup.scheduler(), listener);

@@ -11,6 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -81,6 +82,16 @@ public final class DiskDirectory implements StorageDirectory {
     } catch (AccessDeniedException e) {
       throw PathErrors.explain("open", directory.resolve(name), e);
     }
+  }
+
+  @Override
+  public StorageFile openToRead(String name) throws IOException {
+    return DiskFile.openToRead(directory.resolve(name));
+  }
+
+  @Override
+  public Optional<Path> path() {
+    return Optional.of(directory);
   }
 
   @Override

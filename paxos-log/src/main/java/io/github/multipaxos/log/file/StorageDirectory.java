@@ -2,7 +2,9 @@ package io.github.multipaxos.log.file;
 
 import java.io.Closeable;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 
 /** A flat directory of files. Names are plain file names, never paths. */
 public interface StorageDirectory {
@@ -25,6 +27,16 @@ public interface StorageDirectory {
 
   /** Opens an existing file for reading and writing. */
   StorageFile openFile(String name) throws IOException;
+
+  /** Opens an existing file, which may be read-only. */
+  default StorageFile openToRead(String name) throws IOException {
+    return openFile(name);
+  }
+
+  /** Returns the directory's path if it is on a disk, where files can be linked into it. */
+  default Optional<Path> path() {
+    return Optional.empty();
+  }
 
   /** Renames a file atomically, and replaces any file that has the new name. */
   void rename(String from, String to) throws IOException;

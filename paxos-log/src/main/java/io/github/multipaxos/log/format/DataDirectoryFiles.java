@@ -21,6 +21,10 @@ public final class DataDirectoryFiles {
 
   private static final Pattern PARTIAL = Pattern.compile("snapshot-[0-9]{19}\\.bin\\.part");
 
+  private static final Pattern POOLED =
+      Pattern.compile("file-[0-9a-f]{64}\\.bin(\\.part|\\.damaged)?");
+  private static final Pattern WORK = Pattern.compile("work-[0-9]+\\.files");
+
   /** The names of directories that operating systems create in the root of a file system. */
   private static final Set<String> SYSTEM_FILES =
       Set.of("lost+found", "System Volume Information", "$RECYCLE.BIN");
@@ -40,6 +44,16 @@ public final class DataDirectoryFiles {
     return PARTIAL.matcher(name).matches();
   }
 
+  /** Returns whether this is a file of a store on disk, which snapshots share. */
+  public static boolean isPooled(String name) {
+    return POOLED.matcher(name).matches();
+  }
+
+  /** Returns whether this is a directory through which the files of a snapshot pass. */
+  public static boolean isWorkDirectory(String name) {
+    return WORK.matcher(name).matches();
+  }
+
   /** Returns the segment number of each segment file in {@code names}, in ascending order. */
   public static List<Long> segmentsIn(List<String> names) {
     List<Long> segments = new ArrayList<>();
@@ -56,7 +70,9 @@ public final class DataDirectoryFiles {
         || LogFormat.segmentOf(name).isPresent()
         || LogFormat.snapshotOf(name).isPresent()
         || isUnfinished(name)
-        || isPartial(name);
+        || isPartial(name)
+        || isPooled(name)
+        || isWorkDirectory(name);
   }
 
   /**

@@ -36,6 +36,9 @@ public final class LogFormat {
    */
   public static final String PARTIAL = ".part";
 
+  /** The suffix of a snapshot's file in which damage was found. */
+  public static final String DAMAGED = ".damaged";
+
   /**
    * Matches snapshot names. The slot number in a name has 19 digits, so a matching name may contain
    * a number above {@link Long#MAX_VALUE}.
@@ -62,6 +65,16 @@ public final class LogFormat {
   /** Returns the file name of a complete snapshot. */
   public static String snapshotName(long slot) {
     return String.format(Locale.ROOT, "snapshot-%019d.bin", slot);
+  }
+
+  /** Returns the name of a file of snapshots, given the SHA-256 of its content in hexadecimal. */
+  public static String pooledName(String hash) {
+    return "file-" + hash + ".bin";
+  }
+
+  /** Returns the name of a directory through which the files of a snapshot pass. */
+  public static String workName(long number) {
+    return "work-" + number + ".files";
   }
 
   /** Returns the slot in a file name; empty if it is not the name of a snapshot. */

@@ -1,17 +1,24 @@
 package io.github.multipaxos.log.inspect;
 
+import io.github.multipaxos.files.FileEntry;
 import io.github.multipaxos.log.file.StorageDirectory;
 import io.github.multipaxos.log.file.StorageFile;
 import io.github.multipaxos.log.format.DataDirectoryFiles;
 import io.github.multipaxos.log.format.LogFormat;
 import io.github.multipaxos.log.format.UnsupportedFormatException;
+import io.github.multipaxos.log.snapshot.FileCheck;
+import io.github.multipaxos.log.snapshot.LinkedSnapshot;
 import io.github.multipaxos.log.snapshot.SnapshotHeader;
 import io.github.multipaxos.model.ClusterId;
 import io.github.multipaxos.model.SnapshotId;
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,6 +32,11 @@ final class SnapshotInspection {
           + " fetches missing data from its peers; make sure that this node or a peer has an intact"
           + " snapshot";
 
+  private static final String FILE_REPLACEABLE =
+      "check the disk. The store on disk has the same file: stop the node, delete that file of the"
+          + " data directory, and start the node. It uses an older snapshot, or fetches one from a peer";
+
+  private final Set<FileEntry> intactFiles = new HashSet<>();
   private final StorageDirectory directory;
   private final @Nullable ClusterId cluster;
   private final LogVisitor visitor;
@@ -59,7 +71,25 @@ final class SnapshotInspection {
       String problem =
           header.isEmpty() ? "its header is damaged" : problemOf(header.get(), slot, file);
       long bytes = bytesOf(file);
-      visitor.snapshot(new SnapshotFileInfo(path, id, bytes, false, problem.isEmpty()));
+      Optional<LinkedSnapshot> linked =
+          problem.isEmpty() ? LinkedSnapshot.in(file, id) : Optional.empty();
+      List<String> damagedFiles = List.of();
+      if (linked.isPresent()) {
+        id = linked.get().whole();
+        bytes = id.bytes();
+        damagedFiles = problemsOf(linked.get());
+        if (!damagedFiles.isEmpty() && !directory.list().contains(name)) {
+          return; // the running node has deleted it meanwhile
+        }
+      }
+      visitor.snapshot(
+          new SnapshotFileInfo(
+              path, id, bytes, false, problem.isEmpty() && damagedFiles.isEmpty()));
+      for (String damage : damagedFiles) {
+        visitor.finding(
+            LogFinding.damaged(path, "the snapshot of slot " + slot + " is damaged: " + damage)
+                .withAdvice(FILE_REPLACEABLE));
+      }
       if (!problem.isEmpty()) {
         report(path, "the snapshot of slot " + slot + " is damaged: " + problem);
       } else if (cluster != null && !header.get().cluster().equals(cluster)) {
@@ -88,6 +118,17 @@ final class SnapshotInspection {
       return bytesOf(file) + " of " + snapshot.bytes() + " bytes are present";
     }
     return SnapshotHeader.hasContentOf(snapshot, file) ? "" : "its checksum is wrong";
+  }
+
+  private List<String> problemsOf(LinkedSnapshot snapshot) throws IOException {
+    List<String> problems = new ArrayList<>();
+    for (FileEntry file : snapshot.manifest().files()) {
+      if (!intactFiles.contains(file)) {
+        FileCheck.problemOf(directory, file)
+            .ifPresentOrElse(problems::add, () -> intactFiles.add(file));
+      }
+    }
+    return problems;
   }
 
   private static long bytesOf(StorageFile file) throws IOException {

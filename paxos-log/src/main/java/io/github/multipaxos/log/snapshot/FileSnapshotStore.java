@@ -125,7 +125,7 @@ public final class FileSnapshotStore implements SnapshotStore {
    * Opens a snapshot file. A failure to open an existing file is reported as a transient resource
    * shortage, not as damage: the process may have run out of file descriptors.
    */
-  private StorageFile openFile(String name) throws IOException {
+  StorageFile openFile(String name) throws IOException {
     try {
       return directory.openFile(name);
     } catch (NoSuchFileException e) {

@@ -1,6 +1,7 @@
 package io.github.multipaxos.log.snapshot;
 
 import io.github.multipaxos.log.file.StorageFile;
+import java.io.Closeable;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
@@ -10,10 +11,16 @@ public final class SnapshotInputStream extends InputStream {
 
   private static final int WINDOW_BYTES = 1 << 16;
 
-  private final StorageFile file;
+  private final Source source;
+  private final Closeable file;
   private final long bytes;
   private final ByteBuffer window = ByteBuffer.allocate(WINDOW_BYTES).limit(0);
   private long loaded;
+
+  /** Fills a buffer with the content from an offset on, and returns how many bytes there were. */
+  interface Source {
+    int read(ByteBuffer target, long offset) throws IOException;
+  }
 
   /**
    * Creates a stream of the snapshot's content, which begins after the file header. Closing the
@@ -22,6 +29,11 @@ public final class SnapshotInputStream extends InputStream {
    * @param bytes the length of the content
    */
   public SnapshotInputStream(StorageFile file, long bytes) {
+    this((target, offset) -> file.read(target, SnapshotHeader.BYTES + offset), bytes, file);
+  }
+
+  SnapshotInputStream(Source source, long bytes, Closeable file) {
+    this.source = source;
     this.file = file;
     this.bytes = bytes;
   }
@@ -44,10 +56,19 @@ public final class SnapshotInputStream extends InputStream {
     return some;
   }
 
+  @Override
+  public long skip(long count) {
+    int buffered = (int) Math.min(Math.max(count, 0), window.remaining());
+    window.position(window.position() + buffered);
+    long unread = Math.min(Math.max(count, 0) - buffered, bytes - loaded);
+    loaded += unread;
+    return buffered + unread;
+  }
+
   private boolean fill() throws IOException {
     if (!window.hasRemaining() && loaded < bytes) {
       window.clear().limit((int) Math.min(WINDOW_BYTES, bytes - loaded));
-      int count = file.read(window, SnapshotHeader.BYTES + loaded);
+      int count = source.read(window, loaded);
       if (count < window.limit()) {
         throw new IOException(
             "the snapshot file is too short: " + (loaded + count) + " of " + bytes + " bytes");

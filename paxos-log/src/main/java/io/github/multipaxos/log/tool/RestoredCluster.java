@@ -1,6 +1,7 @@
 package io.github.multipaxos.log.tool;
 
 import io.github.multipaxos.Backup;
+import io.github.multipaxos.files.OpenedSnapshot;
 import io.github.multipaxos.log.engine.OpenLog;
 import io.github.multipaxos.logging.Progress;
 import io.github.multipaxos.model.ClusterConfiguration;
@@ -77,9 +78,10 @@ record RestoredCluster(Path file, long slot, Consumer<String> progress)
         SnapshotStore.Draft draft = log.snapshots().begin(slot)) {
       Backup backup = Backup.readHeader(in);
       CheckedInputStream checked = new CheckedInputStream(in, new CRC32C());
-      BackupContent content = BackupContent.readFrom(checked);
+
       Progress written = Progress.ofBytes("written", backup.bytes(), progress);
       OutputStream out = new BufferedOutputStream(written.count(draft.stream()));
+      BackupContent content = BackupContent.readFrom(OpenedSnapshot.of(checked).copyFiles(out));
       content.writeTo(slot, out);
       if ((int) checked.getChecksum().getValue() != backup.checksum()) {
         throw new IOException(file + " is damaged; check its disk, or use another backup");

@@ -11,7 +11,7 @@ import io.github.multipaxos.log.inspect.LogVisitor;
 import io.github.multipaxos.log.inspect.SnapshotFileInfo;
 import io.github.multipaxos.log.legacy.LegacyCheckpoint;
 import io.github.multipaxos.log.legacy.LegacyFormats;
-import io.github.multipaxos.log.snapshot.SnapshotInputStream;
+import io.github.multipaxos.log.snapshot.LinkedSnapshot;
 import io.github.multipaxos.model.ClusterConfiguration;
 import io.github.multipaxos.model.ConfiguredMember;
 import io.github.multipaxos.model.Decree;
@@ -220,9 +220,7 @@ final class Survivor implements LogVisitor {
   }
 
   private InputStream openSnapshot() throws IOException {
-    SnapshotFileInfo newest = Objects.requireNonNull(snapshot);
-    String name = String.valueOf(Path.of(newest.file()).getFileName());
-    return new SnapshotInputStream(files.openFile(name), newest.snapshot().bytes());
+    return LinkedSnapshot.openWhole(files, Objects.requireNonNull(snapshot).snapshot());
   }
 
   /**

@@ -1,0 +1,48 @@
+package io.github.multipaxos.files;
+
+import io.github.multipaxos.model.SnapshotId;
+import io.github.multipaxos.spi.SnapshotStore;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Path;
+import java.util.Optional;
+
+/**
+ * How a {@link SnapshotStore} keeps snapshots that have files. The file log's store implements this
+ * with hard links. Any other store keeps the whole stream.
+ */
+public interface FileSnapshots {
+
+  /** Returns the implementation for a store. */
+  static FileSnapshots of(SnapshotStore store) {
+    return store instanceof FileSnapshots own ? own : new CopiedFiles(store);
+  }
+
+  /**
+   * Creates an empty directory for {@link #begin} or {@link #openLinking}. The caller deletes it.
+   */
+  Path newWorkDirectory() throws IOException;
+
+  /** Starts a snapshot with the files below a work directory, which it may remove from there. */
+  SnapshotStore.Draft begin(long slot, Path files) throws IOException;
+
+  /** Opens a snapshot like {@link SnapshotStore#open}, but in any {@link Manifest.Form}. */
+  Optional<InputStream> openAnyForm(SnapshotId snapshot) throws IOException;
+
+  /** Like {@link #openAnyForm}, and links the files that the stream lacks into a work directory. */
+  Optional<InputStream> openLinking(SnapshotId snapshot, Path files) throws IOException;
+
+  /** Returns how many bytes of a snapshot the next one has to write again. */
+  long unsharedBytes(SnapshotId snapshot);
+
+  /** Returns whether {@link #verifySome} has anything to do. Never blocks. */
+  boolean hasLinkedFiles();
+
+  /**
+   * Verifies another megabyte of the linked files, which nobody reads otherwise.
+   *
+   * @param nanos a monotonic clock
+   * @return the damage, if it concerns the newest snapshot, and so the files of the state machine
+   */
+  Optional<String> verifySome(long nanos);
+}

@@ -1,0 +1,119 @@
+package io.github.multipaxos.node.apply;
+
+import io.github.multipaxos.RejectedException;
+import io.github.multipaxos.RejectionReason;
+import io.github.multipaxos.logging.AsyncLogger;
+import io.github.multipaxos.node.base.Scheduler;
+import io.github.multipaxos.node.state.AttachedStore;
+import io.github.multipaxos.node.state.ReplicatedState;
+import io.github.multipaxos.node.storage.SnapshotSchedule;
+import io.github.multipaxos.node.storage.Snapshots;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+
+/**
+ * Begins the snapshots that are due. One with files waits until the cluster's level allows it, the
+ * log has reached the store, and the store has flushed. Used by the applier.
+ */
+final class SnapshotStart {
+
+  private static final Logger LOG = AsyncLogger.of("io.github.multipaxos.node");
+
+  /** Long enough for the upgrade of a new cluster, and for the replay of a usual log. */
+  private static final long PATIENCE_NANOS = 10_000_000_000L;
+
+  private enum Flush {
+    NONE,
+    RUNNING,
+    DONE
+  }
+
+  private final ReplicatedState<?, ?> state;
+  private final @Nullable AttachedStore store;
+  private final Snapshots snapshots;
+  private final SnapshotSchedule schedule;
+  private final Scheduler scheduler;
+  private final LongSupplier nanos;
+
+  private volatile Flush flush = Flush.NONE;
+  private volatile boolean isObstructed;
+  private long obstructedNanos;
+  private boolean hasWarned;
+
+  SnapshotStart(
+      ReplicatedState<?, ?> state,
+      Snapshots snapshots,
+      SnapshotSchedule schedule,
+      Scheduler scheduler,
+      LongSupplier nanos) {
+    this.state = state;
+    this.store = state.store().orElse(null);
+    this.snapshots = snapshots;
+    this.schedule = schedule;
+    this.scheduler = scheduler;
+    this.nanos = nanos;
+  }
+
+  /** Returns whether {@link #proceed} has something to do now. */
+  boolean isDue() {
+    return schedule.isDue() && !isObstructed && flush != Flush.RUNNING;
+  }
+
+  void proceed() {
+    if (!schedule.isDue()) {
+      isObstructed = false;
+    } else if (store == null) {
+      schedule.begin(state, snapshots);
+    } else if (state.isBehindStore()) {
+      postpone("the store on disk is ahead of the log; try again when the node has caught up");
+    } else if (!state.configuration().versions().hasFileSnapshots()) {
+      postpone(
+          "snapshots with files need level 5, and the cluster has level "
+              + state.configuration().versions().level()
+              + "; run this release on all members, then 'paxos members upgrade'");
+    } else {
+      isObstructed = false;
+      flushOrBegin(store);
+    }
+  }
+
+  private void flushOrBegin(AttachedStore attached) {
+    if (flush == Flush.DONE) {
+      flush = Flush.NONE;
+      schedule.begin(state, snapshots);
+    } else if (flush == Flush.NONE) {
+      flush = Flush.RUNNING;
+      try {
+        scheduler.background(Scheduler.Lane.SNAPSHOTS).execute(() -> flush(attached));
+      } catch (RejectedExecutionException e) {
+        // The node is closing, and fails the requests.
+      }
+    }
+  }
+
+  private void flush(AttachedStore attached) {
+    try {
+      attached.flush();
+    } finally {
+      flush = Flush.DONE;
+      scheduler.applyReady();
+    }
+  }
+
+  private void postpone(String why) {
+    long now = nanos.getAsLong();
+    if (!isObstructed) {
+      isObstructed = true;
+      obstructedNanos = now;
+    } else if (now - obstructedNanos >= PATIENCE_NANOS) {
+      schedule.reject(
+          new RejectedException(RejectionReason.STORAGE, "no snapshot is taken: " + why));
+      if (!hasWarned) {
+        hasWarned = true;
+        LOG.warn("takes no snapshot, and the log grows: {}", why);
+      }
+    }
+  }
+}

@@ -1,0 +1,212 @@
+package io.github.multipaxos.node.state;
+
+import io.github.multipaxos.DiskState;
+import io.github.multipaxos.StateMachine;
+import io.github.multipaxos.logging.AsyncLogger;
+import io.github.multipaxos.model.CommandRun;
+import io.github.multipaxos.model.Identity;
+import io.github.multipaxos.node.base.FailStop;
+import io.github.multipaxos.node.base.StateMachineFailure;
+import io.github.multipaxos.node.base.UserCode;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.file.Path;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+
+/**
+ * Calls the application's {@link DiskState}, and decides whether the state that it had at the start
+ * is kept (rule L16). Used by one thread at a time, except for {@link #flush}.
+ */
+public final class AttachedStore {
+
+  private static final Logger LOG = AsyncLogger.of("io.github.multipaxos.node");
+
+  private final DiskState store;
+  private final Identity self;
+  private final UserCode userCode;
+
+  /** Keeps {@link #flush} and {@link #restoreFrom} apart. */
+  private final Object replacing = new Object();
+
+  /** What the store held at the start, until the log has reached it or the store is restored. */
+  private volatile @Nullable SlotMark found;
+
+  private boolean holdsAll;
+
+  private interface Call {
+    void run() throws IOException;
+  }
+
+  private AttachedStore(DiskState store, Identity self, UserCode userCode) {
+    this.store = store;
+    this.self = self;
+    this.userCode = userCode;
+  }
+
+  /** Opens the store of a state machine that has applied nothing. */
+  public static AttachedStore open(
+      DiskState store, StateMachine<?, ?> machine, Identity self, UserCode userCode)
+      throws StateMachineFailure {
+    AttachedStore attached = new AttachedStore(store, self, userCode);
+    StartedMachines.touch(machine);
+    attached.call("the store on disk cannot be opened", () -> attached.readMark(machine));
+    return attached;
+  }
+
+  private void readMark(StateMachine<?, ?> machine) throws IOException {
+    Optional<byte[]> bytes = store.open();
+    found = bytes.flatMap(SlotMark::decode).orElse(null);
+    if (found != null) {
+      holdsAll = machine.innermost() == machine && writesNothing(machine);
+    } else if (bytes.isPresent()) {
+      LOG.warn("restores the store on disk: open() has returned bytes that endSlot() did not get");
+    }
+  }
+
+  private static boolean writesNothing(StateMachine<?, ?> machine) throws IOException {
+    boolean[] hasWritten = {false};
+    machine
+        .snapshot()
+        .writeTo(
+            new OutputStream() {
+              @Override
+              public void write(int one) {
+                hasWritten[0] = true;
+              }
+
+              @Override
+              public void write(byte[] bytes, int offset, int count) {
+                hasWritten[0] |= count > 0;
+              }
+            });
+    return !hasWritten[0];
+  }
+
+  /** Returns the slot up to which the store has the effects of commands already; 0 if none. */
+  long heldThrough() {
+    SlotMark mark = found;
+    return mark == null ? 0 : mark.slot();
+  }
+
+  /** Gives up the store's content, because it may share a file with a damaged snapshot. */
+  void distrust() {
+    holdsAll = false;
+  }
+
+  /**
+   * Returns whether the store is kept instead of being restored from a snapshot.
+   *
+   * @param slot the slot of the snapshot; 0 if there is none
+   * @param hasOtherState whether the snapshot has state besides its files
+   * @throws StateMachineFailure if the store has data that this node cannot know
+   */
+  boolean isKeptOver(long slot, boolean hasOtherState) throws StateMachineFailure {
+    SlotMark mark = found;
+    // At the snapshot's own slot, the store may be the remains of an interrupted restore.
+    if (mark == null || mark.slot() <= slot) {
+      return false;
+    }
+    if (mark.incarnation() != self.incarnation()) {
+      throw new StateMachineFailure(
+          "the store on disk has the state of slot "
+              + mark.slot()
+              + ", but was written with another data directory. It was not changed. Start the node"
+              + " with the data directory that belongs to it; or, if this node is to begin anew or"
+              + " from a restored directory, move the store's files away",
+          null);
+    }
+    boolean isKept = holdsAll && !hasOtherState;
+    if (isKept) {
+      LOG.info("keeps the store on disk slot={}", mark.slot());
+    } else {
+      LOG.info("restores the store on disk, which may not hold the whole state slot={}", slot);
+    }
+    return isKept;
+  }
+
+  void restoreFrom(Path files) throws StateMachineFailure {
+    synchronized (replacing) {
+      call("the store on disk cannot be restored", () -> store.restoreFrom(files));
+    }
+    found = null;
+  }
+
+  /** Checks commands whose effects the store is believed to have. */
+  void onSkipped(CommandRun run) throws StateMachineFailure {
+    if (run.origin().equals(self.node()) && run.boot() == self.boot()) {
+      throw otherHistory(); // proposed after the start
+    }
+  }
+
+  /**
+   * Ends a slot: has the store write it, or checks the store if this was the last skipped one.
+   *
+   * @param hash the rolling hash of the decrees up to the slot
+   */
+  void endSlot(long slot, long hash, AppliedResults results) throws StateMachineFailure {
+    SlotMark held = found;
+    if (held == null) {
+      byte[] mark = new SlotMark(self.incarnation(), slot, hash, results.mark()).encode();
+      call("the store on disk cannot write a slot", () -> store.endSlot(slot, mark));
+    } else if (slot == held.slot()) {
+      if (hash != held.hash()) {
+        throw otherHistory();
+      }
+      results.reset(held.results());
+      found = null;
+    }
+  }
+
+  private StateMachineFailure otherHistory() {
+    return new StateMachineFailure(
+        "the store on disk has applied other commands than the log has, up to slot "
+            + heldThrough()
+            + ": the data directory may be an older copy. Keep the store's files, which may hold"
+            + " acknowledged commands; to continue with the log, move them away and restart the"
+            + " node",
+        null);
+  }
+
+  /** Has the store put its files into a directory. */
+  public void linkInto(Path files) throws IOException {
+    watched(() -> store.linkInto(files));
+  }
+
+  /** Has the store prepare for {@link #linkInto}. Called by a background thread. */
+  public void flush() {
+    ClassLoader before = UserCode.contextClassLoader();
+    try {
+      synchronized (replacing) {
+        store.flush();
+      }
+    } catch (IOException | RuntimeException e) {
+      LOG.warn("cannot flush the store on disk before a snapshot, continues cause={}", e, e);
+    } finally {
+      userCode.clean(before);
+    }
+  }
+
+  private void call(String failure, Call call) throws StateMachineFailure {
+    try {
+      watched(call);
+    } catch (IOException | RuntimeException | Error e) {
+      if (e instanceof Error error && FailStop.isFatal(error)) {
+        throw error;
+      }
+      throw new StateMachineFailure(failure + "; fix the cause, then restart the node: " + e, e);
+    }
+  }
+
+  private void watched(Call call) throws IOException {
+    ClassLoader before = UserCode.contextClassLoader();
+    userCode.stateMachine().begin();
+    try {
+      call.run();
+    } finally {
+      userCode.stateMachine().end();
+      userCode.clean(before);
+    }
+  }
+}

@@ -1,0 +1,420 @@
+package io.github.multipaxos.log.snapshot;
+
+import io.github.multipaxos.files.FileEntry;
+import io.github.multipaxos.files.FileSnapshots;
+import io.github.multipaxos.files.Manifest;
+import io.github.multipaxos.log.file.StorageDirectory;
+import io.github.multipaxos.log.file.StorageFile;
+import io.github.multipaxos.log.format.LogFormat;
+import io.github.multipaxos.logging.AsyncLogger;
+import io.github.multipaxos.model.Bytes;
+import io.github.multipaxos.model.ClusterId;
+import io.github.multipaxos.model.PartialSnapshot;
+import io.github.multipaxos.model.SnapshotId;
+import io.github.multipaxos.spi.ShortageException;
+import io.github.multipaxos.spi.SnapshotStore;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.ByteBuffer;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+
+/**
+ * The snapshots of a data directory. Stores those with files as {@link LinkedSnapshot}s, and leaves
+ * all others to the {@link FileSnapshotStore}. Thread-safe.
+ */
+public final class LinkingSnapshotStore implements SnapshotStore, FileSnapshots {
+
+  private static final Logger LOG = AsyncLogger.of(LinkingSnapshotStore.class);
+
+  private final StorageDirectory directory;
+  private final FileSnapshotStore plain;
+  private final FilePool pool;
+  private final FileExchange exchange;
+  private final FileScrubber scrubber;
+
+  /** By the ids under which {@link #plain} knows them. Changed under this store's lock. */
+  private final Map<SnapshotId, LinkedSnapshot> linked = new ConcurrentHashMap<>();
+
+  /** Snapshots whose form could not be read, so that their ids are unknown. */
+  private final Set<SnapshotId> hidden = new HashSet<>();
+
+  private @Nullable IncomingFiles incoming;
+  private volatile boolean isDamaged;
+
+  private LinkingSnapshotStore(
+      StorageDirectory directory, FileSnapshotStore plain, List<String> names) {
+    this.directory = directory;
+    this.plain = plain;
+    this.pool = new FilePool(directory, names);
+    this.exchange = new FileExchange(directory, pool);
+    this.scrubber = new FileScrubber(directory);
+  }
+
+  /** Opens the store, and reads the manifests of its snapshots. */
+  public static LinkingSnapshotStore in(
+      StorageDirectory directory, ClusterId cluster, List<String> names) throws IOException {
+    LinkingSnapshotStore store =
+        new LinkingSnapshotStore(directory, FileSnapshotStore.in(directory, cluster, names), names);
+    store.exchange.deleteLeftovers(names);
+    for (SnapshotId stored : store.plain.list()) {
+      store.load(stored);
+    }
+    return store;
+  }
+
+  private void load(SnapshotId stored) throws IOException {
+    String name = LogFormat.snapshotName(stored.slot());
+    try (StorageFile file = plain.openFile(name)) {
+      LinkedSnapshot.in(file, stored).ifPresent(it -> linked.put(stored, it));
+    } catch (ShortageException e) {
+      throw e;
+    } catch (IOException e) {
+      if (!isListedDespite(stored)) {
+        LOG.warn("skips unreadable snapshot file={}", directory.pathOf(name), e);
+        hidden.add(stored);
+      }
+    }
+  }
+
+  /** Returns whether a snapshot is damaged, which the node then finds and deals with as usual. */
+  private boolean isListedDespite(SnapshotId stored) {
+    try (InputStream content = plain.open(stored).orElse(null)) {
+      return content == null;
+    } catch (IOException e) {
+      return false;
+    }
+  }
+
+  @Override
+  public synchronized List<SnapshotId> list() {
+    List<SnapshotId> list = new ArrayList<>();
+    for (SnapshotId stored : plain.list()) {
+      LinkedSnapshot found = linked.get(stored);
+      if (!hidden.contains(stored)) {
+        list.add(found == null ? stored : found.whole());
+      }
+    }
+    return list;
+  }
+
+  /** Returns the linked snapshots, newest first. */
+  private synchronized List<LinkedSnapshot> listLinked() {
+    List<SnapshotId> stored = linked.isEmpty() ? List.of() : plain.list();
+    linked.keySet().retainAll(stored); // one of the same slot may have replaced it
+    return stored.stream().filter(linked::containsKey).map(linked::get).toList();
+  }
+
+  private @Nullable LinkedSnapshot find(SnapshotId whole) {
+    return listLinked().stream().filter(it -> it.whole().equals(whole)).findAny().orElse(null);
+  }
+
+  @Override
+  public Draft begin(long slot) throws IOException {
+    return plain.begin(slot);
+  }
+
+  @Override
+  public Path newWorkDirectory() throws IOException {
+    return exchange.newWorkDirectory();
+  }
+
+  @Override
+  public Draft begin(long slot, Path files) throws IOException {
+    if (isDamaged) { // the store's link to the damaged file would pass for a new file
+      throw new IOException("a file of the state is damaged; restart the node");
+    }
+    LinkedSnapshot previous;
+    FilePool.Hold hold;
+    synchronized (this) {
+      previous = listLinked().stream().findFirst().orElse(null);
+      hold = pool.hold(previous == null ? List.of() : previous.manifest().files());
+    }
+    try {
+      Manifest manifest = exchange.takeFrom(files, previous, hold);
+      Set<FileEntry> old = Set.copyOf(previous == null ? List.of() : previous.manifest().files());
+      manifest.files().stream().filter(it -> !old.contains(it)).forEach(scrubber::trust);
+      return new LinkedDraft(plain.begin(slot), manifest, hold);
+    } catch (IOException | RuntimeException e) {
+      hold.close();
+      throw e;
+    }
+  }
+
+  /** Writes the manifest, and then what it is given. */
+  private final class LinkedDraft implements Draft {
+    private final Draft draft;
+    private final Manifest manifest;
+    private final FilePool.Hold hold;
+    private boolean hasManifest;
+
+    LinkedDraft(Draft draft, Manifest manifest, FilePool.Hold hold) {
+      this.draft = draft;
+      this.manifest = manifest;
+      this.hold = hold;
+    }
+
+    @Override
+    public void write(byte[] bytes, int offset, int count) throws IOException {
+      if (!hasManifest) {
+        draft.write(manifest.encode(Manifest.Form.LINKED), 0, manifest.length());
+        hasManifest = true;
+      }
+      draft.write(bytes, offset, count);
+    }
+
+    @Override
+    public SnapshotId finish() throws IOException {
+      write(new byte[0], 0, 0);
+      synchronized (LinkingSnapshotStore.this) {
+        LinkedSnapshot snapshot = new LinkedSnapshot(draft.finish(), manifest);
+        linked.put(snapshot.stored(), snapshot);
+        return snapshot.whole();
+      }
+    }
+
+    @Override
+    public void close() throws IOException {
+      hold.close();
+      try (draft) {
+        collect();
+      }
+    }
+  }
+
+  @Override
+  public Optional<InputStream> open(SnapshotId snapshot) throws IOException {
+    LinkedSnapshot found;
+    FilePool.Hold hold;
+    synchronized (this) {
+      found = find(snapshot);
+      hold = pool.hold(found == null ? List.of() : found.manifest().files());
+    }
+    InputStream stream = null;
+    try {
+      if (found == null) {
+        return plain.open(snapshot);
+      }
+      stream = openVerified(found, hold);
+      return Optional.ofNullable(stream);
+    } finally {
+      if (stream == null) {
+        hold.close();
+      }
+    }
+  }
+
+  /** Opens the snapshot's file first: newer snapshots may replace it while its files are read. */
+  private @Nullable InputStream openVerified(LinkedSnapshot snapshot, FilePool.Hold hold)
+      throws IOException {
+    StorageFile file = plain.openFile(LogFormat.snapshotName(snapshot.whole().slot()));
+    boolean isIntact = false;
+    try {
+      if (!SnapshotHeader.hasContentOf(snapshot.stored(), file)) {
+        return null;
+      }
+      for (FileEntry entry : snapshot.manifest().files()) {
+        Optional<String> problem = FileCheck.problemOf(directory, entry);
+        if (problem.isPresent()) {
+          scrubber.suspect(entry);
+          throw new IOException(problem.get());
+        }
+      }
+      isIntact = true;
+      return snapshot.stream(directory, file, hold::close);
+    } finally {
+      if (!isIntact) {
+        file.close();
+      }
+    }
+  }
+
+  @Override
+  public Optional<InputStream> openAnyForm(SnapshotId snapshot) throws IOException {
+    LinkedSnapshot found = find(snapshot);
+    if (found == null) {
+      return plain.open(snapshot);
+    }
+    for (FileEntry file : found.manifest().files()) {
+      long bytes = exchange.mayHaveChanged(file, found) ? Long.MAX_VALUE : 0;
+      Optional<String> problem = new FileCheck(directory, file).proceed(bytes);
+      if (problem.isPresent()) {
+        pool.setAside(file);
+        // Not "damaged": the node would delete the snapshot, and with it the intact files.
+        throw new IOException(problem.get());
+      }
+    }
+    return plain.open(found.stored());
+  }
+
+  @Override
+  public Optional<InputStream> openLinking(SnapshotId snapshot, Path files) throws IOException {
+    LinkedSnapshot found = find(snapshot);
+    Optional<InputStream> stream = openAnyForm(snapshot);
+    if (found != null && stream.isPresent()) {
+      try {
+        exchange.linkInto(files, found.manifest());
+      } catch (IOException e) {
+        stream.get().close();
+        throw new ShortageException(
+            "cannot link the files of a snapshot into " + files + ": " + e, e);
+      }
+    }
+    return stream;
+  }
+
+  @Override
+  public synchronized Optional<Bytes> read(SnapshotId snapshot, long offset, int maxBytes)
+      throws IOException {
+    LinkedSnapshot found = find(snapshot);
+    if (found == null || offset > snapshot.bytes()) {
+      return plain.read(snapshot, offset, maxBytes);
+    }
+    byte[] part = new byte[(int) Math.min(maxBytes, snapshot.bytes() - offset)];
+    // A peer that finds a file damaged only asks again, so this node has to look.
+    found.filesEndingIn(offset, part.length).forEach(scrubber::suspect);
+    try (StorageFile file = plain.openFile(LogFormat.snapshotName(snapshot.slot()))) {
+      int count = found.read(directory, file, ByteBuffer.wrap(part), offset);
+      return count == part.length ? Optional.of(Bytes.wrap(part)) : Optional.empty();
+    } catch (NoSuchFileException e) {
+      found.manifest().files().forEach(scrubber::suspect);
+      return Optional.empty();
+    }
+  }
+
+  @Override
+  public synchronized long assemble(SnapshotId snapshot, long offset, Bytes part)
+      throws IOException {
+    IncomingFiles transfer = incoming;
+    incoming = null; // unless the part is stored
+    if (transfer == null || !transfer.snapshot().equals(snapshot)) {
+      LinkedSnapshot found = find(snapshot);
+      if (found != null && found.manifest().files().stream().allMatch(pool::has)) {
+        return snapshot.bytes();
+      }
+      if (offset != 0 || !IncomingFiles.begins(part) || plain.list().contains(snapshot)) {
+        return plain.assemble(snapshot, offset, part);
+      }
+      transfer = new IncomingFiles(directory, pool, plain, snapshot);
+    }
+    boolean hadManifest = transfer.linked().isPresent();
+    long bytes;
+    try {
+      bytes = transfer.add(offset, part);
+    } finally {
+      // Also after a failure: the plain store may have listed it, in a form for no peer.
+      transfer
+          .linked()
+          .filter(it -> plain.list().contains(it.stored()))
+          .ifPresent(it -> linked.put(it.stored(), it));
+    }
+    if (bytes > 0 && bytes < snapshot.bytes()) {
+      incoming = transfer;
+      if (!hadManifest && transfer.linked().isPresent()) {
+        collect(); // what only an earlier transfer needed
+      }
+    }
+    return bytes;
+  }
+
+  @Override
+  public synchronized PartialSnapshot incompleteDownload() {
+    if (incoming != null) {
+      return new PartialSnapshot(incoming.snapshot(), incoming.position());
+    }
+    PartialSnapshot partial = plain.incompleteDownload();
+    if (partial.snapshot().isNone()) {
+      return partial;
+    }
+    String name = LogFormat.snapshotName(partial.snapshot().slot()) + LogFormat.PARTIAL;
+    try (StorageFile file = directory.openFile(name)) {
+      // From the first part, the transfer finds out which files are there.
+      return LinkedSnapshot.in(file, partial.snapshot())
+          .map(it -> new PartialSnapshot(it.whole(), 0))
+          .orElse(partial);
+    } catch (IOException e) {
+      return PartialSnapshot.NONE;
+    }
+  }
+
+  @Override
+  public synchronized void remove(SnapshotId snapshot) throws IOException {
+    LinkedSnapshot found = find(snapshot);
+    plain.remove(found == null ? snapshot : found.stored());
+    collect();
+  }
+
+  /** Deletes the files that no snapshot and no transfer needs. */
+  private synchronized void collect() throws IOException {
+    List<LinkedSnapshot> users = new ArrayList<>(listLinked());
+    long newest = plain.list().stream().mapToLong(SnapshotId::slot).max().orElse(0);
+    if (incoming != null && incoming.snapshot().slot() < newest) {
+      incoming = null; // the node has caught up without it
+    } else if (incoming != null) {
+      incoming.linked().ifPresent(users::add);
+    }
+    // Without a snapshot, the files are those of a lost one, and shorten the next transfer.
+    if ((newest > 0 || !users.isEmpty()) && hidden.stream().allMatch(it -> it.slot() < newest)) {
+      List<FileEntry> needed = filesOf(users);
+      pool.retain(needed);
+      scrubber.retain(needed);
+    }
+  }
+
+  private static List<FileEntry> filesOf(List<LinkedSnapshot> snapshots) {
+    return snapshots.stream().flatMap(it -> it.manifest().files().stream()).toList();
+  }
+
+  @Override
+  public long unsharedBytes(SnapshotId snapshot) {
+    for (LinkedSnapshot found : linked.values()) {
+      if (found.whole().equals(snapshot)) {
+        return found.stored().bytes();
+      }
+    }
+    return snapshot.bytes();
+  }
+
+  @Override
+  public boolean hasLinkedFiles() {
+    return !linked.isEmpty();
+  }
+
+  @Override
+  public Optional<String> verifySome(long nanos) {
+    List<FileEntry> files;
+    FilePool.Hold hold;
+    synchronized (this) {
+      files = filesOf(listLinked()).stream().filter(pool::has).toList();
+      hold = pool.hold(files);
+    }
+    try (hold) {
+      return scrubber.proceed(files, nanos).flatMap(this::onDamage);
+    }
+  }
+
+  private synchronized Optional<String> onDamage(FileScrubber.Damage damage) {
+    boolean isInUse =
+        listLinked().stream()
+            .limit(1)
+            .flatMap(it -> it.manifest().files().stream())
+            .anyMatch(it -> it.hash().equals(damage.file().hash()));
+    isDamaged |= isInUse;
+    LOG.warn("sets a damaged file of a snapshot aside: {}", damage.problem());
+    try {
+      pool.setAside(damage.file());
+    } catch (IOException e) {
+      LOG.warn("cannot rename the damaged file; delete it cause={}", e, e);
+    }
+    return isInUse ? Optional.of(damage.problem()) : Optional.empty();
+  }
+}
