@@ -121,6 +121,34 @@ class SnapshotFetchTest {
     assertThat(outbox.drain().messages()).containsExactly(ask(NODE_2, 5, 200));
   }
 
+  @Test
+  void turnsToAnotherSnapshotOfTheSameSlot() {
+    SnapshotId twin = new SnapshotId(5, 250, 99);
+    SnapshotFetch resumed = new SnapshotFetch(outbox, slow(), new PartialSnapshot(FIVE, PART));
+    resumed.begin(NODE_2, NOW);
+    assertThat(outbox.drain().messages()).containsExactly(ask(NODE_2, 5, PART));
+
+    resumed.onPart(NODE_2, part(twin, PART), 0, NOW);
+    resumed.requestNextPart(NOW);
+    assertThat(outbox.drain().messages()).containsExactly(ask(NODE_2, 5, 0));
+    resumed.onPart(NODE_2, part(twin, 0), 0, NOW);
+
+    assertThat(outbox.drain().storageTasks()).containsExactly(kept(part(twin, 0)));
+  }
+
+  /** A peer answers a request for the end of a snapshot with its first part. */
+  @Test
+  void finishesASnapshotWhoseLastPartWasStoredBeforeARestart() {
+    SnapshotFetch resumed =
+        new SnapshotFetch(outbox, slow(), new PartialSnapshot(FIVE, FIVE.bytes()));
+    resumed.begin(NODE_2, NOW);
+    outbox.drain();
+
+    resumed.onPart(NODE_2, part(FIVE, 0), 0, NOW);
+
+    assertThat(outbox.drain().storageTasks()).containsExactly(kept(part(FIVE, 0)));
+  }
+
   /** The states of a transfer. */
   private enum State {
     IDLE,

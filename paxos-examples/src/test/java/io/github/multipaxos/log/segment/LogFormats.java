@@ -17,6 +17,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.github.multipaxos.Codec;
 import io.github.multipaxos.examples.formats.Format;
 import io.github.multipaxos.examples.local.ScratchDirectory;
+import io.github.multipaxos.files.FileEntry;
+import io.github.multipaxos.files.Manifest;
+import io.github.multipaxos.files.OpenedSnapshot;
 import io.github.multipaxos.log.FileLog;
 import io.github.multipaxos.log.FileLogOptions;
 import io.github.multipaxos.log.file.DiskDirectory;
@@ -34,6 +37,7 @@ import io.github.multipaxos.log.record.MalformedRecordException;
 import io.github.multipaxos.log.record.RecordCodec;
 import io.github.multipaxos.log.record.RecordMaxima;
 import io.github.multipaxos.log.snapshot.FileSnapshotStore;
+import io.github.multipaxos.log.snapshot.LinkingSnapshotStore;
 import io.github.multipaxos.log.snapshot.SnapshotHeader;
 import io.github.multipaxos.model.Bytes;
 import io.github.multipaxos.model.Command;
@@ -49,6 +53,7 @@ import io.github.multipaxos.model.SnapshotId;
 import io.github.multipaxos.model.Vote;
 import io.github.multipaxos.record.LogRecord;
 import io.github.multipaxos.spi.SnapshotStore;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
@@ -85,7 +90,8 @@ public final class LogFormats {
         flatRecords(),
         segment(RecordCodec.OLDEST_VERSION, BATCH),
         segment(RecordCodec.VERSION, FLAT_BATCH),
-        snapshot());
+        snapshot(),
+        snapshotWithFiles());
   }
 
   /** Returns a batch that stays flat, with a run of one command and a run of two. */
@@ -232,9 +238,7 @@ public final class LogFormats {
 
   private static Format snapshot() {
     byte[] content = pattern(700);
-    CRC32C crc = new CRC32C();
-    crc.update(content);
-    SnapshotId id = new SnapshotId(5_000, content.length, (int) crc.getValue());
+    SnapshotId id = idOf(content);
     String part = SNAPSHOT + ".part";
     return new Format("snapshot-file", Format.number(SnapshotHeader.class, "VERSION"))
         .example(
@@ -261,6 +265,61 @@ public final class LogFormats {
               store.assemble(id, 300, Bytes.wrap(content, 300, 400));
               assertHolds(store, id, content);
             });
+  }
+
+  /** The stream that peers and backups get, and the file that remains of it in a directory. */
+  private static Format snapshotWithFiles() {
+    return new Format("manifest", Format.number(Manifest.class, "VERSION"))
+        .example(
+            "whole",
+            LogFormats::streamWithFiles,
+            bytes -> {
+              OpenedSnapshot opened = OpenedSnapshot.of(new ByteArrayInputStream(bytes));
+              assertThat(opened.manifest().orElseThrow().files()).containsExactly(linkedFile());
+              assertThat(opened.skipFiles()).hasBinaryContent(pattern(50));
+            })
+        .example(
+            SNAPSHOT,
+            () -> {
+              SimulatedDirectory directory = directory();
+              byte[] whole = streamWithFiles();
+              LinkingSnapshotStore.in(directory, CLUSTER, List.of())
+                  .assemble(idOf(whole), 0, Bytes.wrap(whole));
+              return directory.bytes(SNAPSHOT);
+            },
+            bytes -> {
+              SimulatedDirectory directory = directoryWith(SNAPSHOT, bytes);
+              try (StorageFile file =
+                  directory.createFile("file-" + linkedFile().hash() + ".bin")) {
+                file.write(ByteBuffer.wrap(pattern(300)), 0);
+              }
+              byte[] whole = streamWithFiles();
+              assertHolds(
+                  LinkingSnapshotStore.in(directory, CLUSTER, directory.list()),
+                  idOf(whole),
+                  whole);
+            });
+  }
+
+  private static FileEntry linkedFile() {
+    FileEntry.Hasher hasher = new FileEntry.Hasher();
+    hasher.add(ByteBuffer.wrap(pattern(300)));
+    return hasher.finish("db/000012.sst");
+  }
+
+  private static byte[] streamWithFiles() throws IOException {
+    byte[] manifest = Manifest.of(List.of(linkedFile())).encode(Manifest.Form.WHOLE);
+    return ByteBuffer.allocate(manifest.length + 350)
+        .put(manifest)
+        .put(pattern(300))
+        .put(pattern(50))
+        .array();
+  }
+
+  private static SnapshotId idOf(byte[] content) {
+    CRC32C crc = new CRC32C();
+    crc.update(content);
+    return new SnapshotId(5_000, content.length, (int) crc.getValue());
   }
 
   private static void assertHolds(SnapshotStore store, SnapshotId id, byte[] content)

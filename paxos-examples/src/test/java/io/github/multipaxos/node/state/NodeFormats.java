@@ -63,7 +63,7 @@ public final class NodeFormats {
   /** Returns the formats, with their examples. */
   public static List<Format> all() {
     List<Format> all = new ArrayList<>(configurations());
-    all.addAll(List.of(checkpoint(), backup(), logHash(), stateHash()));
+    all.addAll(List.of(checkpoint(), backup(), logHash(), stateHash(), slotMark()));
     return all;
   }
 
@@ -129,6 +129,12 @@ public final class NodeFormats {
     assertThat(state.hashed().orElseThrow().contradicts(uninterrupted.hashed().orElseThrow()))
         .as("the restored replica has diverged")
         .isFalse();
+  }
+
+  private static Format slotMark() {
+    SlotMark mark = new SlotMark(INCARNATION, 5_000, -44, new AppliedResults.Mark(3, true, 55));
+    return new Format("slot-mark", Format.number(SlotMark.class, "FORMAT"))
+        .example("mark", mark::encode, it -> assertThat(SlotMark.decode(it)).contains(mark));
   }
 
   /** Only the header: the rest of a backup is a checkpoint. */
