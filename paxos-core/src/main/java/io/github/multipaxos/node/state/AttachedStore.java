@@ -51,7 +51,7 @@ public final class AttachedStore {
       throws StateMachineFailure {
     AttachedStore attached = new AttachedStore(store, self, userCode);
     StartedMachines.touch(machine);
-    attached.call("the store on disk cannot be opened", () -> attached.readMark(machine));
+    attached.call("be opened", () -> attached.readMark(machine));
     return attached;
   }
 
@@ -128,7 +128,7 @@ public final class AttachedStore {
 
   void restoreFrom(Path files) throws StateMachineFailure {
     synchronized (replacing) {
-      call("the store on disk cannot be restored", () -> store.restoreFrom(files));
+      call("be restored", () -> store.restoreFrom(files));
     }
     found = null;
   }
@@ -149,7 +149,7 @@ public final class AttachedStore {
     SlotMark held = found;
     if (held == null) {
       byte[] mark = new SlotMark(self.incarnation(), slot, hash, results.mark()).encode();
-      call("the store on disk cannot write a slot", () -> store.endSlot(slot, mark));
+      call("write a slot", () -> store.endSlot(slot, mark));
     } else if (slot == held.slot()) {
       if (hash != held.hash()) {
         throw otherHistory();
@@ -188,14 +188,15 @@ public final class AttachedStore {
     }
   }
 
-  private void call(String failure, Call call) throws StateMachineFailure {
+  private void call(String what, Call call) throws StateMachineFailure {
     try {
       watched(call);
     } catch (IOException | RuntimeException | Error e) {
       if (e instanceof Error error && FailStop.isFatal(error)) {
         throw error;
       }
-      throw new StateMachineFailure(failure + "; fix the cause, then restart the node: " + e, e);
+      throw new StateMachineFailure(
+          "the store on disk cannot " + what + "; fix the cause, then restart the node: " + e, e);
     }
   }
 

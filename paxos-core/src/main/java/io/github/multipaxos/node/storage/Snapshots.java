@@ -1,13 +1,10 @@
 package io.github.multipaxos.node.storage;
 
-import static java.util.stream.Collectors.toSet;
 
 import io.github.multipaxos.RejectedException;
 import io.github.multipaxos.RejectionReason;
 import io.github.multipaxos.files.FileSnapshots;
 import io.github.multipaxos.logging.AsyncLogger;
-import io.github.multipaxos.message.SnapshotPart;
-import io.github.multipaxos.model.Bytes;
 import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.model.PartialSnapshot;
 import io.github.multipaxos.model.SnapshotId;
@@ -31,7 +28,6 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -58,20 +54,11 @@ public final class Snapshots {
   private static final int RETAINED = 2;
   private static final int BUFFER_BYTES = 64 << 10;
 
-  /**
-   * The minimum time for which a snapshot is kept for a peer that has stopped requesting parts. The
-   * peer may be restarting, and will then resume its download. If the peer had been downloading for
-   * longer than this minimum, the snapshot is kept for as long as the download had run.
-   */
-  private static final long MIN_PIN_NANOS = 10_000_000_000L;
-
   private final SnapshotStore store;
   private final FileSnapshots files;
   private final SnapshotDownload download;
-  private final Transport transport;
+  private final SnapshotUploads uploads;
   private final FlightRecording recording;
-  private final int partBytes;
-  private final Ticks ticks;
   private final Executor reader;
   private final Executor writer;
   private final Consumer<Event> inbox;
@@ -83,27 +70,9 @@ public final class Snapshots {
   private final Set<SnapshotId> unreadable = ConcurrentHashMap.newKeySet();
 
   private volatile SnapshotId newest = SnapshotId.NONE;
-  private final Map<NodeId, Pin> pins = new ConcurrentHashMap<>();
 
   /** Completes when a witness has downloaded the snapshot that it needs to compact its log. */
   private volatile CompletableFuture<Long> fetched = new CompletableFuture<>();
-
-  /**
-   * A snapshot that a peer is fetching.
-   *
-   * @param firstNanos when the peer first requested a part of it
-   * @param lastNanos when the peer last requested a part of it
-   */
-  private record Pin(SnapshotId snapshot, long firstNanos, long lastNanos) {
-
-    /**
-     * Returns whether the peer's download has timed out, so that it no longer protects the snapshot
-     * from deletion.
-     */
-    boolean isExpired(long nanos) {
-      return nanos - lastNanos >= Math.max(MIN_PIN_NANOS, lastNanos - firstNanos);
-    }
-  }
 
   /**
    * Creates the manager of a node that has not restored any snapshot yet.
@@ -122,10 +91,8 @@ public final class Snapshots {
     this.store = store;
     this.files = FileSnapshots.of(store);
     this.download = new SnapshotDownload(store, inbox);
-    this.transport = transport;
+    this.uploads = new SnapshotUploads(store, this::readable, transport, partBytes, ticks);
     this.recording = recording;
-    this.partBytes = Math.min(partBytes, ReadBacks.RESPONSE_BYTES);
-    this.ticks = ticks;
     this.reader = reader;
     this.writer = writer;
     this.inbox = inbox;
@@ -327,8 +294,7 @@ public final class Snapshots {
    */
   private long retain() throws IOException {
     List<SnapshotId> all = readable();
-    pins.values().removeIf(pin -> pin.isExpired(ticks.nanos()));
-    Set<SnapshotId> pinned = pins.values().stream().map(Pin::snapshot).collect(toSet());
+    Set<SnapshotId> pinned = uploads.pinned();
     long compactThrough = all.size() < RETAINED ? 0 : all.get(RETAINED - 1).slot();
     for (int i = RETAINED; i < all.size(); i++) {
       if (pinned.contains(all.get(i))) {
@@ -349,7 +315,7 @@ public final class Snapshots {
   /** Sends a snapshot part to a peer, or stores a received part, on the reader thread. */
   public void perform(StorageTask task) {
     if (task instanceof StorageTask.SendPart part) {
-      run(reader, () -> sendPart(part), "", null);
+      run(reader, () -> uploads.sendPart(part), "", null);
     } else if (task instanceof StorageTask.StorePart part) {
       run(reader, () -> download.store(part), "", null);
     }
@@ -370,46 +336,6 @@ public final class Snapshots {
   }
 
   /**
-   * Sends a part of a snapshot to a peer (rule L9). If the snapshot cannot be read, responds that
-   * no snapshot is available; the node continues, because its log is not affected.
-   */
-  private void sendPart(StorageTask.SendPart request) {
-    try {
-      SnapshotPart part = partFor(request);
-      pin(part.snapshot(), request.to());
-      transport.send(request.to(), part);
-    } catch (IOException | RuntimeException e) {
-      LOG.warn("cannot send a snapshot to={} slot={} cause={}", request.to(), request.slot(), e, e);
-      transport.send(request.to(), new SnapshotPart(SnapshotId.NONE, 0, Bytes.EMPTY));
-    }
-    transport.flush();
-  }
-
-  private void pin(SnapshotId snapshot, NodeId peer) {
-    long now = ticks.nanos();
-    Pin pin = pins.get(peer);
-    boolean isSame = pin != null && pin.snapshot().equals(snapshot);
-    pins.put(peer, new Pin(snapshot, isSame ? pin.firstNanos() : now, now));
-  }
-
-  private SnapshotPart partFor(StorageTask.SendPart request) throws IOException {
-    List<SnapshotId> all = readable();
-    for (SnapshotId snapshot : all) {
-      if (snapshot.slot() == request.slot() && request.offset() < snapshot.bytes()) {
-        Optional<Bytes> part = store.read(snapshot, request.offset(), partBytes);
-        if (part.isPresent()) {
-          return new SnapshotPart(snapshot, request.offset(), part.get());
-        }
-      }
-    }
-    SnapshotId first = all.isEmpty() ? SnapshotId.NONE : all.get(0);
-    Optional<Bytes> part = first.isNone() ? Optional.empty() : store.read(first, 0, partBytes);
-    return part.isPresent()
-        ? new SnapshotPart(first, 0, part.get())
-        : new SnapshotPart(SnapshotId.NONE, 0, Bytes.EMPTY);
-  }
-
-  /**
    * Prepares to resume the snapshot transfers that were running when the node last stopped.
    * Protects the oldest snapshot from deletion for a while, because a peer may have been
    * downloading it. Returns the progress of this node's own interrupted download.
@@ -417,7 +343,7 @@ public final class Snapshots {
   public PartialSnapshot resumeTransfers() throws IOException {
     List<SnapshotId> all = readable();
     if (!all.isEmpty()) {
-      pin(all.get(all.size() - 1), NodeId.NOBODY);
+      uploads.pin(all.get(all.size() - 1), NodeId.NOBODY);
     }
     return store.incompleteDownload();
   }

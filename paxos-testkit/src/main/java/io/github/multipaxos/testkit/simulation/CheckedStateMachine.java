@@ -10,6 +10,7 @@ import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.util.Arrays;
 import java.util.Objects;
 import java.util.function.Function;
 
@@ -78,7 +79,9 @@ final class CheckedStateMachine<C, R> implements StateMachine<NumberedCommand<C>
     return out -> {
       DataOutputStream data = new DataOutputStream(out);
       data.writeInt(taken);
-      data.write(new byte[snapshotPadding]);
+      byte[] padding = new byte[snapshotPadding];
+      Arrays.fill(padding, (byte) node.value()); // snapshots of one slot may differ between nodes
+      data.write(padding);
       inner.writeTo(data);
       world.onSnapshot(data.size());
     };
