@@ -18,7 +18,9 @@ import java.util.Optional;
  * and receives only the commands that it lacks.
  *
  * <p>All methods but {@link #flush} are called one at a time, and never during {@code apply} or a
- * query. The application closes the store, after it has closed the node.
+ * query. The application closes the store, after it has closed the node. Closing the node waits
+ * only five seconds for a call, so the store's own {@code close} must wait for it or be safe during
+ * it.
  *
  * @since 0.1.0
  */
@@ -30,7 +32,8 @@ public interface DiskState {
    *
    * <p>{@linkplain #linkOrCopy Link} the files that never change again, and copy the others. The
    * node reads only the files that its snapshots do not have yet. Subdirectories are allowed, but
-   * empty ones are not kept.
+   * empty ones are not kept; RocksDB needs one, because it creates the directory of a checkpoint
+   * itself.
    *
    * @throws IOException if the files cannot be provided. The node continues, and tries again later
    */
@@ -39,7 +42,8 @@ public interface DiskState {
   /**
    * Replaces the whole content of the store with the files that {@link #linkInto} has provided,
    * perhaps on another node. An empty directory means an empty store. Called before {@link
-   * StateMachine#restore}. The store may be in any state, also that of an interrupted call.
+   * StateMachine#restore}. The store may be in any state, also that of an interrupted call, after
+   * which {@link #open} must not return the mark of content that is partly gone.
    *
    * <p>The files are hard links into a snapshot: link those that the store never changes, and copy
    * the others. The directory is deleted when this method returns.
@@ -54,8 +58,8 @@ public interface DiskState {
    * #restoreFrom} follows then.
    *
    * <p>The node skips the commands up to the mark only if the store holds the whole state: {@link
-   * StateMachine#snapshot} writes no bytes, and the state machine is not wrapped, for instance for
-   * sessions. Otherwise it restores the store, as if there were no mark.
+   * StateMachine#snapshot} returns {@link Snapshot#NONE}, and the state machine is not wrapped, for
+   * instance for sessions. Otherwise it restores the store, as if there were no mark.
    *
    * @throws IOException if the store must not be used, for instance because another process has
    *     opened it. The node does not start

@@ -12,6 +12,13 @@ import java.io.OutputStream;
 public interface Snapshot {
 
   /**
+   * What a state machine always returns if a {@link DiskState} holds all of its state.
+   *
+   * @since 0.1.0
+   */
+  Snapshot NONE = out -> {};
+
+  /**
    * Writes the state as it was when this snapshot was created. The node buffers, checksums and
    * syncs the stream, and closes it. Called at most once.
    *

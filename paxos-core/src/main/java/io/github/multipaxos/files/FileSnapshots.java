@@ -29,7 +29,11 @@ public interface FileSnapshots {
   /** Opens a snapshot like {@link SnapshotStore#open}, but in any {@link Manifest.Form}. */
   Optional<InputStream> openAnyForm(SnapshotId snapshot) throws IOException;
 
-  /** Like {@link #openAnyForm}, and links the files that the stream lacks into a work directory. */
+  /**
+   * Like {@link #openAnyForm}, and links the files that the stream lacks into a work directory.
+   *
+   * @throws java.io.UncheckedIOException if linking fails, which says nothing about the snapshot
+   */
   Optional<InputStream> openLinking(SnapshotId snapshot, Path files) throws IOException;
 
   /** Returns how many bytes of a snapshot the next one has to write again. */

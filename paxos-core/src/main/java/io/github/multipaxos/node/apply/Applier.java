@@ -176,6 +176,7 @@ public final class Applier<C, R> implements ReplicatedState.Outcomes<R> {
   /** Stops reading from the log on shutdown. Decrees already queued may still be applied. */
   public void close() {
     isClosed = true;
+    snapshotStart.close();
   }
 
   /** Returns whether all chosen decrees are applied, no read is queued and no snapshot is due. */

@@ -39,6 +39,7 @@ final class SnapshotStart {
 
   private volatile Flush flush = Flush.NONE;
   private volatile boolean isObstructed;
+  private volatile boolean isClosed;
   private long obstructedNanos;
   private boolean hasWarned;
 
@@ -59,6 +60,11 @@ final class SnapshotStart {
   /** Returns whether {@link #proceed} has something to do now. */
   boolean isDue() {
     return schedule.isDue() && !isObstructed && flush != Flush.RUNNING;
+  }
+
+  /** Cancels a flush that has not begun, because the application is about to close the store. */
+  void close() {
+    isClosed = true;
   }
 
   void proceed() {
@@ -95,7 +101,9 @@ final class SnapshotStart {
 
   private void flush(AttachedStore attached) {
     try {
-      attached.flush();
+      if (!isClosed) {
+        attached.flush();
+      }
     } finally {
       flush = Flush.DONE;
       scheduler.applyReady();

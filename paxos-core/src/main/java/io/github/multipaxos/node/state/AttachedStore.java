@@ -1,6 +1,7 @@
 package io.github.multipaxos.node.state;
 
 import io.github.multipaxos.DiskState;
+import io.github.multipaxos.Snapshot;
 import io.github.multipaxos.StateMachine;
 import io.github.multipaxos.logging.AsyncLogger;
 import io.github.multipaxos.model.CommandRun;
@@ -9,7 +10,6 @@ import io.github.multipaxos.node.base.FailStop;
 import io.github.multipaxos.node.base.StateMachineFailure;
 import io.github.multipaxos.node.base.UserCode;
 import java.io.IOException;
-import java.io.OutputStream;
 import java.nio.file.Path;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -34,6 +34,7 @@ public final class AttachedStore {
   private volatile @Nullable SlotMark found;
 
   private boolean holdsAll;
+  private boolean isDistrusted;
 
   private interface Call {
     void run() throws IOException;
@@ -59,29 +60,10 @@ public final class AttachedStore {
     Optional<byte[]> bytes = store.open();
     found = bytes.flatMap(SlotMark::decode).orElse(null);
     if (found != null) {
-      holdsAll = machine.innermost() == machine && writesNothing(machine);
+      holdsAll = machine.innermost() == machine && machine.snapshot() == Snapshot.NONE;
     } else if (bytes.isPresent()) {
       LOG.warn("restores the store on disk: open() has returned bytes that endSlot() did not get");
     }
-  }
-
-  private static boolean writesNothing(StateMachine<?, ?> machine) throws IOException {
-    boolean[] hasWritten = {false};
-    machine
-        .snapshot()
-        .writeTo(
-            new OutputStream() {
-              @Override
-              public void write(int one) {
-                hasWritten[0] = true;
-              }
-
-              @Override
-              public void write(byte[] bytes, int offset, int count) {
-                hasWritten[0] |= count > 0;
-              }
-            });
-    return !hasWritten[0];
   }
 
   /** Returns the slot up to which the store has the effects of commands already; 0 if none. */
@@ -92,7 +74,7 @@ public final class AttachedStore {
 
   /** Gives up the store's content, because it may share a file with a damaged snapshot. */
   void distrust() {
-    holdsAll = false;
+    isDistrusted = true;
   }
 
   /**
@@ -117,11 +99,14 @@ public final class AttachedStore {
               + " from a restored directory, move the store's files away",
           null);
     }
-    boolean isKept = holdsAll && !hasOtherState;
+    boolean isKept = holdsAll && !hasOtherState && !isDistrusted;
     if (isKept) {
       LOG.info("keeps the store on disk slot={}", mark.slot());
     } else {
-      LOG.info("restores the store on disk, which may not hold the whole state slot={}", slot);
+      LOG.info(
+          "restores the store on disk slot={} cause={}",
+          slot,
+          isDistrusted ? "a snapshot is damaged" : "snapshot() does not return Snapshot.NONE");
     }
     return isKept;
   }

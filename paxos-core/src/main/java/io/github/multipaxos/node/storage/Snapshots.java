@@ -1,9 +1,9 @@
 package io.github.multipaxos.node.storage;
 
-
 import io.github.multipaxos.RejectedException;
 import io.github.multipaxos.RejectionReason;
 import io.github.multipaxos.files.FileSnapshots;
+import io.github.multipaxos.files.FileTrees;
 import io.github.multipaxos.logging.AsyncLogger;
 import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.model.PartialSnapshot;
@@ -26,7 +26,9 @@ import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.UncheckedIOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -120,15 +122,35 @@ public final class Snapshots {
    * cause all snapshots to be deleted.
    */
   public void restoreNewest(ReplicatedState<?, ?> state) throws IOException, StateMachineFailure {
+    restoreNewest(state, false);
+  }
+
+  /** Restores the state with which a node starts: that of its newest snapshot, or the empty one. */
+  public void restoreAtStart(ReplicatedState<?, ?> state) throws IOException, StateMachineFailure {
+    restoreNewest(state, true);
+  }
+
+  private void restoreNewest(ReplicatedState<?, ?> state, boolean isStart)
+      throws IOException, StateMachineFailure {
+    List<SnapshotId> damaged = new ArrayList<>();
     for (SnapshotId snapshot : readable()) {
-      if (snapshot.slot() <= state.slot() || restore(snapshot, state)) {
-        return;
+      if (snapshot.slot() <= state.slot() || restore(snapshot, state, damaged)) {
+        break;
       }
       state.onDamagedSnapshot();
     }
+    if (isStart && newest.isNone()) {
+      restoreNothing(state);
+    }
+    // Only now: after an interrupted restore, the next start must not keep the store (rule L16).
+    for (SnapshotId snapshot : damaged) {
+      LOG.warn("deletes a damaged snapshot slot={} bytes={}", snapshot.slot(), snapshot.bytes());
+      store.remove(snapshot);
+    }
   }
 
-  private boolean restore(SnapshotId snapshot, ReplicatedState<?, ?> state)
+  private boolean restore(
+      SnapshotId snapshot, ReplicatedState<?, ?> state, List<SnapshotId> damaged)
       throws IOException, StateMachineFailure {
     try (SnapshotFiles work = SnapshotFiles.of(state, files)) {
       Path path = work.path();
@@ -137,14 +159,18 @@ public final class Snapshots {
         in = path == null ? files.openAnyForm(snapshot) : files.openLinking(snapshot, path);
       } catch (ShortageException e) {
         throw e; // it may be intact, and can be opened later
+      } catch (UncheckedIOException e) {
+        throw new StateMachineFailure(
+            "the store on disk cannot get its files; fix the cause, then restart the node: "
+                + e.getMessage(),
+            e);
       } catch (IOException e) {
         LOG.warn("cannot read a snapshot, tries an older one slot={}", snapshot.slot(), e);
         unreadable.add(snapshot);
         return false;
       }
       if (in.isEmpty()) {
-        LOG.warn("deletes a damaged snapshot slot={} bytes={}", snapshot.slot(), snapshot.bytes());
-        store.remove(snapshot);
+        damaged.add(snapshot);
         return false;
       }
       LOG.info("restores snapshot slot={} bytes={}", snapshot.slot(), snapshot.bytes());
@@ -155,15 +181,11 @@ public final class Snapshots {
     return true;
   }
 
-  /** Restores the state with which a node starts: that of its newest snapshot, or the empty one. */
-  public void restoreAtStart(ReplicatedState<?, ?> state) throws IOException, StateMachineFailure {
-    restoreNewest(state);
-    if (newest.isNone()) {
-      try (SnapshotFiles work = SnapshotFiles.of(state, files)) {
-        Path empty = work.path();
-        if (empty != null) {
-          state.restoreNothing(empty);
-        }
+  private void restoreNothing(ReplicatedState<?, ?> state) throws IOException, StateMachineFailure {
+    try (SnapshotFiles work = SnapshotFiles.of(state, files)) {
+      Path empty = work.path();
+      if (empty != null) {
+        state.restoreNothing(empty);
       }
     }
   }
@@ -206,7 +228,7 @@ public final class Snapshots {
         event.end(snapshot);
       }
       LOG.info("takes snapshot slot={} bytes={}", snapshot.slot(), snapshot.bytes());
-      if (snapshot.slot() > newest.slot()) { // a newer one may have been fetched meanwhile
+      if (snapshot.slot() >= newest.slot()) { // a newer one may have been fetched meanwhile
         newest = snapshot;
       }
       long compactThrough = retain();
@@ -277,11 +299,15 @@ public final class Snapshots {
         null);
   }
 
+  /** Without any file, a snapshot has the plain form, which a node without a store can restore. */
   private SnapshotId store(Checkpoint checkpoint, SnapshotFiles work) throws IOException {
     Path path = work.path();
     long slot = checkpoint.slot();
     try (work;
-        SnapshotStore.Draft draft = path == null ? store.begin(slot) : files.begin(slot, path)) {
+        SnapshotStore.Draft draft =
+            path == null || FileTrees.filesIn(path).isEmpty()
+                ? store.begin(slot)
+                : files.begin(slot, path)) {
       checkpoint.writeTo(
           new DataOutputStream(new BufferedOutputStream(draft.stream(), BUFFER_BYTES)));
       return draft.finish();

@@ -183,7 +183,8 @@ public final class DivergenceDetector {
               + " majority="
               + Long.toHexString(agreed.hash())
               + ". Either its state machine is not deterministic, or its memory or disk is faulty:"
-              + " fix that, delete the snapshots in its data directory and restart it; it then"
+              + " fix that, delete the snapshots in its data directory and the files of a store on"
+              + " disk, and restart it; it then"
               + " learns the state again from its peers. Or it runs a release of the application"
               + " that changed results or digest(): raise StateMachine.digestVersion() in that"
               + " release. Or a member was started with an older copy of its data directory: then"

@@ -7,6 +7,7 @@ import io.github.multipaxos.DiskState;
 import io.github.multipaxos.Moment;
 import io.github.multipaxos.Snapshot;
 import io.github.multipaxos.StateMachine;
+import io.github.multipaxos.files.FileEntry;
 import io.github.multipaxos.files.Manifest;
 import io.github.multipaxos.model.Boots;
 import io.github.multipaxos.model.Bytes;
@@ -39,7 +40,7 @@ class AttachedStoreTest {
   private static final class Counter implements StateMachine<String, Long>, DiskState {
     long count;
     byte[] mark;
-    byte[] otherState = {};
+    byte[] otherState;
     int restores;
 
     @Override
@@ -55,7 +56,7 @@ class AttachedStoreTest {
     @Override
     public Snapshot snapshot() {
       byte[] copy = otherState;
-      return out -> out.write(copy);
+      return copy == null ? Snapshot.NONE : out -> out.write(copy);
     }
 
     @Override
@@ -169,12 +170,14 @@ class AttachedStoreTest {
   @Test
   void aStoreBesideOtherStateIsRestored() throws Exception {
     advance(start(1), 10);
-    counter.otherState = new byte[] {1};
+    counter.otherState = new byte[0]; // empty now, but perhaps not after the commands
     advance(start(2), 10);
     assertThat(counter.restores).isOne();
 
+    counter.otherState = new byte[] {1};
+
     byte[] withOtherState = snapshotAt(5);
-    counter.otherState = new byte[0];
+    counter.otherState = null;
     open(DIRECTORY, 3).restore(new ByteArrayInputStream(withOtherState), FILES);
     assertThat(counter.restores).isOne();
   }
@@ -212,7 +215,8 @@ class AttachedStoreTest {
 
   @Test
   void aNodeWithoutAStoreRefusesASnapshotWithFiles() throws IOException {
-    byte[] snapshot = Manifest.of(List.of()).encode(Manifest.Form.WHOLE);
+    byte[] snapshot =
+        Manifest.of(List.of(new FileEntry("a", 0, 0, "00".repeat(32)))).encode(Manifest.Form.WHOLE);
     ReplicatedState<String, Long> state = Pages.stateOf(Pages.settings("1=a:1", counter));
 
     assertThatThrownBy(() -> state.restore(new ByteArrayInputStream(snapshot)))

@@ -20,7 +20,9 @@ import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.SortedMap;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -38,6 +40,9 @@ final class FileExchange {
   private final @Nullable Path disk;
   private final FilePool pool;
   private final AtomicLong workDirectories = new AtomicLong();
+
+  /** Files that are copied: after a failed sync, the next may succeed without writing them. */
+  private final Set<String> failedSyncs = ConcurrentHashMap.newKeySet();
 
   FileExchange(StorageDirectory directory, FilePool pool) {
     this.directory = directory;
@@ -128,7 +133,7 @@ final class FileExchange {
 
   /** Replaces a file of the same content, so that the next snapshot recognizes the link. */
   private void add(Path file, FileEntry entry) throws IOException {
-    if (disk == null) {
+    if (disk == null || failedSyncs.contains(entry.hash())) {
       copyIn(file, entry);
       return;
     }
@@ -137,6 +142,9 @@ final class FileExchange {
         FileChannel.open(
             file, Files.isWritable(file) ? StandardOpenOption.WRITE : StandardOpenOption.READ)) {
       channel.force(true);
+    } catch (IOException e) {
+      failedSyncs.add(entry.hash());
+      throw e;
     }
     Files.move(file, disk.resolve(FilePool.nameOf(entry)), ATOMIC_MOVE);
     pool.onAdded(entry);

@@ -1,6 +1,7 @@
 package io.github.multipaxos.log.snapshot;
 
 import io.github.multipaxos.files.FileEntry;
+import io.github.multipaxos.files.Manifest;
 import io.github.multipaxos.log.file.StorageDirectory;
 import io.github.multipaxos.log.format.DataDirectoryFiles;
 import io.github.multipaxos.log.format.LogFormat;
@@ -67,6 +68,10 @@ final class FilePool {
     Hold hold = new Hold();
     hold.add(files);
     return hold;
+  }
+
+  synchronized boolean hasAll(Manifest manifest) {
+    return manifest.files().stream().allMatch(this::has);
   }
 
   synchronized boolean has(FileEntry file) {

@@ -64,7 +64,11 @@ final class FileScrubber {
     }
     try {
       Optional<String> problem = check.proceed(PIECE_BYTES);
-      if (problem.isPresent() || check.isDone()) {
+      boolean isOver = problem.isPresent() || check.isDone();
+      if (problem.isPresent()) { // a disk may fail one read
+        problem = FileCheck.problemOf(directory, check.entry());
+      }
+      if (isOver) {
         trust(check.entry());
         current = null;
       }

@@ -10,6 +10,7 @@ import io.github.multipaxos.model.SnapshotId;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -49,15 +50,19 @@ public final class LinkedSnapshot {
    */
   public static Optional<LinkedSnapshot> in(StorageFile file, SnapshotId stored)
       throws IOException {
-    ByteBuffer first = ByteBuffer.allocate(Manifest.FORM_BYTES);
-    file.read(first, SnapshotHeader.BYTES);
-    if (!Manifest.Form.of(first.getLong(0)).equals(Optional.of(Manifest.Form.LINKED))) {
+    if (!has(file, Manifest.Form.LINKED)) {
       return Optional.empty();
     }
     long bytes = Math.min(stored.bytes(), file.size() - SnapshotHeader.BYTES);
     return OpenedSnapshot.of(new SnapshotInputStream(file, bytes))
         .manifest()
         .map(manifest -> new LinkedSnapshot(stored, manifest));
+  }
+
+  static boolean has(StorageFile file, Manifest.Form form) throws IOException {
+    ByteBuffer first = ByteBuffer.allocate(Manifest.FORM_BYTES);
+    file.read(first, SnapshotHeader.BYTES);
+    return Manifest.Form.of(first.getLong(0)).equals(Optional.of(form));
   }
 
   /**
@@ -101,14 +106,12 @@ public final class LinkedSnapshot {
     return manifest.length() + manifest.contentBytes();
   }
 
-  /** Returns the files whose last bytes are in a range of the whole stream. */
-  List<FileEntry> filesEndingIn(long offset, int bytes) {
+  /** Returns the files that overlap a range of the whole stream. */
+  Collection<FileEntry> filesIn(long offset, int bytes) {
     Long first = byOffset.floorKey(offset);
-    return byOffset.subMap(first == null ? 0 : first, offset + bytes).entrySet().stream()
-        .filter(it -> it.getKey() + it.getValue().bytes() > offset)
-        .filter(it -> it.getKey() + it.getValue().bytes() <= offset + bytes)
-        .map(Map.Entry::getValue)
-        .toList();
+    return offset >= restOffset()
+        ? List.of()
+        : byOffset.subMap(first == null ? 0 : first, offset + bytes).values();
   }
 
   /** Returns the whole stream. Closing it closes {@code file}, and then runs {@code onClose}. */

@@ -1,5 +1,7 @@
 package io.github.multipaxos.log.snapshot;
 
+import static java.util.stream.Collectors.toSet;
+
 import io.github.multipaxos.files.FileEntry;
 import io.github.multipaxos.files.FileSnapshots;
 import io.github.multipaxos.files.Manifest;
@@ -15,6 +17,7 @@ import io.github.multipaxos.spi.ShortageException;
 import io.github.multipaxos.spi.SnapshotStore;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -48,6 +51,9 @@ public final class LinkingSnapshotStore implements SnapshotStore, FileSnapshots 
   /** Snapshots whose form could not be read, so that their ids are unknown. */
   private final Set<SnapshotId> hidden = new HashSet<>();
 
+  /** Snapshots with files that a tool has written in one piece. */
+  private final Set<SnapshotId> unlinked = ConcurrentHashMap.newKeySet();
+
   private @Nullable IncomingFiles incoming;
   private volatile boolean isDamaged;
 
@@ -69,13 +75,52 @@ public final class LinkingSnapshotStore implements SnapshotStore, FileSnapshots 
     for (SnapshotId stored : store.plain.list()) {
       store.load(stored);
     }
+    store.hideSkipped(names);
+    store.resumeTransfer();
     return store;
+  }
+
+  /** Keeps the files of the snapshots whose headers could not be read. */
+  private void hideSkipped(List<String> names) {
+    Set<Long> listed = plain.list().stream().map(SnapshotId::slot).collect(toSet());
+    for (String name : names) {
+      LogFormat.snapshotOf(name).stream()
+          .filter(slot -> !listed.contains(slot))
+          .forEach(slot -> hidden.add(new SnapshotId(slot, 0, 0)));
+    }
+  }
+
+  /** Gives an interrupted transfer its manifest again, from which it finds its position. */
+  private void resumeTransfer() {
+    SnapshotId stored = plain.incompleteDownload().snapshot();
+    if (stored.isNone()) {
+      return;
+    }
+    String name = LogFormat.snapshotName(stored.slot()) + LogFormat.PARTIAL;
+    try {
+      Optional<LinkedSnapshot> found;
+      try (StorageFile file = directory.openFile(name)) {
+        found = LinkedSnapshot.in(file, stored);
+      }
+      if (found.isPresent()) {
+        assemble(
+            found.get().whole(), 0, Bytes.wrap(found.get().manifest().encode(Manifest.Form.WHOLE)));
+      }
+    } catch (IOException e) {
+      LOG.warn(
+          "begins the transfer of a snapshot again file={} cause={}",
+          directory.pathOf(name),
+          e.toString());
+    }
   }
 
   private void load(SnapshotId stored) throws IOException {
     String name = LogFormat.snapshotName(stored.slot());
     try (StorageFile file = plain.openFile(name)) {
       LinkedSnapshot.in(file, stored).ifPresent(it -> linked.put(stored, it));
+      if (LinkedSnapshot.has(file, Manifest.Form.WHOLE)) {
+        unlinked.add(stored);
+      }
     } catch (ShortageException e) {
       throw e;
     } catch (IOException e) {
@@ -114,6 +159,11 @@ public final class LinkingSnapshotStore implements SnapshotStore, FileSnapshots 
     return stored.stream().filter(linked::containsKey).map(linked::get).toList();
   }
 
+  /** Returns the linked snapshot that the state machine's files descend from. */
+  private Optional<LinkedSnapshot> newestComplete() {
+    return listLinked().stream().filter(it -> pool.hasAll(it.manifest())).findFirst();
+  }
+
   private @Nullable LinkedSnapshot find(SnapshotId whole) {
     return listLinked().stream().filter(it -> it.whole().equals(whole)).findAny().orElse(null);
   }
@@ -136,29 +186,32 @@ public final class LinkingSnapshotStore implements SnapshotStore, FileSnapshots 
     LinkedSnapshot previous;
     FilePool.Hold hold;
     synchronized (this) {
-      previous = listLinked().stream().findFirst().orElse(null);
+      previous = newestComplete().orElse(null);
       hold = pool.hold(previous == null ? List.of() : previous.manifest().files());
     }
     try {
       Manifest manifest = exchange.takeFrom(files, previous, hold);
       Set<FileEntry> old = Set.copyOf(previous == null ? List.of() : previous.manifest().files());
       manifest.files().stream().filter(it -> !old.contains(it)).forEach(scrubber::trust);
-      return new LinkedDraft(plain.begin(slot), manifest, hold);
+      return new LinkedDraft(slot, manifest, hold);
     } catch (IOException | RuntimeException e) {
       hold.close();
+      afterDraft(slot);
       throw e;
     }
   }
 
   /** Writes the manifest, and then what it is given. */
   private final class LinkedDraft implements Draft {
+    private final long slot;
     private final Draft draft;
     private final Manifest manifest;
     private final FilePool.Hold hold;
     private boolean hasManifest;
 
-    LinkedDraft(Draft draft, Manifest manifest, FilePool.Hold hold) {
-      this.draft = draft;
+    LinkedDraft(long slot, Manifest manifest, FilePool.Hold hold) throws IOException {
+      this.slot = slot;
+      this.draft = plain.begin(slot);
       this.manifest = manifest;
       this.hold = hold;
     }
@@ -186,7 +239,7 @@ public final class LinkingSnapshotStore implements SnapshotStore, FileSnapshots 
     public void close() throws IOException {
       hold.close();
       try (draft) {
-        collect();
+        afterDraft(slot);
       }
     }
   }
@@ -265,7 +318,7 @@ public final class LinkingSnapshotStore implements SnapshotStore, FileSnapshots 
         exchange.linkInto(files, found.manifest());
       } catch (IOException e) {
         stream.get().close();
-        throw new ShortageException(
+        throw new UncheckedIOException(
             "cannot link the files of a snapshot into " + files + ": " + e, e);
       }
     }
@@ -281,12 +334,12 @@ public final class LinkingSnapshotStore implements SnapshotStore, FileSnapshots 
     }
     byte[] part = new byte[(int) Math.min(maxBytes, snapshot.bytes() - offset)];
     // A peer that finds a file damaged only asks again, so this node has to look.
-    found.filesEndingIn(offset, part.length).forEach(scrubber::suspect);
+    found.filesIn(offset, part.length).forEach(scrubber::suspect);
     try (StorageFile file = plain.openFile(LogFormat.snapshotName(snapshot.slot()))) {
       int count = found.read(directory, file, ByteBuffer.wrap(part), offset);
       return count == part.length ? Optional.of(Bytes.wrap(part)) : Optional.empty();
     } catch (NoSuchFileException e) {
-      found.manifest().files().forEach(scrubber::suspect);
+
       return Optional.empty();
     }
   }
@@ -298,7 +351,7 @@ public final class LinkingSnapshotStore implements SnapshotStore, FileSnapshots 
     incoming = null; // unless the part is stored
     if (transfer == null || !transfer.snapshot().equals(snapshot)) {
       LinkedSnapshot found = find(snapshot);
-      if (found != null && found.manifest().files().stream().allMatch(pool::has)) {
+      if (found != null && pool.hasAll(found.manifest())) {
         return snapshot.bytes();
       }
       if (offset != 0 || !IncomingFiles.begins(part) || plain.list().contains(snapshot)) {
@@ -320,7 +373,7 @@ public final class LinkingSnapshotStore implements SnapshotStore, FileSnapshots 
     if (bytes > 0 && bytes < snapshot.bytes()) {
       incoming = transfer;
       if (!hadManifest && transfer.linked().isPresent()) {
-        collect(); // what only an earlier transfer needed
+        deleteUnneededFiles(); // what only an earlier transfer needed
       }
     }
     return bytes;
@@ -328,42 +381,43 @@ public final class LinkingSnapshotStore implements SnapshotStore, FileSnapshots 
 
   @Override
   public synchronized PartialSnapshot incompleteDownload() {
-    if (incoming != null) {
-      return new PartialSnapshot(incoming.snapshot(), incoming.position());
-    }
-    PartialSnapshot partial = plain.incompleteDownload();
-    if (partial.snapshot().isNone()) {
-      return partial;
-    }
-    String name = LogFormat.snapshotName(partial.snapshot().slot()) + LogFormat.PARTIAL;
-    try (StorageFile file = directory.openFile(name)) {
-      // From the first part, the transfer finds out which files are there.
-      return LinkedSnapshot.in(file, partial.snapshot())
-          .map(it -> new PartialSnapshot(it.whole(), 0))
-          .orElse(partial);
-    } catch (IOException e) {
-      return PartialSnapshot.NONE;
-    }
+    return incoming == null
+        ? plain.incompleteDownload()
+        : new PartialSnapshot(incoming.snapshot(), incoming.position());
   }
 
   @Override
   public synchronized void remove(SnapshotId snapshot) throws IOException {
     LinkedSnapshot found = find(snapshot);
     plain.remove(found == null ? snapshot : found.stored());
-    collect();
+    if (!plain
+        .list()
+        .isEmpty()) { // otherwise the files of the lost snapshot shorten the next transfer
+      deleteUnneededFiles();
+    }
+  }
+
+  /** Cleans up after an attempt to take a snapshot, whether it has succeeded or not. */
+  private synchronized void afterDraft(long slot) throws IOException {
+    if (incoming != null && incoming.snapshot().slot() <= slot) {
+      incoming = null; // the node has caught up without it
+    }
+    deleteUnneededFiles();
   }
 
   /** Deletes the files that no snapshot and no transfer needs. */
-  private synchronized void collect() throws IOException {
-    List<LinkedSnapshot> users = new ArrayList<>(listLinked());
-    long newest = plain.list().stream().mapToLong(SnapshotId::slot).max().orElse(0);
-    if (incoming != null && incoming.snapshot().slot() < newest) {
-      incoming = null; // the node has caught up without it
-    } else if (incoming != null) {
-      incoming.linked().ifPresent(users::add);
-    }
-    // Without a snapshot, the files are those of a lost one, and shorten the next transfer.
-    if ((newest > 0 || !users.isEmpty()) && hidden.stream().allMatch(it -> it.slot() < newest)) {
+  private synchronized void deleteUnneededFiles() throws IOException {
+    long newest =
+        plain.list().stream()
+            .filter(it -> !hidden.contains(it))
+            .mapToLong(SnapshotId::slot)
+            .max()
+            .orElse(0);
+    if (hidden.stream().allMatch(it -> it.slot() <= newest)) {
+      List<LinkedSnapshot> users = new ArrayList<>(listLinked());
+      if (incoming != null) {
+        incoming.linked().ifPresent(users::add);
+      }
       List<FileEntry> needed = filesOf(users);
       pool.retain(needed);
       scrubber.retain(needed);
@@ -381,7 +435,7 @@ public final class LinkingSnapshotStore implements SnapshotStore, FileSnapshots 
         return found.stored().bytes();
       }
     }
-    return snapshot.bytes();
+    return unlinked.contains(snapshot) ? 0 : snapshot.bytes();
   }
 
   @Override
@@ -404,8 +458,7 @@ public final class LinkingSnapshotStore implements SnapshotStore, FileSnapshots 
 
   private synchronized Optional<String> onDamage(FileScrubber.Damage damage) {
     boolean isInUse =
-        listLinked().stream()
-            .limit(1)
+        newestComplete().stream()
             .flatMap(it -> it.manifest().files().stream())
             .anyMatch(it -> it.hash().equals(damage.file().hash()));
     isDamaged |= isInUse;

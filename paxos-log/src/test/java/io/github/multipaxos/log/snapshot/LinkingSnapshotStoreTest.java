@@ -14,6 +14,7 @@ import io.github.multipaxos.log.format.DataDirectoryFiles;
 import io.github.multipaxos.log.memory.SimulatedDirectory;
 import io.github.multipaxos.model.Bytes;
 import io.github.multipaxos.model.ClusterId;
+import io.github.multipaxos.model.PartialSnapshot;
 import io.github.multipaxos.model.SnapshotId;
 import io.github.multipaxos.spi.SnapshotStore;
 import java.io.IOException;
@@ -85,7 +86,9 @@ class LinkingSnapshotStoreTest {
   private long fetch(SnapshotId id, SnapshotStore to, int partBytes, long limit)
       throws IOException {
     long sent = 0;
-    for (long offset = 0; offset < id.bytes() && sent < limit; ) {
+    PartialSnapshot partial = to.incompleteDownload();
+    long offset = partial.snapshot().equals(id) ? partial.bytes() : 0;
+    while (offset < id.bytes() && sent < limit) {
       Bytes part = store.read(id, offset, partBytes).orElseThrow();
       sent += part.size();
       offset = to.assemble(id, offset, part);
@@ -225,7 +228,7 @@ class LinkingSnapshotStoreTest {
     SnapshotId first = take(store, 5);
     fetch(first, open(peerDirectory), 100, 6000);
     LinkingSnapshotStore peer = open(peerDirectory);
-    assertThat(peer.incompleteDownload().snapshot()).isEqualTo(first);
+    assertThat(peer.incompleteDownload()).isEqualTo(new PartialSnapshot(first, 6000));
     SnapshotId second = take(store, 9);
 
     assertThat(fetch(second, peer)).isLessThan(second.bytes() - 5500);
@@ -271,6 +274,31 @@ class LinkingSnapshotStoreTest {
     assertThat(fetch(id, peer)).isBetween(3000L, 4000L);
 
     assertHasLiveFiles(peer, id);
+  }
+
+  @Test
+  void aDamagedSnapshotDoesNotKeepAnOlderOneFromArriving() throws IOException {
+    StorageDirectory peerDirectory = disk("peer");
+    take(open(peerDirectory), 9);
+    Files.delete(Path.of(peerDirectory.pathOf(pooledFile("a").getFileName().toString())));
+    Files.delete(live.resolve("a"));
+    add("c", 900);
+    SnapshotId older = take(store, 5);
+    LinkingSnapshotStore peer = open(peerDirectory);
+
+    fetch(older, peer);
+
+    assertHasLiveFiles(peer, older);
+  }
+
+  @Test
+  void aSnapshotThatFailsLeavesNoFiles() throws IOException {
+    Path work = store.newWorkDirectory();
+    Files.createLink(work.resolve("a"), live.resolve("a"));
+
+    store.begin(5, work).close();
+
+    assertThat(pooled(directory)).isEmpty();
   }
 
   @Test
