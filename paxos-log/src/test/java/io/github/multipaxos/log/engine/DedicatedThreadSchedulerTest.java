@@ -6,10 +6,13 @@ import static org.awaitility.Awaitility.await;
 import io.github.multipaxos.log.file.LogScheduler;
 import java.time.Duration;
 import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 class DedicatedThreadSchedulerTest {
@@ -18,6 +21,7 @@ class DedicatedThreadSchedulerTest {
       new DedicatedThreadScheduler(Duration.ofMillis(1));
   private final Queue<Runnable> waiting = new ConcurrentLinkedQueue<>();
   private final Queue<Thread> turned = new ConcurrentLinkedQueue<>();
+  private final CompletableFuture<Thread> firstTurn = new CompletableFuture<>();
   private final AtomicInteger idled = new AtomicInteger();
   private final AtomicInteger overlapping = new AtomicInteger();
 
@@ -25,6 +29,7 @@ class DedicatedThreadSchedulerTest {
       new LogScheduler.Work() {
         @Override
         public boolean writePending() {
+          firstTurn.complete(Thread.currentThread());
           assertThat(overlapping.incrementAndGet()).isEqualTo(1);
           Runnable next = waiting.poll();
           if (next != null) {
@@ -43,6 +48,14 @@ class DedicatedThreadSchedulerTest {
         }
       };
 
+  /** The log's thread takes a turn when it starts, which must not meet the work of a test. */
+  @BeforeEach
+  void start() {
+    threads.start("log", work);
+    Thread writer = firstTurn.join();
+    await().pollDelay(Duration.ZERO).until(() -> threads.equals(LockSupport.getBlocker(writer)));
+  }
+
   @AfterEach
   void stop() {
     threads.stop();
@@ -50,7 +63,6 @@ class DedicatedThreadSchedulerTest {
 
   @Test
   void givesATurnAtOnceOnTheThreadThatAsksForIt() {
-    threads.start("log", work);
     waiting.add(() -> {});
 
     threads.writeNow();
@@ -60,7 +72,6 @@ class DedicatedThreadSchedulerTest {
 
   @Test
   void tellsOfIdlenessAfterATurnThatAnotherThreadHasGiven() {
-    threads.start("log", work);
     waiting.add(() -> {});
 
     threads.writeNow();
@@ -71,7 +82,6 @@ class DedicatedThreadSchedulerTest {
   /** A running write continues, and the log's own thread does the next one. */
   @Test
   void givesNoTurnBesideAnother() throws InterruptedException {
-    threads.start("log", work);
     CountDownLatch isUnderWay = new CountDownLatch(1);
     CountDownLatch mayEnd = new CountDownLatch(1);
     waiting.add(
@@ -93,7 +103,6 @@ class DedicatedThreadSchedulerTest {
 
   @Test
   void aTurnAskedForWithinATurnComesAfterIt() {
-    threads.start("log", work);
     waiting.add(
         () -> {
           waiting.add(() -> {});
@@ -108,7 +117,6 @@ class DedicatedThreadSchedulerTest {
   /** An interrupt would close the file that is being written. */
   @Test
   void anInterruptedThreadGivesNoTurn() {
-    threads.start("log", work);
     waiting.add(() -> {});
 
     Thread.currentThread().interrupt();
