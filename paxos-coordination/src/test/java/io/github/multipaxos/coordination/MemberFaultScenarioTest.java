@@ -11,7 +11,7 @@ import io.github.multipaxos.Codec;
 import io.github.multipaxos.coordination.Site.Mode;
 import io.github.multipaxos.log.FileLog;
 import io.github.multipaxos.log.tool.FileCommands;
-import io.github.multipaxos.model.NodeId;
+import io.github.multipaxos.session.OwningSessions;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -31,25 +31,34 @@ class MemberFaultScenarioTest {
 
   @ParameterizedTest
   @EnumSource
-  void changesOfLeaderDoNotKeepADeadHolderAlive(Mode mode) {
+  void changesOfLeaderDoNotKeepADeadHolderAlive(Mode mode) throws Exception {
     try (Site site = Site.start(mode)) {
-      Coordination holder = site.client(3, TTL);
-      acquire(holder, "a");
-      var next = site.client(1).lock("a").acquire(LONG);
-      site.cutOff(holder);
+      Duration ttl = Duration.ofMinutes(1);
+      Coordination holder = site.client(3, ttl);
+      Coordination waiter = site.client(1);
+      long token = acquire(holder, "a").token();
+      var next = waiter.lock("a").acquire(LONG);
+      site.moveLeadershipTo(3);
 
-      int transfers = 0;
-      for (; !next.isDone() && transfers < 12; transfers++) {
-        int from = site.node(1).status().leader().map(NodeId::value).orElse(1);
-        site.node(from)
-            .transferLeadership(NodeId.of(from == 1 ? 2 : 1))
-            .exceptionally(e -> null)
-            .join();
-        pass(Duration.ofSeconds(1));
+      site.cutOff(holder);
+      int terms = 0;
+      for (; terms < 12 && waiter.isHeld(token).join(); terms++) {
+        site.moveLeadershipTo(1 + terms % 2);
+        age(site, waiter, ttl.dividedBy(4));
       }
 
-      assertThat(next).isCompleted();
-      assertThat(transfers).isGreaterThan(1);
+      assertThat(terms).as("terms of a quarter of the time to live each").isBetween(2, 11);
+      assertThat(next.get(60, SECONDS)).isPresent();
+    }
+  }
+
+  /** Ages all sessions without waiting, in steps that are small enough to count in full. */
+  private static void age(Site site, Coordination client, Duration time) {
+    Duration step = Duration.ofMillis(OwningSessions.MAX_STEP_MILLIS);
+    for (long left = time.dividedBy(step); left > 0; left--) {
+      site.stepClocks(step);
+      client.locks("").join(); // its round of heartbeats tells the leader of the step
+      client.reserveIds(1).join();
     }
   }
 

@@ -212,6 +212,19 @@ final class Site implements AutoCloseable {
         .get(0);
   }
 
+  /** Returns when a member leads, whichever led before and whatever elections come between. */
+  void moveLeadershipTo(int target) {
+    eventually()
+        .until(
+            () -> {
+              for (int id : members.keySet()) {
+                // Not awaited: on a leader that is cut off, the request lasts until its timeout.
+                var unused = node(id).transferLeadership(NodeId.of(target));
+              }
+              return node(target).status().role() == Role.LEADER;
+            });
+  }
+
   Coordination client(int home) {
     return client(home, LONG);
   }
