@@ -2,6 +2,7 @@ package io.github.multipaxos.coordination;
 
 import static io.github.multipaxos.coordination.Site.LONG;
 import static io.github.multipaxos.coordination.Site.acquire;
+import static io.github.multipaxos.coordination.Site.awaitSession;
 import static io.github.multipaxos.coordination.Site.awaitWaiting;
 import static io.github.multipaxos.coordination.Site.eventually;
 import static java.util.concurrent.TimeUnit.SECONDS;
@@ -35,7 +36,12 @@ import org.junit.jupiter.params.provider.EnumSource;
 /** What happens to locks when their clients fail. Each case has been a bug of another system. */
 class ClientFaultScenarioTest {
 
-  private static final Duration SHORT = Duration.ofSeconds(1);
+  /** Soon gives up a session that is cut off, but not one that a busy machine renews late. */
+  private static final ClientOptions IMPATIENT =
+      ClientOptions.defaults()
+          .withTtl(Duration.ofSeconds(6))
+          .withGrace(Duration.ofSeconds(1))
+          .withTimeout(LONG);
 
   /** Holds up the timers of all clients, so that none renews its session or notices the time. */
   private static CompletableFuture<Void> freezeTimers() {
@@ -63,12 +69,12 @@ class ClientFaultScenarioTest {
       Permit held = acquire(holder, "a");
       var expiring = waiter.lock("a").acquire(LONG);
       awaitWaiting(next, "a", 1);
-      holder.reserveIds(1).join(); // so that the holder does not expire before the waiter
       var following = next.lock("a").acquire(LONG);
       awaitWaiting(next, "a", 2);
 
       CompletableFuture<Void> thaw = freezeTimers();
       try {
+        var unused = holder.reserveIds(1); // the last renewal, so that the waiter expires first
         assertThat(following.get(60, SECONDS).orElseThrow().token()).isGreaterThan(held.token());
         assertThat(held.isValid()).isFalse();
       } finally {
@@ -158,8 +164,7 @@ class ClientFaultScenarioTest {
   @EnumSource
   void aLeaderThatIsCutOffStopsFirstAndNeverResumesItsTerm(Mode mode) throws Exception {
     try (Site site = Site.start(mode)) {
-      Coordination first =
-          site.client(3, ClientOptions.defaults().withTtl(Duration.ofSeconds(3)).withGrace(SHORT));
+      Coordination first = site.client(3, IMPATIENT);
       Coordination second = site.client(1);
       BlockingQueue<Grant> terms = new LinkedBlockingQueue<>();
       CountDownLatch interrupted = new CountDownLatch(1);
@@ -256,13 +261,12 @@ class ClientFaultScenarioTest {
   @SuppressWarnings("LockNotBeforeTry")
   void aLostFencedLockThrowsUntilItIsUnlocked() {
     try (Site site = Site.start(Mode.REMOTE)) {
-      Coordination client =
-          site.client(1, ClientOptions.defaults().withTtl(Duration.ofSeconds(2)).withGrace(SHORT));
+      Coordination client = site.client(1, IMPATIENT);
+      var session = awaitSession(client);
       FencedLock lock = client.lock("a").asLock();
       lock.lock();
       lock.lock();
       long token = lock.token();
-      var session = client.client().session();
 
       site.cutOff(client);
       eventually().until(() -> session.status() == SessionStatus.ENDED);
@@ -273,7 +277,8 @@ class ClientFaultScenarioTest {
       assertThatThrownBy(lock::unlock).hasMessageContaining("was lost");
       assertThatThrownBy(lock::unlock).hasMessageContaining("was lost");
       assertThatThrownBy(lock::unlock).hasMessageContaining("has not locked");
-      eventually().ignoreException(RejectedException.class).pollInSameThread().until(lock::tryLock);
+      awaitSession(client);
+      lock.lock();
       assertThat(lock.token()).isGreaterThan(token);
     }
   }

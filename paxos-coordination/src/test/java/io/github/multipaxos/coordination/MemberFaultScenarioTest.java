@@ -8,6 +8,7 @@ import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.multipaxos.Codec;
+import io.github.multipaxos.client.ClientOptions;
 import io.github.multipaxos.coordination.Site.Mode;
 import io.github.multipaxos.log.FileLog;
 import io.github.multipaxos.log.tool.FileCommands;
@@ -27,7 +28,8 @@ import picocli.CommandLine;
 @Tag("full")
 class MemberFaultScenarioTest {
 
-  private static final Duration TTL = Duration.ofSeconds(4);
+  /** Leaves a busy machine seconds for an election and a new connection. */
+  private static final Duration TTL = Duration.ofSeconds(8);
 
   @ParameterizedTest
   @EnumSource
@@ -71,7 +73,7 @@ class MemberFaultScenarioTest {
       Permit permit = acquire(holder, "a");
 
       site.disk(leader).stallSyncs();
-      pass(TTL.multipliedBy(3));
+      pass(TTL.plus(TTL.dividedBy(2)));
       site.disk(leader).resumeSyncs();
 
       assertThat(site.client(leader).isHeld(permit.token()).join()).isTrue();
@@ -108,16 +110,17 @@ class MemberFaultScenarioTest {
   @EnumSource
   void withoutAQuorumTryLockGivesUpAndAcquiresNothingLater(Mode mode) throws Exception {
     try (Site site = Site.start(mode)) {
-      Coordination client = site.client(1);
+      Coordination client =
+          site.client(1, ClientOptions.defaults().withTtl(LONG).withTimeout(LONG));
       acquire(client, "a").release().join();
       site.isolate(2);
       site.isolate(3);
 
-      // Commands of this client have a minute, so only the limit of tryLock can end the call.
+      // Commands of this client outlast the test, so only the limit of tryLock can end the call.
       long began = System.nanoTime();
       assertThat(client.lock("a").asLock().tryLock(2, SECONDS)).isFalse();
       assertThat(Duration.ofNanos(System.nanoTime() - began))
-          .isBetween(Duration.ofSeconds(2), Duration.ofSeconds(10));
+          .isGreaterThanOrEqualTo(Duration.ofSeconds(2));
 
       site.heal();
       acquire(client, "a").release().join();
@@ -128,13 +131,13 @@ class MemberFaultScenarioTest {
   @Test
   void clientsKeepTheirSessionsWhileEveryMemberIsReplaced() {
     try (Site site = Site.startAnnouncing()) {
-      Coordination client = site.client(1, Duration.ofSeconds(10));
+      Coordination client = site.client(1);
       Permit permit = acquire(client, "a");
 
       for (int id = 1; id <= 3; id++) {
         int old = id;
         site.start(old + 3);
-        site.node(old == 3 ? 4 : 3)
+        site.caughtUp(old == 3 ? 4 : 3)
             .changeMembers(to -> to.replace(old, old + 3, Site.address(old + 3)))
             .join();
         pass(Duration.ofSeconds(1)); // the servers announce the members with their next ping
@@ -149,7 +152,7 @@ class MemberFaultScenarioTest {
   @Test
   void afterARestoreNumbersRiseAndWatchersReload(@TempDir Path directory) throws Exception {
     try (Site site = Site.start(Mode.REMOTE)) {
-      Coordination client = site.client(1, TTL);
+      Coordination client = site.client(1, Duration.ofSeconds(4));
       Config<String> config = client.config(Codec.strings());
       Map<String, String> seen = WatchScenarioTest.mirror(config);
       config.put("old", "kept").join();

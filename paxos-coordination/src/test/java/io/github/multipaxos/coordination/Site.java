@@ -2,9 +2,12 @@ package io.github.multipaxos.coordination;
 
 import static org.awaitility.Awaitility.await;
 
+import io.github.multipaxos.Consistency;
 import io.github.multipaxos.PaxosConfig;
 import io.github.multipaxos.PaxosNode;
 import io.github.multipaxos.client.ClientOptions;
+import io.github.multipaxos.client.ClientSession;
+import io.github.multipaxos.client.SessionStatus;
 import io.github.multipaxos.client.member.Authorizer;
 import io.github.multipaxos.client.member.ClientServer;
 import io.github.multipaxos.client.member.Endpoint;
@@ -135,6 +138,12 @@ final class Site implements AutoCloseable {
     return client.lock(name).acquire(LONG).join().orElseThrow();
   }
 
+  /** Opens the session of a client whose grace period may be too short for the first attempt. */
+  static ClientSession<?, ?> awaitSession(Coordination client) {
+    return eventually()
+        .until(() -> client.client().session(), it -> it.status() == SessionStatus.SAFE);
+  }
+
   static void awaitWaiting(Coordination client, String name, int count) {
     eventually()
         .until(() -> client.locks(name).join().stream().anyMatch(it -> it.waiterCount() == count));
@@ -195,6 +204,12 @@ final class Site implements AutoCloseable {
 
   PaxosNode<?, ?> node(int id) {
     return members.get(id).node();
+  }
+
+  /** Returns a member's node when it has applied all that was answered before. */
+  PaxosNode<?, ?> caughtUp(int id) {
+    node(id).read(Consistency.LINEARIZABLE, at -> true).join();
+    return node(id);
   }
 
   MemoryDisk disk(int id) {

@@ -60,8 +60,8 @@ class WatchScenarioTest {
       config.delete("gone").join();
       for (int round = 0; round < 3; round++) {
         config.put("new", "" + round).join();
-        site.node(1).snapshot().join();
-        site.node(2).snapshot().join();
+        site.caughtUp(1).snapshot().join();
+        site.caughtUp(2).snapshot().join();
       }
       if (mode == Mode.REMOTE) { // or the watch would resume on a member that has the events
         for (int id = 1; id <= 2; id++) {
