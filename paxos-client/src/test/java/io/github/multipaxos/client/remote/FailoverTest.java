@@ -73,7 +73,10 @@ class FailoverTest {
   @Tag("full")
   void leavesASilentServer() throws Exception {
     var member = site.single();
-    Relay relay = site.own(new Relay(site.serve(member).port()));
+    int port = Loopback.freePort();
+    Relay relay = site.own(new Relay(port));
+    // Or it would announce its own port, on which it is not silent.
+    site.own(Site.server(member).port(port).clientAddresses("1=127.0.0.1:" + relay.port()).start());
     ClientServer second = site.serve(member);
     var client = site.own(Site.to(relay.port(), second.port()).stayWithFirstSeed().start());
     get(client.exec("add"));
@@ -81,7 +84,7 @@ class FailoverTest {
     relay.swallowsReplies = true;
 
     assertThat(get(client.exec("add"))).isEqualTo("2");
-    assertThat(second.connections()).isEqualTo(1);
+    until(() -> second.connections() == 1);
   }
 
   @Test
@@ -169,11 +172,13 @@ class FailoverTest {
     long added = 0;
 
     for (int target : List.of(2, 3)) {
-      int leader = Integer.parseInt(leader(members.get(0)));
-      if (leader != target) {
-        get(members.get(leader - 1).node().transferLeadership(NodeId.of(target)));
-      }
-      until(() -> leader(members.get(0)).equals("" + target) && where(mover).equals("" + target));
+      until(
+          () -> {
+            for (var member : members) { // only the leader accepts, whichever that is by now
+              var unused = member.node().transferLeadership(NodeId.of(target));
+            }
+            return leader(members.get(0)).equals("" + target) && where(mover).equals("" + target);
+          });
       get(mover.exec("add"));
       assertThat(watcher.events()).containsExactly("" + ++added);
       until(
@@ -242,9 +247,7 @@ class FailoverTest {
   @Tag("full")
   void anotherClusterEndsTheSessionAndTheWatches() throws Exception {
     var member = site.single();
-    until(() -> member.node().status().members().clusterId() != 0);
     var other = site.single();
-    until(() -> other.node().status().members().clusterId() != 0);
     ClientServer before = site.serve(member);
     var client = site.client(before);
     get(client.exec("add"));

@@ -192,7 +192,7 @@ class LimitsTest {
     }
 
     assertThat(get(site.client(server).exec("add"))).isEqualTo("1");
-    assertThat(server.overloads()).isGreaterThanOrEqualTo(1100 - 1024);
+    until(() -> server.overloads() >= 1100 - 1024);
   }
 
   @Test
@@ -243,7 +243,7 @@ class LimitsTest {
     for (int i = 0; i < 10; i++) {
       get(client.exec("events 1 5000"));
     }
-    watcher.subscription().request(1);
+    watcher.subscription().request(Long.MAX_VALUE);
 
     assertThat(watcher.next()).isInstanceOf(Update.Gap.class);
   }

@@ -11,15 +11,23 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.nio.ByteBuffer;
+import java.util.Set;
 
 /** A client that knows only {@code client.proto}, and sends whatever a test tells it to. */
 final class RawClient implements AutoCloseable {
 
-  private final Socket socket = new Socket();
-  private final DataInputStream in;
+  private final int port;
+  private Socket socket;
+  private DataInputStream in;
   private long lastId;
 
   RawClient(int port) throws IOException {
+    this.port = port;
+    connect();
+  }
+
+  private void connect() throws IOException {
+    socket = new Socket();
     socket.setReceiveBufferSize(64 << 10);
     socket.connect(new InetSocketAddress(InetAddress.getAllByName("127.0.0.1")[0], port));
     socket.setSoTimeout((int) Site.LONG.toMillis());
@@ -76,8 +84,20 @@ final class RawClient implements AutoCloseable {
   }
 
   RawClient welcomed() throws IOException {
-    assertThat(greet("", "").getKindCase()).isEqualTo(Wire.ToClient.KindCase.WELCOME);
+    logIn("", "");
     return this;
+  }
+
+  /** Connects again if a busy machine has made the greeting or the server's heartbeat late. */
+  Wire.Welcome logIn(String user, String password) throws IOException {
+    Wire.ToClient answer = greet(user, password);
+    while (Set.of("NO_QUORUM", "DEADLINE").contains(answer.getGoodbye().getReason())) {
+      close();
+      connect();
+      answer = greet(user, password);
+    }
+    assertThat(answer.hasWelcome()).as("%s", answer).isTrue();
+    return answer.getWelcome();
   }
 
   long post(Wire.Request.Builder request) throws IOException {

@@ -55,7 +55,7 @@ class RemoteClientTest {
       assertThat(get(client.query(level, "get", Site.LONG)).value()).isEqualTo("1");
     }
     assertThat(watcher.events()).containsExactly("1");
-    assertThat(List.of(server.connections(), server.watches())).containsExactly(1, 1);
+    until(() -> server.connections() == 1 && server.watches() == 1);
 
     watcher.subscription().cancel();
     until(() -> server.watches() == 0);
@@ -80,7 +80,9 @@ class RemoteClientTest {
   /** Clients in other languages have these bytes built in. */
   @Test
   void understandsFramesOfVersionOne() throws Exception {
-    RawClient client = site.raw(site.serve(site.single()));
+    ClientServer server = site.serve(site.single());
+    site.raw(server).welcomed(); // the server has found its quorum
+    RawClient client = site.raw(server);
 
     client.write(RawClient.framed(HexFormat.of().parseHex("0a090801120574616c6c79")));
     assertThat(client.next().getWelcome().getVersion()).isEqualTo(1);

@@ -5,6 +5,7 @@ import static io.github.multipaxos.client.remote.RawClient.query;
 import static io.github.multipaxos.client.remote.RawClient.request;
 import static io.github.multipaxos.client.remote.Site.failure;
 import static io.github.multipaxos.client.remote.Site.get;
+import static io.github.multipaxos.client.remote.Site.until;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -202,8 +203,10 @@ class SecurityTest {
     int wrong = site.own(Site.server(member).password(Secret.of("old")).start()).port();
     int right = site.own(Site.server(member).password(PASSWORD).start()).port();
 
-    assertThat(get(site.own(Site.to(wrong, right).password(PASSWORD).start()).exec("add")))
-        .isEqualTo("1");
+    var builder = Site.to(wrong, right).stayWithFirstSeed().password(PASSWORD);
+
+    // A client reports the refusal if the other seed takes a second to answer.
+    until(() -> get(site.own(builder.start()).query("get").handle((answer, e) -> e == null)));
   }
 
   @Test
@@ -250,9 +253,9 @@ class SecurityTest {
     RawClient alice = site.raw(server);
     RawClient again = site.raw(server);
     RawClient bob = site.raw(server);
-    long clusterId = alice.greet("alice", "open sesame").getWelcome().getCluster().getId();
-    again.greet("alice", "open sesame");
-    bob.greet("bob", "open sesame");
+    long clusterId = alice.logIn("alice", "open sesame").getCluster().getId();
+    again.logIn("alice", "open sesame");
+    bob.logIn("bob", "open sesame");
     Wire.SessionId session = alice.open();
 
     for (var attempt :

@@ -3,6 +3,7 @@ package io.github.multipaxos.client.remote;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import io.github.multipaxos.PaxosConfig;
 import io.github.multipaxos.PaxosNode;
 import io.github.multipaxos.client.ClientOptions;
 import io.github.multipaxos.client.PaxosClient;
@@ -65,6 +66,7 @@ final class Site implements AutoCloseable {
             node ->
                 options.accept(
                     node.self(id)
+                        .config(PaxosConfig.builder().operationTimeout(LONG).build())
                         .log(MemoryLog.threaded(new MemoryDisk()))
                         .transport(new Founding()))));
   }
@@ -77,6 +79,8 @@ final class Site implements AutoCloseable {
     }
     for (var member : all) {
       get(member.node().whenReady());
+      // Drawing the id is a change of the members, which must not meet what the test does.
+      until(() -> member.node().status().members().clusterId() != 0);
     }
     return all;
   }
@@ -99,7 +103,7 @@ final class Site implements AutoCloseable {
             IntStream.of(ports)
                 .mapToObj(port -> "127.0.0.1:" + port)
                 .collect(Collectors.joining(",")))
-        .options(ClientOptions.defaults().withTimeout(LONG));
+        .options(ClientOptions.defaults().withTimeout(LONG).withTtl(LONG.multipliedBy(2)));
   }
 
   PaxosClient<String, String, String> client(ClientServer server) {
@@ -116,7 +120,11 @@ final class Site implements AutoCloseable {
   }
 
   static void until(Callable<Boolean> condition) {
-    await().atMost(LONG).pollInterval(Duration.ofMillis(10)).until(condition);
+    await()
+        .atMost(LONG)
+        .pollDelay(Duration.ZERO)
+        .pollInterval(Duration.ofMillis(10))
+        .until(condition);
   }
 
   static <T> T get(CompletableFuture<T> future) throws Exception {
