@@ -73,6 +73,7 @@ class AutoConfigurationTest {
             "paxos.data=" + data,
             "paxos.segment-bytes=1m",
             "paxos.election-timeout=300ms",
+            "paxos.client.ttl=1m",
             "paxos.client.timeout=1m")
         .withPropertyValues(properties);
   }

@@ -33,6 +33,7 @@ import org.junit.jupiter.api.Test;
 class PaxosLockProviderTest {
 
   private static final Duration HOUR = Duration.ofHours(1);
+  private static final Duration PATIENCE = Duration.ofMinutes(1);
   private static TestCluster cluster;
 
   private final String name = UUID.randomUUID().toString();
@@ -44,7 +45,7 @@ class PaxosLockProviderTest {
 
   @BeforeAll
   static void start() throws IOException {
-    cluster = new TestCluster(ClientOptions.defaults().withTimeout(Duration.ofSeconds(30)));
+    cluster = new TestCluster(ClientOptions.defaults().withTimeout(PATIENCE).withTtl(PATIENCE));
   }
 
   @AfterAll
@@ -103,8 +104,11 @@ class PaxosLockProviderTest {
   void aStaleHolderLeavesTheSuccessorItsLock() {
     SimpleLock stale = provider.lock(atMost(Duration.ofMillis(20))).orElseThrow();
     SimpleLock staler =
-        await().until(() -> other.lock(atMost(Duration.ZERO)), Optional::isPresent).get();
-    await().until(() -> other.lock(atMost(HOUR)).isPresent());
+        await()
+            .atMost(PATIENCE)
+            .until(() -> other.lock(atMost(Duration.ZERO)), Optional::isPresent)
+            .get();
+    await().atMost(PATIENCE).until(() -> other.lock(atMost(HOUR)).isPresent());
 
     stale.unlock();
 

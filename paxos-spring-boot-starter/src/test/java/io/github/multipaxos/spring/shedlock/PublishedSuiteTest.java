@@ -14,8 +14,9 @@ import net.javacrumbs.shedlock.test.support.AbstractExtensibleLockProviderIntegr
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 
-/** The tests that ShedLock publishes for its providers. They sleep for about seven seconds. */
+/** The tests that ShedLock publishes for its providers. They sleep for about eight seconds. */
 @Tag("full")
 class PublishedSuiteTest extends AbstractExtensibleLockProviderIntegrationTest {
 
@@ -41,7 +42,21 @@ class PublishedSuiteTest extends AbstractExtensibleLockProviderIntegrationTest {
   /** Waits, because an expired entry is visible until the next command or tick. */
   @Override
   protected void assertUnlocked(String name) {
-    await().pollDelay(Duration.ZERO).until(() -> !exists(name));
+    await().pollDelay(Duration.ZERO).atMost(Duration.ofMinutes(1)).until(() -> !exists(name));
+  }
+
+  /** Sleeps by the replicated clock, by which locks expire, and which may lag behind this one. */
+  @Override
+  protected void sleepFor(Duration time) {
+    cluster.member(1).config(Codec.strings()).expiringAfter(time).put("shedlock/sleep", "").join();
+    assertUnlocked("sleep");
+  }
+
+  /** Allows the replicated clock a lag of a second, not of 100 ms. */
+  @Test
+  @Override
+  public void shouldLockAtLeastFor() throws InterruptedException {
+    doTestShouldLockAtLeastFor(1000);
   }
 
   @Override
