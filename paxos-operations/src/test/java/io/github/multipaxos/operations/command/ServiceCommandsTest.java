@@ -53,13 +53,14 @@ class ServiceCommandsTest {
   static void start(@TempDir Path data) throws IOException {
     cluster =
         Coordination.start(
-            ClientOptions.defaults().withTimeout(MAX_WAIT),
+            ClientOptions.defaults().withTimeout(MAX_WAIT).withTtl(MAX_WAIT),
             node ->
                 node.self(1)
                     .members(Loopback.members(1))
                     .config(QUICK)
                     .log(FileLog.in(data, FileLogOptions.DEFAULT.withSegmentBytes(1 << 20)))
                     .transport(NettyTransport.create()));
+    cluster.endpoint().orElseThrow().node().whenReady().join();
     server = ClientServer.builder(cluster.endpoint().orElseThrow()).port(0).start();
   }
 
@@ -72,6 +73,7 @@ class ServiceCommandsTest {
   private Object[] words(String line, Object... command) {
     List<Object> words = new ArrayList<>(List.of(line.split(" ", -1)));
     words.add("--servers=127.0.0.1:" + server.port());
+    words.add("--timeout=1m");
     if (command.length > 0) {
       words.add("--");
       words.addAll(List.of(command));
@@ -110,7 +112,14 @@ class ServiceCommandsTest {
     var waiter =
         inBackground(
             () ->
-                other.run(words("lock billing --owner bob", "sh", "-c", script, file, "@" + file)));
+                other.run(
+                    words(
+                        "lock billing --owner bob --ttl 1h",
+                        "sh",
+                        "-c",
+                        script,
+                        file,
+                        "@" + file)));
     eventually(() -> run("locks") == 0 && terminal.out().contains("bob"));
     assertThat(terminal.out())
         .containsPattern("billing +holds +alice +" + first.token() + " .*\nbilling +waits +bob +-");
@@ -123,7 +132,7 @@ class ServiceCommandsTest {
     String[] seen = Files.readString(file).strip().split(" ", -1);
     assertThat(Long.parseLong(seen[0])).isGreaterThan(first.token());
     assertThat(seen).endsWith("billing", "@" + file);
-    assertThat(cluster.locks("billing").join()).isEmpty();
+    eventually(() -> cluster.locks("billing").join().isEmpty());
   }
 
   @Test
@@ -138,8 +147,8 @@ class ServiceCommandsTest {
 
   @Test
   void tellsItsOwnFailuresApart() throws IOException {
-    assertThat(run("lock a", directory.resolve("missing"))).isEqualTo(127);
-    assertThat(run("lock a", Files.createFile(directory.resolve("text")))).isEqualTo(126);
+    assertThat(run("lock a --ttl 1h", directory.resolve("missing"))).isEqualTo(127);
+    assertThat(run("lock a --ttl 1h", Files.createFile(directory.resolve("text")))).isEqualTo(126);
     assertThat(run("lock a")).isEqualTo(64);
     assertThat(run("lock a true --ttl 5s")).isEqualTo(64);
     assertThat(terminal.err()).contains("write -- before the command");
@@ -147,7 +156,7 @@ class ServiceCommandsTest {
     assertThat(run("lock a --permits 0", "true")).isEqualTo(64);
     assertThat(run("lock b" + (char) 0xFFFD + "ro", "true")).isEqualTo(64);
     assertThat(terminal.err()).contains("LC_ALL");
-    assertThat(cluster.locks("a").join()).isEmpty();
+    eventually(() -> cluster.locks("a").join().isEmpty());
 
     String nobody = "--servers=127.0.0.1:" + Loopback.freePort();
     assertThat(terminal.run("lock", "a", nobody, "--timeout=200ms", "--", "true")).isEqualTo(69);
@@ -163,14 +172,21 @@ class ServiceCommandsTest {
         inBackground(
             () ->
                 new Terminal()
-                    .run(words("elect cron --value host-a", "sh", "-c", script, stop, directory)));
+                    .run(
+                        words(
+                            "elect cron --value host-a --ttl 1h",
+                            "sh",
+                            "-c",
+                            script,
+                            stop,
+                            directory)));
 
     eventually(() -> run("elect cron") == 0);
     assertThat(terminal.out().lines()).containsExactly("host-a");
     Files.createFile(stop);
 
     assertThat(candidate.get()).isEqualTo(4);
-    assertThat(cluster.election("cron").leader().join()).isEmpty();
+    eventually(() -> cluster.election("cron").leader().join().isEmpty());
   }
 
   @Test
