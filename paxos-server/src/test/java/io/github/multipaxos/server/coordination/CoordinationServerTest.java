@@ -149,6 +149,8 @@ class CoordinationServerTest {
     RunningServer first = start(Map.of(), words("--port=0"));
     URI page = first.serveStatus(OperationsOptions.onPort(0).withChanges());
     connect(client(first)).config(Codec.strings()).put("key", "value").join();
+    // Drawing the id is a change of the members too, and only one of two at a time succeeds.
+    eventually().until(() -> get(page, "status").contains("clusterId"));
     String two = "127.0.0.1:" + Loopback.freePort();
     String three = "127.0.0.1:" + Loopback.freePort();
     RunningServer second =

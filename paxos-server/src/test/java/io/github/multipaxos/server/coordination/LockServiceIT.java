@@ -161,9 +161,9 @@ class LockServiceIT {
     counter.beforeNextAnswer(
         pid -> {
           try {
-            adders.get(pid).signal("STOP");
+            adders.get(pid).freeze();
             frozen.complete(adders.get(pid));
-          } catch (IOException | InterruptedException e) {
+          } catch (IOException | InterruptedException | RuntimeException e) {
             frozen.completeExceptionally(e);
           }
         });
@@ -182,14 +182,14 @@ class LockServiceIT {
     String script = "trap 'exit 7' TERM; " + CHILD;
     Program terminated = lock("10s", script).awaitOutput("child=");
     Program killed =
-        lock("4s", script).awaitOutput("is held by " + terminated.process().pid() + "@");
+        lock("8s", script).awaitOutput("is held by " + terminated.process().pid() + "@");
 
     terminated.signal("TERM");
     assertThat(terminated.exitCode()).isEqualTo(7);
     assertThat(childRuns(terminated)).isFalse();
 
     killed.awaitOutput("child=");
-    Program cutOff = lock("4s", "trap '' TERM; " + CHILD).awaitOutput("waiting");
+    Program cutOff = lock("8s", "trap '' TERM; " + CHILD).awaitOutput("waiting");
     killed.kill();
     eventually().until(() -> !childRuns(killed));
 
@@ -216,14 +216,23 @@ class LockServiceIT {
   private Program lock(String ttl, String script) throws IOException {
     return programs.java(
         Map.of("PAXOS_SERVERS", IDS.stream().map(this::address).collect(joining(","))),
-        List.of("-jar", Programs.PAXOS, "lock", "billing", "--ttl", ttl, "--", "sh", "-c", script));
+        List.of(
+            "-jar",
+            Programs.PAXOS,
+            "lock",
+            "billing",
+            "--ttl=" + ttl,
+            "--timeout=1m",
+            "--",
+            "sh",
+            "-c",
+            script));
   }
 
   /** Asks ps, because a process that nobody reaps is alive to the JDK. */
   private static boolean childRuns(Program holder) throws IOException {
     String pid = holder.output().replaceFirst("(?s).*child=(\\d+).*", "$1");
-    Process ps = new ProcessBuilder("ps", "-o", "stat=", "-p", pid).start();
-    String state = new String(ps.getInputStream().readAllBytes(), UTF_8).strip();
+    String state = Programs.state(pid);
     return !state.isEmpty() && !state.startsWith("Z");
   }
 }

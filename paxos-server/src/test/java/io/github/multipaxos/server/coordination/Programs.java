@@ -51,6 +51,12 @@ final class Programs implements AutoCloseable {
           .isZero();
     }
 
+    /** Waits for the effect, because the threads of a process run on until one takes the signal. */
+    void freeze() throws IOException, InterruptedException {
+      signal("STOP");
+      eventually().until(() -> state("" + process.pid()).startsWith("T"));
+    }
+
     void kill() {
       process.destroyForcibly().onExit().join();
     }
@@ -62,6 +68,12 @@ final class Programs implements AutoCloseable {
 
   static ConditionFactory eventually() {
     return await().atMost(MAX_WAIT).pollInterval(Duration.ofMillis(20));
+  }
+
+  /** Returns the state of a process as ps shows it; empty if there is none. */
+  static String state(String pid) throws IOException {
+    Process ps = new ProcessBuilder("ps", "-o", "stat=", "-p", pid).start();
+    return new String(ps.getInputStream().readAllBytes(), UTF_8).strip();
   }
 
   private static Path buildDirectory() {
