@@ -80,7 +80,7 @@ class LocksCommandTest {
   void measuresTimersHoldersAndSessions() {
     int code =
         run(
-            "lock-limits --timers=1 --holders=1 --ttl=3 --sessions=6 --session-ttl=5 --warmup=0 --seconds=0.1");
+            "lock-limits --timers=1 --holders=1 --ttl=8 --sessions=6 --session-ttl=5 --warmup=0 --seconds=0.1");
 
     assertThat(code).as(err.toString()).isZero();
     assertThat(out.toString().lines())

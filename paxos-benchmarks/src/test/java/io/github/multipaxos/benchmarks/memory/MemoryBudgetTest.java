@@ -22,6 +22,7 @@ import java.lang.management.ManagementFactory;
 import java.lang.management.MemoryType;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
@@ -36,6 +37,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class MemoryBudgetTest {
 
   private static final int COUNT = 1000;
+  private static final int DECREES = 20_000;
   private static final NodeId NODE = NodeId.of(1);
 
   private final ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
@@ -68,15 +70,21 @@ class MemoryBudgetTest {
   void aDecreeUsesAtMostItsReportedSize(int commands) {
     List<Command> batch =
         IntStream.range(0, commands).mapToObj(sequence -> command(sequence, 8)).toList();
-    List<Decree> kept = new ArrayList<>(20 * COUNT);
-    long before = usedBytes();
+    List<Decree> kept = new ArrayList<>(3 * DECREES);
+    long[] bytesEach = new long[3];
 
-    while (kept.size() < 20 * COUNT) {
-      Bytes received = CommandList.copyOf(batch).encoded();
-      kept.add(new Decree.CommandBatch(0, 0, CommandList.decode(received, true)));
+    for (int round = 0; round < bytesEach.length; round++) {
+      long before = usedBytes();
+      for (int i = 0; i < DECREES; i++) {
+        Bytes received = CommandList.copyOf(batch).encoded();
+        kept.add(new Decree.CommandBatch(0, 0, CommandList.decode(received, true)));
+      }
+      bytesEach[round] = (usedBytes() - before) / DECREES;
     }
 
-    assertThat((usedBytes() - before) / kept.size()).isBetween(8L * commands, kept.get(0).bytes());
+    // The median, because what earlier tests left may be freed during one of the rounds.
+    Arrays.sort(bytesEach);
+    assertThat(bytesEach[1]).isBetween(8L * commands, kept.get(0).bytes());
   }
 
   /** Answers with 200 bytes, so that sessions and results both use up their half of the limit. */
