@@ -5,9 +5,12 @@ import static io.github.multipaxos.testkit.node.Alarms.await;
 import static io.github.multipaxos.testkit.node.Alarms.leaderOf;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.multipaxos.Codec;
 import io.github.multipaxos.Grant;
+import io.github.multipaxos.PaxosConfig;
 import io.github.multipaxos.Registration;
 import io.github.multipaxos.testkit.memory.MemoryCluster;
+import java.time.Duration;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
@@ -33,6 +36,18 @@ class LeaderTaskTest {
   @AfterEach
   void close() {
     cluster.close();
+  }
+
+  /**
+   * Even a lone leader ends its term after a pause of the process as long as the election timeout.
+   */
+  private static MemoryCluster<Alarms, String, Long> alone() {
+    PaxosConfig patient =
+        PaxosConfig.builder()
+            .electionTimeout(Duration.ofMinutes(1))
+            .closeTimeout(Duration.ZERO)
+            .build();
+    return MemoryCluster.start(1, Alarms::new, Codec.strings(), patient);
   }
 
   private Registration register(int id) {
@@ -79,7 +94,7 @@ class LeaderTaskTest {
 
   @Test
   void beginsAgainAfterAChangeOfTheMembers() throws Exception {
-    cluster = Alarms.cluster(1);
+    cluster = alone();
     register(1);
     Run old = runs.take();
     await(old.grant::isValid);
@@ -92,7 +107,7 @@ class LeaderTaskTest {
 
   @Test
   void waitsForTheRunOfTheEarlierTerm() throws Exception {
-    cluster = Alarms.cluster(1);
+    cluster = alone();
     CompletableFuture<Void> mayReturn = new CompletableFuture<>();
     BlockingQueue<Boolean> starts = new LinkedBlockingQueue<>();
     cluster
@@ -116,7 +131,7 @@ class LeaderTaskTest {
 
   @Test
   void hasReturnedWhenItsRegistrationOrItsNodeIsClosed() throws Exception {
-    cluster = Alarms.cluster(1);
+    cluster = alone();
     Registration registration = register(1);
     Run first = runs.take();
     register(1);
@@ -135,7 +150,7 @@ class LeaderTaskTest {
 
   @Test
   void endsWhenItsNodeFails() throws Exception {
-    cluster = Alarms.cluster(1);
+    cluster = alone();
     register(1);
     Run run = runs.take();
 
@@ -147,7 +162,7 @@ class LeaderTaskTest {
 
   @Test
   void mayCloseItsOwnNode() throws Exception {
-    cluster = Alarms.cluster(1);
+    cluster = alone();
     var node = cluster.node(1);
 
     node.whileLeading(grant -> node.close());
@@ -157,7 +172,7 @@ class LeaderTaskTest {
 
   @Test
   void runsAgainInItsTermAfterAnExceptionButNotAfterAReturn() throws Exception {
-    cluster = Alarms.cluster(1);
+    cluster = alone();
     BlockingQueue<Grant> returning = new LinkedBlockingQueue<>();
     cluster.node(1).whileLeading(returning::add);
     Grant kept = returning.take();
@@ -181,7 +196,7 @@ class LeaderTaskTest {
 
   @Test
   void neverLosesAGrantThatItHasClosed() throws Exception {
-    cluster = Alarms.cluster(1);
+    cluster = alone();
     Registration registration = register(1);
     Run run = runs.take();
 
