@@ -27,6 +27,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeoutException;
 import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -75,12 +76,16 @@ class ClientFaultScenarioTest {
       CompletableFuture<Void> thaw = freezeTimers();
       try {
         var unused = holder.reserveIds(1); // the last renewal, so that the waiter expires first
-        assertThat(following.get(60, SECONDS).orElseThrow().token()).isGreaterThan(held.token());
+        // With a new query each time, because no client repeats a call while the timers are frozen.
+        eventually()
+            .ignoreException(TimeoutException.class)
+            .until(() -> next.locks("a").get(2, SECONDS).get(0).waiterCount() == 0);
         assertThat(held.isValid()).isFalse();
       } finally {
         thaw.complete(null);
       }
 
+      assertThat(following.get(60, SECONDS).orElseThrow().token()).isGreaterThan(held.token());
       held.lost().get(60, SECONDS);
       assertThatThrownBy(expiring::join).hasCauseInstanceOf(RejectedException.class);
       Config<String> config = holder.config(Codec.strings());
