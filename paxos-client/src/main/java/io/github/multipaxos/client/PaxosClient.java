@@ -5,6 +5,7 @@ import io.github.multipaxos.OutcomeUnknownException;
 import io.github.multipaxos.RejectedException;
 import io.github.multipaxos.watch.Update;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Flow;
@@ -60,6 +61,14 @@ public interface PaxosClient<C, R, E> extends AutoCloseable {
 
   /** Returns the session of this client. Opens one if there is none, or the last one has ended. */
   ClientSession<C, R> session();
+
+  /**
+   * Returns the name of the cluster that this client has last reached; empty if it has reached
+   * none. The name changes if the servers are replaced by a restored or recovered cluster.
+   */
+  default Optional<String> cluster() {
+    return Optional.empty();
+  }
 
   /** Returns the options of this client. */
   ClientOptions options();

@@ -6,6 +6,7 @@ import io.github.multipaxos.session.SessionRequest;
 import io.github.multipaxos.session.SessionResponse;
 import io.github.multipaxos.watch.Update;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Flow;
 
@@ -40,6 +41,11 @@ public interface Link<C, R, E> {
    * Watches on one member. The subscription fails with a {@code PaxosException} if that is lost.
    */
   Flow.Publisher<Update<E>> watch(String prefix, long afterSlot);
+
+  /** Returns the name of the cluster that was last reached, from before its first answer on. */
+  default Optional<String> cluster() {
+    return Optional.empty();
+  }
 
   /** Returns whether a later attempt can reach another member. */
   boolean hasOtherMembers();

@@ -91,6 +91,11 @@ public final class LinkedClient<C, R, E> implements PaxosClient<C, R, E> {
   }
 
   @Override
+  public Optional<String> cluster() {
+    return state.context().link().cluster();
+  }
+
+  @Override
   public ClientOptions options() {
     return options;
   }

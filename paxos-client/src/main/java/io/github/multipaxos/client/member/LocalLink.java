@@ -7,6 +7,7 @@ import io.github.multipaxos.session.SessionRequest;
 import io.github.multipaxos.session.SessionResponse;
 import io.github.multipaxos.watch.Update;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Flow;
@@ -52,6 +53,11 @@ record LocalLink<C, R, E>(Endpoint<C, R, E> endpoint) implements Link<C, R, E> {
   @Override
   public Flow.Publisher<Update<E>> watch(String prefix, long afterSlot) {
     return endpoint.feed().watch(prefix, afterSlot, FEEDS);
+  }
+
+  @Override
+  public Optional<String> cluster() {
+    return Optional.of(endpoint.node().status().identity().cluster().name());
   }
 
   @Override

@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
@@ -57,6 +58,7 @@ final class Navigator implements ServerConnection.Listener {
   private @Nullable ServerConnection former;
 
   private Wire.@Nullable Cluster cluster;
+  private volatile @Nullable String clusterName;
   private long sessionsClusterId;
   private @Nullable Future<?> timer;
   private @Nullable RefusedException refusal;
@@ -295,7 +297,13 @@ final class Navigator implements ServerConnection.Listener {
     }
   }
 
+  /** Called by any thread. */
+  Optional<String> clusterName() {
+    return Optional.ofNullable(clusterName);
+  }
+
   private void learn(Wire.Cluster found) {
+    clusterName = found.getName();
     cluster =
         found.getId() == 0 && cluster != null
             ? found.toBuilder().setId(cluster.getId()).build()

@@ -16,6 +16,7 @@ import io.netty.channel.EventLoop;
 import java.time.Duration;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Flow;
@@ -213,6 +214,11 @@ final class RemoteLink<C, R, E> implements Link<C, R, E>, Navigator.Passenger {
   private void failAll(Throwable why) {
     take(urgent).forEach(call -> call.fail(why));
     failWaiting(why);
+  }
+
+  @Override
+  public Optional<String> cluster() {
+    return navigator.clusterName();
   }
 
   @Override
