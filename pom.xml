@@ -53,6 +53,7 @@
     <module>paxos-testkit</module>
     <module>paxos-client</module>
     <module>paxos-coordination</module>
+    <module>paxos-commit</module>
     <module>paxos-operations</module>
     <module>paxos-spring-boot-starter</module>
     <module>paxos-bom</module>
@@ -88,6 +89,8 @@
     <jmh.version>1.37</jmh.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
     <jedis.version>8.0.2</jedis.version>
+    <h2.version>2.3.232</h2.version>
+    <pgjdbc.version>42.7.15</pgjdbc.version>
     <jspecify.version>1.0.1</jspecify.version>
     <junit.version>5.14.4</junit.version>
     <assertj.version>3.27.7</assertj.version>
@@ -168,6 +171,11 @@
       <dependency>
         <groupId>io.github.multipaxos</groupId>
         <artifactId>paxos-coordination</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.github.multipaxos</groupId>
+        <artifactId>paxos-commit</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
@@ -263,6 +271,16 @@
         <groupId>org.awaitility</groupId>
         <artifactId>awaitility</artifactId>
         <version>${awaitility.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>com.h2database</groupId>
+        <artifactId>h2</artifactId>
+        <version>${h2.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.postgresql</groupId>
+        <artifactId>postgresql</artifactId>
+        <version>${pgjdbc.version}</version>
       </dependency>
       <dependency>
         <groupId>com.tngtech.archunit</groupId>
@@ -624,6 +642,7 @@
                 <include>io.github.multipaxos.client.member</include>
                 <include>io.github.multipaxos.client.remote</include>
                 <include>io.github.multipaxos.codec</include>
+                <include>io.github.multipaxos.commit</include>
                 <include>io.github.multipaxos.coordination</include>
                 <include>io.github.multipaxos.coordination.machine</include>
                 <include>io.github.multipaxos.coordination.proto</include>

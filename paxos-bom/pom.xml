@@ -49,6 +49,11 @@
       </dependency>
       <dependency>
         <groupId>io.github.multipaxos</groupId>
+        <artifactId>paxos-commit</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.github.multipaxos</groupId>
         <artifactId>paxos-operations</artifactId>
         <version>${project.version}</version>
       </dependency>
