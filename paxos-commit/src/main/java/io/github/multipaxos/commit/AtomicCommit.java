@@ -1,0 +1,171 @@
+package io.github.multipaxos.commit;
+
+import io.github.multipaxos.Codec;
+import io.github.multipaxos.RejectedException;
+import io.github.multipaxos.client.RefusedException;
+import io.github.multipaxos.coordination.Coordination;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
+import javax.sql.XADataSource;
+import javax.transaction.xa.XAResource;
+
+/**
+ * Runs transactions over several XA resources, by two-phase commit with a replicated decision. It
+ * also stands for election as the resolver of each of its resources, which finishes what dead
+ * coordinators have left. Thread-safe; use one for each process.
+ *
+ * <pre>{@code
+ * try (Transaction tx = commit.begin(Duration.ofSeconds(10))) {
+ *   debit(tx.connection("orders"));
+ *   reserve(tx.connection("stock"));
+ *   tx.commit();
+ * }
+ * }</pre>
+ */
+public final class AtomicCommit implements AutoCloseable {
+
+  private static final Duration MAX_TIMEOUT = Duration.ofDays(1);
+
+  private final Coordinator coordinator;
+  private final List<Resolver> resolvers;
+  private final Map<String, Resource> resources;
+  private final Threads threads = new Threads();
+
+  private AtomicCommit(Coordination coordination, Map<String, Resource> resources, Pace pace) {
+    this.resources = resources;
+    this.coordinator = new Coordinator(coordination, resources, threads);
+    this.resolvers =
+        resources.values().stream()
+            .map(it -> new Resolver(coordination, it, threads, pace))
+            .toList();
+  }
+
+  /** Returns a builder. The coordination is not closed with the result, and must outlive it. */
+  public static Builder builder(Coordination coordination) {
+    return new Builder(Objects.requireNonNull(coordination, "coordination"));
+  }
+
+  /**
+   * Returns the transactions of all applications of a cluster that have been unfinished for more
+   * than two seconds, or that need an operator; the oldest first.
+   */
+  public static CompletableFuture<List<InDoubt>> inDoubt(Coordination coordination) {
+    return coordination
+        .config(Codec.strings())
+        .list(InDoubt.PREFIX)
+        .thenApply(
+            entries -> {
+              Map<String, String> values = new HashMap<>();
+              entries.forEach((key, entry) -> values.put(key, entry.value()));
+              return InDoubt.parse(values, Instant.now());
+            });
+  }
+
+  /**
+   * Begins a transaction. That waits for the cluster only the first time, and after a failure.
+   *
+   * @param timeout after which the transaction is rolled back unless it is decided; at most a day
+   * @throws RejectedException if the cluster does not answer in that time, or this is closed
+   * @throws RefusedException if the client may not take locks or write entries
+   */
+  public Transaction begin(Duration timeout) {
+    if (timeout.isNegative() || timeout.isZero() || timeout.compareTo(MAX_TIMEOUT) > 0) {
+      throw new IllegalArgumentException(
+          "the timeout of a transaction must be positive and at most a day, was " + timeout);
+    }
+    return coordinator.begin(timeout);
+  }
+
+  /**
+   * Stops resolving, and closes the connections. Transactions that are not decided yet can no
+   * longer commit. It waits a few seconds at most for a cluster or a database that does not answer.
+   */
+  @Override
+  public void close() {
+    threads.stop();
+    resolvers.forEach(Resolver::resign);
+    coordinator.close();
+    resources.values().forEach(Resource::close);
+    threads.awaitEnd();
+  }
+
+  /**
+   * Collects the resources. A name has 1 to 40 ASCII letters, digits, dots, dashes and underscores,
+   * and should mean the same database in all applications of a cluster.
+   */
+  public static final class Builder {
+    private final Coordination coordination;
+    private final Map<String, Supplier<Resource>> resources = new LinkedHashMap<>();
+    private Pace pace = Pace.DEFAULT;
+
+    private Builder(Coordination coordination) {
+      this.coordination = coordination;
+    }
+
+    /** Adds a database, for {@link Transaction#connection}. Its connections are pooled. */
+    public Builder resource(String name, XADataSource source) {
+      Objects.requireNonNull(source, "source");
+      return add(name, () -> new JdbcResource(name, source));
+    }
+
+    /**
+     * Adds a resource for {@link Transaction#enlist} that is thread-safe, and serves many branches
+     * at once. The resource of a JDBC connection is neither.
+     */
+    public Builder resource(String name, XAResource resource) {
+      Objects.requireNonNull(resource, "resource");
+      Supplier<XAResource> same = () -> resource;
+      return resource(name, same);
+    }
+
+    /**
+     * Adds a resource for {@link Transaction#enlist}. The supplier is called for each branch, by
+     * the thread that enlists it, and by other threads for each recovery scan. What it returns is
+     * never closed.
+     */
+    public Builder resource(String name, Supplier<? extends XAResource> supplier) {
+      Objects.requireNonNull(supplier, "supplier");
+      return add(name, () -> new PlainResource(name, supplier));
+    }
+
+    private Builder add(String name, Supplier<Resource> resource) {
+      if (!BranchId.isResourceName(name)) {
+        throw new IllegalArgumentException(
+            "the name of a resource must have 1 to 40 ASCII letters, digits, dots, dashes or"
+                + " underscores, was '"
+                + name
+                + "'");
+      }
+      if (resources.putIfAbsent(name, resource) != null) {
+        throw new IllegalArgumentException(
+            "there is a resource '" + name + "' already; give each a name of its own");
+      }
+      return this;
+    }
+
+    Builder pace(Pace pace) {
+      this.pace = pace;
+      return this;
+    }
+
+    /** Starts the resolvers, without waiting for the cluster or the databases. */
+    public AtomicCommit start() {
+      if (resources.isEmpty()) {
+        throw new IllegalStateException("there is no resource; call resource(…) before start()");
+      }
+      Map<String, Resource> made = new LinkedHashMap<>();
+      resources.forEach((name, resource) -> made.put(name, resource.get()));
+      AtomicCommit commit = new AtomicCommit(coordination, made, pace);
+      commit.threads.repeat(pace.cleanUp(), commit.coordinator::tick);
+      commit.resolvers.forEach(it -> commit.threads.repeat(pace.scan(), it::tick));
+      return commit;
+    }
+  }
+}

@@ -1,0 +1,229 @@
+package io.github.multipaxos.commit;
+
+import io.github.multipaxos.PaxosException;
+import io.github.multipaxos.RejectedException;
+import io.github.multipaxos.RejectionReason;
+import io.github.multipaxos.coordination.Coordination;
+import io.github.multipaxos.coordination.NotHeldException;
+import io.github.multipaxos.coordination.Permit;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Queue;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import org.jspecify.annotations.Nullable;
+
+/** Begins transactions under a lock, ends those whose time is up, and deletes their decisions. */
+final class Coordinator {
+
+  static final String LOCKS = "xa/coordinator/";
+
+  private static final Duration RETRY = Duration.ofMillis(100);
+  private static final Duration CLOSE = Duration.ofSeconds(2);
+  private static final Duration CHECK_HISTORY = Duration.ofSeconds(5);
+
+  private final Coordination coordination;
+  private final Map<String, Resource> resources;
+  private final Threads threads;
+  private final Verdicts verdicts;
+  private final Set<Transaction> open = ConcurrentHashMap.newKeySet();
+  private final Set<Term> terms = ConcurrentHashMap.newKeySet();
+  private final Queue<Finished> finished = new ConcurrentLinkedQueue<>();
+  private final Set<CompletableFuture<?>> deletions = ConcurrentHashMap.newKeySet();
+  private @Nullable CompletableFuture<Term> current;
+  private long checkNanos = Threads.after(CHECK_HISTORY);
+
+  private record Finished(Term term, TransactionId id) {}
+
+  Coordinator(Coordination coordination, Map<String, Resource> resources, Threads threads) {
+    this.coordination = coordination;
+    this.resources = resources;
+    this.threads = threads;
+    this.verdicts = new Verdicts(coordination);
+  }
+
+  Threads threads() {
+    return threads;
+  }
+
+  Verdicts verdicts() {
+    return verdicts;
+  }
+
+  Resource resource(String name) {
+    Resource resource = resources.get(name);
+    if (resource == null) {
+      throw new IllegalArgumentException(
+          "there is no resource '"
+              + name
+              + "'; use one of "
+              + resources.keySet()
+              + ", or add it to the builder");
+    }
+    return resource;
+  }
+
+  Transaction begin(Duration timeout) {
+    long deadlineNanos = Threads.after(timeout);
+    String problem = "the cluster did not answer";
+    for (CompletableFuture<Term> spent = null; !threads.isStopped(); ) {
+      CompletableFuture<Term> next = termAfter(spent);
+      if (!Threads.await(next, deadlineNanos)
+          || (spent != null && Threads.hasPassed(deadlineNanos))) {
+        throw new RejectedException(
+            RejectionReason.DEADLINE,
+            "no transaction could begin in " + timeout.toMillis() + " ms: " + problem);
+      }
+      try {
+        Term term = Threads.join(next);
+        if (term.enter(deadlineNanos)) {
+          Transaction transaction = new Transaction(this, term, timeout, deadlineNanos);
+          open.add(transaction);
+          return transaction;
+        }
+      } catch (PaxosException e) {
+        if (e instanceof RejectedException it && it.reason() == RejectionReason.STOPPED) {
+          throw e;
+        }
+        problem = String.valueOf(e.getMessage());
+        threads.awaitUnlessStopped(new CompletableFuture<>(), Threads.after(RETRY));
+      }
+      spent = next;
+    }
+    throw new RejectedException(RejectionReason.STOPPED, "this AtomicCommit is closed");
+  }
+
+  private synchronized CompletableFuture<Term> termAfter(@Nullable CompletableFuture<Term> spent) {
+    if (current == null || current.equals(spent) || current.isCompletedExceptionally()) {
+      current = CompletableFuture.supplyAsync(this::openTerm, threads);
+    }
+    return current;
+  }
+
+  private Term openTerm() {
+    Permit permit =
+        Threads.join(coordination.lock(LOCKS + UUID.randomUUID()).acquire(Duration.ZERO))
+            .orElseThrow(
+                () ->
+                    new RejectedException(RejectionReason.DEADLINE, "the cluster did not answer"));
+    try {
+      Term term = new Term(permit, History.of(coordination));
+      terms.add(term);
+      if (threads.isStopped()) {
+        permit.close();
+      }
+      return term;
+    } catch (RuntimeException e) {
+      permit.close();
+      throw e;
+    }
+  }
+
+  void leave(Transaction transaction, Term term) {
+    open.remove(transaction);
+    term.leave();
+  }
+
+  /** Returns whether a decision of unknown outcome is to commit; empty if that stays unknown. */
+  Optional<Boolean> settle(TransactionId id) {
+    try {
+      boolean isAborted;
+      try {
+        isAborted = verdicts.decide(id, Verdict.now(false, List.of()));
+      } catch (NotHeldException | PaxosException e) {
+        isAborted = false;
+      }
+      Optional<Boolean> isCommit =
+          isAborted ? Optional.of(false) : verdicts.find(id).map(Verdict::isCommit);
+      // A restored cluster may have lost a commit that a resolver has followed.
+      return isCommit.filter(it -> it || History.of(coordination).equals(id.history()));
+    } catch (RuntimeException e) {
+      return Optional.empty();
+    }
+  }
+
+  void deleteLater(Term term, TransactionId id) {
+    term.stay();
+    finished.add(new Finished(term, id));
+  }
+
+  /** Lets resolvers roll back without waiting for the other transactions of the term. */
+  void abortLater(TransactionId id, List<Branch> left) {
+    List<Verdict.Part> parts = left.stream().map(Branch::part).toList();
+    tryLater(() -> verdicts.decide(id, Verdict.now(false, parts)));
+  }
+
+  /** Spares resolvers the scan for branches that are committed. */
+  void noteLater(TransactionId id, List<Branch> committed) {
+    for (Branch branch : committed) {
+      Verdict.Part part = branch.part();
+      tryLater(
+          () ->
+              verdicts.note(
+                  id,
+                  true,
+                  new Verdict.Part(part.resource(), part.identity(), Verdict.State.DONE)));
+    }
+  }
+
+  private void tryLater(Runnable shortcut) {
+    threads.execute(
+        () -> {
+          try {
+            shortcut.run();
+          } catch (RuntimeException e) {
+            Threads.LOG.debug("resolvers must do without a hint", e);
+          }
+        });
+  }
+
+  /** Never blocks. One thread calls it. */
+  void tick() {
+    open.stream().filter(it -> Threads.hasPassed(it.deadlineNanos())).forEach(Transaction::expire);
+    deleteFinished();
+    for (Term term : terms) {
+      if (term.isOver() && terms.remove(term)) {
+        var unused = term.release();
+      }
+    }
+    if (Threads.hasPassed(checkNanos) && !terms.isEmpty()) {
+      checkNanos = Threads.after(CHECK_HISTORY);
+      List<Term> known = List.copyOf(terms);
+      tryLater(
+          () -> {
+            String history = History.of(coordination);
+            known.stream().filter(it -> !it.history().equals(history)).forEach(Term::retire);
+          });
+    }
+  }
+
+  private synchronized void deleteFinished() {
+    for (Finished next; (next = finished.poll()) != null; ) {
+      Term term = next.term();
+      CompletableFuture<Boolean> deletion = verdicts.delete(next.id());
+      deletions.add(deletion);
+      var unused =
+          deletion.whenComplete(
+              (existed, failure) -> {
+                if (failure != null) {
+                  term.retire();
+                }
+                term.leave();
+                deletions.remove(deletion);
+              });
+    }
+  }
+
+  void close() {
+    long deadlineNanos = Threads.after(CLOSE);
+    open.forEach(Transaction::expire);
+    deleteFinished();
+    deletions.forEach(it -> Threads.await(it, deadlineNanos));
+    terms.stream().map(Term::release).toList().forEach(it -> Threads.await(it, deadlineNanos));
+  }
+}

@@ -1,0 +1,182 @@
+package io.github.multipaxos.commit;
+
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/** A transaction that is not finished, or that needs an operator. Immutable. */
+public final class InDoubt {
+
+  /** The prefix of the entries of the configuration that {@link #parse} reads. */
+  public static final String PREFIX = "xa/open/";
+
+  private static final long NORMAL_MILLIS = 2000;
+
+  /** What is recorded of a transaction. */
+  public enum Decision {
+    /** Every branch is to be committed. */
+    COMMIT,
+    /** Every branch is to be rolled back. */
+    ABORT,
+    /** Nothing yet, or nothing in this cluster. */
+    NONE
+  }
+
+  private final String id;
+  private final List<String> resources;
+  private final Decision decision;
+  private final Instant since;
+  private final String note;
+  private final boolean needsOperator;
+
+  private InDoubt(String id, Draft draft) {
+    this.id = id;
+    this.resources = List.copyOf(draft.resources);
+    this.decision = draft.decision;
+    this.since = Instant.ofEpochMilli(draft.sinceMillis);
+    this.note = String.join("; ", draft.notes);
+    this.needsOperator = draft.needsOperator;
+  }
+
+  /**
+   * Returns what {@link AtomicCommit#inDoubt} does, from entries that were read in another way.
+   * Accepts any text, and ignores keys without the {@link #PREFIX}.
+   *
+   * @param entries the values, decoded as UTF-8, by their whole keys
+   * @param now tells the transactions that are just being committed from those in doubt
+   */
+  public static List<InDoubt> parse(Map<String, String> entries, Instant now) {
+    Map<String, Draft> drafts = new TreeMap<>();
+    Set<String> unreachable = new HashSet<>();
+    entries.forEach(
+        (key, value) -> {
+          if (key.startsWith(Sighting.PREFIX)) {
+            for (Sighting seen : Sighting.parse(value)) {
+              if (seen.kind() == Sighting.Kind.UNREACHABLE) {
+                unreachable.add(seen.resource());
+              } else {
+                drafts.computeIfAbsent(seen.transaction(), id -> new Draft(now)).add(seen);
+              }
+            }
+          }
+        });
+    entries.forEach(
+        (key, value) -> {
+          if (key.startsWith(Verdicts.OPEN)) {
+            Draft draft =
+                drafts.computeIfAbsent(key.substring(Verdicts.OPEN.length()), id -> new Draft(now));
+            Verdict.parse(value).ifPresentOrElse(draft::add, draft::addUnreadable);
+          }
+        });
+    List<InDoubt> all = new ArrayList<>();
+    drafts.forEach(
+        (id, draft) -> {
+          boolean isOld = now.toEpochMilli() - draft.sinceMillis >= NORMAL_MILLIS;
+          if (draft.needsOperator || (isOld && !draft.resources.isEmpty())) {
+            draft.resources.stream()
+                .filter(unreachable::contains)
+                .forEach(it -> draft.notes.add("unreachable: a resolver cannot scan " + it));
+            all.add(new InDoubt(id, draft));
+          }
+        });
+    all.sort(Comparator.comparing(InDoubt::since));
+    return List.copyOf(all);
+  }
+
+  private static final class Draft {
+    private final Set<String> resources = new TreeSet<>();
+    private final Set<String> notes = new TreeSet<>();
+    private Decision decision = Decision.NONE;
+    private long sinceMillis;
+    private boolean needsOperator;
+
+    Draft(Instant now) {
+      sinceMillis = now.toEpochMilli();
+    }
+
+    void add(Sighting seen) {
+      resources.add(seen.resource());
+      sinceMillis = Math.min(sinceMillis, seen.sinceMillis());
+      if (seen.kind() == Sighting.Kind.FOREIGN) {
+        alarm("foreign: begun on another cluster, or before a restore");
+      } else if (seen.kind() != Sighting.Kind.UNDECIDED) {
+        decision = seen.kind() == Sighting.Kind.COMMITTING ? Decision.COMMIT : Decision.ABORT;
+        notes.add("failing: " + seen.resource() + " does not finish the branch");
+      }
+    }
+
+    void add(Verdict verdict) {
+      decision = verdict.isCommit() ? Decision.COMMIT : Decision.ABORT;
+      sinceMillis = Math.min(sinceMillis, verdict.sinceMillis());
+      for (Verdict.Part part : verdict.parts()) {
+        if (part.state() != Verdict.State.DONE) {
+          resources.add(part.resource());
+        }
+        if (part.state().isHeuristic()) {
+          alarm("heuristic: " + part.resource() + " " + part.state().damage());
+        }
+      }
+    }
+
+    void addUnreadable() {
+      alarm("unreadable: this release cannot read the decision");
+    }
+
+    private void alarm(String note) {
+      notes.add(note);
+      needsOperator = true;
+    }
+  }
+
+  /** Returns the {@linkplain Transaction#id id of the transaction}. */
+  public String id() {
+    return id;
+  }
+
+  /** Returns the resources in which it is not known to have ended as decided, sorted. */
+  public List<String> resources() {
+    return resources;
+  }
+
+  /** Returns the decision. */
+  public Decision decision() {
+    return decision;
+  }
+
+  /** Returns when it was decided or first found prepared, by the clock of the process that did. */
+  public Instant since() {
+    return since;
+  }
+
+  /**
+   * Returns what is wrong, as one line for people; empty if nothing is known. Each of its parts
+   * begins with {@code heuristic}, {@code foreign}, {@code unreachable}, {@code failing} or {@code
+   * unreadable}.
+   */
+  public String note() {
+    return note;
+  }
+
+  /** Returns whether no resolver will finish it: it is heuristic, foreign or unreadable. */
+  public boolean needsOperator() {
+    return needsOperator;
+  }
+
+  @Override
+  public String toString() {
+    return id
+        + " decision="
+        + decision
+        + " resources="
+        + resources
+        + " since="
+        + since
+        + (note.isEmpty() ? "" : " note=" + note);
+  }
+}

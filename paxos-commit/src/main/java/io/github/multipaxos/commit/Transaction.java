@@ -1,0 +1,416 @@
+package io.github.multipaxos.commit;
+
+import io.github.multipaxos.OutcomeUnknownException;
+import io.github.multipaxos.RejectedException;
+import io.github.multipaxos.RejectionReason;
+import io.github.multipaxos.UnknownOutcomeReason;
+import io.github.multipaxos.client.RefusedException;
+import io.github.multipaxos.coordination.NotHeldException;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.sql.SQLTimeoutException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import javax.transaction.xa.XAException;
+import javax.transaction.xa.Xid;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A transaction over the resources of an {@link AtomicCommit}. It is atomic, but not isolated
+ * across them. One thread at a time may use it, and must close it.
+ */
+public final class Transaction implements AutoCloseable {
+
+  /** How long the second phase is awaited if the time of the transaction is up. */
+  private static final Duration LAST_WAIT = Duration.ofSeconds(2);
+
+  private enum Phase {
+    OPEN,
+    EXPIRED,
+    ENDED
+  }
+
+  private final Coordinator coordinator;
+  private final Term term;
+  private final TransactionId id;
+  private final Duration timeout;
+  private final long deadlineNanos;
+  private final List<Branch> branches = new CopyOnWriteArrayList<>();
+  private final AtomicReference<Phase> phase = new AtomicReference<>(Phase.OPEN);
+  private boolean isRolledBack;
+  private @Nullable String failedStart;
+
+  Transaction(Coordinator coordinator, Term term, Duration timeout, long deadlineNanos) {
+    this.coordinator = coordinator;
+    this.term = term;
+    this.id = term.nextId();
+    this.timeout = timeout;
+    this.deadlineNanos = deadlineNanos;
+  }
+
+  /** Returns the id, which is also the global id of its Xids, in ASCII. */
+  public String id() {
+    return id.toString();
+  }
+
+  /**
+   * Returns the connection to a database, and starts a branch there the first time. The connection
+   * and its statements end with the transaction; closing it earlier does nothing.
+   *
+   * @throws SQLException if the database cannot be reached, or the time is up; the transaction can
+   *     then only be rolled back
+   * @throws IllegalArgumentException if no {@code XADataSource} has that name
+   */
+  public Connection connection(String resource) throws SQLException {
+    if (!(coordinator.resource(resource) instanceof JdbcResource)) {
+      throw new IllegalArgumentException(
+          "'" + resource + "' is not an XADataSource; call enlist(…) for it");
+    }
+    try {
+      return branch(resource).connection();
+    } catch (XAException e) {
+      throw new SQLException(failedStart, e);
+    }
+  }
+
+  /**
+   * Starts a branch on a resource, unless that is done, and returns its Xid.
+   *
+   * @throws RejectedException if the resource fails, or the time is up; the transaction can then
+   *     only be rolled back
+   * @throws IllegalArgumentException if no resource has that name
+   */
+  public Xid enlist(String resource) {
+    try {
+      return branch(resource).id();
+    } catch (SQLException | XAException e) {
+      throw new RejectedException(
+          Threads.hasPassed(deadlineNanos) ? RejectionReason.DEADLINE : RejectionReason.STORAGE,
+          Objects.requireNonNull(failedStart));
+    }
+  }
+
+  private Branch branch(String name) throws SQLException, XAException {
+    Resource resource = coordinator.resource(name);
+    checkNotEnded();
+    try {
+      if (Threads.hasPassed(deadlineNanos)) {
+        throw new SQLTimeoutException(late());
+      }
+      for (Branch branch : branches) {
+        if (branch.id().resource().equals(name)) {
+          return branch;
+        }
+      }
+      long seconds = timeout.plusNanos(999_999_999).toSeconds();
+      Branch branch =
+          Branch.start(new BranchId(id, name, seconds), resource, coordinator.threads());
+      branches.add(branch);
+      return branch;
+    } catch (SQLException | XAException | RuntimeException e) {
+      failedStart = "could not start a branch in '" + name + "': " + XaErrors.describe(e);
+      throw e;
+    }
+  }
+
+  private void checkNotEnded() {
+    if (phase.get() == Phase.ENDED) {
+      throw new IllegalStateException("transaction " + id + " has ended; begin another");
+    }
+  }
+
+  private String late() {
+    return "its timeout of " + timeout.toMillis() + " ms has passed";
+  }
+
+  /**
+   * Commits. If it returns, the transaction is committed: in every resource that answers, and in
+   * the others as soon as a resolver reaches them. An interrupt does not stop it.
+   *
+   * @throws RejectedException if the transaction is rolled back everywhere. The reason is {@code
+   *     STORAGE} if a resource failed or voted against it, {@code DEADLINE} if its time was up,
+   *     {@code NO_SESSION} if the session ended, or else why the cluster rejected the decision
+   * @throws OutcomeUnknownException if the cluster did not confirm the decision; resolvers then end
+   *     all branches alike. Also if the only branch did not answer, and if a resource ended its
+   *     branch against the decision, which {@link AtomicCommit#inDoubt} then lists
+   * @throws IllegalStateException if the transaction has ended
+   */
+  public void commit() {
+    checkNotEnded();
+    boolean isLate = phase.getAndSet(Phase.ENDED) == Phase.EXPIRED;
+    try {
+      if (isLate || Threads.hasPassed(deadlineNanos)) {
+        throw rollBack(RejectionReason.DEADLINE, late());
+      } else if (failedStart != null) {
+        throw rollBack(RejectionReason.STORAGE, failedStart);
+      } else if (coordinator.threads().isStopped()) {
+        throw rollBack(RejectionReason.STOPPED, "its AtomicCommit is closed");
+      }
+      branches.forEach(it -> it.end(true));
+      checkVotes(Branch::hasFailed);
+      if (branches.size() == 1) {
+        commitAlone(branches.get(0));
+      } else {
+        commitInTwoPhases();
+      }
+    } finally {
+      leave();
+    }
+  }
+
+  /** A single resource decides by itself. */
+  private void commitAlone(Branch only) {
+    boolean hasAnswered = run(List.of(only), Branch::commitAlone, lastDeadline());
+    Branch.Stage stage = only.stage();
+    if (stage == Branch.Stage.DONE) {
+      return;
+    } else if (hasAnswered && (stage == Branch.Stage.ACTIVE || stage == Branch.Stage.REFUSED)) {
+      throw rollBack(RejectionReason.STORAGE, only.problem());
+    }
+    reportDamage(true, List.of());
+    throw unknown(
+        hasAnswered ? UnknownOutcomeReason.RESULT_LOST : UnknownOutcomeReason.DEADLINE,
+        only.problem());
+  }
+
+  private void commitInTwoPhases() {
+    run(branches, Branch::prepare, deadlineNanos);
+    checkVotes(Branch::hasFailed);
+    checkVotes(it -> it.stage() != Branch.Stage.PREPARED && it.stage() != Branch.Stage.DONE);
+    if (Threads.hasPassed(deadlineNanos)) {
+      throw rollBack(RejectionReason.DEADLINE, late());
+    }
+    List<Branch> prepared = inStage(Branch.Stage.PREPARED);
+    if (prepared.isEmpty()) {
+      return;
+    }
+    decide(prepared);
+    run(prepared, Branch::commit, lastDeadline());
+    if (prepared.stream().allMatch(it -> it.stage() == Branch.Stage.DONE)) {
+      coordinator.deleteLater(term, id);
+      return;
+    }
+    term.retire();
+    reportDamage(true, vanished());
+    prepared.stream()
+        .filter(it -> it.stage() == Branch.Stage.PREPARED)
+        .forEach(
+            it ->
+                Threads.LOG.warn(
+                    "a resolver will commit a branch id={} cause={}", id, it.problem()));
+    coordinator.noteLater(id, inStage(Branch.Stage.DONE));
+  }
+
+  private List<Branch> inStage(Branch.Stage stage) {
+    return branches.stream().filter(it -> it.stage() == stage).toList();
+  }
+
+  private void checkVotes(Predicate<Branch> isAgainst) {
+    for (Branch branch : branches) {
+      if (isAgainst.test(branch)) {
+        boolean isLate = !branch.hasFailed() || Threads.hasPassed(deadlineNanos);
+        throw rollBack(
+            isLate ? RejectionReason.DEADLINE : RejectionReason.STORAGE, branch.problem());
+      }
+    }
+  }
+
+  /** Returns only if the decision to commit is recorded. */
+  private void decide(List<Branch> prepared) {
+    boolean isRecorded;
+    try {
+      isRecorded =
+          coordinator
+              .verdicts()
+              .decide(id, Verdict.now(true, prepared.stream().map(Branch::part).toList()));
+    } catch (NotHeldException e) {
+      term.retire();
+      throw rollBack(RejectionReason.NO_SESSION, "the lock of its coordinator has ended");
+    } catch (RejectedException | RefusedException e) {
+      throw rollBack(
+          e instanceof RejectedException rejected ? rejected.reason() : RejectionReason.STOPPED,
+          "the decision was not recorded: " + e.getMessage());
+    } catch (RuntimeException e) {
+      settle(prepared, e);
+      return;
+    }
+    if (!isRecorded) {
+      term.retire();
+      throw rollBack(RejectionReason.DEADLINE, "a resolver found it overdue");
+    }
+  }
+
+  /** Races a write whose outcome is unknown with the opposite one, and follows the winner. */
+  private void settle(List<Branch> prepared, RuntimeException doubt) {
+    term.retire(); // the entry must stay for as long as the first write can apply
+    Optional<Boolean> isCommit = coordinator.settle(id);
+    if (isCommit.isEmpty()) {
+      prepared.forEach(Branch::abandon);
+      throw unknown(
+          doubt instanceof OutcomeUnknownException it ? it.reason() : UnknownOutcomeReason.STOPPED,
+          "the cluster did not confirm the decision, so resolvers will end all branches alike: "
+              + doubt.getMessage());
+    } else if (!isCommit.get()) {
+      throw rollBack(RejectionReason.DEADLINE, "the decision was not recorded in time");
+    }
+  }
+
+  /** Returns the branches that were gone before their commit, though no resolver had begun one. */
+  private List<Verdict.Part> vanished() {
+    List<Branch> missing = inStage(Branch.Stage.MISSING);
+    if (missing.isEmpty()) {
+      return List.of();
+    }
+    Optional<Verdict> verdict;
+    try {
+      verdict = coordinator.verdicts().find(id);
+    } catch (RuntimeException e) {
+      throw unknown(
+          UnknownOutcomeReason.RESULT_LOST,
+          "it is decided to commit, but "
+              + missing.get(0).problem()
+              + ", and the cluster does not tell whether a resolver has committed that branch");
+    }
+    return missing.stream()
+        .map(Branch::part)
+        .filter(
+            part ->
+                verdict.isPresent()
+                    && verdict
+                        .get()
+                        .has(
+                            part.resource(),
+                            it -> it == Verdict.State.PREPARED || it.isHeuristic()))
+        .map(it -> new Verdict.Part(it.resource(), it.identity(), Verdict.State.HEURISTIC_HAZARD))
+        .toList();
+  }
+
+  /** Records the branches that ended against the decision, and throws if there are any. */
+  private void reportDamage(boolean isCommit, List<Verdict.Part> more) {
+    List<Verdict.Part> damaged = new ArrayList<>(more);
+    inStage(Branch.Stage.HEURISTIC).forEach(it -> damaged.add(it.part()));
+    if (damaged.isEmpty()) {
+      return;
+    }
+    term.retire();
+    String what =
+        "it was to "
+            + (isCommit ? "commit" : "roll back")
+            + ", but "
+            + damaged.stream()
+                .map(it -> "'" + it.resource() + "' " + it.state().damage())
+                .collect(Collectors.joining(", and "));
+    Threads.LOG.error("a transaction has a heuristic outcome id={} cause={}", id, what);
+    try {
+      damaged.forEach(it -> coordinator.verdicts().note(id, isCommit, it));
+    } catch (RuntimeException e) {
+      Threads.LOG.error("could not record a heuristic outcome id={} cause={}", id, e.getMessage());
+    }
+    coordinator.noteLater(id, isCommit ? inStage(Branch.Stage.DONE) : List.of());
+    throw unknown(
+        UnknownOutcomeReason.RESULT_LOST, what + "; this heuristic outcome needs an operator");
+  }
+
+  private OutcomeUnknownException unknown(UnknownOutcomeReason reason, String why) {
+    return new OutcomeUnknownException(
+        reason, "the outcome of transaction " + id + " is unknown: " + why);
+  }
+
+  private RejectedException rollBack(RejectionReason reason, String why) {
+    rollBackBranches();
+    return new RejectedException(reason, "transaction " + id + " is rolled back: " + why);
+  }
+
+  private void rollBackBranches() {
+    isRolledBack = true;
+    branches.forEach(it -> it.end(false));
+    boolean hasAnswered = run(branches, Branch::rollback, Threads.after(LAST_WAIT));
+    List<Branch> left =
+        branches.stream()
+            .filter(it -> it.stage() == Branch.Stage.UNSURE || it.stage() == Branch.Stage.PREPARED)
+            .toList();
+    if (!left.isEmpty() || !hasAnswered) {
+      term.retire();
+      coordinator.abortLater(id, left);
+    }
+    reportDamage(false, List.of());
+  }
+
+  private long lastDeadline() {
+    long least = Threads.after(LAST_WAIT);
+    return least - deadlineNanos > 0 ? least : deadlineNanos;
+  }
+
+  /** Runs a step in all branches at once, and returns whether all have answered by a deadline. */
+  private static boolean run(
+      List<Branch> branches, Function<Branch, CompletableFuture<Void>> step, long deadlineNanos) {
+    List<CompletableFuture<Void>> steps = branches.stream().map(step).toList();
+    boolean hasAnswered = true;
+    for (int i = 0; i < steps.size(); i++) {
+      if (!Threads.await(steps.get(i), deadlineNanos)) {
+        branches.get(i).abort();
+        hasAnswered = false;
+      }
+    }
+    return hasAnswered;
+  }
+
+  /**
+   * Rolls back; does nothing if that is done.
+   *
+   * @throws IllegalStateException if {@link #commit} has returned, or its outcome is unknown
+   */
+  public void rollback() {
+    if (!isRolledBack) {
+      checkNotEnded();
+      close();
+    }
+  }
+
+  /** Rolls back, unless the transaction has ended. */
+  @Override
+  public void close() {
+    if (phase.getAndSet(Phase.ENDED) != Phase.ENDED) {
+      try {
+        rollBackBranches();
+      } finally {
+        leave();
+      }
+    }
+  }
+
+  private void leave() {
+    if (Threads.hasPassed(deadlineNanos) && !inStage(Branch.Stage.DONE).isEmpty()) {
+      term.retire(); // a resolver may have recorded an abort, which lasts as long as the lock
+    }
+    coordinator.leave(this, term);
+  }
+
+  /**
+   * Breaks the connections of a transaction that is still at work. That ends a deadlock across
+   * databases, which none of them can see.
+   */
+  void expire() {
+    if (phase.compareAndSet(Phase.OPEN, Phase.EXPIRED)) {
+      branches.forEach(Branch::abort);
+    }
+  }
+
+  long deadlineNanos() {
+    return deadlineNanos;
+  }
+
+  @Override
+  public String toString() {
+    return "transaction " + id;
+  }
+}

@@ -1,0 +1,114 @@
+package io.github.multipaxos.commit;
+
+import io.github.multipaxos.Codec;
+import io.github.multipaxos.coordination.Config;
+import io.github.multipaxos.coordination.Coordination;
+import io.github.multipaxos.coordination.NotHeldException;
+import io.github.multipaxos.coordination.Versioned;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+
+/** The decisions in the cluster. Methods block, and throw what {@link Config} reports. */
+final class Verdicts {
+
+  static final String OPEN = InDoubt.PREFIX + "tx/";
+  static final String KEPT = "xa/kept/";
+
+  private static final Duration KEPT_FOR = Duration.ofDays(30);
+
+  private final Config<String> config;
+
+  Verdicts(Coordination coordination) {
+    this.config = coordination.config(Codec.strings());
+  }
+
+  /**
+   * Records a decision, and returns false if there is one already.
+   *
+   * @throws NotHeldException if the lock of the transaction's coordinator has ended
+   */
+  boolean decide(TransactionId id, Verdict verdict) {
+    return Threads.join(config.ifHeld(id.token()).compareAndSet(OPEN + id, 0, verdict.text()))
+        .isPresent();
+  }
+
+  Optional<Versioned<Verdict>> get(TransactionId id) {
+    return Threads.join(config.get(OPEN + id))
+        .map(
+            entry ->
+                new Versioned<>(
+                    Verdict.parse(entry.value()).orElseThrow(() -> unreadable(id)),
+                    entry.version()));
+  }
+
+  private static IllegalStateException unreadable(TransactionId id) {
+    return new IllegalStateException(
+        "this release cannot read the entry '" + OPEN + id + "'; run the release that wrote it");
+  }
+
+  /** Returns the decision, also if it is only kept; empty if there is none. */
+  Optional<Verdict> find(TransactionId id) {
+    // In this order, because close() writes the one before it deletes the other.
+    return get(id)
+        .map(Versioned::value)
+        .or(() -> Threads.join(config.get(KEPT + id)).map(kept -> Verdict.now(true, List.of())));
+  }
+
+  Map<TransactionId, Versioned<Verdict>> list() {
+    Map<TransactionId, Versioned<Verdict>> all = new LinkedHashMap<>();
+    Threads.join(config.list(OPEN))
+        .forEach(
+            (key, entry) ->
+                TransactionId.parse(key.substring(OPEN.length()))
+                    .ifPresent(
+                        id ->
+                            Verdict.parse(entry.value())
+                                .ifPresent(
+                                    it -> all.put(id, new Versioned<>(it, entry.version())))));
+    return all;
+  }
+
+  /** Notes the state of a branch. Only damage brings back an entry that is gone. */
+  void note(TransactionId id, boolean isCommit, Verdict.Part part) {
+    while (true) {
+      Optional<Versioned<Verdict>> old = get(id);
+      if (old.isEmpty() && !part.state().isHeuristic()) {
+        return;
+      }
+      Verdict before = old.map(Versioned::value).orElseGet(() -> Verdict.now(isCommit, List.of()));
+      Verdict after = before.with(part);
+      long version = old.map(Versioned::version).orElse(0L);
+      if (after.equals(before)
+          || Threads.join(config.compareAndSet(OPEN + id, version, after.text())).isPresent()) {
+        if (isCommit && part.state().isHeuristic()) {
+          keep(id, after); // an operator deletes the entry, perhaps with a branch still prepared
+        }
+        return;
+      }
+    }
+  }
+
+  /** Deletes a decision whose coordinator has itself committed every branch. */
+  CompletableFuture<Boolean> delete(TransactionId id) {
+    return config.delete(OPEN + id);
+  }
+
+  /**
+   * Deletes a finished decision whose lock has ended. That a scan missed a branch is weaker
+   * evidence than a reply to a commit, so a commit is remembered for a while.
+   */
+  void close(TransactionId id, Versioned<Verdict> finished) {
+    if (finished.value().isCommit()) {
+      keep(id, finished.value());
+    }
+    var unused = Threads.join(config.compareAndDelete(OPEN + id, finished.version()));
+  }
+
+  private void keep(TransactionId id, Verdict verdict) {
+    var unused = Threads.join(config.expiringAfter(KEPT_FOR).put(KEPT + id, verdict.text()));
+  }
+}

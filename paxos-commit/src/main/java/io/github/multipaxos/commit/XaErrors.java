@@ -1,0 +1,64 @@
+package io.github.multipaxos.commit;
+
+import java.sql.SQLException;
+import java.util.Optional;
+import java.util.Set;
+import javax.transaction.xa.XAException;
+
+/** Reads the failures of resources. */
+final class XaErrors {
+
+  private XaErrors() {}
+
+  private static int codeOf(Exception failure) {
+    return failure instanceof XAException xa ? xa.errorCode : 0;
+  }
+
+  private static String sqlStateOf(Exception failure) {
+    Throwable sql = failure instanceof SQLException ? failure : failure.getCause();
+    return sql instanceof SQLException it && it.getSQLState() != null ? it.getSQLState() : "";
+  }
+
+  /** pgjdbc reports a serialization failure and a deadlock as XAER_RMFAIL. */
+  static boolean isRolledBack(Exception failure) {
+    int code = codeOf(failure);
+    return (code >= XAException.XA_RBBASE && code <= XAException.XA_RBEND)
+        || Set.of("40001", "40P01").contains(sqlStateOf(failure));
+  }
+
+  /** pgjdbc reports XAER_RMERR for a missing branch that was prepared on the same connection. */
+  static boolean isMissing(Exception failure) {
+    return codeOf(failure) == XAException.XAER_NOTA || sqlStateOf(failure).equals("42704");
+  }
+
+  /** Returns whether the resource remembers the branch until it is told to forget it. */
+  static boolean isHeuristic(Exception failure) {
+    return codeOf(failure) >= XAException.XA_HEURMIX && codeOf(failure) <= XAException.XA_HEURHAZ;
+  }
+
+  /** Returns how a prepared branch has ended, if a failed commit or rollback tells that. */
+  static Optional<Verdict.State> endOf(Exception failure, boolean isCommit) {
+    int code = codeOf(failure);
+    if (code == XAException.XA_HEURCOM) {
+      return Optional.of(isCommit ? Verdict.State.DONE : Verdict.State.HEURISTIC_COMMIT);
+    } else if (code == XAException.XA_HEURRB
+        || (code >= XAException.XA_RBBASE && code <= XAException.XA_RBEND)) {
+      return Optional.of(isCommit ? Verdict.State.HEURISTIC_ROLLBACK : Verdict.State.DONE);
+    } else if (code == XAException.XA_HEURMIX) {
+      return Optional.of(Verdict.State.HEURISTIC_MIX);
+    } else if (code == XAException.XA_HEURHAZ) {
+      return Optional.of(Verdict.State.HEURISTIC_HAZARD);
+    }
+    return Optional.empty();
+  }
+
+  /** Returns one line, because the library's exceptions have no cause. */
+  static String describe(Exception failure) {
+    Throwable cause = failure.getCause() == null ? failure : failure.getCause();
+    String state = sqlStateOf(failure);
+    return (cause.getMessage() == null ? cause.toString() : cause.getMessage())
+            .replaceAll("\\s+", " ")
+        + (state.isEmpty() ? "" : " (SQLState " + state + ")")
+        + (codeOf(failure) == 0 ? "" : " (XA error " + codeOf(failure) + ")");
+  }
+}

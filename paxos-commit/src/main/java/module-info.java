@@ -1,0 +1,10 @@
+/** Two-phase commit over XA resources that survives its coordinator. */
+module io.github.multipaxos.commit {
+  requires transitive io.github.multipaxos.coordination;
+  requires transitive java.sql;
+  requires transitive java.transaction.xa;
+  requires org.slf4j;
+  requires static org.jspecify;
+
+  exports io.github.multipaxos.commit;
+}
