@@ -12,6 +12,7 @@ module io.github.multipaxos.core {
       io.github.multipaxos.log;
   exports io.github.multipaxos.logging to
       io.github.multipaxos.client,
+      io.github.multipaxos.commit,
       io.github.multipaxos.coordination,
       io.github.multipaxos.log,
       io.github.multipaxos.operations,
