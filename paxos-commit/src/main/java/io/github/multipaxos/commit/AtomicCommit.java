@@ -92,7 +92,7 @@ public final class AtomicCommit implements AutoCloseable {
     threads.stop();
     resolvers.forEach(Resolver::resign);
     coordinator.close();
-    resources.values().forEach(Resource::close);
+    resources.values().forEach(it -> threads.execute(it::close));
     threads.awaitEnd();
   }
 

@@ -2,11 +2,13 @@ package io.github.multipaxos.commit;
 
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.sql.SQLTimeoutException;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicReference;
 import javax.transaction.xa.XAException;
 import javax.transaction.xa.XAResource;
 import org.jspecify.annotations.Nullable;
@@ -50,16 +52,33 @@ final class Branch {
     this.handle = link instanceof JdbcLink jdbc ? new Handle(jdbc) : null;
   }
 
-  static Branch start(BranchId id, Resource resource, Executor threads)
+  /**
+   * Starts a branch.
+   *
+   * @param starting holds the link meanwhile; whoever takes it out aborts it
+   */
+  static Branch start(
+      BranchId id,
+      Resource resource,
+      Executor threads,
+      long deadlineNanos,
+      AtomicReference<@Nullable Link> starting)
       throws SQLException, XAException {
     for (boolean isFirst = true; ; isFirst = false) {
       Link link = resource.take();
+      starting.set(link);
       try {
-        link.xa().start(id, XAResource.TMNOFLAGS);
-        return new Branch(id, link, threads);
+        if (!Threads.hasPassed(deadlineNanos)) {
+          link.xa().start(id, XAResource.TMNOFLAGS);
+          if (starting.compareAndSet(link, null)) {
+            return new Branch(id, link, threads);
+          }
+        }
+        link.release(false);
+        throw new SQLTimeoutException("the time of the transaction is up");
       } catch (XAException | RuntimeException e) {
         link.release(false);
-        if (!isFirst || !(link instanceof JdbcLink)) {
+        if (!isFirst || !(link instanceof JdbcLink) || Threads.hasPassed(deadlineNanos)) {
           throw e;
         }
         resource.closeIdle(Duration.ZERO); // a restart of the database has broken them all

@@ -1,6 +1,8 @@
 package io.github.multipaxos.commit;
 
 import io.github.multipaxos.Codec;
+import io.github.multipaxos.RejectedException;
+import io.github.multipaxos.RejectionReason;
 import io.github.multipaxos.client.Answer;
 import io.github.multipaxos.coordination.Config;
 import io.github.multipaxos.coordination.Coordination;
@@ -22,6 +24,7 @@ final class History {
 
   static final String KEY = "xa/history";
 
+  private static final int ATTEMPTS = 5;
   private static final Pattern FORM = Pattern.compile("([0-9a-f]{12})(?: (.+))?");
   private static final Request READ =
       Request.newBuilder().setName(KEY).setGet(Request.Get.getDefaultInstance()).build();
@@ -32,7 +35,7 @@ final class History {
   static String of(Coordination coordination) {
     Optional<String> cluster = clusterOf(coordination);
     Config<String> config = coordination.config(Codec.strings());
-    while (true) {
+    for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
       Answer<Reply> answer = Threads.join(coordination.client().query(READ));
       Entry entry =
           answer.value().getEntriesList().stream().findFirst().orElse(Entry.getDefaultInstance());
@@ -51,6 +54,9 @@ final class History {
       String value = id + cluster.map(name -> " " + name).orElse("");
       var unused = Threads.join(config.compareAndSet(KEY, entry.getVersion(), value));
     }
+    throw new RejectedException(
+        RejectionReason.OVERLOADED,
+        "the entry '" + KEY + "' does not stay valid; if this lasts, check the members' clocks");
   }
 
   /** Only a member knows the name of its cluster, which a recovery changes. */

@@ -186,6 +186,9 @@ final class JdbcLink implements Link {
   @Override
   public void abort() {
     spoil();
+    if (product.equals("H2")) {
+      closeH2Session(); // its abort does nothing
+    }
     try {
       connection.abort(Runnable::run);
     } catch (SQLException | RuntimeException e) {

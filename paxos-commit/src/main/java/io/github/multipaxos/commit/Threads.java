@@ -1,5 +1,6 @@
 package io.github.multipaxos.commit;
 
+import io.github.multipaxos.logging.AsyncLogger;
 import java.time.Duration;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
@@ -12,12 +13,11 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** The threads of one {@link AtomicCommit}. All are daemons, because any may hang in a driver. */
 final class Threads implements Executor {
 
-  static final Logger LOG = LoggerFactory.getLogger("io.github.multipaxos.commit");
+  static final Logger LOG = AsyncLogger.of("io.github.multipaxos.commit");
 
   private static final Duration END = Duration.ofSeconds(2);
 

@@ -46,6 +46,7 @@ public final class Transaction implements AutoCloseable {
   private final long deadlineNanos;
   private final List<Branch> branches = new CopyOnWriteArrayList<>();
   private final AtomicReference<Phase> phase = new AtomicReference<>(Phase.OPEN);
+  private final AtomicReference<@Nullable Link> starting = new AtomicReference<>();
   private boolean isRolledBack;
   private @Nullable String failedStart;
 
@@ -113,7 +114,12 @@ public final class Transaction implements AutoCloseable {
       }
       long seconds = timeout.plusNanos(999_999_999).toSeconds();
       Branch branch =
-          Branch.start(new BranchId(id, name, seconds), resource, coordinator.threads());
+          Branch.start(
+              new BranchId(id, name, seconds),
+              resource,
+              coordinator.threads(),
+              deadlineNanos,
+              starting);
       branches.add(branch);
       return branch;
     } catch (SQLException | XAException | RuntimeException e) {
@@ -148,12 +154,12 @@ public final class Transaction implements AutoCloseable {
     checkNotEnded();
     boolean isLate = phase.getAndSet(Phase.ENDED) == Phase.EXPIRED;
     try {
-      if (isLate || Threads.hasPassed(deadlineNanos)) {
+      if (coordinator.threads().isStopped()) {
+        throw rollBack(RejectionReason.STOPPED, "its AtomicCommit is closed");
+      } else if (isLate || Threads.hasPassed(deadlineNanos)) {
         throw rollBack(RejectionReason.DEADLINE, late());
       } else if (failedStart != null) {
         throw rollBack(RejectionReason.STORAGE, failedStart);
-      } else if (coordinator.threads().isStopped()) {
-        throw rollBack(RejectionReason.STOPPED, "its AtomicCommit is closed");
       }
       branches.forEach(it -> it.end(true));
       checkVotes(Branch::hasFailed);
@@ -331,7 +337,6 @@ public final class Transaction implements AutoCloseable {
   }
 
   private void rollBackBranches() {
-    isRolledBack = true;
     branches.forEach(it -> it.end(false));
     boolean hasAnswered = run(branches, Branch::rollback, Threads.after(LAST_WAIT));
     List<Branch> left =
@@ -343,6 +348,7 @@ public final class Transaction implements AutoCloseable {
       coordinator.abortLater(id, left);
     }
     reportDamage(false, List.of());
+    isRolledBack = true;
   }
 
   private long lastDeadline() {
@@ -402,6 +408,10 @@ public final class Transaction implements AutoCloseable {
   void expire() {
     if (phase.compareAndSet(Phase.OPEN, Phase.EXPIRED)) {
       branches.forEach(Branch::abort);
+      Link link = starting.getAndSet(null);
+      if (link != null) {
+        coordinator.threads().execute(link::abort);
+      }
     }
   }
 

@@ -46,7 +46,9 @@ final class XaErrors {
       return Optional.of(isCommit ? Verdict.State.HEURISTIC_ROLLBACK : Verdict.State.DONE);
     } else if (code == XAException.XA_HEURMIX) {
       return Optional.of(Verdict.State.HEURISTIC_MIX);
-    } else if (code == XAException.XA_HEURHAZ) {
+    } else if (code == XAException.XA_HEURHAZ
+        // By the specification the work is lost. Drivers also use the code for any error of SQL.
+        || (isCommit && code == XAException.XAER_RMERR && failure.getCause() == null)) {
       return Optional.of(Verdict.State.HEURISTIC_HAZARD);
     }
     return Optional.empty();
