@@ -1,0 +1,8 @@
+package io.github.multipaxos.commit;
+
+class EmbeddedOutageTest extends OutageScenarios {
+
+  EmbeddedOutageTest() {
+    super(LockCluster.Mode.EMBEDDED);
+  }
+}

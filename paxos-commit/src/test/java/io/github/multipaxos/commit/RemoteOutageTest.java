@@ -1,0 +1,8 @@
+package io.github.multipaxos.commit;
+
+class RemoteOutageTest extends OutageScenarios {
+
+  RemoteOutageTest() {
+    super(LockCluster.Mode.REMOTE);
+  }
+}

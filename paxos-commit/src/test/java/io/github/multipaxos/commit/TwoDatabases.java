@@ -1,0 +1,164 @@
+package io.github.multipaxos.commit;
+
+import static io.github.multipaxos.commit.LockCluster.eventually;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.github.multipaxos.Codec;
+import io.github.multipaxos.client.ClientOptions;
+import io.github.multipaxos.coordination.Coordination;
+import io.github.multipaxos.coordination.Versioned;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.TestInstance;
+
+/** What the tests of a class share: a lock cluster, and two databases with a table {@code t}. */
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+abstract class TwoDatabases {
+
+  static final ClientOptions PATIENT =
+      ClientOptions.defaults().withTtl(LockCluster.LONG).withTimeout(Duration.ofSeconds(60));
+
+  private final AtomicInteger rows = new AtomicInteger();
+  private final List<Application> applications = new ArrayList<>();
+  private final LockCluster.Mode mode;
+  private final Supplier<Databases> servers;
+  Databases databases;
+  LockCluster cluster;
+  Coordination observer;
+
+  TwoDatabases(LockCluster.Mode mode, Supplier<Databases> servers) {
+    this.mode = mode;
+    this.servers = servers;
+  }
+
+  @BeforeAll
+  void startServers() {
+    databases = servers.get();
+    both().forEach(it -> it.execute("CREATE TABLE t (id INT PRIMARY KEY)"));
+    startCluster();
+  }
+
+  void startCluster() {
+    cluster = new LockCluster(mode);
+    observer = Coordination.over(cluster.client(3, PATIENT));
+  }
+
+  @AfterEach
+  void stopApplications() {
+    cluster.heal();
+    applications.forEach(it -> it.faults.wake());
+    applications.forEach(Application::close);
+    applications.clear();
+    Config<String> config = observer.config(Codec.strings());
+    entries(InDoubt.PREFIX).keySet().forEach(key -> config.delete(key).join());
+  }
+
+  @AfterAll
+  void stopServers() {
+    try {
+      observer.close();
+      cluster.close();
+    } finally {
+      databases.close();
+    }
+  }
+
+  List<Database> both() {
+    return List.of(databases.first(), databases.second());
+  }
+
+  int newRow() {
+    return rows.incrementAndGet();
+  }
+
+  Application start(
+      int home,
+      ClientOptions options,
+      Pace pace,
+      Faults faults,
+      Consumer<AtomicCommit.Builder> resources) {
+    Application application =
+        new Application(cluster.client(home, options), pace, faults, resources);
+    applications.add(application);
+    return application;
+  }
+
+  Application start(int home, ClientOptions options, Pace pace, Faults faults) {
+    return start(
+        home,
+        options,
+        pace,
+        faults,
+        it ->
+            it.resource("first", faults.wrap("first", databases.first().source()))
+                .resource("second", faults.wrap("second", databases.second().source())));
+  }
+
+  /** Starts a process that only coordinates. */
+  Application coordinator() {
+    return coordinator(1, PATIENT);
+  }
+
+  Application coordinator(int home, ClientOptions options) {
+    Application application = start(home, options, Application.NO_RESOLVER, new Faults());
+    application.faults.await("first.recover.after");
+    application.faults.await("second.recover.after");
+    return application;
+  }
+
+  Application resolver() {
+    return resolver(new Faults());
+  }
+
+  Application resolver(Faults faults) {
+    return start(2, PATIENT, Application.QUICK, faults);
+  }
+
+  /** Has a transaction stall at a step, while its first branch gets as far as it can. */
+  CompletableFuture<Application.Told> stall(Application coordinator, int row, String step) {
+    coordinator.faults.stallAt(step);
+    CompletableFuture<Application.Told> told = coordinator.write(row);
+    coordinator.faults.await(step);
+    coordinator.faults.await(
+        step.contains("commit") ? "first.commit.after" : "first.prepare.after");
+    return told;
+  }
+
+  SortedMap<String, Versioned<String>> entries(String prefix) {
+    return observer.config(Codec.strings()).list(prefix).join();
+  }
+
+  List<InDoubt> inDoubt() {
+    return AtomicCommit.inDoubt(observer).join();
+  }
+
+  void awaitNonePrepared() {
+    eventually().until(() -> both().stream().allMatch(it -> it.prepared() == 0));
+  }
+
+  /** Waits until all is finished, checks the outcome, and returns whether it is a commit. */
+  boolean check(int row, Application.Told told) {
+    awaitNonePrepared();
+    eventually().untilAsserted(() -> assertThat(entries(Verdicts.OPEN)).isEmpty());
+    long first = count(databases.first(), row);
+    assertThat(count(databases.second(), row)).as("both databases agree").isEqualTo(first);
+    assertThat(told)
+        .isIn(
+            Application.Told.UNKNOWN,
+            first == 1 ? Application.Told.COMMITTED : Application.Told.ROLLED_BACK);
+    return first == 1;
+  }
+
+  static long count(Database database, int row) {
+    return database.number("SELECT count(*) FROM t WHERE id = " + row);
+  }
+}
