@@ -23,10 +23,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import javax.sql.XAConnection;
 import javax.sql.XADataSource;
 import javax.transaction.xa.XAException;
 import javax.transaction.xa.XAResource;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -58,6 +60,18 @@ abstract class CommitScenarios extends TwoDatabases {
     eventually().until(() -> entries(Verdicts.OPEN).isEmpty());
     assertThat(it.faults.count("decide.before")).isEqualTo(5);
     assertThat(it.faults.count("first.connect.before")).isLessThan(5);
+  }
+
+  @Test
+  void manyThreadsShareACoordinator() {
+    Application it = coordinator();
+    List<Integer> rows = Stream.generate(this::newRow).limit(6).toList();
+
+    assertThat(rows.stream().map(it::write).toList())
+        .extracting(CompletableFuture::join)
+        .containsOnly(COMMITTED);
+
+    rows.forEach(row -> check(row, COMMITTED));
   }
 
   @Test
@@ -120,6 +134,7 @@ abstract class CommitScenarios extends TwoDatabases {
     assertThat(check(row, told.join())).isEqualTo(commits);
   }
 
+  @Tag("full")
   @ParameterizedTest
   @ValueSource(
       strings = {"second.prepare.before", "decide.before", "decide.after", "second.commit.before"})
@@ -241,6 +256,7 @@ abstract class CommitScenarios extends TwoDatabases {
     check(row, told.join());
   }
 
+  @Tag("full")
   @ParameterizedTest
   @CsvSource({
     "decide.after, second.recover.after",

@@ -27,7 +27,7 @@ final class H2 implements Database {
 
   @Override
   public String url() {
-    return "jdbc:h2:tcp://127.0.0.1:" + port + "/test;USER=test;PASSWORD=;LOCK_TIMEOUT=60000";
+    return "jdbc:h2:tcp://127.0.0.1:" + port + "/test;LOCK_TIMEOUT=60000";
   }
 
   @Override

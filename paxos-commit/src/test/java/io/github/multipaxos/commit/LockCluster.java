@@ -78,7 +78,7 @@ final class LockCluster implements AutoCloseable {
     return Awaitility.await()
         .atMost(Duration.ofSeconds(60))
         .pollDelay(Duration.ZERO)
-        .pollInterval(Duration.ofMillis(10));
+        .pollInterval(Duration.ofMillis(20));
   }
 
   private void start(int id, DurableLog log, Consumer<PaxosNode.Builder<?, ?>> options) {
@@ -90,14 +90,15 @@ final class LockCluster implements AutoCloseable {
                   options.accept(node.config(CONFIG).log(log).transport(network.newTransport()))));
       if (mode == Mode.REMOTE) {
         int port = ports.computeIfAbsent(id, any -> Loopback.freePort());
-        // It announces no other server, so that its clients are cut off with it.
+        // It announces ports without a listener for the others, so that its clients are cut off
+        // with it.
         servers.put(
             id,
             ClientServer.builder(members.get(id))
                 .port(port)
                 .clientAddresses(
                     Stream.of(1, 2, 3, 4)
-                        .map(it -> it + "=127.0.0.1:" + port)
+                        .map(it -> it + "=127.0.0.1:" + (it == id ? port : Loopback.freePort()))
                         .collect(Collectors.joining(",")))
                 .start());
       }

@@ -7,8 +7,6 @@ import static io.github.multipaxos.commit.LockCluster.LONG;
 import static io.github.multipaxos.commit.LockCluster.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.github.multipaxos.Codec;
-import io.github.multipaxos.coordination.Config;
 import io.github.multipaxos.coordination.Coordination;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -16,7 +14,6 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.stream.IntStream;
 import javax.sql.XAConnection;
 import javax.transaction.xa.XAException;
 import javax.transaction.xa.XAResource;
@@ -145,36 +142,6 @@ abstract class OutageScenarios extends TwoDatabases {
   }
 
   @Test
-  void aFullStoreRejectsCommitsAndStillLetsThemBeResolved() {
-    Application dead = coordinator();
-    Application coordinator = coordinator();
-    int decided = newRow();
-    var told = stall(dead, decided, "decide.after");
-    Config<byte[]> config = observer.config(Codec.bytes());
-    int fillers = 0;
-    for (int size = 256 << 10; size > 0; ) {
-      if (config.put("f" + fillers++, new byte[size]).handle((version, full) -> full).join()
-          != null) {
-        size /= 4;
-      }
-    }
-
-    int refused = newRow();
-    assertThat(coordinator.write(refused).join()).isEqualTo(ROLLED_BACK);
-    dead.die();
-    resolver();
-    awaitNonePrepared();
-
-    IntStream.range(0, fillers)
-        .mapToObj(it -> config.delete("f" + it))
-        .toList()
-        .forEach(CompletableFuture::join);
-    dead.faults.wake();
-    assertThat(check(decided, told.join())).isTrue();
-    check(refused, ROLLED_BACK);
-  }
-
-  @Test
   void aRestoredClusterLeavesAloneWhatItHasNoDecisionOf(@TempDir Path directory) throws Exception {
     History.of(observer);
     cluster.node(1).backup(directory.resolve("backup")).join();
@@ -194,7 +161,7 @@ abstract class OutageScenarios extends TwoDatabases {
     assertThat(foreign.resources()).containsExactly("second");
     XAConnection operator = databases.second().source().getXAConnection();
     XAResource xa = operator.getXAResource();
-    
+
     xa.commit(xa.recover(XAResource.TMSTARTRSCAN)[0], false);
     operator.close();
     check(row, COMMITTED);

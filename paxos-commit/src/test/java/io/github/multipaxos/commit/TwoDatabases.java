@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.multipaxos.Codec;
 import io.github.multipaxos.client.ClientOptions;
+import io.github.multipaxos.coordination.Config;
 import io.github.multipaxos.coordination.Coordination;
 import io.github.multipaxos.coordination.Versioned;
 import java.time.Duration;
