@@ -34,7 +34,7 @@ final class Coordinator {
   private final Set<Transaction> open = ConcurrentHashMap.newKeySet();
   private final Set<Term> terms = ConcurrentHashMap.newKeySet();
   private final Queue<Finished> finished = new ConcurrentLinkedQueue<>();
-  private final Set<CompletableFuture<?>> deletions = ConcurrentHashMap.newKeySet();
+  private final Map<TransactionId, CompletableFuture<?>> deletions = new ConcurrentHashMap<>();
   private @Nullable CompletableFuture<Term> current;
   private long checkNanos = Threads.after(CHECK_HISTORY);
 
@@ -98,8 +98,9 @@ final class Coordinator {
     throw new RejectedException(RejectionReason.STOPPED, "this AtomicCommit is closed");
   }
 
+  @SuppressWarnings("ReferenceEquality") // of all who find one term spent, one opens the next
   private synchronized CompletableFuture<Term> termAfter(@Nullable CompletableFuture<Term> spent) {
-    if (current == null || current.equals(spent) || current.isCompletedExceptionally()) {
+    if (current == null || current == spent || current.isCompletedExceptionally()) {
       current = CompletableFuture.supplyAsync(this::openTerm, threads);
     }
     return current;
@@ -186,7 +187,7 @@ final class Coordinator {
   void tick() {
     open.stream().filter(it -> Threads.hasPassed(it.deadlineNanos())).forEach(Transaction::expire);
     deleteFinished();
-    for (Term term : terms) {
+    for (Term term : List.copyOf(terms)) {
       if (term.isOver() && terms.remove(term)) {
         var unused = term.release();
       }
@@ -205,8 +206,9 @@ final class Coordinator {
   private synchronized void deleteFinished() {
     for (Finished next; (next = finished.poll()) != null; ) {
       Term term = next.term();
-      CompletableFuture<Boolean> deletion = verdicts.delete(next.id());
-      deletions.add(deletion);
+      TransactionId id = next.id();
+      CompletableFuture<Boolean> deletion = verdicts.delete(id);
+      deletions.put(id, deletion);
       var unused =
           deletion.whenComplete(
               (existed, failure) -> {
@@ -214,7 +216,7 @@ final class Coordinator {
                   term.retire();
                 }
                 term.leave();
-                deletions.remove(deletion);
+                deletions.remove(id);
               });
     }
   }
@@ -223,7 +225,7 @@ final class Coordinator {
     long deadlineNanos = Threads.after(CLOSE);
     open.forEach(Transaction::expire);
     deleteFinished();
-    deletions.forEach(it -> Threads.await(it, deadlineNanos));
+    deletions.values().forEach(it -> Threads.await(it, deadlineNanos));
     terms.stream().map(Term::release).toList().forEach(it -> Threads.await(it, deadlineNanos));
   }
 }

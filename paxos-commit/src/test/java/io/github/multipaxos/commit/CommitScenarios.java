@@ -181,7 +181,7 @@ abstract class CommitScenarios extends TwoDatabases {
   @Test
   void aDecisionWhoseReplyIsLostIsFound() {
     Application coordinator = coordinator();
-    coordinator.faults.at("decide.after", Faults::timeOut);
+    coordinator.faults.at("decide.after", Faults.timeOut());
     int row = newRow();
 
     assertThat(coordinator.write(row).join()).isEqualTo(COMMITTED);
@@ -193,7 +193,7 @@ abstract class CommitScenarios extends TwoDatabases {
   @Test
   void aDecisionThatArrivesAfterTheRollbackChangesNothing() {
     Application coordinator = coordinator();
-    coordinator.faults.at("decide.before", Faults::timeOut);
+    coordinator.faults.at("decide.before", Faults.timeOut());
     coordinator.faults.at("second.rollback.before", Faults.error(XAException.XAER_RMFAIL));
     int row = newRow();
 
@@ -209,8 +209,8 @@ abstract class CommitScenarios extends TwoDatabases {
   @Test
   void aCoordinatorThatCannotLearnItsDecisionLeavesTheBranches() {
     Application coordinator = coordinator();
-    coordinator.faults.at("decide.after", Faults::timeOut);
-    coordinator.faults.at("read.before", Faults::timeOut);
+    coordinator.faults.at("decide.after", Faults.timeOut());
+    coordinator.faults.at("read.before", Faults.timeOut());
     int row = newRow();
 
     assertThat(coordinator.write(row).join()).isEqualTo(UNKNOWN);
@@ -222,7 +222,7 @@ abstract class CommitScenarios extends TwoDatabases {
   @Test
   void aFailedDeletionIsMadeUpFor() {
     Application coordinator = coordinator();
-    coordinator.faults.at("delete.before", Faults::timeOut);
+    coordinator.faults.at("delete.before", Faults.timeOut());
     int row = newRow();
 
     assertThat(coordinator.write(row).join()).isEqualTo(COMMITTED);

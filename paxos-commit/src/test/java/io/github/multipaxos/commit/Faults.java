@@ -68,8 +68,10 @@ final class Faults {
     };
   }
 
-  static void timeOut() {
-    throw new OutcomeUnknownException(UnknownOutcomeReason.DEADLINE, "no reply");
+  static Action timeOut() {
+    return () -> {
+      throw new OutcomeUnknownException(UnknownOutcomeReason.DEADLINE, "no reply");
+    };
   }
 
   /** Ends the stalls and the failures. */
@@ -186,6 +188,7 @@ final class Faults {
     return self[0];
   }
 
+  @SuppressWarnings("FutureReturnValueIgnored") // the proxy returns it to the caller
   private Object send(Object argument, Callable<Object> real) throws Exception {
     if (!(argument instanceof Request request) || !request.getName().startsWith(Verdicts.OPEN)) {
       return real.call();

@@ -182,8 +182,8 @@ class XaRulesTest {
 
   @Test
   void aDecisionOfANewerReleaseIsLeftAlone() {
-    coordinator.faults.at("decide.after", Faults::timeOut);
-    coordinator.faults.at("read.before", Faults::timeOut);
+    coordinator.faults.at("decide.after", Faults.timeOut());
+    coordinator.faults.at("read.before", Faults.timeOut());
     assertThatThrownBy(this::commit).isInstanceOf(OutcomeUnknownException.class);
     config.put(config.list(Verdicts.OPEN).join().firstKey(), "2 other").join();
     coordinator.die();
@@ -200,7 +200,9 @@ class XaRulesTest {
     try (Coordination member =
         Coordination.start(
             node ->
-                node.cluster("new").self(1).members("1=127.0.0.1:1")
+                node.cluster("new")
+                    .self(1)
+                    .members("1=127.0.0.1:1")
                     .log(MemoryLog.threaded(new MemoryDisk()))
                     .transport(MemoryNetwork.threaded().newTransport()))) {
       Config<String> entries = member.config(Codec.strings());
