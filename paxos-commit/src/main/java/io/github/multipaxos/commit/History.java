@@ -11,7 +11,6 @@ import io.github.multipaxos.coordination.proto.Reply;
 import io.github.multipaxos.coordination.proto.Request;
 import java.security.SecureRandom;
 import java.util.HexFormat;
-import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -25,7 +24,7 @@ final class History {
   static final String KEY = "xa/history";
 
   private static final int ATTEMPTS = 5;
-  private static final Pattern FORM = Pattern.compile("([0-9a-f]{12})(?: (.+))?");
+  private static final Pattern FORM = Pattern.compile("([0-9a-f]{12}) (.+)");
   private static final Request READ =
       Request.newBuilder().setName(KEY).setGet(Request.Get.getDefaultInstance()).build();
 
@@ -33,35 +32,26 @@ final class History {
 
   /** Returns the id by a linearizable read, and draws one if there is none for this history. */
   static String of(Coordination coordination) {
-    Optional<String> cluster = clusterOf(coordination);
+
     Config<String> config = coordination.config(Codec.strings());
     for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
       Answer<Reply> answer = Threads.join(coordination.client().query(READ));
+      String cluster = coordination.client().cluster().orElseThrow(); // a recovery changes it
       Entry entry =
           answer.value().getEntriesList().stream().findFirst().orElse(Entry.getDefaultInstance());
       Matcher parts = FORM.matcher(entry.getValue().toStringUtf8());
       // A version is the time of the write in microseconds, and the slots of a restored cluster
       // begin at the time of the restore. Slots rise too slowly to overtake it otherwise.
       boolean isRestored = answer.slot() >= entry.getVersion();
-      String id;
-      if (!parts.matches() || isRestored) {
-        id = draw();
-      } else if (cluster.isEmpty() || cluster.get().equals(parts.group(2))) {
+      if (parts.matches() && !isRestored && cluster.equals(parts.group(2))) {
         return parts.group(1);
-      } else {
-        id = parts.group(2) == null ? parts.group(1) : draw();
       }
-      String value = id + cluster.map(name -> " " + name).orElse("");
+      String value = draw() + " " + cluster;
       var unused = Threads.join(config.compareAndSet(KEY, entry.getVersion(), value));
     }
     throw new RejectedException(
         RejectionReason.OVERLOADED,
         "the entry '" + KEY + "' does not stay valid; if this lasts, check the members' clocks");
-  }
-
-  /** Only a member knows the name of its cluster, which a recovery changes. */
-  private static Optional<String> clusterOf(Coordination coordination) {
-    return coordination.endpoint().map(it -> it.node().status().identity().cluster().name());
   }
 
   private static String draw() {

@@ -10,6 +10,7 @@ import io.github.multipaxos.watch.Update;
 import java.time.Duration;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
@@ -46,6 +47,10 @@ final class ClientState<C, R, E> {
 
   void start() {
     context.link().start(this::onOtherCluster);
+  }
+
+  Optional<String> cluster() {
+    return context.link().cluster();
   }
 
   private void onOtherCluster() {

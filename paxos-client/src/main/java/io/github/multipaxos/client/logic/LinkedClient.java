@@ -92,7 +92,7 @@ public final class LinkedClient<C, R, E> implements PaxosClient<C, R, E> {
 
   @Override
   public Optional<String> cluster() {
-    return state.context().link().cluster();
+    return state.cluster();
   }
 
   @Override
