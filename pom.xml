@@ -643,6 +643,7 @@
                 <include>io.github.multipaxos.client.remote</include>
                 <include>io.github.multipaxos.codec</include>
                 <include>io.github.multipaxos.commit</include>
+                <include>io.github.multipaxos.commit.participant</include>
                 <include>io.github.multipaxos.coordination</include>
                 <include>io.github.multipaxos.coordination.machine</include>
                 <include>io.github.multipaxos.coordination.proto</include>

@@ -7,4 +7,9 @@ module io.github.multipaxos.commit {
   requires static org.jspecify;
 
   exports io.github.multipaxos.commit;
+  exports io.github.multipaxos.commit.participant;
+
+  // Replicas compare the replies of a participant by reflection.
+  opens io.github.multipaxos.commit.participant to
+      io.github.multipaxos.core;
 }
