@@ -33,6 +33,7 @@ class FormatsTest {
               OwningFormats.all(),
               PartFormats.all(),
               CoordinationFormats.all(),
+              ParticipantFormats.all(),
               RegisterFormats.all(),
               KvFormats.all())
           .flatMap(List::stream)
