@@ -19,7 +19,12 @@
       <groupId>io.github.multipaxos</groupId>
       <artifactId>paxos-core</artifactId>
     </dependency>
-    <!-- These four only for the command paxos, whose jar includes them. -->
+    <!-- These five only for InDoubtStatus and the command paxos, whose jar includes them. -->
+    <dependency>
+      <groupId>io.github.multipaxos</groupId>
+      <artifactId>paxos-commit</artifactId>
+      <optional>true</optional>
+    </dependency>
     <dependency>
       <groupId>io.github.multipaxos</groupId>
       <artifactId>paxos-coordination</artifactId>
@@ -97,6 +102,7 @@
                 <includes>
                   <include>com.google.protobuf:protobuf-java</include>
                   <include>io.github.multipaxos:paxos-client</include>
+                  <include>io.github.multipaxos:paxos-commit</include>
                   <include>io.github.multipaxos:paxos-coordination</include>
                   <include>io.github.multipaxos:paxos-core</include>
                   <include>io.github.multipaxos:paxos-log</include>

@@ -228,3 +228,22 @@ tests:
             exp_annotations:
               summary: "More than 1 % of the proposals in cluster a fail"
               runbook: docs/operate/runbook.md#paxosproposalsfail
+
+  - name: a transaction stays in doubt in a; in b, only on a node that is cut off
+    interval: 1m
+    input_series:
+      - {series: 'paxos_transactions_in_doubt_age_seconds{cluster="a",node="1"}', values: '0 30 0 10+60x5'}
+      - {series: 'paxos_transactions_in_doubt_age_seconds{cluster="a",node="2"}', values: '0x8'}
+      - {series: 'paxos_transactions_in_doubt_age_seconds{cluster="b",node="1"}', values: '0+60x8'}
+      - {series: 'paxos_transactions_in_doubt_age_seconds{cluster="b",node="2"}', values: '0x8'}
+      - {series: 'paxos_ready{cluster="a",node="1"}', values: '1x8'}
+      - {series: 'paxos_ready{cluster="b",node="1"}', values: '0x8'}
+    alert_rule_test:
+      - {alertname: PaxosTransactionInDoubt, eval_time: 4m, exp_alerts: []}
+      - alertname: PaxosTransactionInDoubt
+        eval_time: 6m
+        exp_alerts:
+          - exp_labels: {severity: warning, cluster: "a"}
+            exp_annotations:
+              summary: "A transaction of cluster a has been in doubt for more than a minute"
+              runbook: docs/operate/runbook.md#paxostransactionindoubt

@@ -119,3 +119,14 @@ groups:
         annotations:
           summary: "More than 1 % of the proposals in cluster {{ $labels.cluster }} fail"
           runbook: docs/operate/runbook.md#paxosproposalsfail
+
+      # A node that is cut off keeps showing the transactions that were just being committed.
+      - alert: PaxosTransactionInDoubt
+        expr: >
+          max by (cluster) (paxos_transactions_in_doubt_age_seconds unless on (cluster, node) paxos_ready == 0) > 60
+        for: 1m
+        labels:
+          severity: warning
+        annotations:
+          summary: "A transaction of cluster {{ $labels.cluster }} has been in doubt for more than a minute"
+          runbook: docs/operate/runbook.md#paxostransactionindoubt

@@ -3,6 +3,7 @@ module io.github.multipaxos.operations {
   requires transitive io.github.multipaxos.core;
   requires jdk.httpserver;
   requires static info.picocli; // the paxos command
+  requires static io.github.multipaxos.commit;
   requires static io.github.multipaxos.coordination;
   requires static io.github.multipaxos.log;
   requires static io.github.multipaxos.transport.netty;

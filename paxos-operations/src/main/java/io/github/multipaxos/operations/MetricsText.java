@@ -15,19 +15,19 @@ final class MetricsText implements AutoCloseable {
       "no metrics: add io.micrometer:micrometer-registry-prometheus to the class path\n";
 
   private final Optional<Supplier<String>> text;
-  private final Runnable close;
+  private final Optional<PrometheusMetrics> own;
 
-  private MetricsText(Optional<Supplier<String>> text, Runnable close) {
+  private MetricsText(Optional<Supplier<String>> text, Optional<PrometheusMetrics> own) {
     this.text = text;
-    this.close = close;
+    this.own = own;
   }
 
   static MetricsText of(PaxosNode<?, ?> node, OperationsOptions options, RequestThreads threads) {
     if (options.metrics().isPresent() || !hasMicrometer()) {
-      return new MetricsText(options.metrics(), () -> {});
+      return new MetricsText(options.metrics(), Optional.empty());
     }
     PrometheusMetrics metrics = new PrometheusMetrics(node, options.data(), threads::eachSecond);
-    return new MetricsText(Optional.of(metrics::scrape), metrics::close);
+    return new MetricsText(Optional.of(metrics::scrape), Optional.of(metrics));
   }
 
   private static boolean hasMicrometer() {
@@ -44,8 +44,15 @@ final class MetricsText implements AutoCloseable {
     return text.map(Supplier::get);
   }
 
+  /** Returns the registry of this node; empty if the application has one, or lacks Micrometer. */
+  Optional<PrometheusMetrics> own() {
+    return own;
+  }
+
   @Override
   public void close() {
-    close.run();
+    if (own.isPresent()) {
+      own.get().close();
+    }
   }
 }

@@ -158,6 +158,10 @@ public final class OperationsServer implements AutoCloseable {
     tables.add(title, columns, rows);
   }
 
+  Optional<PrometheusMetrics> ownMetrics() {
+    return metrics.own();
+  }
+
   /** Stops listening and closes all connections. Does not close the node. */
   @Override
   public void close() {

@@ -52,6 +52,7 @@ class OperatorFilesTest {
     try (MemoryCluster<Total, Long, Long> cluster = Total.cluster(2);
         PrometheusMetrics metrics =
             new PrometheusMetrics(cluster.node(1), Optional.of(data), task -> {})) {
+      var unused = metrics.addInDoubt(List::of);
       assertThat(namesIn(text, METRIC)).isNotEmpty().isSubsetOf(namesIn(metrics.scrape(), METRIC));
     }
   }

@@ -101,6 +101,7 @@ public final class PaxosCommand implements Callable<Integer> {
             .addSubcommand(new LocksCommand())
             .addSubcommand(new ElectCommand())
             .addSubcommand(new ConfigCommand())
+            .addSubcommand(new InDoubtCommand())
             .addSubcommand(new GenerateCompletion());
     return FileCommands.addTo(paxos, Json::of);
   }

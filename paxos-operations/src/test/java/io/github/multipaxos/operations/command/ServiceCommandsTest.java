@@ -100,6 +100,31 @@ class ServiceCommandsTest {
   }
 
   @Test
+  void listsTransactionsInDoubt() {
+    assertThat(run("in-doubt")).isZero();
+    assertThat(terminal.out()).isEmpty();
+    assertThat(terminal.err()).contains("no transaction is in doubt");
+
+    var entries = cluster.config(Codec.strings());
+    entries.put("xa/open/tx/one", "1 commit 1000 a:5f0c1e7a92b4:P b:77d01c3be856:D").join();
+    entries.put("xa/open/tx/two", "1 abort 2000 \u001b[2J:5f0c1e7a92b4:C").join();
+    try {
+      assertThat(run("in-doubt")).isZero();
+      assertThat(terminal.out())
+          .containsPattern("DECISION.*\\Rone +commit +a +1970-01-01T00:00:01Z +-\\Rtwo +abort")
+          .contains("heuristic: \\u001b[2J committed on its own")
+          .doesNotContain("\u001b");
+      assertThat(run("in-doubt --json")).isZero();
+      assertThat(terminal.out().replace(" ", ""))
+          .contains("\"id\":\"one\",\"decision\":\"commit\",\"resources\":[\"a\"]")
+          .contains("\"needsOperator\":true");
+    } finally {
+      entries.delete("xa/open/tx/one").join();
+      entries.delete("xa/open/tx/two").join();
+    }
+  }
+
+  @Test
   void waitsForTheHolderAndRunsTheCommandWithAHigherToken() throws Exception {
     Permit first = hold("billing");
     Path file = Files.writeString(directory.resolve("file"), "not options");

@@ -5,10 +5,12 @@ import io.github.multipaxos.client.Answer;
 import io.github.multipaxos.client.PaxosClient;
 import io.github.multipaxos.client.member.ClientServer;
 import io.github.multipaxos.client.member.Endpoint;
+import io.github.multipaxos.coordination.Coordination;
 import io.github.multipaxos.coordination.proto.Event;
 import io.github.multipaxos.coordination.proto.Reply;
 import io.github.multipaxos.coordination.proto.Request;
 import io.github.multipaxos.coordination.proto.Totals;
+import io.github.multipaxos.operations.InDoubtStatus;
 import io.github.multipaxos.operations.NodeMetrics;
 import io.github.multipaxos.operations.OperationsOptions;
 import io.github.multipaxos.operations.OperationsServer;
@@ -41,7 +43,7 @@ final class ServiceStatus implements AutoCloseable {
   private final PaxosClient<Request, Reply, Event> replica;
   private final PrometheusMeterRegistry registry =
       new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
-  private final Tags tags;
+  private final String[] tags;
 
   // Read once for each scrape; no value if the replica did not answer.
   private volatile @Nullable Totals totals;
@@ -52,19 +54,23 @@ final class ServiceStatus implements AutoCloseable {
     this.server = server;
     this.replica = endpoint.client();
     var identity = endpoint.node().status().identity();
-    this.tags = Tags.of("cluster", identity.cluster().name(), "node", identity.node().toString());
+    this.tags =
+        new String[] {"cluster", identity.cluster().name(), "node", identity.node().toString()};
   }
 
   /** Starts the status page, which the caller closes. */
   OperationsServer serve(OperationsOptions options) throws IOException {
     NodeMetrics.bind(endpoint.node(), registry);
-    options.data().ifPresent(it -> new DiskSpaceMetrics(it.toFile(), tags).bindTo(registry));
+    options
+        .data()
+        .ifPresent(it -> new DiskSpaceMetrics(it.toFile(), Tags.of(tags)).bindTo(registry));
     addMetrics();
     OperationsServer page =
         OperationsServer.start(endpoint.node(), options.withMetrics(this::scrape));
     Request list =
         Request.newBuilder().setListLocks(Request.ListLocks.getDefaultInstance()).build();
     page.addTable(LockTable.TITLE, LockTable.COLUMNS, () -> LockTable.rows(read(list).join()));
+    InDoubtStatus.of(Coordination.over(replica)).addTo(page).bindTo(registry, tags);
     return page;
   }
 

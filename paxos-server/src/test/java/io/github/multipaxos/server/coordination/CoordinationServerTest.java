@@ -144,6 +144,26 @@ class CoordinationServerTest {
   }
 
   @Test
+  void showsTransactionsInDoubt() throws Exception {
+    RunningServer server = start(Map.of(), words("--port=0"));
+    URI page = server.serveStatus(OperationsOptions.onPort(0));
+    connect(client(server))
+        .config(Codec.strings())
+        .put("xa/open/tx/one", "1 commit 1000 orders:5f0c1e7a92b4:P")
+        .join();
+
+    eventually()
+        .untilAsserted(
+            () -> assertThat(get(page, "status.txt")).containsPattern("one +commit +orders"));
+    eventually()
+        .untilAsserted(
+            () ->
+                assertThat(get(page, "metrics"))
+                    .contains(
+                        "paxos_transactions_in_doubt{cluster=\"coordination\",node=\"1\"} 1.0"));
+  }
+
+  @Test
   @Tag("full")
   void growsByAMemberAndAWitness() throws Exception {
     RunningServer first = start(Map.of(), words("--port=0"));
