@@ -5,6 +5,7 @@ import static java.util.stream.Collectors.toSet;
 import io.github.multipaxos.PaxosNode;
 import io.github.multipaxos.client.PaxosClient;
 import io.github.multipaxos.codec.CborCodec;
+import io.github.multipaxos.commit.AtomicCommit;
 import io.github.multipaxos.coordination.Coordination;
 import io.github.multipaxos.log.FileLog;
 import io.github.multipaxos.operations.OperationsServer;
@@ -38,6 +39,7 @@ public final class ExportedApi {
             CborCodec.class,
             PaxosClient.class,
             Coordination.class,
+            AtomicCommit.class,
             Simulation.class,
             OperationsServer.class)
         .map(it -> ModuleFinder.of(locationOf(it)).findAll().iterator().next())

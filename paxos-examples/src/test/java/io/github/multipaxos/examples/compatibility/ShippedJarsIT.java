@@ -70,7 +70,8 @@ class ShippedJarsIT {
                 "testkit",
                 "operations",
                 "client",
-                "coordination")
+                "coordination",
+                "commit")
             .map(it -> "paxos-" + it + "/target/paxos-" + it + "-VERSION.jar");
 
     RecordedLines.check(

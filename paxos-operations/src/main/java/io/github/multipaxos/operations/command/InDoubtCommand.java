@@ -27,7 +27,7 @@ import picocli.CommandLine.Option;
     footer = {
       "",
       "A transaction without a decision is listed only while a resolver reaches its database.",
-      "The runbook explains each note, under PaxosTransactionInDoubt.",
+      "docs/use/commit.md says what to do about each note.",
       "",
       "Examples:",
       "  paxos in-doubt --servers host-a:7101",
