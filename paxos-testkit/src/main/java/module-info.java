@@ -17,6 +17,7 @@ module io.github.multipaxos.testkit {
   exports io.github.multipaxos.testkit.check;
   exports io.github.multipaxos.testkit.check.history;
   exports io.github.multipaxos.testkit.conformance;
+  exports io.github.multipaxos.testkit.disk;
   exports io.github.multipaxos.testkit.memory;
   exports io.github.multipaxos.testkit.simulation;
 }

@@ -12,14 +12,17 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
 /**
- * Checks that the page "Testing your application" shows the tests of this package word for word,
- * except for the package declaration.
+ * Checks that the page "Testing your application" shows tests that are run, word for word, except
+ * for the package declaration.
  */
 class TestingPageTest {
 
   private static final Path PAGE = Path.of("..", "docs", "use", "testing-your-application.md");
   private static final Path SOURCES =
       Path.of("src/test/java/io/github/multipaxos/examples/counter");
+  private static final Path STORE_TEST =
+      Path.of(
+          "../paxos-testkit/src/test/java/io/github/multipaxos/testkit/disk/ManifestStoreTest.java");
   private static final Pattern PRINTED = Pattern.compile("```java\\n(.*?)```", Pattern.DOTALL);
 
   @Test
@@ -31,11 +34,14 @@ class TestingPageTest {
     }
 
     assertThat(printed)
-        .containsExactly(source("CounterClusterTest"), source("CounterSimulationTest"));
+        .containsExactly(
+            source(SOURCES.resolve("CounterClusterTest.java")),
+            source(SOURCES.resolve("CounterSimulationTest.java")),
+            source(STORE_TEST));
   }
 
-  private static String source(String name) throws IOException {
-    String source = Files.readString(SOURCES.resolve(name + ".java"));
+  private static String source(Path file) throws IOException {
+    String source = Files.readString(file);
     return source.substring(source.indexOf(";") + 1).strip();
   }
 }

@@ -39,6 +39,9 @@ import org.jspecify.annotations.Nullable;
  * original, give the same results, and, if their own snapshot has other content, have the same
  * fields apart from {@code transient} ones.
  *
+ * <p>The state must be in memory. For a {@link io.github.multipaxos.DiskState}, use {@link
+ * io.github.multipaxos.testkit.disk.DiskStateCheck}.
+ *
  * <p>The simulated nodes log nothing; a failure shows their last warnings. Immutable; each method
  * returns a changed copy. A run uses one thread, and several runs may execute at the same time.
  *

@@ -1,6 +1,7 @@
 package io.github.multipaxos.testkit.simulation;
 
 import io.github.multipaxos.Codec;
+import io.github.multipaxos.DiskState;
 import io.github.multipaxos.PaxosConfig;
 import io.github.multipaxos.StateMachine;
 import io.github.multipaxos.model.Decree;
@@ -68,6 +69,11 @@ final class World<C, R> {
     this.times = new ReplicatedTimes(epochs, faults);
     Plan.Application<C, R> application = plan.application();
     StateMachine<C, R> referenceMachine = application.machine().get();
+    if (referenceMachine.innermost() instanceof DiskState) {
+      throw new IllegalArgumentException(
+          referenceMachine.innermost().getClass().getName()
+              + " is a DiskState, but a simulation has no files; check it with DiskStateCheck");
+    }
     this.reference = new Reference<>(referenceMachine, codec(), application.digest());
     this.feeds = new FeedCheck<>(this, referenceMachine);
     this.global = new GlobalLog(epochs, operations, this::place);
