@@ -642,6 +642,7 @@
                 <include>io.github.multipaxos.testkit.check</include>
                 <include>io.github.multipaxos.testkit.check.history</include>
                 <include>io.github.multipaxos.testkit.conformance</include>
+                <include>io.github.multipaxos.testkit.disk</include>
                 <include>io.github.multipaxos.testkit.memory</include>
                 <include>io.github.multipaxos.testkit.simulation</include>
                 <include>io.github.multipaxos.text</include>
