@@ -167,6 +167,7 @@ final class Recovery {
         Optional<Verdict.State> told = XaErrors.endOf(e, isCommit);
         if (told.isEmpty()) {
           if (XaErrors.isMissing(e)) {
+            noteRolledBack(branch, isCommit);
             return Optional.empty(); // somebody was faster
           } else if (seen.logged().add("failing")) {
             Threads.LOG.warn(
@@ -199,8 +200,24 @@ final class Recovery {
       }
       if (isCommit && !end.isHeuristic()) {
         note(branch, true, end);
+      } else if (!end.isHeuristic()) {
+        noteRolledBack(branch, isCommit);
       }
       return Optional.empty();
+    }
+
+    /**
+     * Keeps an abort from being listed as in doubt. Its entry lasts as long as the lock, also if a
+     * paused resolver has recorded it for a transaction that has ended meanwhile.
+     */
+    private void noteRolledBack(BranchId branch, boolean isCommit) {
+      try {
+        if (!isCommit) {
+          note(branch, false, Verdict.State.DONE);
+        }
+      } catch (RejectedException e) {
+        Threads.LOG.debug("a finished branch stays listed for now id={}", branch, e);
+      }
     }
 
     private Verdict.Part part(BranchId branch, Verdict.State state) {

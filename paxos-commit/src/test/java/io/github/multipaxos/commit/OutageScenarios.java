@@ -7,6 +7,7 @@ import static io.github.multipaxos.commit.LockCluster.LONG;
 import static io.github.multipaxos.commit.LockCluster.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.multipaxos.Codec;
 import io.github.multipaxos.coordination.Coordination;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -139,6 +140,45 @@ abstract class OutageScenarios extends TwoDatabases {
     other.close();
     coordinator.commit.close();
     check(row, ROLLED_BACK);
+  }
+
+  @Test
+  void anAbortThatAPausedResolverRecordsTooLateIsNotInDoubt() throws InterruptedException {
+    Application coordinator = coordinator();
+    CompletableFuture<Void> decide = new CompletableFuture<>();
+    coordinator.faults.at("decide.before", decide::join);
+    Faults paused = new Faults();
+    paused.stallAt("read.after");
+    resolver(paused);
+    int row = newRow();
+    var told = coordinator.write(row, SECOND);
+    eventually().until(() -> told.isDone() || paused.count("read.after") == 2);
+    decide.complete(null);
+    told.join();
+
+    Thread.sleep(SECOND.toMillis()); // the branches that it has seen become overdue
+    paused.wake();
+    paused.awaitAgain("first.recover.after");
+    paused.awaitAgain("second.recover.after");
+
+    eventually()
+        .until(
+            () ->
+                entries(Verdicts.OPEN).values().stream()
+                    .noneMatch(it -> it.value().contains(":P")));
+    coordinator.commit.close();
+    check(row, told.join());
+  }
+
+  /** A recovered cluster has the entries of the old one, under a new name. */
+  @Test
+  void aClusterOfAnotherNameBeginsAnotherHistory() {
+    String id = History.of(observer);
+    assertThat(History.of(observer)).isEqualTo(id);
+
+    observer.config(Codec.strings()).put(History.KEY, id + " former").join();
+
+    assertThat(History.of(observer)).isNotEqualTo(id);
   }
 
   @Test

@@ -95,8 +95,8 @@ final class SnapshotUploads {
   void pin(SnapshotId snapshot, NodeId peer) {
     long now = ticks.nanos();
     Pin pin = pins.get(peer);
-    boolean isSame = pin != null && pin.snapshot().equals(snapshot);
-    pins.put(peer, new Pin(snapshot, isSame ? pin.firstNanos() : now, now));
+    long first = pin != null && pin.snapshot().equals(snapshot) ? pin.firstNanos() : now;
+    pins.put(peer, new Pin(snapshot, first, now));
   }
 
   private SnapshotPart partFor(StorageTask.SendPart request) throws IOException {
