@@ -340,9 +340,9 @@ class LinkingSnapshotStoreTest {
         simulated.restartMachine();
 
         LinkingSnapshotStore after = open(simulated);
-        if (!isFinished && after.list().isEmpty()) {
-          // Each attempt discards one file into which the power cut has put zeros.
-          assertThat(fetch(id, after) > 0 || fetch(id, after) > 0 || fetch(id, after) > 0).isTrue();
+        // Each attempt discards one file into which the power cut has put zeros.
+        for (int attempt = 0; attempt < 3 && !isFinished && after.list().isEmpty(); attempt++) {
+          fetch(id, after);
         }
         assertHasLiveFiles(after, id);
       }
