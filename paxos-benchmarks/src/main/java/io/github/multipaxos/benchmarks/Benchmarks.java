@@ -1,6 +1,7 @@
 package io.github.multipaxos.benchmarks;
 
 import io.github.multipaxos.benchmarks.child.ReplicaCommand;
+import io.github.multipaxos.benchmarks.commit.CommitCommand;
 import io.github.multipaxos.benchmarks.lag.LagCommand;
 import io.github.multipaxos.benchmarks.line.Commands;
 import io.github.multipaxos.benchmarks.locks.LockLimitsCommand;
@@ -25,12 +26,13 @@ import picocli.CommandLine.Spec;
       TransferCommand.class,
       LocksCommand.class,
       LockLimitsCommand.class,
+      CommitCommand.class,
       ReplicaCommand.class,
       ReopenCommand.class
     },
     description =
         "Measures the throughput and latency of replicated commands, the lag of followers, the"
-            + " time to open a log, catch-up over slow lines, and the lock service.")
+            + " time to open a log, catch-up over slow lines, the lock service, and atomic commit.")
 public final class Benchmarks implements Runnable {
 
   @CommandLine.Option(names = "--help", usageHelp = true, description = "Print this help and exit.")
@@ -54,6 +56,6 @@ public final class Benchmarks implements Runnable {
   public void run() {
     throw new ParameterException(
         spec.commandLine(),
-        "missing command; use replicate, lag, open, transfer, locks, lock-limits or --help");
+        "missing command; use replicate, lag, open, transfer, locks, lock-limits, commit or --help");
   }
 }

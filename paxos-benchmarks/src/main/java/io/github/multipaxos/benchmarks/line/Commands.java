@@ -21,7 +21,9 @@ public final class Commands {
 
   private static int printError(CommandLine at, String message, int exitCode) {
     String name = at.getCommandSpec().qualifiedName(" ");
-    at.getErr().println(name + ": " + String.join(" ", message.lines().toList()));
+    String line = String.join(" ", message.lines().toList());
+    // The parser repeats an argument that it does not expect, which may be the URL of a database.
+    at.getErr().println(name + ": " + line.replaceAll("(?i)(password=).*|(://).*@", "$1$2..."));
     at.getErr().flush();
     return exitCode;
   }

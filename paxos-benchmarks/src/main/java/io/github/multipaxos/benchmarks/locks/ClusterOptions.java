@@ -11,8 +11,8 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
-/** The options that {@code locks} and {@code lock-limits} share. */
-final class ClusterOptions {
+/** The options that {@code locks}, {@code lock-limits} and {@code commit} share. */
+public final class ClusterOptions {
 
   @Option(
       names = "--directory",
@@ -29,22 +29,31 @@ final class ClusterOptions {
   @Spec(Spec.Target.MIXEE)
   private CommandSpec spec = CommandSpec.create();
 
-  /** Starts the servers of a service, with JVM options that are separated by spaces. */
+  /** Returns the directory in which the servers get theirs. */
+  public Path directory() {
+    return directory;
+  }
+
+  /** Splits JVM options that are separated by spaces. */
+  public static List<String> words(String jvm) {
+    return jvm.isBlank() ? List.of() : List.of(jvm.strip().split("\\s+"));
+  }
+
+  /** Starts the servers of a service. */
   LockCluster start(LockService service, String jvm)
       throws IOException, InterruptedException, FailedRunException {
-    return LockCluster.start(
-        service, jvm.isBlank() ? List.of() : List.of(jvm.strip().split("\\s+")), directory);
+    return LockCluster.start(service, words(jvm), directory);
   }
 
   /** Returns the value of an option in seconds, which must be in the given range. */
-  Duration duration(String option, double seconds, double least, int most) {
+  public Duration duration(String option, double seconds, double least, int most) {
     require(
         seconds >= least && seconds <= most,
         option + " must be " + least + " to " + most + " seconds, was " + seconds);
     return Duration.ofNanos(Math.round(seconds * 1e9));
   }
 
-  void requireCount(String option, int count, int least, long most) {
+  public void requireCount(String option, int count, int least, long most) {
     require(
         count >= least && count <= most,
         option + " must be " + least + " to " + most + ", was " + count);
@@ -57,12 +66,12 @@ final class ClusterOptions {
   }
 
   /** Prints a line of progress. */
-  void say(String line) {
+  public void say(String line) {
     spec.commandLine().getErr().println(line);
     spec.commandLine().getErr().flush();
   }
 
-  static String machine(String jvm) {
+  public static String machine(String jvm) {
     return Runtime.getRuntime().availableProcessors()
         + " processors, java "
         + Runtime.version().feature()

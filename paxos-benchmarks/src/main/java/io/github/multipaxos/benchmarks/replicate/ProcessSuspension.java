@@ -10,7 +10,7 @@ import java.util.concurrent.TimeUnit;
  * process, and SIGCONT when the stdin of the shell is closed. Without the shell, the process would
  * stay suspended after a crash of this JVM.
  */
-final class ProcessSuspension implements AutoCloseable {
+public final class ProcessSuspension implements AutoCloseable {
 
   private static final String STOPPED = "stopped";
   private static final String SCRIPT =
@@ -26,7 +26,7 @@ final class ProcessSuspension implements AutoCloseable {
   }
 
   /** Suspends a process. Returns after the signal has been sent. */
-  static ProcessSuspension of(ProcessHandle process) throws IOException {
+  public static ProcessSuspension of(ProcessHandle process) throws IOException {
     Process shell =
         new ProcessBuilder("/bin/sh", "-c", SCRIPT, "sh", String.valueOf(process.pid()))
             .redirectErrorStream(true)

@@ -120,12 +120,12 @@ public final class ReplicaProcess implements AutoCloseable {
   }
 
   /** Suspends the process. It replies to pending requests after {@link #resume}. */
-  void suspend() throws IOException {
+  public void suspend() throws IOException {
     suspension = ProcessSuspension.of(process.toHandle());
   }
 
   /** Resumes the process if it is suspended. */
-  void resume() throws IOException {
+  public void resume() throws IOException {
     ProcessSuspension ended = suspension;
     suspension = null;
     if (ended != null) {

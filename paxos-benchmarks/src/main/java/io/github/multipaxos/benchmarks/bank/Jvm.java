@@ -1,0 +1,60 @@
+package io.github.multipaxos.benchmarks.bank;
+
+import io.github.multipaxos.benchmarks.line.Line;
+import io.github.multipaxos.benchmarks.replicate.FailedRunException;
+import io.github.multipaxos.benchmarks.replicate.ReplicaProcess;
+import java.io.IOException;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/** A {@link BankProcess}, with the requests that set it up after each start. */
+public final class Jvm implements Server {
+
+  private final Site site;
+  private final String name;
+  private final List<Line> setup;
+  private @Nullable ReplicaProcess process;
+
+  Jvm(Site site, String name, List<Line> setup) {
+    this.site = site;
+    this.name = name;
+    this.setup = List.copyOf(setup);
+  }
+
+  @Override
+  public void start() throws IOException, InterruptedException, FailedRunException {
+    process = site.startJvm(name);
+    process.awaitReady();
+    for (Line request : setup) {
+      call(request);
+    }
+  }
+
+  private ReplicaProcess process() {
+    return Objects.requireNonNull(process, "not started");
+  }
+
+  Line call(Line request) throws InterruptedException, FailedRunException {
+    return process().call(request, "ok");
+  }
+
+  boolean ask(Line request) throws InterruptedException, FailedRunException {
+    return Boolean.parseBoolean(call(request).text("is"));
+  }
+
+  @Override
+  public void kill() throws InterruptedException {
+    process().kill();
+  }
+
+  @Override
+  public void freeze() throws IOException {
+    process().suspend();
+  }
+
+  @Override
+  public void thaw() throws IOException {
+    process().resume();
+  }
+}
