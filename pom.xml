@@ -937,6 +937,7 @@
       <modules>
         <module>paxos-frameworks</module>
         <module>paxos-seats</module>
+        <module>paxos-commit-demo</module>
       </modules>
       <properties>
         <excludedGroups>spec</excludedGroups>
@@ -1002,6 +1003,30 @@
       <id>seats</id>
       <modules>
         <module>paxos-seats</module>
+      </modules>
+      <properties>
+        <maven.test.skip>true</maven.test.skip>
+        <!-- A newer JDK may have new warnings. -->
+        <maven.compiler.failOnWarning>false</maven.compiler.failOnWarning>
+        <lint.main>-g</lint.main>
+        <lint.tests>-g</lint.tests>
+        <enforcer.skip>true</enforcer.skip>
+        <spotless.check.skip>true</spotless.check.skip>
+        <checkstyle.skip>true</checkstyle.skip>
+        <japicmp.skip>true</japicmp.skip>
+        <maven.source.skip>true</maven.source.skip>
+        <maven.javadoc.skip>true</maven.javadoc.skip>
+      </properties>
+      <build>
+        <defaultGoal>verify</defaultGoal>
+      </build>
+    </profile>
+
+    <profile>
+      <!-- mvn -Pcommit-demo: build the demo of atomic commit, check nothing, and run it. -->
+      <id>commit-demo</id>
+      <modules>
+        <module>paxos-commit-demo</module>
       </modules>
       <properties>
         <maven.test.skip>true</maven.test.skip>
