@@ -104,7 +104,7 @@ public final class CommitDemo implements Callable<Integer> {
       long transfers = 0;
       for (Step step : Step.values()) {
         say("");
-        say("[" + (step.ordinal() + 1) + "/" + Step.values().length + "] after " + step.text());
+        say("[" + (table.size() + 1) + "/" + Step.values().length + "] after " + step.text());
         Instance survivor = bank.startRemote(ttl, TIMEOUT);
         transfers += runTraffic(plain) + runTraffic(ours);
         table.add(killAfter(step, bank, plain, ours));

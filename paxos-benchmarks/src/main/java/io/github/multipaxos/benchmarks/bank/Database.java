@@ -53,9 +53,13 @@ public final class Database {
 
   /** Returns whether the driver understands a URL of PostgreSQL, and no password is in its host. */
   static boolean isPostgresUrl(String url) {
+    try {
+      DriverManager.getDriver(url);
+    } catch (SQLException e) {
+      return false;
+    }
     return url.startsWith(POSTGRES)
-        && url.split("\\?", 2)[0].chars().noneMatch(c -> "@=;&".indexOf(c) >= 0)
-        && org.postgresql.Driver.parseURL(url, null) != null;
+        && url.split("\\?", 2)[0].chars().noneMatch(c -> "@=;&".indexOf(c) >= 0);
   }
 
   static XADataSource dataSource(String url) {

@@ -117,7 +117,8 @@ final class Teller {
       for (Future<Long> loop : threads.invokeAll(loops)) {
         total += loop.get();
       }
-      return new Instance.Load(total, System.nanoTime() - startNanos, failure.get());
+      return new Instance.Load(
+          total, System.nanoTime() - startNanos, Objects.requireNonNull(failure.get()));
     } finally {
       threads.shutdown();
     }
