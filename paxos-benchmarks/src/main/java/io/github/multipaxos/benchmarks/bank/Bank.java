@@ -90,8 +90,7 @@ public final class Bank implements AutoCloseable {
     }
   }
 
-  private void startMembers()
-      throws IOException, InterruptedException, FailedRunException, SQLException {
+  private void startMembers() throws InterruptedException, FailedRunException, SQLException {
     List<Integer> peerPorts = Stream.generate(Loopback::freePort).limit(MEMBERS).toList();
     for (int id = 1; id <= MEMBERS; id++) {
       Line serve =
@@ -101,10 +100,9 @@ public final class Bank implements AutoCloseable {
               .with("members", addresses(peerPorts))
               .with("port", clientPorts.get(id - 1))
               .with("clientAddresses", addresses(clientPorts));
-      Jvm member = new Jvm(site, "member-" + id, List.of(serve));
-      member.start();
-      members.add(member);
+      members.add(new Jvm(site, "member-" + id, List.of(serve)));
     }
+    Jvm.startAll(members);
     leader();
   }
 

@@ -4,8 +4,13 @@ import io.github.multipaxos.benchmarks.line.Line;
 import io.github.multipaxos.benchmarks.replicate.FailedRunException;
 import io.github.multipaxos.benchmarks.replicate.ReplicaProcess;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import org.jspecify.annotations.Nullable;
 
 /** A {@link BankProcess}, with the requests that set it up after each start. */
@@ -28,6 +33,30 @@ public final class Jvm implements Server {
     process.awaitReady();
     for (Line request : setup) {
       call(request);
+    }
+  }
+
+  /** Starts several side by side. */
+  static void startAll(List<Jvm> all) throws InterruptedException, FailedRunException {
+    ExecutorService threads = Executors.newCachedThreadPool();
+    try {
+      List<Future<?>> starts = new ArrayList<>();
+      for (Jvm each : all) {
+        starts.add(
+            threads.submit(
+                () -> {
+                  each.start();
+                  return each;
+                }));
+      }
+      for (Future<?> start : starts) {
+        start.get();
+      }
+    } catch (ExecutionException e) {
+      throw new FailedRunException(
+          String.valueOf(Objects.requireNonNullElse(e.getCause(), e).getMessage()));
+    } finally {
+      threads.shutdown();
     }
   }
 

@@ -9,8 +9,10 @@ import java.io.StringWriter;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -43,6 +45,7 @@ class CommitCommandTest {
   }
 
   @Tag("full")
+  @Timeout(value = 10, unit = TimeUnit.MINUTES) // it starts ten JVMs
   @Test
   void measuresEveryCoordinatorAndLeavesNoFiles() {
     int code = run("commit --warmup=0 --seconds=0.05 --repeat=1 --kills=1 --ttl=2");
