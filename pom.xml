@@ -88,6 +88,7 @@
     <shedlock.version>6.6.1</shedlock.version>
     <jmh.version>1.37</jmh.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
+    <rocksdb.version>11.8.1</rocksdb.version>
     <jedis.version>8.0.2</jedis.version>
     <h2.version>2.3.232</h2.version>
     <pgjdbc.version>42.7.15</pgjdbc.version>
@@ -249,6 +250,11 @@
         <groupId>org.hdrhistogram</groupId>
         <artifactId>HdrHistogram</artifactId>
         <version>${hdrhistogram.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.rocksdb</groupId>
+        <artifactId>rocksdbjni</artifactId>
+        <version>${rocksdb.version}</version>
       </dependency>
       <dependency>
         <groupId>redis.clients</groupId>
@@ -936,6 +942,7 @@
       <id>full</id>
       <modules>
         <module>paxos-frameworks</module>
+        <module>paxos-rocksdb</module>
         <module>paxos-seats</module>
       </modules>
       <properties>
@@ -1002,6 +1009,30 @@
       <id>seats</id>
       <modules>
         <module>paxos-seats</module>
+      </modules>
+      <properties>
+        <maven.test.skip>true</maven.test.skip>
+        <!-- A newer JDK may have new warnings. -->
+        <maven.compiler.failOnWarning>false</maven.compiler.failOnWarning>
+        <lint.main>-g</lint.main>
+        <lint.tests>-g</lint.tests>
+        <enforcer.skip>true</enforcer.skip>
+        <spotless.check.skip>true</spotless.check.skip>
+        <checkstyle.skip>true</checkstyle.skip>
+        <japicmp.skip>true</japicmp.skip>
+        <maven.source.skip>true</maven.source.skip>
+        <maven.javadoc.skip>true</maven.javadoc.skip>
+      </properties>
+      <build>
+        <defaultGoal>verify</defaultGoal>
+      </build>
+    </profile>
+
+    <profile>
+      <!-- mvn -Procksdb: build the example on RocksDB, check nothing, and run it (see paxos-rocksdb). -->
+      <id>rocksdb</id>
+      <modules>
+        <module>paxos-rocksdb</module>
       </modules>
       <properties>
         <maven.test.skip>true</maven.test.skip>
