@@ -1,0 +1,287 @@
+package io.github.multipaxos.rocksdb;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIOException;
+import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
+
+import io.github.multipaxos.files.FileTrees;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.locks.LockSupport;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.function.Executable;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+@NeedsRocksDb
+class RocksStoreTest {
+  @TempDir Path directory;
+
+  private final List<RocksStore> stores = new ArrayList<>();
+
+  @AfterEach
+  void closeStores() throws IOException {
+    for (RocksStore store : stores) {
+      store.close();
+    }
+  }
+
+  private RocksStore store(String name) {
+    RocksStore store = new RocksStore(directory.resolve(name));
+    stores.add(store);
+    return store;
+  }
+
+  private RocksStore newStore(String name) throws IOException {
+    RocksStore store = store(name);
+    assertThat(store.open()).isEmpty();
+    store.restoreFrom(emptyDirectory());
+    return store;
+  }
+
+  private Path emptyDirectory() throws IOException {
+    return Files.createTempDirectory(directory, "files");
+  }
+
+  private static byte[] bytes(Object text) {
+    return text.toString().getBytes(UTF_8);
+  }
+
+  /** Applies a slot whose number is the value of "key", and also the mark. */
+  private static void slot(RocksStore store, long slot) throws IOException {
+    store.put("key", bytes(slot));
+    store.endSlot(slot, bytes(slot));
+  }
+
+  private Path snapshot(RocksStore store) throws IOException {
+    Path files = emptyDirectory();
+    store.linkInto(files);
+    return files;
+  }
+
+  private static Path find(Path folder, String part) throws IOException {
+    return FileTrees.filesIn(folder).entrySet().stream()
+        .filter(file -> file.getKey().contains(part))
+        .findFirst()
+        .orElseThrow()
+        .getValue();
+  }
+
+  private static Map<String, List<Byte>> content(Path folder) throws IOException {
+    Map<String, List<Byte>> content = new HashMap<>();
+    for (var file : FileTrees.filesIn(folder).entrySet()) {
+      List<Byte> bytes = new ArrayList<>();
+      for (byte each : Files.readAllBytes(file.getValue())) {
+        bytes.add(each);
+      }
+      content.put(file.getKey(), bytes);
+    }
+    return content;
+  }
+
+  @Test
+  void aSlotSeesItsOwnWritesAndIsKeptOnlyIfItHasEnded() throws IOException {
+    RocksStore store = newStore("a");
+    slot(store, 1);
+    store.put("other", bytes("new"));
+    store.delete("key");
+
+    assertThat(store.get("other")).contains(bytes("new"));
+    assertThat(store.get("key")).isEmpty();
+
+    store.flush();
+    store.close();
+    RocksStore again = store("a");
+
+    assertThat(again.open()).contains(bytes(1));
+    assertThat(again.get("key")).contains(bytes(1));
+    assertThat(again.get("other")).isEmpty();
+  }
+
+  @Test
+  void aRestoreReplacesEverything() throws IOException {
+    RocksStore from = newStore("a");
+    slot(from, 1);
+    Path files = snapshot(from);
+    slot(from, 2);
+    RocksStore to = newStore("b");
+    to.put("written", bytes("old"));
+    slot(to, 7);
+    to.put("pending", bytes("old"));
+
+    to.restoreFrom(files);
+
+    assertThat(to.get("key")).contains(bytes(1));
+    assertThat(to.get("written")).isEmpty();
+    assertThat(to.get("pending")).isEmpty();
+
+    to.restoreFrom(emptyDirectory());
+
+    assertThat(to.get("key")).isEmpty();
+  }
+
+  @Test
+  void tablesAreLinkedAndNoFileOfASnapshotChanges() throws IOException {
+    RocksStore from = newStore("a");
+    slot(from, 1);
+    Path files = snapshot(from);
+    var before = content(files);
+    RocksStore to = store("b");
+    assertThat(to.open()).isEmpty();
+    to.restoreFrom(files);
+
+    Path table = find(files, ".sst");
+    assertThat(Files.isSameFile(table, find(directory.resolve("a"), ".sst"))).isTrue();
+    assertThat(Files.isSameFile(table, find(directory.resolve("b"), ".sst"))).isTrue();
+
+    for (RocksStore store : List.of(from, to)) {
+      for (int slot = 2; slot < 10; slot++) {
+        slot(store, slot);
+        store.flush();
+      }
+      store.close();
+    }
+    assertThat(content(files)).isEqualTo(before);
+  }
+
+  @Test
+  void snapshotsAreWholeWhileCompactionRuns() throws IOException {
+    RocksStore from = newStore("a");
+    RocksStore to = newStore("b");
+    for (int slot = 1; slot <= 20; slot++) {
+      slot(from, slot);
+      to.restoreFrom(snapshot(from));
+      assertThat(to.get("key")).contains(bytes(slot));
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"CURRENT", "MANIFEST", ".sst"})
+  void aDamagedStoreHasNoMarkAndCanBeRestored(String part) throws IOException {
+    RocksStore good = newStore("good");
+    slot(good, 5);
+    for (boolean isDeleted : List.of(true, false)) {
+      String name = "deleted-" + isDeleted;
+      RocksStore store = newStore(name);
+      slot(store, 1);
+      store.close();
+      Path file = find(directory.resolve(name), part);
+      Files.delete(file);
+      if (!isDeleted) {
+        Files.writeString(file, "garbage".repeat(100));
+      }
+
+      RocksStore damaged = store(name);
+      assertThat(damaged.open()).isEmpty();
+      damaged.restoreFrom(snapshot(good));
+      assertThat(damaged.get("key")).contains(bytes(5));
+    }
+  }
+
+  @Test
+  void anInterruptedRestoreLeavesNoMark() throws IOException {
+    RocksStore store = newStore("a");
+    slot(store, 1);
+    Path files = snapshot(store);
+    Path unreadable = Files.createDirectory(files.resolve("unreadable"));
+    assertThatIOException().isThrownBy(() -> store.restoreFrom(files));
+    store.close();
+    Files.delete(unreadable);
+
+    RocksStore again = store("a");
+    assertThat(again.open()).isEmpty();
+    again.restoreFrom(files);
+    assertThat(again.get("key")).contains(bytes(1));
+  }
+
+  @Test
+  void refusesADirectoryThatIsInUse() throws IOException {
+    RocksStore first = newStore("a");
+    slot(first, 1);
+    RocksStore second = store("a");
+
+    assertThatIOException().isThrownBy(second::open).withMessageContaining("is in use");
+    assertThatIOException()
+        .isThrownBy(() -> second.restoreFrom(emptyDirectory()))
+        .withMessageContaining("is in use");
+
+    first.close();
+    assertThat(second.open()).contains(bytes(1));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"CURRENT", "rocksdb/CURRENT", "notes.txt"})
+  void refusesForeignFilesAndChangesNothing(String name) throws IOException {
+    Path home = Files.createDirectory(directory.resolve("a"));
+    Files.writeString(FileTrees.place(home, name), "mine");
+    RocksStore store = store("a");
+
+    assertThatIOException().isThrownBy(store::open).withMessageContaining("not part of a store");
+    assertThatIOException().isThrownBy(() -> store.restoreFrom(emptyDirectory()));
+    assertThat(FileTrees.filesIn(home)).containsOnlyKeys(name);
+  }
+
+  @Test
+  void saysWhatIsMissingIfNoNodeHasOpenedIt() {
+    assertThatIllegalStateException()
+        .isThrownBy(() -> store("a").get("key"))
+        .withMessageContaining("diskState");
+  }
+
+  @Test
+  void callsFailDuringAndAfterClosing() throws Exception {
+    RocksStore store = newStore("a");
+    Path empty = emptyDirectory();
+    List<Executable> calls =
+        List.of(
+            () -> store.get("key"),
+            () -> store.put("key", bytes(1)),
+            () -> store.delete("key"),
+            () -> slot(store, 1),
+            () -> store.endSlot(1, bytes(1)),
+            () -> snapshot(store),
+            store::flush);
+    CountDownLatch calling = new CountDownLatch(calls.size());
+    List<FutureTask<Throwable>> failures = new ArrayList<>();
+    for (Executable call : calls) {
+      FutureTask<Throwable> task = new FutureTask<>(() -> repeatUntilFailure(call, calling));
+      failures.add(task);
+      new Thread(task).start();
+    }
+    calling.await();
+
+    store.close();
+
+    for (FutureTask<Throwable> failure : failures) {
+      assertThat(failure.get()).hasMessageContaining("is closed");
+    }
+    assertThatIllegalStateException().isThrownBy(store::open);
+    assertThatIllegalStateException().isThrownBy(() -> store.restoreFrom(empty));
+  }
+
+  private static Throwable repeatUntilFailure(Executable call, CountDownLatch calling) {
+    calling.countDown();
+    try {
+      for (int i = 0; i < 1000; i++) {
+        call.execute();
+      }
+      // Slower from here on, so that the store stays small however late it is closed.
+      while (true) {
+        LockSupport.parkNanos(10_000_000);
+        call.execute();
+      }
+    } catch (Throwable failure) {
+      return failure;
+    }
+  }
+}
