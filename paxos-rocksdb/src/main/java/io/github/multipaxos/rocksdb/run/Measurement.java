@@ -1,0 +1,176 @@
+package io.github.multipaxos.rocksdb.run;
+
+import io.github.multipaxos.files.FileTrees;
+import io.github.multipaxos.transport.netty.Loopback;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+
+/** The benchmark at one size: a cluster of one member, which a second one joins at the end. */
+final class Measurement {
+  private static final double MILLI = 1e6;
+  private static final double SECOND = 1e9;
+  private static final double MIB = 1 << 20;
+
+  private final Site site;
+  private final MemberProcess member;
+  private final long size;
+  private final long values;
+  private final int repeats;
+  private final int increments;
+  private final PrintWriter progress;
+  private final long begin = System.nanoTime();
+  private final Map<String, List<Double>> samples = new LinkedHashMap<>();
+  private long count;
+
+  Measurement(Site site, long size, int repeats, int increments, PrintWriter progress) {
+    this.site = site;
+    this.member = site.member(1, Loopback.members(1).toString());
+    this.size = size;
+    this.values = MemberProcess.valuesIn(size);
+    this.repeats = repeats;
+    this.increments = increments;
+    this.progress = progress;
+  }
+
+  /** Returns the results by name. Of several samples, a result is the median and the maximum. */
+  Map<String, String> run() throws IOException, InterruptedException {
+    member.start();
+    fill();
+    snapshots();
+    for (int i = 0; i < repeats; i++) {
+      starts();
+    }
+    join();
+    Map<String, String> results = new LinkedHashMap<>();
+    samples.forEach((name, all) -> results.put(name, summary(all)));
+    return results;
+  }
+
+  private void fill() throws IOException, InterruptedException {
+    long step = MemberProcess.valuesIn(512 << 20);
+    for (long next = 0; next < values; next += step) {
+      say("filling, " + 100 * next / values + " %");
+      member.ask(Request.GENERATE, next, Math.min(values, next + step));
+    }
+    awaitCompaction();
+    MemberProcess.SnapshotCost first = member.snapshot();
+    awaitCompaction(); // the snapshot has flushed, which may start one
+    note("state, MiB", member.tables().values().stream().mapToLong(it -> it).sum() / MIB);
+    note("first snapshot, ms", first.nanos() / MILLI);
+  }
+
+  private void awaitCompaction() throws IOException, InterruptedException {
+    say("waiting for compaction");
+    for (Map<Path, Long> seen = Map.of(); !seen.equals(member.tables()); Thread.sleep(1000)) {
+      seen = member.tables();
+    }
+  }
+
+  private void snapshots() throws IOException, InterruptedException {
+    member.ask(Request.START_LOAD, values);
+    member.awaitIncrements(increments); // warms up
+    for (int i = 0; i < repeats; i++) {
+      member.ask(Request.PAUSE);
+      member.awaitIncrements(increments);
+      long without = member.ask(Request.PAUSE)[0];
+      MemberProcess.SnapshotCost cost = member.snapshot();
+      member.awaitIncrements(increments / 4); // the node deletes old files afterwards
+      long around = member.ask(Request.PAUSE)[0];
+      note("later snapshot, ms", cost.nanos() / MILLI);
+      note("its new files, MiB", cost.newBytes() / MIB);
+      note("longest pause around it, ms", around / MILLI);
+      note("longest pause without one, ms", without / MILLI);
+    }
+    stopLoad();
+  }
+
+  /** Each of the three starts finds the same log since the newest snapshot. */
+  private void starts() throws IOException, InterruptedException {
+    member.ask(Request.SNAPSHOT);
+    member.ask(Request.START_LOAD, values);
+    member.awaitIncrements(increments);
+    stopLoad();
+    MemberProcess.State state = member.read();
+    member.kill();
+    start("after kill -9", state);
+    member.stop();
+    start("after a clean stop", state);
+    member.stop();
+    FileTrees.delete(member.store());
+    start("without the store", state);
+  }
+
+  private void start(String when, MemberProcess.State expected) throws IOException {
+    MemberProcess.Start start = member.start();
+    note("start " + when + ", ms", start.startedNanos() / MILLI);
+    note("start " + when + " with replay, ms", start.readyNanos() / MILLI);
+    requireEqual("the state " + when, expected, member.read());
+  }
+
+  private void join() throws IOException, InterruptedException {
+    String address = "127.0.0.1:" + Loopback.freePort();
+    MemberProcess joiner = site.member(2, address);
+    joiner.launch();
+    member.ask(Request.START_LOAD, values);
+    member.awaitIncrements(increments);
+    member.ask(Request.PAUSE);
+    long asked = System.nanoTime();
+    member.ask(Request.ADMIT, joiner.id(), address);
+    for (int polls = 1; member.ask(Request.IS_ADMITTED)[0] == 0; polls++) {
+      long received = joiner.ask(Request.RECEIVED)[0];
+      if (polls % 100 == 0) {
+        say("joining, " + (received >> 20) + " MiB received");
+      }
+      Thread.sleep(50);
+    }
+    joiner.ask(Request.READ);
+    note("a member joins, s", (System.nanoTime() - asked) / SECOND);
+    note("it receives, MiB", joiner.ask(Request.RECEIVED)[0] / MIB);
+    note("longest pause meanwhile, ms", member.ask(Request.PAUSE)[0] / MILLI);
+    stopLoad();
+    requireEqual("the state of the new member", member.read(), joiner.read());
+  }
+
+  private void stopLoad() throws IOException {
+    MemberProcess.Tally tally = member.stopLoad();
+    count += tally.increments();
+    requireEqual("the number of failed commands", 0L, tally.failures());
+    requireEqual("the count", count, member.read().count());
+  }
+
+  private static <T> void requireEqual(String what, T expected, T found) throws IOException {
+    if (!expected.equals(found)) {
+      throw new IOException(what + " is " + found + ", not " + expected + "; please report this");
+    }
+  }
+
+  private void note(String name, double value) {
+    samples.computeIfAbsent(name, it -> new ArrayList<>()).add(value);
+    say(name + ": " + text(value));
+  }
+
+  private static String summary(List<Double> all) {
+    List<Double> sorted = all.stream().sorted().toList();
+    String median = text(sorted.get(sorted.size() / 2));
+    return all.size() == 1 ? median : median + " (" + text(sorted.get(all.size() - 1)) + ")";
+  }
+
+  private static String text(double value) {
+    return String.format(Locale.ROOT, value < 100 ? "%.1f" : "%,.0f", value);
+  }
+
+  private void say(String what) {
+    progress.printf(
+        Locale.ROOT,
+        "%,d MiB, %3.0f s: %s%n",
+        size >> 20,
+        (System.nanoTime() - begin) / SECOND,
+        what);
+  }
+}
