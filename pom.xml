@@ -88,6 +88,7 @@
     <shedlock.version>6.6.1</shedlock.version>
     <jmh.version>1.37</jmh.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
+    <rocksdb.version>11.8.1</rocksdb.version>
     <jedis.version>8.0.2</jedis.version>
     <h2.version>2.3.232</h2.version>
     <pgjdbc.version>42.7.15</pgjdbc.version>
@@ -249,6 +250,11 @@
         <groupId>org.hdrhistogram</groupId>
         <artifactId>HdrHistogram</artifactId>
         <version>${hdrhistogram.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.rocksdb</groupId>
+        <artifactId>rocksdbjni</artifactId>
+        <version>${rocksdb.version}</version>
       </dependency>
       <dependency>
         <groupId>redis.clients</groupId>
@@ -936,6 +942,7 @@
       <id>full</id>
       <modules>
         <module>paxos-frameworks</module>
+        <module>paxos-rocksdb</module>
         <module>paxos-seats</module>
         <module>paxos-commit-demo</module>
       </modules>
@@ -1027,6 +1034,10 @@
       <id>commit-demo</id>
       <modules>
         <module>paxos-commit-demo</module>
+      <!-- mvn -Procksdb: build the example on RocksDB, check nothing, and run it (see paxos-rocksdb). -->
+      <id>rocksdb</id>
+      <modules>
+        <module>paxos-rocksdb</module>
       </modules>
       <properties>
         <maven.test.skip>true</maven.test.skip>
