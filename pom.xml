@@ -1034,6 +1034,26 @@
       <id>commit-demo</id>
       <modules>
         <module>paxos-commit-demo</module>
+      </modules>
+      <properties>
+        <maven.test.skip>true</maven.test.skip>
+        <!-- A newer JDK may have new warnings. -->
+        <maven.compiler.failOnWarning>false</maven.compiler.failOnWarning>
+        <lint.main>-g</lint.main>
+        <lint.tests>-g</lint.tests>
+        <enforcer.skip>true</enforcer.skip>
+        <spotless.check.skip>true</spotless.check.skip>
+        <checkstyle.skip>true</checkstyle.skip>
+        <japicmp.skip>true</japicmp.skip>
+        <maven.source.skip>true</maven.source.skip>
+        <maven.javadoc.skip>true</maven.javadoc.skip>
+      </properties>
+      <build>
+        <defaultGoal>verify</defaultGoal>
+      </build>
+    </profile>
+
+    <profile>
       <!-- mvn -Procksdb: build the example on RocksDB, check nothing, and run it (see paxos-rocksdb). -->
       <id>rocksdb</id>
       <modules>
