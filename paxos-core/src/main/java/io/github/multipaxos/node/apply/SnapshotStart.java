@@ -78,7 +78,8 @@ final class SnapshotStart {
       postpone(
           "snapshots with files need level 5, and the cluster has level "
               + state.configuration().versions().level()
-              + "; run this release on all members, then 'paxos members upgrade'");
+              + "; once all members run this release, wait for upgradeDelay or run 'paxos members"
+              + " upgrade'");
     } else {
       isObstructed = false;
       flushOrBegin(store);
