@@ -5,6 +5,7 @@
 (* (Verdicts). The cluster is linearizable, so each read or write is one   *)
 (* step. Nobody has to take a step: a process that dies or is frozen just  *)
 (* stops, for ever or for a while, and the lock may end at any time.       *)
+(* Not modelled: restores, read-only votes, one-phase commits, heuristics. *)
 (***************************************************************************)
 EXTENDS TLC
 

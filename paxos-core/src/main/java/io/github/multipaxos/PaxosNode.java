@@ -526,6 +526,11 @@ public final class PaxosNode<C, R> implements AutoCloseable {
           required(members, hasSettings ? "the setting members or join-as" : "members(…)");
       DurableLog disk = required(log, "log(…)");
       Transport network = required(transport, "transport(…)");
+      if (diskState == null && machine.innermost() instanceof DiskState) {
+        throw new IllegalArgumentException(
+            "the state machine is a DiskState, but the node would not know of its files; pass it to"
+                + " diskState(…) of the builder too");
+      }
       NodeSettings<C, R> settings =
           new NodeSettings<>(
                   cluster, id, all, isJoining, machine, codec, disk, network, config, listener,

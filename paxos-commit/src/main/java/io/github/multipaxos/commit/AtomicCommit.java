@@ -6,6 +6,7 @@ import io.github.multipaxos.client.RefusedException;
 import io.github.multipaxos.coordination.Coordination;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -34,17 +35,22 @@ public final class AtomicCommit implements AutoCloseable {
   private static final Duration MAX_TIMEOUT = Duration.ofDays(1);
 
   private final Coordinator coordinator;
-  private final List<Resolver> resolvers;
-  private final Map<String, Resource> resources;
+  private final List<Resolver> resolvers = new ArrayList<>();
+  private final List<Resource> resources = new ArrayList<>();
   private final Threads threads = new Threads();
 
-  private AtomicCommit(Coordination coordination, Map<String, Resource> resources, Pace pace) {
-    this.resources = resources;
-    this.coordinator = new Coordinator(coordination, resources, threads);
-    this.resolvers =
-        resources.values().stream()
-            .map(it -> new Resolver(coordination, it, threads, pace))
-            .toList();
+  private AtomicCommit(
+      Coordination coordination, Map<String, Supplier<Resource>> named, Pace pace) {
+    Map<String, Resource> ofTransactions = new LinkedHashMap<>();
+    named.forEach(
+        (name, pools) -> {
+          Resource shared = pools.get();
+          Resource own = pools.get();
+          ofTransactions.put(name, shared);
+          resources.addAll(List.of(shared, own));
+          resolvers.add(new Resolver(coordination, own, shared, threads, pace));
+        });
+    this.coordinator = new Coordinator(coordination, ofTransactions, threads);
   }
 
   /** Returns a builder. The coordination is not closed with the result, and must outlive it. */
@@ -76,6 +82,7 @@ public final class AtomicCommit implements AutoCloseable {
    * @throws RefusedException if the client may not take locks or write entries
    */
   public Transaction begin(Duration timeout) {
+    Objects.requireNonNull(timeout, "timeout");
     if (timeout.isNegative() || timeout.isZero() || timeout.compareTo(MAX_TIMEOUT) > 0) {
       throw new IllegalArgumentException(
           "the timeout of a transaction must be positive and at most a day, was " + timeout);
@@ -92,7 +99,7 @@ public final class AtomicCommit implements AutoCloseable {
     threads.stop();
     resolvers.forEach(Resolver::resign);
     coordinator.close();
-    resources.values().forEach(it -> threads.execute(it::close));
+    resources.forEach(it -> threads.execute(it::close));
     threads.awaitEnd();
   }
 
@@ -136,7 +143,7 @@ public final class AtomicCommit implements AutoCloseable {
     }
 
     private Builder add(String name, Supplier<Resource> resource) {
-      if (!BranchId.isResourceName(name)) {
+      if (!BranchId.isResourceName(Objects.requireNonNull(name, "name"))) {
         throw new IllegalArgumentException(
             "the name of a resource must have 1 to 40 ASCII letters, digits, dots, dashes or"
                 + " underscores, was '"
@@ -160,9 +167,8 @@ public final class AtomicCommit implements AutoCloseable {
       if (resources.isEmpty()) {
         throw new IllegalStateException("there is no resource; call resource(…) before start()");
       }
-      Map<String, Resource> made = new LinkedHashMap<>();
-      resources.forEach((name, resource) -> made.put(name, resource.get()));
-      AtomicCommit commit = new AtomicCommit(coordination, made, pace);
+
+      AtomicCommit commit = new AtomicCommit(coordination, resources, pace);
       commit.threads.repeat(pace.cleanUp(), commit.coordinator::tick);
       commit.resolvers.forEach(it -> commit.threads.repeat(pace.scan(), it::tick));
       return commit;

@@ -34,6 +34,8 @@ final class Branch {
     HEURISTIC
   }
 
+  private static final Duration CANCEL = Duration.ofMillis(500);
+
   private final BranchId id;
   private final Link link;
   private final Executor threads;
@@ -98,6 +100,11 @@ final class Branch {
     return stage;
   }
 
+  /** Returns whether the answer to a one-phase commit can be believed. */
+  boolean canCommitAlone() {
+    return !link.needsProofOfPrepare();
+  }
+
   boolean hasFailed() {
     return failure != null;
   }
@@ -137,6 +144,7 @@ final class Branch {
   private void checkCommittable() throws SQLException {
     if (handle != null) {
       handle.closeStatements();
+      handle.checkWorkIsThere();
     }
     link.checkCommittable();
   }
@@ -261,6 +269,11 @@ final class Branch {
     }
     threads.execute(
         () -> {
+          if (handle != null && !isReleased()) { // on another thread, because the server may hang
+            Threads.await(
+                CompletableFuture.runAsync(handle::cancelStatements, threads),
+                Threads.after(CANCEL));
+          }
           synchronized (this) {
             if (!isReleased) {
               link.abort();

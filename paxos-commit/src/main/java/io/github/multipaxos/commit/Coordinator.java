@@ -70,7 +70,7 @@ final class Coordinator {
 
   Transaction begin(Duration timeout) {
     long deadlineNanos = Threads.after(timeout);
-    String problem = "the cluster did not answer";
+    String problem = "the cluster did not answer; check that a majority of its members runs";
     for (CompletableFuture<Term> spent = null; !threads.isStopped(); ) {
       CompletableFuture<Term> next = termAfter(spent);
       if (!Threads.await(next, deadlineNanos)

@@ -5,11 +5,12 @@ import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
 import java.sql.Connection;
+import java.sql.DatabaseMetaData;
 import java.sql.SQLException;
 import java.sql.Statement;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Objects;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,16 +23,19 @@ final class Handle implements InvocationHandler {
 
   private final JdbcLink link;
   private final Connection proxy;
-  private final List<Statement> statements = new ArrayList<>();
+  private final Queue<Statement> statements = new ConcurrentLinkedQueue<>();
   private int pruneAt = PRUNE_AT;
   private volatile boolean isEnded;
+  private volatile boolean hasExecuted;
+  private volatile @Nullable SQLException rolledBack;
 
   Handle(JdbcLink link) {
     this.link = link;
-    this.proxy =
-        (Connection)
-            Proxy.newProxyInstance(
-                Handle.class.getClassLoader(), new Class<?>[] {Connection.class}, this);
+    this.proxy = (Connection) proxy(Connection.class, this);
+  }
+
+  private static Object proxy(Class<?> type, InvocationHandler handler) {
+    return Proxy.newProxyInstance(Handle.class.getClassLoader(), new Class<?>[] {type}, handler);
   }
 
   Connection connection() {
@@ -51,7 +55,7 @@ final class Handle implements InvocationHandler {
       return isEnded;
     } else if (isEnded) {
       throw new SQLException(
-          "the transaction of this connection has ended; begin another", "08003");
+          "the transaction of this connection has ended or timed out; begin another", "08003");
     } else if (name.equals("getAutoCommit")) {
       return false;
     } else if (name.equals("setAutoCommit") && Objects.equals(first, false)) {
@@ -62,17 +66,73 @@ final class Handle implements InvocationHandler {
       throw new SQLException(
           name + "() would end one branch alone; call commit() or rollback() of the Transaction",
           "2D000");
+    } else if (name.equals("setTransactionIsolation") && hasExecuted) { // H2 would commit
+      throw new SQLException("set the isolation level in the data source", "25001");
     } else if (name.startsWith("set") && !name.equals("setSavepoint")) {
       link.spoil();
     }
+    Object result = call(link.connection(), method, arguments);
+    if (result instanceof Statement statement) {
+      track(statement);
+    }
+    boolean isChild = result instanceof Statement || result instanceof DatabaseMetaData;
+    return result != null && isChild ? child(method.getReturnType(), result) : result;
+  }
+
+  /** Wraps a statement or the metadata, which would give the driver's connection away. */
+  private Object child(Class<?> type, Object target) {
+    return proxy(
+        type,
+        (self, method, arguments) -> {
+          if (method.getName().equals("getConnection")) {
+            return proxy;
+          } else if (method.getName().equals("equals") && arguments != null) {
+            return self == arguments[0];
+          }
+          if (method.getName().startsWith("execute") && !method.getName().endsWith("Batch")) {
+            hasExecuted = true;
+          }
+          return call(target, method, arguments);
+        });
+  }
+
+  private @Nullable Object call(Object target, Method method, Object @Nullable [] arguments)
+      throws Throwable {
     try {
-      Object result = method.invoke(link.connection(), arguments);
-      if (result instanceof Statement statement) {
-        track(statement);
-      }
-      return result;
+      return method.invoke(target, arguments);
     } catch (InvocationTargetException e) {
+      // After a deadlock H2 begins another transaction, and would prepare that one.
+      if (e.getTargetException() instanceof SQLException sql
+          && String.valueOf(sql.getSQLState()).startsWith("40")) {
+        rolledBack = sql;
+      }
       throw e.getTargetException();
+    }
+  }
+
+  /** Throws if the database has dropped work that the application has done. */
+  void checkWorkIsThere() throws SQLException {
+    SQLException earlier = rolledBack;
+    if (earlier != null) {
+      throw earlier;
+    } else if (hasExecuted && link.isKnownIdle()) {
+      throw new SQLException(
+          "a statement has ended the database's transaction; leave that to the Transaction",
+          "2D000");
+    }
+  }
+
+  /**
+   * Cancels a running statement: a server that waits for a lock does not notice a closed socket.
+   */
+  void cancelStatements() {
+    link.spoil(); // the request may reach the server late
+    for (Statement statement : statements) {
+      try {
+        statement.cancel();
+      } catch (SQLException | RuntimeException e) {
+        Threads.LOG.debug("could not cancel a statement", e);
+      }
     }
   }
 

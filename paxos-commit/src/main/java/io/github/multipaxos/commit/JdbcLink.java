@@ -23,6 +23,9 @@ final class JdbcLink implements Link {
       "SELECT system_identifier || ' ' || d.oid || ' ' || current_user"
           + " FROM pg_control_system(), pg_database d WHERE datname = current_database()";
 
+  private static final String H2_IS_ADMIN =
+      "SELECT IS_ADMIN FROM INFORMATION_SCHEMA.USERS WHERE USER_NAME = CURRENT_USER";
+
   private final XAConnection physical;
   private final XAResource xa;
   private final Connection connection;
@@ -43,6 +46,12 @@ final class JdbcLink implements Link {
     this.identity =
         Link.identityOf(isPostgres ? describePostgres(connection) : describe(connection));
     this.postgresState = isPostgres ? stateOf(connection) : null;
+    if (product.equals("H2")
+        && connection.getMetaData().getDatabaseMajorVersion() > 1
+        && !Boolean.parseBoolean(ask(connection, H2_IS_ADMIN))) {
+      throw new SQLException(
+          "H2 shows prepared branches only to administrators; connect as one", "28000");
+    }
   }
 
   static JdbcLink open(XADataSource source, Consumer<JdbcLink> pool) throws SQLException {
@@ -127,14 +136,19 @@ final class JdbcLink implements Link {
    */
   @Override
   public void checkCommittable() throws SQLException {
-    if (product.equals("PostgreSQL") && !isKnownOpen()) {
+    if (product.equals("PostgreSQL") && !isKnown("OPEN")) {
       ask(connection, "SELECT 1");
     }
   }
 
-  private boolean isKnownOpen() {
+  /** Returns whether the server is known to have no transaction on this connection. */
+  boolean isKnownIdle() {
+    return isKnown("IDLE");
+  }
+
+  private boolean isKnown(String state) {
     try {
-      return postgresState != null && postgresState.call().toString().equals("OPEN");
+      return postgresState != null && postgresState.call().toString().equals(state);
     } catch (Exception e) {
       return false;
     }

@@ -28,6 +28,7 @@ final class Resolver {
 
   private final Coordination coordination;
   private final Resource resource;
+  private final Resource ofTransactions;
   private final Threads threads;
   private final Pace pace;
   private final Recovery recovery;
@@ -39,7 +40,16 @@ final class Resolver {
   private long standbyNanos;
   private long failingSinceMillis;
 
-  Resolver(Coordination coordination, Resource resource, Threads threads, Pace pace) {
+  /**
+   * The resolver has a pool of its own, so that it keeps its connection when the server is full.
+   */
+  Resolver(
+      Coordination coordination,
+      Resource resource,
+      Resource ofTransactions,
+      Threads threads,
+      Pace pace) {
+    this.ofTransactions = ofTransactions;
     this.coordination = coordination;
     this.resource = resource;
     this.threads = threads;
@@ -80,6 +90,7 @@ final class Resolver {
     public void run() {
       try {
         resource.closeIdle(IDLE);
+        ofTransactions.closeIdle(IDLE);
         Link taken = resource.take();
         use(taken);
         boolean isSound = false;
@@ -95,6 +106,7 @@ final class Resolver {
         result.complete(scanned);
       } catch (SQLException | XAException e) {
         resource.closeIdle(Duration.ZERO);
+        ofTransactions.closeIdle(Duration.ZERO);
         result.completeExceptionally(e);
       } catch (RuntimeException e) {
         result.completeExceptionally(e);

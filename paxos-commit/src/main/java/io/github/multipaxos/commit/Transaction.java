@@ -121,6 +121,9 @@ public final class Transaction implements AutoCloseable {
               deadlineNanos,
               starting);
       branches.add(branch);
+      if (phase.get() == Phase.EXPIRED) { // expire() has missed it
+        branch.abort();
+      }
       return branch;
     } catch (SQLException | XAException | RuntimeException e) {
       failedStart = "could not start a branch in '" + name + "': " + XaErrors.describe(e);
@@ -163,7 +166,7 @@ public final class Transaction implements AutoCloseable {
       }
       branches.forEach(it -> it.end(true));
       checkVotes(Branch::hasFailed);
-      if (branches.size() == 1) {
+      if (branches.size() == 1 && branches.get(0).canCommitAlone()) {
         commitAlone(branches.get(0));
       } else {
         commitInTwoPhases();

@@ -48,7 +48,9 @@ final class XaErrors {
       return Optional.of(Verdict.State.HEURISTIC_MIX);
     } else if (code == XAException.XA_HEURHAZ
         // By the specification the work is lost. Drivers also use the code for any error of SQL.
-        || (isCommit && code == XAException.XAER_RMERR && failure.getCause() == null)) {
+        || (isCommit
+            && code == XAException.XAER_RMERR
+            && !(failure.getCause() instanceof SQLException))) {
       return Optional.of(Verdict.State.HEURISTIC_HAZARD);
     }
     return Optional.empty();

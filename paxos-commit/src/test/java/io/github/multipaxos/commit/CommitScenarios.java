@@ -7,6 +7,7 @@ import static io.github.multipaxos.commit.LockCluster.LONG;
 import static io.github.multipaxos.commit.LockCluster.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.github.multipaxos.Codec;
@@ -22,6 +23,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CyclicBarrier;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import javax.sql.XAConnection;
@@ -101,6 +103,8 @@ abstract class CommitScenarios extends TwoDatabases {
       connection = transaction.connection("first");
       connection.close();
       statement = connection.createStatement();
+      assertThat(statement.getConnection()).isSameAs(connection);
+      assertThat(connection.getMetaData().getConnection()).isSameAs(connection);
       assertThatThrownBy(connection::commit).hasMessageContaining("of the Transaction");
       assertThatThrownBy(() -> connection.setAutoCommit(true)).isInstanceOf(SQLException.class);
       assertThatThrownBy(() -> transaction.connection("frist"))
@@ -439,6 +443,101 @@ abstract class CommitScenarios extends TwoDatabases {
     }
     resolver();
     check(row, ROLLED_BACK);
+  }
+
+  @Test
+  void aBranchWithoutStatementsCommits() throws SQLException {
+    int row = newRow();
+    try (Transaction transaction = coordinator().commit.begin(LONG)) {
+      Application.execute(transaction, "first", "INSERT INTO t VALUES (" + row + ")");
+      transaction.connection("second").createStatement().close();
+
+      transaction.commit();
+    }
+
+    assertThat(count(databases.first(), row)).isOne();
+  }
+
+  @Test
+  void aUserOfH2WhoCouldNotRecoverIsRefused() {
+    assumeTrue(!databases.arePostgres());
+    databases.first().execute("CREATE USER IF NOT EXISTS plain PASSWORD 'x'");
+    XADataSource source =
+        Database.source(databases.first().url().replaceFirst(";.*", "") + ";USER=plain;PASSWORD=x");
+
+    assertThatThrownBy(() -> JdbcLink.open(source, link -> {}))
+        .hasMessageContaining("administrators");
+  }
+
+  @Test
+  void aRollbackInSqlIsNoVoteToCommit() throws SQLException {
+    assumeTrue(databases.arePostgres());
+    int row = newRow();
+    try (Transaction transaction = coordinator().insert(row, LONG)) {
+      Application.execute(transaction, "second", "ROLLBACK");
+
+      assertThatThrownBy(transaction::commit)
+          .isInstanceOf(RejectedException.class)
+          .hasMessageContaining("2D000");
+    }
+    resolver();
+    check(row, ROLLED_BACK);
+  }
+
+  @Test
+  void theVictimOfADeadlockCannotCommit() throws SQLException {
+    int[] rows = {newRow(), newRow()};
+    databases.second().execute("INSERT INTO t VALUES (" + rows[0] + "), (" + rows[1] + ")");
+    Application it = coordinator();
+    CyclicBarrier haveOneRow = new CyclicBarrier(2);
+
+    List<CompletableFuture<Boolean>> committed =
+        Stream.of(0, 1)
+            .map(
+                own ->
+                    CompletableFuture.supplyAsync(
+                        () -> {
+                          try (Transaction transaction = it.insert(newRow(), LONG)) {
+                            Application.execute(
+                                transaction, "second", "DELETE FROM t WHERE id = " + rows[own]);
+                            haveOneRow.await();
+                            Throwable failure =
+                                catchThrowable(
+                                    () ->
+                                        Application.execute(
+                                            transaction,
+                                            "second",
+                                            "DELETE FROM t WHERE id = " + rows[1 - own]));
+                            boolean isVictim =
+                                failure instanceof SQLException sql
+                                    && sql.getSQLState().startsWith("40");
+                            boolean isRejected =
+                                catchThrowable(transaction::commit) instanceof RejectedException;
+                            return isVictim && !isRejected;
+                          } catch (Exception e) {
+                            throw new IllegalStateException(e);
+                          }
+                        },
+                        task -> new Thread(task).start()))
+            .toList();
+
+    assertThat(committed).as("a victim has committed").noneMatch(CompletableFuture::join);
+  }
+
+  @Test
+  void aTransactionWhoseTimeIsUpLeavesNoStatementWaiting() throws SQLException {
+    assumeTrue(databases.arePostgres());
+    Application it = coordinator();
+    int row = newRow();
+    try (Transaction holder = it.insert(row, LONG)) {
+      assertThat(it.write(row, Duration.ofMillis(500)).join()).isEqualTo(ROLLED_BACK);
+
+      eventually()
+          .until(
+              () ->
+                  databases.first().number("SELECT count(*) FROM pg_locks WHERE NOT granted") == 0);
+      holder.commit();
+    }
   }
 
   @Test

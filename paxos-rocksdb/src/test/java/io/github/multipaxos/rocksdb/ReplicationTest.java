@@ -333,6 +333,31 @@ class ReplicationTest {
 
   /** A learner, so that it fetches from the same member each time. */
   @Test
+  void aMemberThatHasLostFilesOfItsSnapshotsFetchesOneAgain() throws IOException {
+    Replica<Command, Long> first = start(1);
+    increment(first, 100);
+    compactLog(first);
+    Replica<Command, Long> learner = start(2);
+    first.node().changeMembers(to -> to.addLearner(2, address(2))).join();
+    increment(first, 100);
+    assertThat(learner.count()).isEqualTo(200);
+    learner.node().snapshot().join(); // newer than that of its peer
+    learner.close();
+    try (Stream<Path> files = Files.list(data(2).resolve("log"))) {
+      for (Path file :
+          files.filter(it -> it.getFileName().toString().startsWith("file-")).toList()) {
+        Files.delete(file);
+      }
+    }
+
+    AtomicLong applied = new AtomicLong();
+    Replica<Command, Long> healed = startCounting(2, applied);
+
+    assertThat(healed.digest()).isEqualTo(first.digest());
+    assertThat(applied).as("the store was replaced").hasValue(100);
+  }
+
+  @Test
   void aMemberThatFallsBehindAgainFetchesOnlyNewFiles() throws IOException {
     Replica<Command, Long> first = start(1);
     for (int i = 0; i < 20; i++) {

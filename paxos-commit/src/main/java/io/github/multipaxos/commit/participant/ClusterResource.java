@@ -63,7 +63,8 @@ public final class ClusterResource<C> implements XAResource {
    */
   public static <C, R> ClusterResource<C> of(
       PaxosNode<ParticipantCommand<C>, ParticipantReply<R>> node, Duration timeout) {
-    return new ClusterResource<>(node::propose, timeout);
+    Objects.requireNonNull(node, "node");
+    return new ClusterResource<>(node::propose, Objects.requireNonNull(timeout, "timeout"));
   }
 
   /** Returns a resource that uses a client of a {@link ParticipantService}, with its timeout. */

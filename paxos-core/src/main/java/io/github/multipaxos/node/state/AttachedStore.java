@@ -10,6 +10,7 @@ import io.github.multipaxos.node.base.FailStop;
 import io.github.multipaxos.node.base.StateMachineFailure;
 import io.github.multipaxos.node.base.UserCode;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -51,6 +52,7 @@ public final class AttachedStore {
       DiskState store, StateMachine<?, ?> machine, Identity self, UserCode userCode)
       throws StateMachineFailure {
     AttachedStore attached = new AttachedStore(store, self, userCode);
+    StartedMachines.add(store, machine);
     StartedMachines.touch(machine);
     attached.call("be opened", () -> attached.readMark(machine));
     return attached;
@@ -114,6 +116,14 @@ public final class AttachedStore {
   void restoreFrom(Path files) throws StateMachineFailure {
     synchronized (replacing) {
       call("be restored", () -> store.restoreFrom(files));
+    }
+    Path dataDirectory = files.getParent();
+    if (dataDirectory != null && !Files.isDirectory(dataDirectory)) {
+      throw new StateMachineFailure(
+          "the store on disk cannot contain the data directory: restoreFrom() has deleted "
+              + dataDirectory
+              + "; put the two side by side",
+          null);
     }
     found = null;
   }

@@ -2,6 +2,7 @@ package io.github.multipaxos.node.state;
 
 import io.github.multipaxos.Codec;
 import io.github.multipaxos.Moment;
+import io.github.multipaxos.Snapshot;
 import io.github.multipaxos.StateMachine;
 import io.github.multipaxos.files.OpenedSnapshot;
 import io.github.multipaxos.model.ClusterConfiguration;
@@ -264,6 +265,11 @@ public final class ReplicatedState<C, R> {
 
   /** Captures the current state. Exceptions from the state machine propagate to the caller. */
   public Checkpoint capture() {
+    Snapshot application = machine.snapshot();
+    if (application == Snapshot.NONE && store == null) { // the log would be compacted for nothing
+      throw new IllegalStateException(
+          "snapshot() returns Snapshot.NONE, but the node has no store on disk; pass it to diskState(…) of the builder");
+    }
     return new Checkpoint(
         configuration,
         slot,
@@ -272,7 +278,7 @@ public final class ReplicatedState<C, R> {
         prefixes.copy(),
         results.mark(),
         applied.copy(),
-        machine.snapshot());
+        application);
   }
 
   /**

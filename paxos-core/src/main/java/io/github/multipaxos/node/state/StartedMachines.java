@@ -1,5 +1,6 @@
 package io.github.multipaxos.node.state;
 
+import io.github.multipaxos.DiskState;
 import io.github.multipaxos.StateMachine;
 import java.lang.ref.Reference;
 import java.lang.ref.ReferenceQueue;
@@ -29,8 +30,12 @@ public final class StartedMachines {
     private final int hash;
 
     private MachineKey(StateMachine<?, ?> machine) {
-      super(machine.innermost(), COLLECTED);
-      this.hash = System.identityHashCode(machine.innermost());
+      this((Object) machine.innermost());
+    }
+
+    private MachineKey(Object started) {
+      super(started, COLLECTED);
+      this.hash = System.identityHashCode(started);
     }
 
     @Override
@@ -60,6 +65,21 @@ public final class StartedMachines {
               + machine.innermost().getClass().getName()
               + " object belongs to a node that was started before, and holds its state; create a"
               + " new state machine object for each start");
+    }
+  }
+
+  /**
+   * Registers the store of a state machine, which is about to be opened.
+   *
+   * @throws IllegalStateException if another node has opened it
+   */
+  static void add(DiskState store, StateMachine<?, ?> machine) {
+    if (store != machine.innermost() && STARTED.putIfAbsent(new MachineKey(store), true) != null) {
+      throw new IllegalStateException(
+          "this "
+              + store.getClass().getName()
+              + " object belongs to a node that was started before; create a new one for each start,"
+              + " and give each node a directory of its own");
     }
   }
 

@@ -73,6 +73,9 @@ final class WatchedMachine<C, R> implements StateMachine<C, R> {
     @Nullable ClassLoader before = enter();
     try {
       Snapshot snapshot = machine.snapshot();
+      if (snapshot == Snapshot.NONE) {
+        return snapshot;
+      }
       return out -> {
         @Nullable ClassLoader writer = UserCode.contextClassLoader();
         userCode.snapshots().begin();

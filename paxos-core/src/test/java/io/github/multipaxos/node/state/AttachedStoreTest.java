@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.github.multipaxos.DiskState;
 import io.github.multipaxos.Moment;
+import io.github.multipaxos.PaxosNode;
 import io.github.multipaxos.Snapshot;
 import io.github.multipaxos.StateMachine;
 import io.github.multipaxos.files.FileEntry;
@@ -27,6 +28,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Rule L16: when the state that a store has at the start is kept. */
 class AttachedStoreTest {
@@ -131,10 +133,10 @@ class AttachedStoreTest {
   }
 
   private byte[] snapshotAt(long slot) throws StateMachineFailure, IOException {
-    ReplicatedState<String, Long> state = Pages.stateOf(Pages.settings("1=a:1", counter));
-    long count = counter.count;
+    Counter other = new Counter();
+    other.otherState = counter.otherState == null ? new byte[0] : counter.otherState;
+    ReplicatedState<String, Long> state = Pages.stateOf(Pages.settings("1=a:1", other));
     advance(state, slot);
-    counter.count = count;
     return CheckpointTest.written(state.capture());
   }
 
@@ -211,6 +213,35 @@ class AttachedStoreTest {
     assertThatThrownBy(() -> advance(start(2), 10, "other", 1))
         .hasMessageContaining("other commands");
     assertThatThrownBy(() -> advance(start(3), 1, "add", 3)).hasMessageContaining("other commands");
+  }
+
+  @Test
+  void aStoreThatTheNodeWasNotToldOfIsNoticed() {
+    NodeSettings<String, Long> settings = Pages.settings("1=a:1", counter);
+    PaxosNode.Builder<String, Long> builder =
+        PaxosNode.builder(counter, settings.codec())
+            .self(1)
+            .members(settings.members())
+            .log(settings.log())
+            .transport(settings.transport());
+
+    assertThatThrownBy(builder::start).hasMessageContaining("pass it to diskState(…)");
+    assertThatThrownBy(Pages.stateOf(settings)::capture)
+        .hasMessageContaining("pass it to diskState(…)");
+  }
+
+  @Test
+  void aStoreServesOneNode() {
+    StartedMachines.add(counter, new Pages());
+
+    assertThatThrownBy(() -> StartedMachines.add(counter, new Pages()))
+        .hasMessageContaining("started before");
+  }
+
+  @Test
+  void aStoreThatHasErasedTheDataDirectoryStopsTheNode(@TempDir Path directory) {
+    assertThatThrownBy(() -> open(DIRECTORY, 1).restoreNothing(directory.resolve("erased/work")))
+        .hasMessageContaining("cannot contain the data directory");
   }
 
   @Test
