@@ -32,6 +32,8 @@ import javax.transaction.xa.XAException;
 final class Recovery {
 
   private final Coordination coordination;
+  private final String resource;
+  private final Set<String> otherDatabases = ConcurrentHashMap.newKeySet();
   private final Verdicts verdicts;
   private final Threads threads;
   private final Pace pace;
@@ -51,7 +53,8 @@ final class Recovery {
     }
   }
 
-  Recovery(Coordination coordination, Threads threads, Pace pace) {
+  Recovery(Coordination coordination, String resource, Threads threads, Pace pace) {
+    this.resource = resource;
     this.coordination = coordination;
     this.verdicts = new Verdicts(coordination);
     this.threads = threads;
@@ -228,6 +231,18 @@ final class Recovery {
       verdicts.note(branch.transaction(), isCommit, part(branch, state));
     }
 
+    private void warnIfElsewhere(TransactionId id, Verdict.Part part) {
+      if (part.state().isPending()
+          && part.resource().equals(resource)
+          && !part.identity().equals(link.identity())
+          && otherDatabases.add(part.identity())) {
+        Threads.LOG.warn(
+            "a branch was prepared in another database, or by another user, than this process has under that name; check its address resource={} id={}",
+            resource,
+            id);
+      }
+    }
+
     private void tidy(TransactionId id, Versioned<Verdict> verdict, Set<String> listed) {
       if (verdict.value().isFinished()) {
         try {
@@ -237,6 +252,7 @@ final class Recovery {
         }
       } else if (verdict.value().isCommit()) {
         for (Verdict.Part part : verdict.value().parts()) {
+          warnIfElsewhere(id, part);
           if (part.state().isPending()
               && part.identity().equals(link.identity())
               && !listed.contains(id + "/" + part.resource())) {

@@ -54,7 +54,7 @@ final class Resolver {
     this.resource = resource;
     this.threads = threads;
     this.pace = pace;
-    this.recovery = new Recovery(coordination, threads, pace);
+    this.recovery = new Recovery(coordination, resource.name(), threads, pace);
     this.health = new Report(coordination, resource.name());
   }
 

@@ -30,6 +30,7 @@ import javax.sql.XAConnection;
 import javax.sql.XADataSource;
 import javax.transaction.xa.XAException;
 import javax.transaction.xa.XAResource;
+import org.h2.jdbcx.JdbcDataSource;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -462,8 +463,10 @@ abstract class CommitScenarios extends TwoDatabases {
   void aUserOfH2WhoCouldNotRecoverIsRefused() {
     assumeTrue(!databases.arePostgres());
     databases.first().execute("CREATE USER IF NOT EXISTS plain PASSWORD 'x'");
-    XADataSource source =
-        Database.source(databases.first().url().replaceFirst(";.*", "") + ";USER=plain;PASSWORD=x");
+    JdbcDataSource source = new JdbcDataSource();
+    source.setURL(databases.first().url().replaceFirst(";.*", ""));
+    source.setUser("plain");
+    source.setPassword("x");
 
     assertThatThrownBy(() -> JdbcLink.open(source, link -> {}))
         .hasMessageContaining("administrators");

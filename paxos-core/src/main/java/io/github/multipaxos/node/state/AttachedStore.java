@@ -93,13 +93,7 @@ public final class AttachedStore {
       return false;
     }
     if (mark.incarnation() != self.incarnation()) {
-      throw new StateMachineFailure(
-          "the store on disk has the state of slot "
-              + mark.slot()
-              + ", but was written with another data directory. It was not changed. Start the node"
-              + " with the data directory that belongs to it; or, if this node is to begin anew or"
-              + " from a restored directory, move the store's files away",
-          null);
+      throw otherDirectory(mark);
     }
     boolean isKept = holdsAll && !hasOtherState && !isDistrusted;
     if (isKept) {
@@ -111,6 +105,33 @@ public final class AttachedStore {
           isDistrusted ? "a snapshot is damaged" : "snapshot() does not return Snapshot.NONE");
     }
     return isKept;
+  }
+
+  /**
+   * Protects the store of the cluster that a backup was taken of. It may have later commands than
+   * the backup, although the slots of a restored cluster are higher.
+   */
+  void requireNothingBeyond(Checkpoint snapshot) throws StateMachineFailure {
+    SlotMark mark = found;
+    boolean isRestoredBackup =
+        snapshot.slot() > 1 && snapshot.prefixes().after(snapshot.slot() - 1) == 0;
+    if (mark != null
+        && isRestoredBackup
+        && mark.incarnation() != self.incarnation()
+        && mark.hash() != snapshot.hash()) {
+      throw otherDirectory(mark);
+    }
+  }
+
+  private StateMachineFailure otherDirectory(SlotMark mark) {
+    return new StateMachineFailure(
+        "the store on disk has the state of slot "
+            + mark.slot()
+            + ", but was written with another data directory than that of node "
+            + self.node()
+            + ". It was not changed. Check the paths of both; or, if this node is to begin anew or"
+            + " from a restored directory, move the store's files away",
+        null);
   }
 
   void restoreFrom(Path files) throws StateMachineFailure {

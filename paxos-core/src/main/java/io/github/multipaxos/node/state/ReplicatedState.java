@@ -213,6 +213,9 @@ public final class ReplicatedState<C, R> {
               + at.slot()
               + ", command "
               + run.id(index)
+              + (store == null
+                  ? ""
+                  : " (if only on this node, its store may be damaged: see the runbook)")
               + ", and its state is unknown; fix the state machine, then restart the node: "
               + e,
           e);
@@ -268,7 +271,8 @@ public final class ReplicatedState<C, R> {
     Snapshot application = machine.snapshot();
     if (application == Snapshot.NONE && store == null) { // the log would be compacted for nothing
       throw new IllegalStateException(
-          "snapshot() returns Snapshot.NONE, but the node has no store on disk; pass it to diskState(…) of the builder");
+          "snapshot() returns Snapshot.NONE, but the node has no store on disk; pass it to"
+              + " diskState(…) of the builder");
     }
     return new Checkpoint(
         configuration,
@@ -369,6 +373,9 @@ public final class ReplicatedState<C, R> {
       Checkpoint from = readCheckpoint(data);
       requireSameMembers(from.configuration());
       requireSupport(from.configuration());
+      if (store != null) {
+        store.requireNothingBeyond(from);
+      }
       StartedMachines.touch(machine);
       if (store == null || files == null) {
         machine.restore(data);

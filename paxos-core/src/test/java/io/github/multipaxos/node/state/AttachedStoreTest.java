@@ -22,6 +22,7 @@ import io.github.multipaxos.node.base.NodeSettings;
 import io.github.multipaxos.node.base.StateMachineFailure;
 import io.github.multipaxos.node.base.UserCode;
 import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Path;
@@ -204,6 +205,25 @@ class AttachedStoreTest {
     assertThatThrownBy(() -> open(DIRECTORY + 1, 1).restoreNothing(FILES))
         .hasMessageContaining("written with another data directory");
     assertThat(counter.count).isEqualTo(20);
+  }
+
+  @Test
+  void aRestoredBackupErasesNoLaterStore() throws Exception {
+    ByteArrayOutputStream restored = new ByteArrayOutputStream();
+    BackupContent.readFrom(new ByteArrayInputStream(snapshotAt(10))).writeTo(1L << 50, restored);
+    ReplicatedState<String, Long> old = start(1);
+    advance(old, 10);
+    byte[] ofBackup = counter.mark;
+    advance(old, 11);
+
+    assertThatThrownBy(
+            () ->
+                open(DIRECTORY + 1, 1)
+                    .restore(new ByteArrayInputStream(restored.toByteArray()), FILES))
+        .hasMessageContaining("move the store's files away");
+    counter.mark = ofBackup; // as after an interrupted restore
+    open(DIRECTORY + 1, 2).restore(new ByteArrayInputStream(restored.toByteArray()), FILES);
+    assertThat(counter.restores).isOne();
   }
 
   @Test

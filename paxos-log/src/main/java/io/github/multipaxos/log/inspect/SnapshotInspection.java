@@ -33,8 +33,9 @@ final class SnapshotInspection {
           + " snapshot";
 
   private static final String FILE_REPLACEABLE =
-      "check the disk. The store on disk has the same file: stop the node, delete that file of the"
-          + " data directory, and start the node. It uses an older snapshot, or fetches one from a peer";
+      "check the disk. If that file is there, stop the node, delete it, and start the node, which"
+          + " uses another snapshot or a peer's. If it is missing, the node has set it aside as"
+          + " .damaged, and deletes both after two newer snapshots";
 
   private final Set<FileEntry> intactFiles = new HashSet<>();
   private final StorageDirectory directory;

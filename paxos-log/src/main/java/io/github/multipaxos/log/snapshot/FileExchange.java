@@ -35,11 +35,13 @@ final class FileExchange {
 
   private static final Logger LOG = AsyncLogger.of(FileExchange.class);
   private static final int WINDOW_BYTES = 1 << 16;
+  private static final long LARGE_BYTES = 2 << 20;
 
   private final StorageDirectory directory;
   private final @Nullable Path disk;
   private final FilePool pool;
   private final AtomicLong workDirectories = new AtomicLong();
+  private boolean hasWarned;
 
   /** Files that are copied: after a failed sync, the next may succeed without writing them. */
   private final Set<String> failedSyncs = ConcurrentHashMap.newKeySet();
@@ -89,6 +91,7 @@ final class FileExchange {
     long newBytes = 0;
     for (Map.Entry<String, Path> file : left.entrySet()) {
       FileEntry entry = FileEntry.of(file.getKey(), file.getValue());
+      warnIfCopied(entry, previous);
       hold.add(List.of(entry));
       add(file.getValue(), entry);
       files.add(entry);
@@ -97,6 +100,20 @@ final class FileExchange {
     directory.force();
     LOG.info("links files count={} new_count={} new_bytes={}", files.size(), left.size(), newBytes);
     return Manifest.of(files);
+  }
+
+  private void warnIfCopied(FileEntry entry, @Nullable LinkedSnapshot previous) {
+    if (!hasWarned
+        && disk != null
+        && previous != null
+        && entry.bytes() >= LARGE_BYTES
+        && previous.manifest().files().contains(entry)) {
+      hasWarned = true;
+      LOG.warn(
+          "each snapshot copies a large file that has not changed name={}; put the store on the file system of {}, and link its files",
+          entry.name(),
+          disk);
+    }
   }
 
   private boolean isLinkTo(Path path, FileEntry known) throws IOException {
