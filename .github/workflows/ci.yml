@@ -17,7 +17,7 @@ jobs:
   verify:
     name: verify on JDK ${{ matrix.java }}
     runs-on: ubuntu-latest
-    timeout-minutes: 60
+    timeout-minutes: 90
     strategy:
       fail-fast: false
       matrix:

@@ -123,9 +123,8 @@ final class Measurement {
     long asked = System.nanoTime();
     member.ask(Request.ADMIT, joiner.id(), address);
     for (int polls = 1; member.ask(Request.IS_ADMITTED)[0] == 0; polls++) {
-      long received = joiner.ask(Request.RECEIVED)[0];
       if (polls % 100 == 0) {
-        say("joining, " + (received >> 20) + " MiB received");
+        say("joining");
       }
       Thread.sleep(50);
     }
