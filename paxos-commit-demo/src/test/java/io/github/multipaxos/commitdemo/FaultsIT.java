@@ -68,8 +68,9 @@ class FaultsIT {
   void openBank() throws Exception {
     if (!isSound) {
       closeBank();
-      // Not a directory of JUnit, which an unprivileged PostgreSQL could not enter.
-      Path parent = Path.of(System.getProperty("java.io.tmpdir"));
+      // For root, PostgreSQL runs as nobody, who cannot enter a private java.io.tmpdir.
+      boolean isRoot = System.getProperty("user.name").equals("root");
+      Path parent = Path.of(isRoot ? "/tmp" : System.getProperty("java.io.tmpdir"));
       bank =
           Bank.open(DatabaseOptions.installed(), 8, parent, Bank.SMALL_JVMS, System.out::println);
       for (int i = 0; i < 3; i++) {
