@@ -131,6 +131,8 @@ abstract class OutageScenarios extends TwoDatabases {
     int row = newRow();
     var told = coordinator.write(row, SECOND);
     eventually().until(() -> told.isDone() || coordinator.faults.count(step) > 0);
+    // Or the wait below could end before anything is prepared, and the transaction would commit.
+    eventually().until(() -> told.isDone() || coordinator.faults.count("first.prepare.after") > 0);
 
     resolver();
     awaitNonePrepared();
