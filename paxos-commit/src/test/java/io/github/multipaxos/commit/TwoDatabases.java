@@ -25,8 +25,9 @@ import org.junit.jupiter.api.TestInstance;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 abstract class TwoDatabases {
 
+  /** A client gives up closing its session after two seconds; a wait must outlast the ttl then. */
   static final ClientOptions PATIENT =
-      ClientOptions.defaults().withTtl(LockCluster.LONG).withTimeout(Duration.ofSeconds(60));
+      ClientOptions.defaults().withTtl(Duration.ofSeconds(30)).withTimeout(Duration.ofSeconds(60));
 
   private final AtomicInteger rows = new AtomicInteger();
   private final List<Application> applications = new ArrayList<>();

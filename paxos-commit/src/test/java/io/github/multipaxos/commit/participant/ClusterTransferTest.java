@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.github.multipaxos.OutcomeUnknownException;
 import io.github.multipaxos.PaxosConfig;
 import io.github.multipaxos.RejectedException;
+import io.github.multipaxos.RejectionReason;
 import io.github.multipaxos.UnknownOutcomeReason;
 import io.github.multipaxos.client.ClientOptions;
 import io.github.multipaxos.client.member.Endpoint;
@@ -95,7 +96,9 @@ class ClusterTransferTest {
   }
 
   private Coordination connect() {
-    ClientOptions options = ClientOptions.defaults().withTimeout(PATIENCE).withTtl(PATIENCE);
+    // A client gives up closing its session after two seconds; a wait must outlast the ttl then.
+    ClientOptions options =
+        ClientOptions.defaults().withTimeout(PATIENCE).withTtl(Duration.ofSeconds(30));
     return closeLater(Coordination.over(locks.client(options)));
   }
 
@@ -307,6 +310,9 @@ class ClusterTransferTest {
         told.put(account, 1L);
       } catch (RejectedException e) {
         told.put(account, 0L);
+        if (e.reason() == RejectionReason.STOPPED) {
+          return; // or a slow close would leave thousands of accounts to check
+        }
       } catch (OutcomeUnknownException e) {
         told.remove(account); // either balance is right
       }
