@@ -91,6 +91,7 @@ final class MemberProcess {
         new ProcessBuilder(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "-Xmx256m",
+                "-XX:-UsePerfData",
                 "--enable-native-access=ALL-UNNAMED",
                 // A killed process leaves its copy of RocksDB's native library behind.
                 "-Djava.io.tmpdir=" + directory,
