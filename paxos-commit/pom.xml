@@ -15,8 +15,8 @@
   <description>Two-phase commit over XA resources that survives its coordinator.</description>
 
   <properties>
-    <!-- The module has no earlier release to compare with. -->
-    <japicmp.skip>true</japicmp.skip>
+    <!-- The module is newer than the baseline of the others. -->
+    <api.baseline>2a727ce4</api.baseline>
   </properties>
 
   <dependencies>
