@@ -1,6 +1,7 @@
 package io.github.multipaxos.rocksdb;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.github.multipaxos.Codec;
@@ -305,7 +306,7 @@ class ReplicationTest {
     old.node().backup(backup).join();
     increment(old, 5);
     old.close();
-    // The store of the old cluster is ahead of the backup, and must not be believed.
+    // The store of the old cluster is ahead of the backup, and must be neither believed nor erased.
     Files.move(data(1).resolve("store"), Files.createDirectory(data(2)).resolve("store"));
 
     String target = data(2).resolve("log").toString();
@@ -315,16 +316,23 @@ class ReplicationTest {
     assertThat(paxos.execute("restore", backup.toString(), "--to", target, "--cluster", "new"))
         .isZero();
 
+    Function<RocksMachine, PaxosNode.Builder<Command, Long>> founder =
+        machine ->
+            PaxosNode.builder(machine, Command.CODEC)
+                .cluster("new")
+                .self(2)
+                .members("2=" + address(2))
+                .existing();
+    try (RocksStore later = new RocksStore(data(2).resolve("store"))) {
+      assertThatThrownBy(
+              () -> Replica.start(data(2), founder.apply(new RocksMachine(later)).diskState(later)))
+          .hasMessageContaining("move the store's files away");
+      assertThat(new RocksMachine(later).count("n")).isEqualTo(1005);
+    }
+    FileTrees.delete(data(2).resolve("store"));
+
     for (int start = 0; start < 2; start++) {
-      try (Replica<Command, Long> restored =
-          Replica.start(
-              data(2),
-              (RocksMachine machine) ->
-                  PaxosNode.builder(machine, Command.CODEC)
-                      .cluster("new")
-                      .self(2)
-                      .members("2=" + address(2))
-                      .existing())) {
+      try (Replica<Command, Long> restored = Replica.start(data(2), founder)) {
         assertThat(restored.digest() == digest).isEqualTo(start == 0);
         assertThat(restored.node().propose(INCREMENT).join()).isEqualTo(1001 + start);
       }
