@@ -36,9 +36,10 @@ public interface StateMachine<C, R> {
    * propose} call, on the node where that call was made.
    *
    * <p>The result and the new state must depend only on the state, the command and {@code at}: no
-   * clock, no random numbers, no files, no iteration in hash order. For an invalid command, return
-   * an error result instead of throwing an exception. After an exception the state of the replica
-   * is unknown, so the node stops and reports the slot; the same happens on every replica.
+   * clock, no random numbers, no files but those of its {@link DiskState}, no iteration in hash
+   * order. For an invalid command, return an error result instead of throwing an exception. After
+   * an exception the state of the replica is unknown, so the node stops and reports the slot; the
+   * same happens on every replica.
    *
    * <p>The caller uses the result on another thread. Return a copy or an immutable value, never an
    * object that later commands change.
