@@ -1,7 +1,4 @@
-/**
- * What a host knows about other hosts: their identities, the admission of its own directory, and
- * the routes around broken links.
- */
+/** The links of a host to other hosts, and the routes around broken links. */
 @NullMarked
 package io.github.multipaxos.node.peers;
 

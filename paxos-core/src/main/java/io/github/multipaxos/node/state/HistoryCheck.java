@@ -11,7 +11,7 @@ import java.util.function.Supplier;
 /**
  * Compares a hash of this node's committed log with that of a peer before this node accepts
  * catch-up entries from the peer (rule L13). If the hashes differ, the logs have diverged, and the
- * node stops. {@link StateSources} decides which peers are believed so far.
+ * node stops. {@code StateSources} decides which peers are believed so far.
  */
 public final class HistoryCheck {
 
@@ -31,7 +31,7 @@ public final class HistoryCheck {
   private record PeerHash(NodeId peer, PrefixHash prefix) {}
 
   /** The result of comparing two histories. */
-  enum Verdict {
+  public enum Verdict {
     SAME,
     DIFFERENT,
 
@@ -51,7 +51,7 @@ public final class HistoryCheck {
    * own. If the node has not yet applied all slots that the peer's hash covers, the comparison is
    * deferred until it has.
    */
-  boolean isContinuedBy(NodeId peer, Decrees decrees) {
+  public boolean isContinuedBy(NodeId peer, Decrees decrees) {
     PeerHash peerHash = new PeerHash(peer, decrees.prefix());
     if (isAhead(peerHash.prefix())) {
       deferred.compareAndSet(null, peerHash);
@@ -96,7 +96,7 @@ public final class HistoryCheck {
   }
 
   /** Compares a peer's hash with this node's hash of the same slots. */
-  Verdict judge(PrefixHash theirs) {
+  public Verdict judge(PrefixHash theirs) {
     long hash = own.get().after(theirs.slot());
     if (hash == 0) {
       return Verdict.UNKNOWN;
@@ -109,12 +109,12 @@ public final class HistoryCheck {
   }
 
   /** Returns whether the hash is that of a log with nothing but no-ops. */
-  static boolean coversOnlyNoops(PrefixHash prefix) {
+  public static boolean coversOnlyNoops(PrefixHash prefix) {
     return prefix.slot() <= MOST_FIRST_NOOPS && prefix.hash() == RollingHash.ofNoops(prefix.slot());
   }
 
   /** Returns whether the hash covers slots that this node has not applied. */
-  boolean isAhead(PrefixHash theirs) {
+  public boolean isAhead(PrefixHash theirs) {
     return theirs.slot() > own.get().newest();
   }
 

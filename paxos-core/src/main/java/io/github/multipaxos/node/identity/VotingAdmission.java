@@ -1,4 +1,4 @@
-package io.github.multipaxos.node.peers;
+package io.github.multipaxos.node.identity;
 
 import io.github.multipaxos.logging.AsyncLogger;
 import io.github.multipaxos.model.ClusterConfiguration;
@@ -39,7 +39,7 @@ public final class VotingAdmission {
    *     start do not count, because they may change after the first epoch. Empty if the node joined
    *     later: it may vote once a membership change records its data directory
    */
-  VotingAdmission(Identity self, Set<NodeId> firstMembers, PeerMemory memory) {
+  public VotingAdmission(Identity self, Set<NodeId> firstMembers, PeerMemory memory) {
     this.self = self;
     this.memory = memory;
     this.isAdmitted = memory.isAdmitted() || firstMembers.size() == 1;

@@ -1,4 +1,4 @@
-package io.github.multipaxos.node.state;
+package io.github.multipaxos.node.identity;
 
 import io.github.multipaxos.logging.AsyncLogger;
 import io.github.multipaxos.message.Decrees;
@@ -7,7 +7,7 @@ import io.github.multipaxos.message.ReadIndexResponse;
 import io.github.multipaxos.message.SnapshotPart;
 import io.github.multipaxos.model.Decree;
 import io.github.multipaxos.model.NodeId;
-import io.github.multipaxos.node.peers.KnownCluster;
+import io.github.multipaxos.node.state.HistoryCheck;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicReference;

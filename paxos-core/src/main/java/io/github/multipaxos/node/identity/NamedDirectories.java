@@ -1,4 +1,4 @@
-package io.github.multipaxos.node.peers;
+package io.github.multipaxos.node.identity;
 
 import io.github.multipaxos.model.ClusterConfiguration;
 import io.github.multipaxos.model.ConfiguredMember;
@@ -25,7 +25,7 @@ public final class NamedDirectories implements PeerMemory {
   private volatile ClusterConfiguration configuration = ClusterConfiguration.UNKNOWN;
   private volatile Set<NodeId> contradicted = Set.of();
 
-  NamedDirectories(PeerMemory notes) {
+  public NamedDirectories(PeerMemory notes) {
     this.notes = notes;
   }
 

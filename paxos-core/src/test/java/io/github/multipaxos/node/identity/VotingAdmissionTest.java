@@ -1,4 +1,4 @@
-package io.github.multipaxos.node.peers;
+package io.github.multipaxos.node.identity;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

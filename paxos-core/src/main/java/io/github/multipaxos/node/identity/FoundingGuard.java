@@ -1,4 +1,4 @@
-package io.github.multipaxos.node.peers;
+package io.github.multipaxos.node.identity;
 
 import io.github.multipaxos.logging.AsyncLogger;
 import io.github.multipaxos.model.ClusterConfiguration;
