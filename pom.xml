@@ -60,7 +60,7 @@
     <module>paxos-server</module>
     <module>paxos-examples</module>
     <module>paxos-benchmarks</module>
-    <module>paxos-playground</module>
+    <module>paxos-examples/playground</module>
   </modules>
 
   <properties>
@@ -344,7 +344,7 @@
       </resource>
       <resource>
         <!-- Every jar carries the licence. -->
-        <directory>${project.basedir}/..</directory>
+        <directory>${maven.multiModuleProjectDirectory}</directory>
         <targetPath>META-INF</targetPath>
         <includes>
           <include>LICENSE</include>
@@ -768,7 +768,10 @@
                 }
 
                 File module = project.getBasedir();
-                File root = module.getParentFile();
+                File root = module;
+                while (!new File(root, ".mvn").isDirectory()) {
+                  root = root.getParentFile();
+                }
                 List unchecked = new ArrayList();
                 unchecked.add("generated-sources/.*");
                 for (String line : read(new File(root, ".mvn/unchecked-sources.txt")).split("\\R")) {
@@ -778,7 +781,7 @@
                   File file = new File(root, line);
                   if (!file.exists()) {
                     unchecked.add(file.getName()); // it has moved
-                  } else if (line.startsWith(module.getName() + "/")) {
+                  } else if (file.toPath().startsWith(module.toPath())) {
                     unchecked.add(line);
                   }
                 }
@@ -941,10 +944,10 @@
       <!-- mvn verify -Pfull: also the tests with the tag "full", and the searches at their full size. -->
       <id>full</id>
       <modules>
-        <module>paxos-frameworks</module>
-        <module>paxos-rocksdb</module>
-        <module>paxos-seats</module>
-        <module>paxos-commit-demo</module>
+        <module>paxos-examples/frameworks</module>
+        <module>paxos-examples/rocksdb</module>
+        <module>paxos-examples/seats</module>
+        <module>paxos-examples/commit-demo</module>
       </modules>
       <properties>
         <excludedGroups>spec</excludedGroups>
@@ -1006,10 +1009,10 @@
     </profile>
 
     <profile>
-      <!-- mvn -Pseats: build the example for Spring Boot, check nothing, and run it (see paxos-seats). -->
+      <!-- mvn -Pseats: build the example for Spring Boot, check nothing, and run it (see paxos-examples/seats). -->
       <id>seats</id>
       <modules>
-        <module>paxos-seats</module>
+        <module>paxos-examples/seats</module>
       </modules>
       <properties>
         <maven.test.skip>true</maven.test.skip>
@@ -1033,7 +1036,7 @@
       <!-- mvn -Pcommit-demo: build the demo of atomic commit, check nothing, and run it. -->
       <id>commit-demo</id>
       <modules>
-        <module>paxos-commit-demo</module>
+        <module>paxos-examples/commit-demo</module>
       </modules>
       <properties>
         <maven.test.skip>true</maven.test.skip>
@@ -1054,10 +1057,10 @@
     </profile>
 
     <profile>
-      <!-- mvn -Procksdb: build the example on RocksDB, check nothing, and run it (see paxos-rocksdb). -->
+      <!-- mvn -Procksdb: build the example on RocksDB, check nothing, and run it (see paxos-examples/rocksdb). -->
       <id>rocksdb</id>
       <modules>
-        <module>paxos-rocksdb</module>
+        <module>paxos-examples/rocksdb</module>
       </modules>
       <properties>
         <maven.test.skip>true</maven.test.skip>

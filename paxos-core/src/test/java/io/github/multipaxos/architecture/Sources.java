@@ -26,12 +26,13 @@ final class Sources {
   }
 
   /**
-   * Returns the source files of all modules.
+   * Returns the source files of all modules, including those below {@code paxos-examples}.
    *
    * @param part {@link #MAIN}, {@link #TEST} or {@link #IT}
    */
   static List<Path> ofAllModules(Path part) {
-    return list(Path.of("..")).stream()
+    return Stream.of(Path.of(".."), Path.of("..", "paxos-examples"))
+        .flatMap(parent -> list(parent).stream())
         .map(module -> module.resolve(part))
         .filter(Files::isDirectory)
         .flatMap(folder -> of(folder).stream())

@@ -8,6 +8,7 @@
     <groupId>io.github.multipaxos</groupId>
     <artifactId>paxos-parent</artifactId>
     <version>0.1.0</version>
+    <relativePath>../../pom.xml</relativePath>
   </parent>
 
   <artifactId>paxos-seats</artifactId>

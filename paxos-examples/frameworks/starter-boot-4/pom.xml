@@ -66,7 +66,7 @@
   </dependencies>
 
   <build>
-    <testSourceDirectory>../../paxos-spring-boot-starter/src/test/java</testSourceDirectory>
+    <testSourceDirectory>../../../paxos-spring-boot-starter/src/test/java</testSourceDirectory>
     <plugins>
       <plugin>
         <artifactId>maven-compiler-plugin</artifactId>

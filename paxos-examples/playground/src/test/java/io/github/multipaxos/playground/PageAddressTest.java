@@ -18,7 +18,7 @@ class PageAddressTest {
 
   @Test
   void pageLinksTheHomeOfTheLibrary() throws IOException {
-    String home = Files.readString(Path.of("../pom.xml")).split("</?url>", 3)[1];
+    String home = Files.readString(Path.of("../../pom.xml")).split("</?url>", 3)[1];
 
     assertThat(Path.of("src/main/web/index.html")).content().contains("<a href=\"" + home + "\">");
   }

@@ -72,7 +72,7 @@
   </dependencies>
 
   <build>
-    <testSourceDirectory>../../paxos-examples/src/test/java/io/github/multipaxos/examples/quickstart</testSourceDirectory>
+    <testSourceDirectory>../../src/test/java/io/github/multipaxos/examples/quickstart</testSourceDirectory>
     <plugins>
       <plugin>
         <artifactId>maven-clean-plugin</artifactId>

@@ -8,6 +8,7 @@
     <groupId>io.github.multipaxos</groupId>
     <artifactId>paxos-parent</artifactId>
     <version>0.1.0</version>
+    <relativePath>../../pom.xml</relativePath>
   </parent>
 
   <artifactId>paxos-playground</artifactId>
@@ -98,7 +99,7 @@
                 <argument>-classpath</argument>
                 <classpath />
                 <argument>io.github.multipaxos.playground.LessonsFile</argument>
-                <argument>${project.basedir}/../paxos-testkit/src/test/resources/scenarios/lessons</argument>
+                <argument>${project.basedir}/../../paxos-testkit/src/test/resources/scenarios/lessons</argument>
                 <argument>${page}/lessons.js</argument>
               </arguments>
             </configuration>
@@ -134,6 +135,10 @@
     <profile>
       <!-- Adds to the parent's profile of this name: the last goal says where the page is. -->
       <id>playground</id>
+      <properties>
+        <!-- The documented place of the page, which bookmarks and scripts know. -->
+        <page>${maven.multiModuleProjectDirectory}/paxos-playground/target/playground</page>
+      </properties>
       <build>
         <plugins>
           <plugin>
