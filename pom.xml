@@ -45,22 +45,23 @@
     <url>https://github.com/multipaxos/multipaxos/issues</url>
   </issueManagement>
 
+  <!-- The library. The profile "programs" adds the server, the benchmarks and the examples. -->
   <modules>
+    <!-- engine -->
     <module>paxos-core</module>
     <module>paxos-log</module>
     <module>paxos-transport-netty</module>
     <module>paxos-codec</module>
-    <module>paxos-testkit</module>
+    <!-- services -->
     <module>paxos-client</module>
     <module>paxos-coordination</module>
     <module>paxos-commit</module>
+    <!-- integration -->
     <module>paxos-operations</module>
     <module>paxos-spring-boot-starter</module>
     <module>paxos-bom</module>
-    <module>paxos-server</module>
-    <module>paxos-examples</module>
-    <module>paxos-benchmarks</module>
-    <module>paxos-examples/playground</module>
+    <!-- tools -->
+    <module>paxos-testkit</module>
   </modules>
 
   <properties>
@@ -110,12 +111,22 @@
 
     <maven.compiler.failOnWarning>true</maven.compiler.failOnWarning>
 
-    <!-- The commit that the API is compared with: see docs/use/compatibility.md. -->
-    <api.baseline>3bd5dd14</api.baseline>
+    <!-- True in the profiles that only build or run something. The script scope-of-checks then
+         turns off the linter too. -->
+    <checks.skip>false</checks.skip>
+    <maven.test.skip>${checks.skip}</maven.test.skip>
+    <enforcer.skip>${checks.skip}</enforcer.skip>
+    <spotless.check.skip>${checks.skip}</spotless.check.skip>
+    <checkstyle.skip>${checks.skip}</checkstyle.skip>
+    <japicmp.skip>${checks.skip}</japicmp.skip>
+    <maven.source.skip>${checks.skip}</maven.source.skip>
+    <maven.javadoc.skip>${checks.skip}</maven.javadoc.skip>
 
-    <!-- NullAway checks main code only. The profiles that check nothing replace both by -g, which
-         changes nothing: the compiler does not accept an empty option. -->
-    <lint.tests>-Xplugin:ErrorProne -XepExcludedPaths:${unchecked.sources} -Xep:NullAway:OFF</lint.tests>
+    <!-- The commit that the API is compared with: see docs/use/compatibility.md. -->
+    <api.baseline>022ffe1c</api.baseline>
+
+    <!-- NullAway checks main code only. -->
+    <lint.tests>${linter} -XepExcludedPaths:${unchecked.sources} -Xep:NullAway:OFF</lint.tests>
     <lint.main>${lint.tests} -Xep:NullAway:ERROR -XepOpt:NullAway:AnnotatedPackages=io.github.multipaxos</lint.main>
 
     <!-- Another name, such as target/jdk25, keeps the output of a second JDK apart. -->
@@ -594,8 +605,45 @@
           </configuration>
         </plugin>
         <plugin>
+          <!-- Makes a jar that runs the class that the module names in program.main. -->
           <artifactId>maven-shade-plugin</artifactId>
           <version>3.6.2</version>
+          <configuration>
+            <createDependencyReducedPom>false</createDependencyReducedPom>
+            <transformers>
+              <transformer
+                  implementation="org.apache.maven.plugins.shade.resource.ManifestResourceTransformer">
+                <mainClass>${program.main}</mainClass>
+                <manifestEntries>
+                  <Multi-Release>true</Multi-Release>
+                  <!-- Netty loads a native library; JDK 24 and later ask for permission. -->
+                  <Enable-Native-Access>ALL-UNNAMED</Enable-Native-Access>
+                </manifestEntries>
+              </transformer>
+              <transformer
+                  implementation="org.apache.maven.plugins.shade.resource.ServicesResourceTransformer" />
+              <transformer
+                  implementation="org.apache.maven.plugins.shade.resource.ApacheLicenseResourceTransformer" />
+              <transformer
+                  implementation="org.apache.maven.plugins.shade.resource.ApacheNoticeResourceTransformer" />
+            </transformers>
+            <filters>
+              <filter>
+                <artifact>*:*</artifact>
+                <excludes>
+                  <!-- A shaded jar is not a module, and shading invalidates signatures. -->
+                  <exclude>module-info.class</exclude>
+                  <exclude>META-INF/versions/*/module-info.class</exclude>
+                  <exclude>META-INF/MANIFEST.MF</exclude>
+                  <exclude>META-INF/io.netty.versions.properties</exclude>
+                  <exclude>META-INF/maven/**</exclude>
+                  <exclude>META-INF/*.SF</exclude>
+                  <exclude>META-INF/*.DSA</exclude>
+                  <exclude>META-INF/*.RSA</exclude>
+                </excludes>
+              </filter>
+            </filters>
+          </configuration>
         </plugin>
         <plugin>
           <groupId>org.codehaus.mojo</groupId>
@@ -753,7 +801,8 @@
         <artifactId>build-helper-maven-plugin</artifactId>
         <executions>
           <execution>
-            <!-- Sets two regular expressions for paths: unchecked.sources and exported.sources. -->
+            <!-- Sets the option "linter", and two regular expressions for paths: unchecked.sources
+                 and exported.sources. -->
             <id>scope-of-checks</id>
             <phase>initialize</phase>
             <goals>
@@ -765,6 +814,20 @@
 
                 String read(File file) {
                   return file.exists() ? org.codehaus.plexus.util.FileUtils.fileRead(file, "UTF-8") : "";
+                }
+
+                Properties properties = project.getProperties();
+                int jdk = Integer.parseInt(System.getProperty("java.specification.version"));
+                boolean isUnchecked = "true".equals(properties.getProperty("checks.skip"));
+                // Error Prone uses the compiler's internals, and its last line for Java 17 ends at
+                // JDK 25. The compiler ignores an unknown option that starts with -XD.
+                properties.setProperty("linter",
+                    isUnchecked || jdk > 25 ? "-XDnoLinter=" : "-Xplugin:ErrorProne");
+                if (isUnchecked) { // a newer JDK may have new warnings
+                  properties.setProperty("maven.compiler.failOnWarning", "false");
+                }
+                if (jdk > 24) { // no google-java-format runs on both 17 and 25
+                  properties.setProperty("spotless.check.skip", "true");
                 }
 
                 File module = project.getBasedir();
@@ -785,7 +848,7 @@
                     unchecked.add(line);
                   }
                 }
-                project.getProperties().setProperty("unchecked.sources",
+                properties.setProperty("unchecked.sources",
                     ".*/(" + String.join("|", unchecked) + ")");
 
                 List exported = new ArrayList();
@@ -793,7 +856,7 @@
                 for (Matcher it = Pattern.compile("exports ([\\w.]+);").matcher(descriptor); it.find(); ) {
                   exported.add(it.group(1)); // as a regular expression, it matches the folder too
                 }
-                project.getProperties().setProperty("exported.sources",
+                properties.setProperty("exported.sources",
                     ".*java.(" + String.join("|", exported) + ").[A-Za-z0-9]+[.]java$");
               ]]></source>
             </configuration>
@@ -830,6 +893,21 @@
   </build>
 
   <profiles>
+    <profile>
+      <!-- Active unless another profile of this file is. Each of those lists the programs that it
+           needs, so none of them may activate itself in this directory. -->
+      <id>programs</id>
+      <activation>
+        <activeByDefault>true</activeByDefault>
+      </activation>
+      <modules>
+        <module>paxos-server</module>
+        <module>paxos-benchmarks</module>
+        <module>paxos-examples</module>
+        <module>paxos-examples/playground</module>
+      </modules>
+    </profile>
+
     <profile>
       <!-- A module with a descriptor is a published one: users get its sources and its Javadoc. -->
       <id>published</id>
@@ -917,33 +995,13 @@
     </profile>
 
     <profile>
-      <!-- The newest google-java-format that runs on Java 17 does not run on 25. One version for
-           everybody is worth more than a check on every JDK: format on 17 to 24. -->
-      <id>no-formatter</id>
-      <activation>
-        <jdk>[25,)</jdk>
-      </activation>
-      <properties>
-        <spotless.check.skip>true</spotless.check.skip>
-      </properties>
-    </profile>
-
-    <profile>
-      <!-- Error Prone uses the compiler's internals, and its last line for Java 17 ends at JDK 25. -->
-      <id>no-linter</id>
-      <activation>
-        <jdk>[26,)</jdk>
-      </activation>
-      <properties>
-        <lint.main>-g</lint.main>
-        <lint.tests>-g</lint.tests>
-      </properties>
-    </profile>
-
-    <profile>
       <!-- mvn verify -Pfull: also the tests with the tag "full", and the searches at their full size. -->
       <id>full</id>
       <modules>
+        <module>paxos-server</module>
+        <module>paxos-benchmarks</module>
+        <module>paxos-examples</module>
+        <module>paxos-examples/playground</module>
         <module>paxos-examples/frameworks</module>
         <module>paxos-examples/rocksdb</module>
         <module>paxos-examples/seats</module>
@@ -970,17 +1028,15 @@
     <profile>
       <!-- mvn -Pquick: install the jars in the local repository, and check nothing. -->
       <id>quick</id>
+      <modules>
+        <module>paxos-server</module>
+        <module>paxos-benchmarks</module>
+        <module>paxos-examples</module>
+        <module>paxos-examples/playground</module>
+      </modules>
       <properties>
-        <maven.test.skip>true</maven.test.skip>
-        <!-- A newer JDK may have new warnings. -->
-        <maven.compiler.failOnWarning>false</maven.compiler.failOnWarning>
-        <lint.main>-g</lint.main>
-        <lint.tests>-g</lint.tests>
-        <enforcer.skip>true</enforcer.skip>
-        <spotless.check.skip>true</spotless.check.skip>
-        <checkstyle.skip>true</checkstyle.skip>
-        <japicmp.skip>true</japicmp.skip>
-        <maven.javadoc.skip>true</maven.javadoc.skip>
+        <checks.skip>true</checks.skip>
+        <maven.source.skip>false</maven.source.skip>
       </properties>
       <build>
         <defaultGoal>install</defaultGoal>
@@ -990,18 +1046,12 @@
     <profile>
       <!-- mvn -Pdemo: build what the demo needs, check nothing, and run it (see paxos-examples). -->
       <id>demo</id>
+      <modules>
+        <module>paxos-server</module>
+        <module>paxos-examples</module>
+      </modules>
       <properties>
-        <maven.test.skip>true</maven.test.skip>
-        <!-- A newer JDK may have new warnings. -->
-        <maven.compiler.failOnWarning>false</maven.compiler.failOnWarning>
-        <lint.main>-g</lint.main>
-        <lint.tests>-g</lint.tests>
-        <enforcer.skip>true</enforcer.skip>
-        <spotless.check.skip>true</spotless.check.skip>
-        <checkstyle.skip>true</checkstyle.skip>
-        <japicmp.skip>true</japicmp.skip>
-        <maven.source.skip>true</maven.source.skip>
-        <maven.javadoc.skip>true</maven.javadoc.skip>
+        <checks.skip>true</checks.skip>
       </properties>
       <build>
         <defaultGoal>verify</defaultGoal>
@@ -1015,20 +1065,10 @@
         <module>paxos-examples/seats</module>
       </modules>
       <properties>
-        <maven.test.skip>true</maven.test.skip>
-        <!-- A newer JDK may have new warnings. -->
-        <maven.compiler.failOnWarning>false</maven.compiler.failOnWarning>
-        <lint.main>-g</lint.main>
-        <lint.tests>-g</lint.tests>
-        <enforcer.skip>true</enforcer.skip>
-        <spotless.check.skip>true</spotless.check.skip>
-        <checkstyle.skip>true</checkstyle.skip>
-        <japicmp.skip>true</japicmp.skip>
-        <maven.source.skip>true</maven.source.skip>
-        <maven.javadoc.skip>true</maven.javadoc.skip>
+        <checks.skip>true</checks.skip>
       </properties>
       <build>
-        <defaultGoal>verify</defaultGoal>
+        <defaultGoal>process-classes</defaultGoal>
       </build>
     </profile>
 
@@ -1036,20 +1076,11 @@
       <!-- mvn -Pcommit-demo: build the demo of atomic commit, check nothing, and run it. -->
       <id>commit-demo</id>
       <modules>
+        <module>paxos-benchmarks</module>
         <module>paxos-examples/commit-demo</module>
       </modules>
       <properties>
-        <maven.test.skip>true</maven.test.skip>
-        <!-- A newer JDK may have new warnings. -->
-        <maven.compiler.failOnWarning>false</maven.compiler.failOnWarning>
-        <lint.main>-g</lint.main>
-        <lint.tests>-g</lint.tests>
-        <enforcer.skip>true</enforcer.skip>
-        <spotless.check.skip>true</spotless.check.skip>
-        <checkstyle.skip>true</checkstyle.skip>
-        <japicmp.skip>true</japicmp.skip>
-        <maven.source.skip>true</maven.source.skip>
-        <maven.javadoc.skip>true</maven.javadoc.skip>
+        <checks.skip>true</checks.skip>
       </properties>
       <build>
         <defaultGoal>verify</defaultGoal>
@@ -1063,17 +1094,7 @@
         <module>paxos-examples/rocksdb</module>
       </modules>
       <properties>
-        <maven.test.skip>true</maven.test.skip>
-        <!-- A newer JDK may have new warnings. -->
-        <maven.compiler.failOnWarning>false</maven.compiler.failOnWarning>
-        <lint.main>-g</lint.main>
-        <lint.tests>-g</lint.tests>
-        <enforcer.skip>true</enforcer.skip>
-        <spotless.check.skip>true</spotless.check.skip>
-        <checkstyle.skip>true</checkstyle.skip>
-        <japicmp.skip>true</japicmp.skip>
-        <maven.source.skip>true</maven.source.skip>
-        <maven.javadoc.skip>true</maven.javadoc.skip>
+        <checks.skip>true</checks.skip>
       </properties>
       <build>
         <defaultGoal>verify</defaultGoal>
@@ -1083,19 +1104,12 @@
     <profile>
       <!-- mvn -Pplayground: build what the page needs, check nothing, and make the page. -->
       <id>playground</id>
+      <modules>
+        <module>paxos-examples/playground</module>
+      </modules>
       <properties>
         <playground.phase>process-classes</playground.phase>
-        <maven.test.skip>true</maven.test.skip>
-        <!-- A newer JDK may have new warnings. -->
-        <maven.compiler.failOnWarning>false</maven.compiler.failOnWarning>
-        <lint.main>-g</lint.main>
-        <lint.tests>-g</lint.tests>
-        <enforcer.skip>true</enforcer.skip>
-        <spotless.check.skip>true</spotless.check.skip>
-        <checkstyle.skip>true</checkstyle.skip>
-        <japicmp.skip>true</japicmp.skip>
-        <maven.source.skip>true</maven.source.skip>
-        <maven.javadoc.skip>true</maven.javadoc.skip>
+        <checks.skip>true</checks.skip>
       </properties>
       <build>
         <defaultGoal>package</defaultGoal>
@@ -1106,17 +1120,7 @@
       <!-- mvn -Psimulate: build the test kit, check nothing, and simulate (see paxos-testkit). -->
       <id>simulate</id>
       <properties>
-        <maven.test.skip>true</maven.test.skip>
-        <!-- A newer JDK may have new warnings. -->
-        <maven.compiler.failOnWarning>false</maven.compiler.failOnWarning>
-        <lint.main>-g</lint.main>
-        <lint.tests>-g</lint.tests>
-        <enforcer.skip>true</enforcer.skip>
-        <spotless.check.skip>true</spotless.check.skip>
-        <checkstyle.skip>true</checkstyle.skip>
-        <japicmp.skip>true</japicmp.skip>
-        <maven.source.skip>true</maven.source.skip>
-        <maven.javadoc.skip>true</maven.javadoc.skip>
+        <checks.skip>true</checks.skip>
       </properties>
       <build>
         <defaultGoal>verify</defaultGoal>
@@ -1128,16 +1132,8 @@
       <id>mutants</id>
       <properties>
         <skipTests>true</skipTests>
-        <!-- A newer JDK may have new warnings. -->
-        <maven.compiler.failOnWarning>false</maven.compiler.failOnWarning>
-        <lint.main>-g</lint.main>
-        <lint.tests>-g</lint.tests>
-        <enforcer.skip>true</enforcer.skip>
-        <spotless.check.skip>true</spotless.check.skip>
-        <checkstyle.skip>true</checkstyle.skip>
-        <japicmp.skip>true</japicmp.skip>
-        <maven.source.skip>true</maven.source.skip>
-        <maven.javadoc.skip>true</maven.javadoc.skip>
+        <checks.skip>true</checks.skip>
+        <maven.test.skip>false</maven.test.skip>
       </properties>
       <build>
         <defaultGoal>verify</defaultGoal>

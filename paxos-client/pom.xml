@@ -14,11 +14,6 @@
   <name>Multi-Paxos client</name>
   <description>Propose, read and watch through one interface, embedded or remote.</description>
 
-  <properties>
-    <!-- The module is newer than the baseline of the others. -->
-    <api.baseline>488d74cf</api.baseline>
-  </properties>
-
   <dependencyManagement>
     <dependencies>
       <dependency>

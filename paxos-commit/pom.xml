@@ -14,11 +14,6 @@
   <name>Multi-Paxos atomic commit</name>
   <description>Two-phase commit over XA resources that survives its coordinator.</description>
 
-  <properties>
-    <!-- The module is newer than the baseline of the others. -->
-    <api.baseline>2a727ce4</api.baseline>
-  </properties>
-
   <dependencies>
     <dependency>
       <groupId>io.github.multipaxos</groupId>

@@ -14,11 +14,6 @@
   <name>Multi-Paxos coordination</name>
   <description>Fenced locks, elections and watched configuration, embedded or remote.</description>
 
-  <properties>
-    <!-- The module is newer than the baseline of the others. -->
-    <api.baseline>488d74cf</api.baseline>
-  </properties>
-
   <dependencyManagement>
     <dependencies>
       <dependency>

@@ -97,7 +97,6 @@
             </goals>
             <configuration>
               <outputFile>${project.build.directory}/paxos.jar</outputFile>
-              <createDependencyReducedPom>false</createDependencyReducedPom>
               <artifactSet>
                 <includes>
                   <include>com.google.protobuf:protobuf-java</include>
@@ -113,7 +112,7 @@
                   <include>org.slf4j:slf4j-api</include>
                 </includes>
               </artifactSet>
-              <transformers>
+              <transformers combine.self="override">
                 <transformer
                     implementation="org.apache.maven.plugins.shade.resource.ManifestResourceTransformer">
                   <mainClass>io.github.multipaxos.operations.command.PaxosCommand</mainClass>
@@ -123,18 +122,6 @@
                   </manifestEntries>
                 </transformer>
               </transformers>
-              <filters>
-                <filter>
-                  <artifact>*:*</artifact>
-                  <excludes>
-                    <exclude>module-info.class</exclude>
-                    <exclude>META-INF/versions/*/module-info.class</exclude>
-                    <exclude>META-INF/MANIFEST.MF</exclude>
-                    <exclude>META-INF/io.netty.versions.properties</exclude>
-                    <exclude>META-INF/maven/**</exclude>
-                  </excludes>
-                </filter>
-              </filters>
             </configuration>
           </execution>
         </executions>

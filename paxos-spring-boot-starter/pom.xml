@@ -14,11 +14,6 @@
   <name>Multi-Paxos for Spring Boot</name>
   <description>A member or a client from application.yml, and locks for ShedLock and Spring Integration.</description>
 
-  <properties>
-    <!-- The module is newer than the baseline of the others. -->
-    <api.baseline>488d74cf</api.baseline>
-  </properties>
-
   <!-- Not the BOM of Spring Boot, which would also choose Netty and JUnit. -->
   <dependencyManagement>
     <dependencies>

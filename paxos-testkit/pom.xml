@@ -96,7 +96,6 @@
             </goals>
             <configuration>
               <outputFile>${project.build.directory}/linearizability.jar</outputFile>
-              <createDependencyReducedPom>false</createDependencyReducedPom>
               <artifactSet>
                 <includes>
                   <include>io.github.multipaxos:paxos-core</include>
@@ -105,7 +104,7 @@
                   <include>info.picocli:picocli</include>
                 </includes>
               </artifactSet>
-              <transformers>
+              <transformers combine.self="override">
                 <transformer
                     implementation="org.apache.maven.plugins.shade.resource.ManifestResourceTransformer">
                   <mainClass>io.github.multipaxos.testkit.check.cli.LinearizabilityCommand</mainClass>
@@ -116,7 +115,7 @@
                 <transformer
                     implementation="org.apache.maven.plugins.shade.resource.ApacheNoticeResourceTransformer" />
               </transformers>
-              <filters>
+              <filters combine.children="append">
                 <filter>
                   <artifact>io.github.multipaxos:paxos-core</artifact>
                   <includes>
@@ -137,15 +136,6 @@
                     <exclude>META-INF/LICENSE</exclude>
                   </excludes>
                 </filter>
-                <filter>
-                  <artifact>*:*</artifact>
-                  <excludes>
-                    <exclude>module-info.class</exclude>
-                    <exclude>META-INF/versions/*/module-info.class</exclude>
-                    <exclude>META-INF/MANIFEST.MF</exclude>
-                    <exclude>META-INF/maven/**</exclude>
-                  </excludes>
-                </filter>
               </filters>
             </configuration>
           </execution>
@@ -154,6 +144,14 @@
     </plugins>
   </build>
   <profiles>
+    <profile>
+      <!-- Only the tests of other modules use the test kit, and mvn -Pseats runs none. -->
+      <id>seats</id>
+      <properties>
+        <maven.main.skip>true</maven.main.skip>
+      </properties>
+    </profile>
+
     <profile>
       <!-- mvn -Psimulate -Dminutes=60, from the root: runs fresh seeds for so long. -->
       <id>simulate</id>

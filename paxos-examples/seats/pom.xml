@@ -81,7 +81,7 @@
             <executions>
               <execution>
                 <id>seats</id>
-                <phase>verify</phase>
+                <phase>process-classes</phase>
                 <goals>
                   <goal>exec</goal>
                 </goals>
