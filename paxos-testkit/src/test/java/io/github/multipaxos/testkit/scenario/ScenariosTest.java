@@ -71,7 +71,7 @@ class ScenariosTest {
 
   @Test
   void theDocumentationShowsOneAsItIs() throws IOException {
-    String shown = Files.readString(DIRECTORY.resolve("election/keeps-what-may-be-chosen.txt"));
+    String shown = Files.readString(DIRECTORY.resolve("storage/vows-wait-for-the-disk.txt"));
 
     assertThat(Path.of("../docs/contribute/scenarios.md"))
         .content()
