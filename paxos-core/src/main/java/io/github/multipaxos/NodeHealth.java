@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
+import java.util.stream.Stream;
 
 /**
  * The health of a node, for liveness and readiness probes and for operators.
@@ -46,11 +47,12 @@ public record NodeHealth(boolean isLive, boolean isReady, List<String> reasons) 
     reasons = List.copyOf(reasons);
   }
 
-  static NodeHealth of(NodeStatus status) {
+  static NodeHealth of(NodeDetails details) {
+    NodeStatus status = details.status();
     if (status.role() == Role.STOPPED || status.failure().isPresent()) {
       String why =
           status.failure().map(it -> "the node has stopped: " + it).orElse("the node is closed");
-      return new NodeHealth(false, false, List.of(why));
+      return new NodeHealth(false, false, withWarnings(List.of(why), details));
     }
     boolean isLive = status.sinceIteration().compareTo(MAX_SINCE_ITERATION) <= 0;
     long behind = status.knownSlot() - status.appliedSlot();
@@ -59,32 +61,45 @@ public record NodeHealth(boolean isLive, boolean isReady, List<String> reasons) 
     if (isBlocked) {
       reasons.add(blocked(status.sinceIteration()));
     }
-    status.shortage().ifPresent(it -> reasons.add("this node cannot serve new commands: " + it));
+    List<String> obstacles =
+        Stream.of(NodeWarning.SHORTAGE, NodeWarning.DOWNLOAD_FAILED)
+            .flatMap(details::warnings)
+            .map(NodeWarning::message)
+            .toList();
+    reasons.addAll(obstacles);
     if (!status.awaited().isEmpty()) {
       reasons.add(notConfirmed(status));
     } else if (status.leader().isEmpty()) {
       reasons.add(noLeader(status));
     } else if (status.spareVoters() < 1) {
-      addUnreachable(status, reasons);
+      addUnreachable(details, reasons);
     }
-    boolean isStalled = behind <= 0 && status.stalled().compareTo(MAX_STALL) > 0;
+    boolean isStalled = behind <= 0 && details.stall().compareTo(MAX_STALL) > 0;
     if (isStalled) {
-      reasons.add(stalled(status));
+      reasons.add(stalled(details.stall()));
     }
     addRefusals(status, reasons);
     status.transfer().ifPresent(it -> reasons.add(fetching(it)));
-    boolean isBehind = behind > MAX_SLOTS_BEHIND || (behind > 0 && !status.stalled().isZero());
+    boolean isBehind = behind > MAX_SLOTS_BEHIND || (behind > 0 && !details.lag().isZero());
     if (isBehind) {
-      reasons.add(catchingUp(status, behind));
+      reasons.add(catchingUp(details.lag(), behind));
     }
     boolean isUpToDate = status.transfer().isEmpty() && !isBehind;
-    boolean isServing =
-        status.leader().isPresent() && !lacksQuorum(status) && status.shortage().isEmpty();
-    return new NodeHealth(isLive, !isBlocked && isUpToDate && isServing && !isStalled, reasons);
+    boolean isServing = status.leader().isPresent() && !lacksQuorum(status) && obstacles.isEmpty();
+    return new NodeHealth(
+        isLive,
+        !isBlocked && isUpToDate && isServing && !isStalled,
+        withWarnings(reasons, details));
   }
 
-  private static String catchingUp(NodeStatus status, long behind) {
-    long seconds = status.stalled().toSeconds();
+  private static List<String> withWarnings(List<String> reasons, NodeDetails details) {
+    return Stream.concat(reasons.stream(), details.warnings().stream().map(NodeWarning::message))
+        .distinct()
+        .toList();
+  }
+
+  private static String catchingUp(Duration lag, long behind) {
+    long seconds = lag.toSeconds();
     return String.format(
             Locale.ROOT, "catching up, %,d slot%s behind", behind, behind == 1 ? "" : "s")
         + (seconds > 0 ? ", not up to date for " + seconds + " s" : "");
@@ -96,9 +111,9 @@ public record NodeHealth(boolean isLive, boolean isReady, List<String> reasons) 
         + " s: the disk or a callback blocks the protocol thread; the log has its stack trace";
   }
 
-  private static String stalled(NodeStatus status) {
+  private static String stalled(Duration stall) {
     return "nothing has been chosen for "
-        + status.stalled().toSeconds()
+        + stall.toSeconds()
         + " s: a voter that the leader needs answers, but does not vote. Check the voters for a"
         + " full or blocked disk, or for an older release";
   }
@@ -186,9 +201,17 @@ public record NodeHealth(boolean isLive, boolean isReady, List<String> reasons) 
             });
   }
 
-  private static void addUnreachable(NodeStatus status, List<String> reasons) {
+  private static void addUnreachable(NodeDetails details, List<String> reasons) {
+    NodeStatus status = details.status();
     List<NodeId> unreachable = unreachableVoters(status);
-    if (lacksQuorum(status) && !unreachable.isEmpty()) {
+    if (unreachable.stream().anyMatch(details::isSilent)) { // starting them would not help
+      reasons.add(
+          (lacksQuorum(status) ? "no quorum: " : "")
+              + nodes(unreachable)
+              + (unreachable.size() == 1 ? " does" : " do")
+              + " not answer"
+              + (lacksQuorum(status) ? "" : "; the cluster stops if one more voter fails"));
+    } else if (lacksQuorum(status) && !unreachable.isEmpty()) {
       reasons.add(noQuorum(unreachable, status));
     } else if (!unreachable.isEmpty()) {
       reasons.add(

@@ -53,9 +53,11 @@ import java.util.TreeSet;
  *     appliedSlot} has reached {@code knownSlot}: how long the next slot has lacked a quorum,
  *     although a leader has proposed a decree for it and this node has voted. Otherwise: how long
  *     the node has not been up to date, if that is more than a quarter of {@link
- *     PaxosConfig#operationTimeout} or it has not been since its start
- * @param shortage why the node rejects new commands or cannot catch up, for instance because its
- *     disk is full; empty if it does not
+ *     PaxosConfig#operationTimeout} or it has not been since its start. {@link NodeDetails#stall}
+ *     and {@link NodeDetails#lag} tell the two apart
+ * @param shortage why the node rejects new commands, or else why it cannot store a snapshot that it
+ *     downloads, for instance because its disk is full; empty if neither. {@link
+ *     NodeDetails#warnings} tells the two apart
  * @param damagedRecords how many damaged or missing records this node has found in its log since it
  *     was started; it fetches them from its peers. More than 0 means that the disk may be failing
  * @param certificateValidity how long the certificate that this node presents to its peers is still
@@ -148,9 +150,12 @@ public record NodeStatus(
     return peers;
   }
 
-  /** Returns whether this node is live and ready, with the reasons. */
+  /**
+   * Returns whether this node is live and ready, with the reasons. Those of {@link
+   * NodeDetails#health} are more exact.
+   */
   public NodeHealth health() {
-    return NodeHealth.of(this);
+    return NodeDetails.of(this).health();
   }
 
   /** Returns for each other member whether it is connected. */

@@ -11,7 +11,9 @@ import java.util.OptionalLong;
  *
  * @param address {@code host:port}; empty if this node does not know it
  * @param isConnected whether this node can exchange messages with the member. On the leader, it is
- *     false for a voter that has not answered for some seconds, even if its connection is open
+ *     false for a voter that has not answered for some seconds, even if its connection is open. Its
+ *     problem then has the kind {@code UNREACHABLE}, and {@link NodeDetails#isSilent} tells it from
+ *     a voter that is
  * @param problem why the member is not connected; empty if it is, or if the reason is not known
  * @param behind the member's lag in chosen slots, as of its last response. Known only on the
  *     leader, and only for members that have responded within the last election timeout

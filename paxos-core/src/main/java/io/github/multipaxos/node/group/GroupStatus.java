@@ -1,14 +1,30 @@
 package io.github.multipaxos.node.group;
 
+import io.github.multipaxos.NodeDetails;
 import io.github.multipaxos.NodeStatus;
+import io.github.multipaxos.NodeWarning;
+import io.github.multipaxos.PeerStatus;
+import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.node.apply.Applier;
 import io.github.multipaxos.node.client.OperationLimiter;
 import io.github.multipaxos.node.observe.StatusView;
 import io.github.multipaxos.node.peers.RelayTransport;
 import io.github.multipaxos.node.storage.Snapshots;
+import io.github.multipaxos.spi.ConnectionProblem;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.SortedMap;
 
-/** Puts the status of a group together from what its components publish for other threads. */
+/**
+ * Puts the status of a group together from what its components publish for other threads.
+ *
+ * <p>Programs rely on three components of {@link NodeStatus} that each carry a second fact: {@code
+ * stalled} the lag, {@code shortage} a failed download, and {@code peers} a silent voter, as
+ * unreachable. Only this class writes them so. A new fact goes into {@link NodeDetails} alone.
+ */
 record GroupStatus(
     HostResources host,
     Duration tick,
@@ -19,33 +35,73 @@ record GroupStatus(
     Applier<?, ?> applier,
     Stepper stepper) {
 
+  private static final String SILENT =
+      "its connection is open, but it does not answer the leader; check its own status for a"
+          + " full or blocked disk, or for a snapshot that it must fetch first";
+
   /** Returns the current status. Called by any thread; never blocks. */
   NodeStatus get() {
+    return details().status();
+  }
+
+  /** Returns the current details. Called by any thread; never blocks. */
+  NodeDetails details() {
     StatusView.View view = statusView.view();
     RelayTransport relays = host.links().relays();
     long known = Math.max(statusView.progress().knownThrough(), view.chosenThrough());
     long applied = Math.min(applier.appliedThrough(), view.chosenThrough());
-    return new NodeStatus(
-        host.identity(),
-        view.role(),
-        view.leaderNode(),
-        view.ballot(),
-        view.chosenThrough(),
-        known,
-        applied,
-        snapshots.newest().slot(),
-        view.transfer(),
-        limiter.operations(),
-        limiter.bytes(),
-        epochs.configuration(),
-        statusView.peers(epochs::address, relays),
-        statusView.supported(),
-        host.links().admission().awaited(),
-        tick.multipliedBy(stepper.ticksSinceStep()),
-        tick.multipliedBy(statusView.stalledTicks(applied < known)),
-        limiter.shortage().or(() -> snapshots.download().failure(view.chosenThrough())),
-        host.found().damage().found(),
-        relays.certificateValidity(),
-        host.failStop().reason());
+    Duration lag = tick.multipliedBy(statusView.lagTicks());
+    Duration stall = tick.multipliedBy(statusView.stalledTicks());
+    Optional<String> shortage = limiter.shortage();
+    Optional<String> download = snapshots.download().failure(view.chosenThrough());
+    List<NodeWarning> warnings = new ArrayList<>();
+    shortage.map(NodeWarning::shortage).ifPresent(warnings::add);
+    download.ifPresent(
+        it ->
+            warnings.add(
+                NodeWarning.of(NodeWarning.DOWNLOAD_FAILED, "this node cannot catch up: " + it)));
+    SortedMap<NodeId, PeerStatus> peers = statusView.peers(epochs::address, relays);
+    for (NodeId voter : statusView.silentVoters()) {
+      PeerStatus peer = peers.get(voter);
+      if (peer != null && peer.isConnected()) {
+        peers.put(voter, asUnreachable(peer));
+        warnings.add(
+            NodeWarning.of(NodeWarning.SILENT_PEER, "node " + voter + " is silent: " + SILENT)
+                .about(voter));
+      }
+    }
+    NodeStatus status =
+        new NodeStatus(
+            host.identity(),
+            view.role(),
+            view.leaderNode(),
+            view.ballot(),
+            view.chosenThrough(),
+            known,
+            applied,
+            snapshots.newest().slot(),
+            view.transfer(),
+            limiter.operations(),
+            limiter.bytes(),
+            epochs.configuration(),
+            peers,
+            statusView.supported(),
+            host.links().admission().awaited(),
+            tick.multipliedBy(stepper.ticksSinceStep()),
+            applied < known ? lag : stall,
+            shortage.or(() -> download),
+            host.found().damage().found(),
+            relays.certificateValidity(),
+            host.failStop().reason());
+    return NodeDetails.of(status).withLag(lag).withStall(stall).withWarnings(warnings);
+  }
+
+  private static PeerStatus asUnreachable(PeerStatus silent) {
+    return new PeerStatus(
+        silent.address(),
+        false,
+        Optional.of(new ConnectionProblem(ConnectionProblem.Kind.UNREACHABLE, SILENT)),
+        OptionalLong.empty(),
+        silent.traffic());
   }
 }

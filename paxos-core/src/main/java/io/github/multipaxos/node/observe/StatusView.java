@@ -42,12 +42,6 @@ public final class StatusView {
    */
   private static final int PROGRESS_TICKS = 5;
 
-  private static final ConnectionProblem SILENT =
-      new ConnectionProblem(
-          ConnectionProblem.Kind.UNREACHABLE,
-          "its connection is open, but it does not answer the leader; check its own status for a"
-              + " full or blocked disk, or for a snapshot that it must fetch first");
-
   private final Consumer<NodeEvent> listener;
   private final NodeId self;
   private final ApplyLag lag = new ApplyLag();
@@ -216,13 +210,19 @@ public final class StatusView {
     return progress;
   }
 
-  /**
-   * Returns the ticks of {@link io.github.multipaxos.NodeStatus#stalled}.
-   *
-   * @param isBehind whether the node knows of a chosen slot that it has not applied
-   */
-  public long stalledTicks(boolean isBehind) {
-    return isBehind ? lag.ticks() : stalledTicks;
+  /** Returns the ticks of {@link io.github.multipaxos.NodeDetails#stall}. */
+  public long stalledTicks() {
+    return stalledTicks;
+  }
+
+  /** Returns the ticks of {@link io.github.multipaxos.NodeDetails#lag}. */
+  public long lagTicks() {
+    return lag.ticks();
+  }
+
+  /** Returns the voters that have not answered this leader for two election timeouts. */
+  public Set<NodeId> silentVoters() {
+    return silentVoters;
   }
 
   /**
@@ -251,12 +251,10 @@ public final class StatusView {
     SortedMap<NodeId, PeerStatus> now = new TreeMap<>();
     SortedMap<NodeId, Long> behind = progress.behind();
     for (NodeId member : others) {
-      boolean isSilent = silentVoters.contains(member);
-      boolean isConnected = !isStopped && !isSilent && connected.contains(member);
+
+      boolean isConnected = !isStopped && connected.contains(member);
       Optional<ConnectionProblem> problem =
-          isConnected || isStopped
-              ? Optional.empty()
-              : isSilent ? Optional.of(SILENT) : transport.problem(member);
+          isConnected || isStopped ? Optional.empty() : transport.problem(member);
       Long slots = isConnected && view().role() == Role.LEADER ? behind.get(member) : null;
       now.put(
           member,

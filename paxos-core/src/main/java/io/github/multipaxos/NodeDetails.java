@@ -1,0 +1,115 @@
+package io.github.multipaxos;
+
+import io.github.multipaxos.model.NodeId;
+import java.time.Duration;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * A point-in-time view of a node: its {@link NodeStatus}, and the facts for which that record has
+ * no component of their own. Immutable. Later releases may add methods.
+ */
+public final class NodeDetails {
+
+  private final NodeStatus status;
+  private final Duration lag;
+  private final Duration stall;
+  private final List<NodeWarning> warnings;
+
+  private NodeDetails(NodeStatus status, Duration lag, Duration stall, List<NodeWarning> warnings) {
+    this.status = status;
+    this.lag = lag;
+    this.stall = stall;
+    this.warnings = List.copyOf(warnings);
+  }
+
+  /**
+   * Returns the details as far as a status alone tells them, for instance in a test. A status does
+   * not tell a failed download from a shortage, or a silent peer from an unreachable one; {@code
+   * PaxosNode.details()} does.
+   */
+  public static NodeDetails of(NodeStatus status) {
+    boolean isBehind = status.appliedSlot() < status.knownSlot();
+    return new NodeDetails(
+        status,
+        isBehind ? status.stalled() : Duration.ZERO,
+        isBehind ? Duration.ZERO : status.stalled(),
+        status.shortage().map(NodeWarning::shortage).stream().toList());
+  }
+
+  /** Returns a copy with another {@link #lag}. */
+  public NodeDetails withLag(Duration lag) {
+    return new NodeDetails(status, lag, stall, warnings);
+  }
+
+  /** Returns a copy with another {@link #stall}. */
+  public NodeDetails withStall(Duration stall) {
+    return new NodeDetails(status, lag, stall, warnings);
+  }
+
+  /** Returns a copy with other {@link #warnings}. */
+  public NodeDetails withWarnings(List<NodeWarning> warnings) {
+    return new NodeDetails(status, lag, stall, warnings);
+  }
+
+  /** Returns the status of the same moment. */
+  public NodeStatus status() {
+    return status;
+  }
+
+  /**
+   * Returns the id that tells the cluster from others of the same name, as 16 hexadecimal digits;
+   * empty until this node knows one.
+   */
+  public Optional<String> clusterId() {
+    long id = status.members().clusterId();
+    return id == 0 ? Optional.empty() : Optional.of(HexFormat.of().toHexDigits(id));
+  }
+
+  /**
+   * Returns how long the node has not been up to date, because it applies slots too slowly or knows
+   * no leader. Up to a quarter of {@link PaxosConfig#operationTimeout} counts as zero, once the
+   * node has been up to date since its start. Refreshed every five ticks.
+   */
+  public Duration lag() {
+    return lag;
+  }
+
+  /**
+   * Returns how long the next slot has lacked a quorum, although a leader has proposed a decree for
+   * it and this node has voted; zero in an idle or working cluster.
+   */
+  public Duration stall() {
+    return stall;
+  }
+
+  /** Returns what needs an operator's attention; empty if nothing. */
+  public List<NodeWarning> warnings() {
+    return warnings;
+  }
+
+  /** Returns whether there is a warning {@link NodeWarning#SILENT_PEER} about a member. */
+  public boolean isSilent(NodeId peer) {
+    return warnings(NodeWarning.SILENT_PEER).anyMatch(it -> it.peer().equals(Optional.of(peer)));
+  }
+
+  Stream<NodeWarning> warnings(String code) {
+    return warnings.stream().filter(it -> it.code().equals(code));
+  }
+
+  /**
+   * Returns whether the node is live and ready, as {@link NodeStatus#health} does. The reasons
+   * include the messages of all warnings.
+   */
+  public NodeHealth health() {
+    return NodeHealth.of(this);
+  }
+
+  @Override
+  public String toString() {
+    return "NodeDetails[lag=%s, stall=%s, warnings=%s, status=%s]"
+        .formatted(lag, stall, warnings, status);
+  }
+}

@@ -1,0 +1,83 @@
+package io.github.multipaxos;
+
+import io.github.multipaxos.model.NodeId;
+import java.util.Objects;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Something about a node that needs an operator's attention: see {@link NodeDetails#warnings}.
+ * Later releases may add codes.
+ */
+public final class NodeWarning {
+
+  /** The log is short of disk space or file descriptors, so the node rejects new commands. */
+  public static final String SHORTAGE = "SHORTAGE";
+
+  /** The node cannot store the snapshot that it downloads, so it cannot catch up. */
+  public static final String DOWNLOAD_FAILED = "DOWNLOAD_FAILED";
+
+  /** The connection with a voter is open, but the voter does not answer this node, which leads. */
+  public static final String SILENT_PEER = "SILENT_PEER";
+
+  /** The options of the node should be changed: see {@link PaxosNode#warnings}. */
+  public static final String OPTIONS = "OPTIONS";
+
+  private final String code;
+  private final String message;
+  private final @Nullable NodeId peer;
+
+  private NodeWarning(String code, String message, @Nullable NodeId peer) {
+    this.code = Objects.requireNonNull(code, "code");
+    this.message = Objects.requireNonNull(message, "message");
+    this.peer = peer;
+  }
+
+  /** Returns a warning about the node itself. */
+  public static NodeWarning of(String code, String message) {
+    return new NodeWarning(code, message, null);
+  }
+
+  /** Returns the warning {@link #SHORTAGE}, with what the log says that it lacks. */
+  public static NodeWarning shortage(String lacking) {
+    return of(SHORTAGE, "this node cannot serve new commands: " + lacking);
+  }
+
+  /** Returns a copy that is about another member. */
+  public NodeWarning about(NodeId peer) {
+    return new NodeWarning(code, message, peer);
+  }
+
+  /** Returns what is the matter, for programs. */
+  public String code() {
+    return code;
+  }
+
+  /** Returns what is the matter, as a sentence for people. */
+  public String message() {
+    return message;
+  }
+
+  /** Returns the other member that the warning is about; empty if it is about the node itself. */
+  public Optional<NodeId> peer() {
+    return Optional.ofNullable(peer);
+  }
+
+  @Override
+  public boolean equals(@Nullable Object other) {
+    return other instanceof NodeWarning that
+        && code.equals(that.code)
+        && message.equals(that.message)
+        && Objects.equals(peer, that.peer);
+  }
+
+  @Override
+  public int hashCode() {
+    return Objects.hash(code, message, peer);
+  }
+
+  @Override
+  public String toString() {
+    return code + ": " + message;
+  }
+}
