@@ -51,6 +51,11 @@
       <artifactId>paxos-commit</artifactId>
     </dependency>
     <dependency>
+      <!-- Starts child processes. -->
+      <groupId>io.github.multipaxos</groupId>
+      <artifactId>paxos-testkit</artifactId>
+    </dependency>
+    <dependency>
       <groupId>com.h2database</groupId>
       <artifactId>h2</artifactId>
     </dependency>

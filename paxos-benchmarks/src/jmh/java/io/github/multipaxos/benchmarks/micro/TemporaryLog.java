@@ -1,9 +1,9 @@
 package io.github.multipaxos.benchmarks.micro;
 
-import io.github.multipaxos.benchmarks.line.TemporaryDirectory;
 import io.github.multipaxos.log.Durability;
 import io.github.multipaxos.log.FileLog;
 import io.github.multipaxos.log.FileLogOptions;
+import io.github.multipaxos.testkit.process.TemporaryDirectory;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,7 +1,6 @@
 package io.github.multipaxos.benchmarks.bank;
 
 import io.github.multipaxos.benchmarks.line.Line;
-import io.github.multipaxos.benchmarks.line.TemporaryDirectory;
 import io.github.multipaxos.client.ClientOptions;
 import io.github.multipaxos.client.member.ClientServer;
 import io.github.multipaxos.client.member.Endpoint;
@@ -15,6 +14,7 @@ import io.github.multipaxos.coordination.proto.Request;
 import io.github.multipaxos.log.FileLog;
 import io.github.multipaxos.model.Members;
 import io.github.multipaxos.model.Role;
+import io.github.multipaxos.testkit.process.TemporaryDirectory;
 import io.github.multipaxos.transport.netty.NettyTransport;
 import java.io.BufferedReader;
 import java.io.IOException;

@@ -1,7 +1,7 @@
 package io.github.multipaxos.benchmarks.bank;
 
 import io.github.multipaxos.benchmarks.replicate.FailedRunException;
-import io.github.multipaxos.benchmarks.replicate.ProcessSuspension;
+import io.github.multipaxos.testkit.process.ProcessSuspension;
 import io.github.multipaxos.transport.netty.Loopback;
 import java.io.File;
 import java.io.IOException;

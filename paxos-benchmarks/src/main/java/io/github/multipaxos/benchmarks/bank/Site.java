@@ -1,7 +1,7 @@
 package io.github.multipaxos.benchmarks.bank;
 
-import io.github.multipaxos.benchmarks.line.TemporaryDirectory;
 import io.github.multipaxos.benchmarks.replicate.ReplicaProcess;
+import io.github.multipaxos.testkit.process.TemporaryDirectory;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayDeque;

@@ -2,11 +2,11 @@ package io.github.multipaxos.benchmarks.child;
 
 import io.github.multipaxos.benchmarks.line.Commands;
 import io.github.multipaxos.benchmarks.line.Line;
-import io.github.multipaxos.benchmarks.line.TemporaryDirectory;
 import io.github.multipaxos.benchmarks.system.DurabilityMode;
 import io.github.multipaxos.benchmarks.system.ReplicaAdapter;
 import io.github.multipaxos.benchmarks.system.ReplicaPlacement;
 import io.github.multipaxos.benchmarks.system.ReplicatedSystem;
+import io.github.multipaxos.testkit.process.TemporaryDirectory;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;

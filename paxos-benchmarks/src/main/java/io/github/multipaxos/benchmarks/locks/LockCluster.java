@@ -1,10 +1,10 @@
 package io.github.multipaxos.benchmarks.locks;
 
 import io.github.multipaxos.benchmarks.line.Line;
-import io.github.multipaxos.benchmarks.line.TemporaryDirectory;
 import io.github.multipaxos.benchmarks.lockservice.LockService;
 import io.github.multipaxos.benchmarks.replicate.FailedRunException;
 import io.github.multipaxos.benchmarks.replicate.ReplicaProcess;
+import io.github.multipaxos.testkit.process.TemporaryDirectory;
 import io.github.multipaxos.transport.netty.Loopback;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -2,11 +2,11 @@ package io.github.multipaxos.benchmarks.locks;
 
 import io.github.multipaxos.benchmarks.child.ResourceUsage;
 import io.github.multipaxos.benchmarks.line.Line;
-import io.github.multipaxos.benchmarks.line.TemporaryDirectory;
 import io.github.multipaxos.benchmarks.lockservice.LockServer;
 import io.github.multipaxos.benchmarks.lockservice.LockService;
 import io.github.multipaxos.benchmarks.system.DurabilityMode;
 import io.github.multipaxos.benchmarks.system.ReplicaPlacement;
+import io.github.multipaxos.testkit.process.TemporaryDirectory;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;

@@ -1,8 +1,8 @@
 package io.github.multipaxos.benchmarks.open;
 
 import io.github.multipaxos.benchmarks.line.Line;
-import io.github.multipaxos.benchmarks.line.TemporaryDirectory;
 import io.github.multipaxos.logging.Progress;
+import io.github.multipaxos.testkit.process.TemporaryDirectory;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;

@@ -2,9 +2,9 @@ package io.github.multipaxos.benchmarks.replicate;
 
 import io.github.multipaxos.benchmarks.child.ReplicaCommand;
 import io.github.multipaxos.benchmarks.line.Line;
-import io.github.multipaxos.benchmarks.line.TemporaryDirectory;
 import io.github.multipaxos.benchmarks.replicate.BenchmarkPlan.Setting;
 import io.github.multipaxos.benchmarks.system.ReplicatedSystem;
+import io.github.multipaxos.testkit.process.TemporaryDirectory;
 import io.github.multipaxos.transport.netty.Loopback;
 import java.io.File;
 import java.io.IOException;

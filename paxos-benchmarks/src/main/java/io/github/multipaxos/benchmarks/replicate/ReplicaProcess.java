@@ -1,6 +1,7 @@
 package io.github.multipaxos.benchmarks.replicate;
 
 import io.github.multipaxos.benchmarks.line.Line;
+import io.github.multipaxos.testkit.process.ProcessSuspension;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.PrintStream;

@@ -1,7 +1,6 @@
 package io.github.multipaxos.benchmarks.replicate;
 
 import io.github.multipaxos.benchmarks.child.Systems;
-import io.github.multipaxos.benchmarks.line.TemporaryDirectory;
 import io.github.multipaxos.benchmarks.report.BenchmarkRun;
 import io.github.multipaxos.benchmarks.report.Chart;
 import io.github.multipaxos.benchmarks.report.Csv;
@@ -9,6 +8,7 @@ import io.github.multipaxos.benchmarks.report.Summary;
 import io.github.multipaxos.benchmarks.report.Table;
 import io.github.multipaxos.benchmarks.system.ReplicatedSystem;
 import io.github.multipaxos.logging.Progress;
+import io.github.multipaxos.testkit.process.TemporaryDirectory;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;

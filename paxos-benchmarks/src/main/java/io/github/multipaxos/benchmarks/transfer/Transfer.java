@@ -2,12 +2,12 @@ package io.github.multipaxos.benchmarks.transfer;
 
 import io.github.multipaxos.PaxosConfig;
 import io.github.multipaxos.PaxosNode;
-import io.github.multipaxos.benchmarks.line.TemporaryDirectory;
 import io.github.multipaxos.benchmarks.paxos.CommandCounter;
 import io.github.multipaxos.log.Durability;
 import io.github.multipaxos.log.FileLog;
 import io.github.multipaxos.log.FileLogOptions;
 import io.github.multipaxos.spi.Transport;
+import io.github.multipaxos.testkit.process.TemporaryDirectory;
 import io.github.multipaxos.transport.netty.Loopback;
 import io.github.multipaxos.transport.netty.NettyOptions;
 import io.github.multipaxos.transport.netty.NettyTransport;

@@ -1,4 +1,4 @@
-package io.github.multipaxos.benchmarks.replicate;
+package io.github.multipaxos.testkit.process;
 
 import java.io.BufferedReader;
 import java.io.IOException;
