@@ -56,9 +56,9 @@
       <scope>runtime</scope>
     </dependency>
     <dependency>
+      <!-- For the tests, and for the demo to start its processes. The store does not need it. -->
       <groupId>io.github.multipaxos</groupId>
       <artifactId>paxos-testkit</artifactId>
-      <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>org.awaitility</groupId>

@@ -51,6 +51,11 @@
       <artifactId>paxos-codec</artifactId>
     </dependency>
     <dependency>
+      <!-- For the launcher to start its processes. The service does not need it. -->
+      <groupId>io.github.multipaxos</groupId>
+      <artifactId>paxos-testkit</artifactId>
+    </dependency>
+    <dependency>
       <groupId>org.springframework.boot</groupId>
       <artifactId>spring-boot-starter-webmvc</artifactId>
     </dependency>

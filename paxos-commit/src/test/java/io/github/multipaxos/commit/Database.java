@@ -5,7 +5,6 @@ import java.sql.DriverManager;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
-import java.util.OptionalLong;
 import javax.sql.XADataSource;
 import org.h2.jdbcx.JdbcDataSource;
 import org.postgresql.xa.PGXADataSource;
@@ -15,9 +14,6 @@ interface Database extends AutoCloseable {
 
   /** Returns a JDBC URL with all that is needed to log in, also for another process. */
   String url();
-
-  /** Returns the id of the server's process; empty if it runs in this one. */
-  OptionalLong pid();
 
   /** Stops the server without letting it finish anything. */
   void crash();

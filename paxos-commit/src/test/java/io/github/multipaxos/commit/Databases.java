@@ -1,21 +1,21 @@
 package io.github.multipaxos.commit;
 
+import io.github.multipaxos.testkit.process.PostgresProcess;
+import io.github.multipaxos.testkit.process.TemporaryDirectory;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Comparator;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 
 /** Two database servers: PostgreSQL if it is installed, and otherwise H2. */
 record Databases(Database first, Database second) implements AutoCloseable {
 
   /** Starts both. {@code -Dcommit.database=h2} chooses H2 where there is PostgreSQL. */
   static Databases start() {
-    Optional<Path> programs = Postgres.programs();
+    Optional<Path> programs = PostgresProcess.programs();
     if (programs.isEmpty() || "h2".equals(System.getProperty("commit.database"))) {
       System.out.println(
           "These tests run on H2, not on PostgreSQL. For that, install it: initdb must be in"
@@ -55,10 +55,8 @@ record Databases(Database first, Database second) implements AutoCloseable {
   }
 
   static void delete(Path directory) {
-    try (Stream<Path> files = Files.walk(directory)) {
-      for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
-        Files.delete(file);
-      }
+    try {
+      TemporaryDirectory.remove(directory);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

@@ -6,7 +6,6 @@ import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.sql.Statement;
-import java.util.OptionalLong;
 import org.h2.tools.Server;
 
 /** An H2 server in this process, on a loopback port, with a database in files. */
@@ -28,11 +27,6 @@ final class H2 implements Database {
   @Override
   public String url() {
     return "jdbc:h2:tcp://127.0.0.1:" + port + "/test;LOCK_TIMEOUT=60000";
-  }
-
-  @Override
-  public OptionalLong pid() {
-    return OptionalLong.empty();
   }
 
   @Override

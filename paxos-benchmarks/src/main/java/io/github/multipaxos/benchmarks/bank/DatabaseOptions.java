@@ -1,6 +1,7 @@
 package io.github.multipaxos.benchmarks.bank;
 
 import io.github.multipaxos.benchmarks.replicate.FailedRunException;
+import io.github.multipaxos.testkit.process.PostgresProcess;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -33,7 +34,7 @@ public final class DatabaseOptions {
   /** Returns options that start PostgreSQL if it is installed, and H2 otherwise. */
   public static DatabaseOptions installed() {
     DatabaseOptions options = new DatabaseOptions();
-    options.startsPostgres = PostgresServer.programs().isPresent();
+    options.startsPostgres = PostgresProcess.programs().isPresent();
     return options;
   }
 

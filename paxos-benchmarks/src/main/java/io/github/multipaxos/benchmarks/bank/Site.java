@@ -1,11 +1,11 @@
 package io.github.multipaxos.benchmarks.bank;
 
 import io.github.multipaxos.benchmarks.replicate.ReplicaProcess;
+import io.github.multipaxos.testkit.process.Jvm;
 import io.github.multipaxos.testkit.process.TemporaryDirectory;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
-import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 
@@ -58,14 +58,9 @@ final class Site implements AutoCloseable {
   }
 
   ReplicaProcess startJvm(String name) throws IOException {
-    List<String> command = new ArrayList<>();
-    command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-    command.addAll(jvmOptions);
-    command.add("-XX:-UsePerfData"); // a killed JVM would leave the file behind
-    command.addAll(List.of("-cp", System.getProperty("java.class.path")));
-    command.addAll(List.of(BankProcess.class.getName(), directory.toString()));
+    Jvm jvm = Jvm.with(jvmOptions).main(BankProcess.class).add(directory);
     return own(
-        () -> ReplicaProcess.start(name, List.of(), command, directory.resolve(name + ".err")),
+        () -> ReplicaProcess.start(name, List.of(), jvm, directory.resolve(name + ".err")),
         process -> {
           process.kill();
           process.resume(); // ends the shell that has frozen it

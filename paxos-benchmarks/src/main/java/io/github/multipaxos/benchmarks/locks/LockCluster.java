@@ -4,12 +4,12 @@ import io.github.multipaxos.benchmarks.line.Line;
 import io.github.multipaxos.benchmarks.lockservice.LockService;
 import io.github.multipaxos.benchmarks.replicate.FailedRunException;
 import io.github.multipaxos.benchmarks.replicate.ReplicaProcess;
+import io.github.multipaxos.testkit.process.Jvm;
 import io.github.multipaxos.testkit.process.TemporaryDirectory;
 import io.github.multipaxos.transport.netty.Loopback;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -80,15 +80,10 @@ final class LockCluster implements AutoCloseable {
   /** Starts a process that ends with this cluster at the latest. */
   ReplicaProcess startProcess(String role)
       throws IOException, InterruptedException, FailedRunException {
-    List<String> command = new ArrayList<>();
-    command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-    command.addAll(jvmOptions);
-    command.addAll(List.of("-cp", System.getProperty("java.class.path")));
-    command.addAll(
-        List.of(LockProcess.class.getName(), service.name(), directory.path().toString()));
+    Jvm jvm = Jvm.with(jvmOptions).main(LockProcess.class).add(service.name(), directory.path());
     String name = service.name() + "-" + role;
     ReplicaProcess process =
-        ReplicaProcess.start(name, List.of(), command, directory.path().resolve(name + ".err"));
+        ReplicaProcess.start(name, List.of(), jvm, directory.path().resolve(name + ".err"));
     processes.add(process);
     process.awaitReady();
     return process;

@@ -2,6 +2,7 @@ package io.github.multipaxos.benchmarks.open;
 
 import io.github.multipaxos.benchmarks.line.Line;
 import io.github.multipaxos.logging.Progress;
+import io.github.multipaxos.testkit.process.Jvm;
 import io.github.multipaxos.testkit.process.TemporaryDirectory;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -150,7 +151,10 @@ public final class OpenCommand implements Callable<Integer> {
 
   private OpenSample open(Path log, long made) throws IOException, InterruptedException {
     Process process =
-        new ProcessBuilder(command(log, made))
+        Jvm.with(jvm.isBlank() ? List.of() : List.of(jvm.strip().split("\\s+")))
+            .main(ReopenCommand.class)
+            .add("--log", log, "--slots", made)
+            .builder()
             .redirectError(ProcessBuilder.Redirect.INHERIT)
             .start();
     String answer;
@@ -162,24 +166,6 @@ public final class OpenCommand implements Callable<Integer> {
           "the node failed to open the log of " + made + " slots; its output above has the reason");
     }
     return OpenSample.parse(Line.parse(answer));
-  }
-
-  private List<String> command(Path log, long made) {
-    List<String> command = new ArrayList<>();
-    command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-    if (!jvm.isBlank()) {
-      command.addAll(List.of(jvm.strip().split("\\s+")));
-    }
-    command.addAll(
-        List.of(
-            "-cp",
-            System.getProperty("java.class.path"),
-            ReopenCommand.class.getName(),
-            "--log",
-            log.toString(),
-            "--slots",
-            String.valueOf(made)));
-    return command;
   }
 
   private static long bytes(Path log) throws IOException {

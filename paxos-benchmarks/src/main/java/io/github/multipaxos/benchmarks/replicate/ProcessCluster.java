@@ -4,6 +4,7 @@ import io.github.multipaxos.benchmarks.child.ReplicaCommand;
 import io.github.multipaxos.benchmarks.line.Line;
 import io.github.multipaxos.benchmarks.replicate.BenchmarkPlan.Setting;
 import io.github.multipaxos.benchmarks.system.ReplicatedSystem;
+import io.github.multipaxos.testkit.process.Jvm;
 import io.github.multipaxos.testkit.process.TemporaryDirectory;
 import io.github.multipaxos.transport.netty.Loopback;
 import java.io.File;
@@ -70,32 +71,15 @@ final class ProcessCluster implements AutoCloseable {
     }
   }
 
-  private List<String> command(
+  private Jvm command(
       ReplicatedSystem started, Setting setting, List<Integer> ids, List<List<Integer>> ports) {
-    List<String> command = new ArrayList<>();
-    command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-    command.addAll(started.jvmOptions());
-    command.addAll(setting.jvmOptions());
-    command.addAll(
-        List.of(
-            "-cp",
-            System.getProperty("java.class.path"),
-            ReplicaCommand.class.getName(),
-            "--system",
-            system,
-            "--ids",
-            joined(ids),
-            "--ports",
-            ports.stream().map(ProcessCluster::plus).collect(Collectors.joining(",")),
-            "--directory",
-            directory.toString(),
-            "--memory",
-            memoryDirectory.toString(),
-            "--kept",
-            setting.directory().resolve("kept").toString(),
-            "--durability",
-            setting.durability().toString()));
-    return command;
+    return Jvm.with(started.jvmOptions())
+        .addAll(setting.jvmOptions())
+        .main(ReplicaCommand.class)
+        .add("--system", system, "--ids", joined(ids))
+        .add("--ports", ports.stream().map(ProcessCluster::plus).collect(Collectors.joining(",")))
+        .add("--directory", directory, "--memory", memoryDirectory)
+        .add("--kept", setting.directory().resolve("kept"), "--durability", setting.durability());
   }
 
   private static String joined(List<Integer> ids) {

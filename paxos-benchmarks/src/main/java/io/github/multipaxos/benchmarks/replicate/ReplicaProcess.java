@@ -1,12 +1,14 @@
 package io.github.multipaxos.benchmarks.replicate;
 
 import io.github.multipaxos.benchmarks.line.Line;
+import io.github.multipaxos.testkit.process.Child;
+import io.github.multipaxos.testkit.process.Jvm;
 import io.github.multipaxos.testkit.process.ProcessSuspension;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.PrintStream;
+import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -25,25 +27,25 @@ public final class ReplicaProcess implements AutoCloseable {
 
   private final String name;
   private final List<Integer> ids;
+  private final Child child;
   private final Process process;
-  private final Path errors;
   private final PrintStream requests;
   private final BlockingQueue<Optional<String>> answers = new LinkedBlockingQueue<>();
   private @Nullable ProcessSuspension suspension;
 
-  private ReplicaProcess(String name, List<Integer> ids, Process process, Path errors) {
+  private ReplicaProcess(String name, List<Integer> ids, Child child) {
     this.name = name;
     this.ids = List.copyOf(ids);
-    this.process = process;
-    this.errors = errors;
+    this.child = child;
+    this.process = child.process();
     this.requests = new PrintStream(process.getOutputStream(), false, StandardCharsets.UTF_8);
   }
 
   /** Starts a process. Use {@link #awaitReady} to wait until its replicas accept connections. */
-  public static ReplicaProcess start(
-      String name, List<Integer> ids, List<String> command, Path errors) throws IOException {
-    Process process = new ProcessBuilder(command).redirectError(errors.toFile()).start();
-    ReplicaProcess replica = new ReplicaProcess(name, ids, process, errors);
+  public static ReplicaProcess start(String name, List<Integer> ids, Jvm jvm, Path errors)
+      throws IOException {
+    Child child = Child.start(jvm.builder().redirectError(errors.toFile()));
+    ReplicaProcess replica = new ReplicaProcess(name, ids, child);
     Thread reader = new Thread(replica::read, "benchmark-answers-" + name);
     reader.setDaemon(true);
     reader.start();
@@ -109,13 +111,11 @@ public final class ReplicaProcess implements AutoCloseable {
   /** Returns the last lines of the process's stderr, to append to an error message. */
   private String lastErrors() {
     try {
-      List<String> lines = Files.readAllLines(errors);
-      if (lines.isEmpty()) {
-        return "; its stderr is empty";
-      }
-      int from = Math.max(0, lines.size() - LAST_LINES);
-      return "; last lines of its stderr: " + String.join(" / ", lines.subList(from, lines.size()));
-    } catch (IOException e) {
+      List<String> lines = child.lastErrors(LAST_LINES);
+      return lines.isEmpty()
+          ? "; its stderr is empty"
+          : "; last lines of its stderr: " + String.join(" / ", lines);
+    } catch (UncheckedIOException e) {
       return "; its stderr cannot be read: " + e.getMessage();
     }
   }

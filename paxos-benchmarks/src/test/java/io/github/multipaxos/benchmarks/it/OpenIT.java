@@ -2,12 +2,13 @@ package io.github.multipaxos.benchmarks.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.multipaxos.testkit.process.Child;
+import io.github.multipaxos.testkit.process.Jvm;
 import java.net.URI;
 import java.net.URL;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -27,32 +28,16 @@ class OpenIT {
   @Test
   void opensBothLogsAndDeletesThem() throws Exception {
     Path work = directory.resolve("work");
-    Process open =
-        new ProcessBuilder(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "-Xmx128m",
-                "-XX:+UseSerialGC",
-                "-XX:TieredStopAtLevel=1",
-                "-jar",
-                jar().toString(),
-                "open",
-                "--slots",
-                "20000",
-                "--repeat",
-                "1",
-                "--jvm",
-                "-Xmx96m -XX:+UseSerialGC -XX:TieredStopAtLevel=1",
-                "--directory",
-                work.toString())
-            .redirectOutput(directory.resolve("out.txt").toFile())
-            .redirectError(directory.resolve("err.txt").toFile())
-            .start();
-    boolean hasEnded = open.waitFor(2, TimeUnit.MINUTES);
-    open.destroyForcibly();
+    Child open =
+        Jvm.small(128)
+            .jar(jar())
+            .add("open", "--slots", 20000, "--repeat", 1, "--directory", work)
+            .add("--jvm", String.join(" ", Jvm.smallOptions(96)))
+            .start(directory.resolve("out.txt"), directory.resolve("err.txt"));
+    int code = open.awaitExit();
 
-    String told = Files.readString(directory.resolve("err.txt"));
-    assertThat(hasEnded).as(told).isTrue();
-    assertThat(open.exitValue()).as(told).isZero();
+    String told = open.errors();
+    assertThat(code).as(told).isZero();
     assertThat(told).contains("[20,000 slots] opened in ");
     List<String> out = Files.readAllLines(directory.resolve("out.txt"));
     assertThat(out).filteredOn(line -> line.startsWith("|         1,000 |")).hasSize(1);

@@ -2,6 +2,7 @@ package io.github.multipaxos.benchmarks.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.multipaxos.testkit.process.Jvm;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;
@@ -10,7 +11,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.awaitility.Awaitility;
@@ -26,7 +26,7 @@ class ReplicateIT {
 
   private static final Path JAR = built("benchmarks.jar");
   private static final String SMALL_JVM =
-      "-Xmx192m -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -Dlimit.fileMebibytes=8";
+      String.join(" ", Jvm.smallOptions(192)) + " -Dlimit.fileMebibytes=8";
 
   @TempDir private Path directory;
 
@@ -37,25 +37,12 @@ class ReplicateIT {
   }
 
   private Process start(String... more) throws IOException {
-    List<String> command =
-        new ArrayList<>(
-            List.of(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "-Xmx64m",
-                "-XX:+UseSerialGC",
-                "-XX:TieredStopAtLevel=1",
-                "-jar",
-                JAR.toString(),
-                "replicate",
-                "--directory",
-                work().toString(),
-                "--jvm",
-                SMALL_JVM));
-    command.addAll(List.of(more));
-    return new ProcessBuilder(command)
-        .redirectOutput(directory.resolve("out.txt").toFile())
-        .redirectError(directory.resolve("err.txt").toFile())
-        .start();
+    return Jvm.small(64)
+        .jar(JAR)
+        .add("replicate", "--directory", work(), "--jvm", SMALL_JVM)
+        .addAll(List.of(more))
+        .start(directory.resolve("out.txt"), directory.resolve("err.txt"))
+        .process();
   }
 
   private Path work() {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.multipaxos.benchmarks.flood.FloodedReplica;
 import io.github.multipaxos.benchmarks.line.Line;
+import io.github.multipaxos.testkit.process.Jvm;
 import io.github.multipaxos.transport.netty.Loopback;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -55,19 +56,12 @@ class FloodIT {
   }
 
   private ReplicaProcess start(int id, String members) throws IOException {
-    List<String> command = new ArrayList<>();
-    command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-    command.addAll(SMALL_JVM);
-    command.addAll(
-        List.of(
-            "-cp",
-            System.getProperty("java.class.path"),
-            FloodedReplica.class.getName(),
-            Integer.toString(id),
-            members,
-            directory.resolve("data-" + id).toString()));
+    Jvm jvm =
+        Jvm.with(SMALL_JVM)
+            .main(FloodedReplica.class)
+            .add(id, members, directory.resolve("data-" + id));
     String name = "replica-" + id;
-    return ReplicaProcess.start(name, List.of(id), command, directory.resolve(name + ".err"));
+    return ReplicaProcess.start(name, List.of(id), jvm, directory.resolve(name + ".err"));
   }
 
   @AfterEach

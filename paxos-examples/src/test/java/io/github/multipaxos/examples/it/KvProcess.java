@@ -4,17 +4,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.multipaxos.model.Members;
 import io.github.multipaxos.model.NodeId;
-import java.io.BufferedReader;
+import io.github.multipaxos.testkit.process.Child;
+import io.github.multipaxos.testkit.process.Jvm;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 
@@ -30,11 +28,10 @@ final class KvProcess {
   private final Path data;
   private final Path output;
   private final Path errors;
-  private final List<String> command = new ArrayList<>();
   private final List<String> arguments;
-  private List<String> release = List.of("-jar", JAR.toString());
+  private Path release = JAR;
   private List<String> options;
-  private volatile Process process;
+  private volatile Child process;
   private volatile int life;
   private volatile boolean isDisturbed; // the test pauses or ends the process
 
@@ -49,12 +46,6 @@ final class KvProcess {
     this.members = members;
     this.output = data.resolveSibling("out-" + id + ".txt");
     this.errors = data.resolveSibling("err-" + id + ".txt");
-    command.addAll(
-        List.of(
-            Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-            "-Xmx192m",
-            "-XX:+UseSerialGC",
-            "-XX:TieredStopAtLevel=1"));
     this.arguments =
         List.of(
             "--id",
@@ -71,7 +62,7 @@ final class KvProcess {
 
   /** Sets the release that the next start runs, and its options. */
   void use(Path jar, String... itsOptions) {
-    release = List.of("-jar", jar.toString());
+    release = jar;
     options = List.of(itsOptions);
   }
 
@@ -131,15 +122,15 @@ final class KvProcess {
     life++;
     try {
       Files.deleteIfExists(output);
-      List<String> all = new ArrayList<>(command);
-      all.addAll(release);
-      all.addAll(arguments);
-      all.addAll(options);
       process =
-          new ProcessBuilder(all)
-              .redirectOutput(output.toFile())
-              .redirectError(ProcessBuilder.Redirect.appendTo(errors.toFile()))
-              .start();
+          Child.start(
+              Jvm.small(192)
+                  .jar(release)
+                  .addAll(arguments)
+                  .addAll(options)
+                  .builder()
+                  .redirectOutput(output.toFile())
+                  .redirectError(ProcessBuilder.Redirect.appendTo(errors.toFile())));
       isDisturbed = false;
     } catch (IOException e) {
       throw new UncheckedIOException(e);
@@ -173,67 +164,36 @@ final class KvProcess {
   void kill() {
     life++;
     isDisturbed = true;
-    process.destroyForcibly();
-    awaitExit();
+    process.kill();
   }
 
   /** Sends SIGTERM, waits for the end of the process and returns its exit code. */
   int terminate() {
     life++;
     isDisturbed = true;
-    process.destroy();
-    awaitExit();
-    return process.exitValue();
+    return process.terminate();
   }
 
   int awaitExit() {
-    try {
-      if (!process.waitFor(60, TimeUnit.SECONDS)) {
-        process.destroyForcibly();
-        throw new AssertionError(
-            "node " + id + " did not exit within 60 s; its log:\n" + lastErrors());
-      }
-      return process.exitValue();
-    } catch (InterruptedException e) {
-      throw new IllegalStateException(e);
-    }
+    return process.awaitExit();
   }
 
   /** Suspends the process with SIGSTOP. */
   void pause() {
     isDisturbed = true;
     life++;
-    signal("-STOP");
+    process.signal("STOP");
   }
 
   /** Resumes the process with SIGCONT. */
   void resume() {
-    signal("-CONT");
+    process.signal("CONT");
     isDisturbed = false;
     life++;
   }
 
-  private void signal(String signal) {
-    try {
-      Process kill = new ProcessBuilder("kill", signal, Long.toString(process.pid())).start();
-      assertThat(kill.waitFor()).isZero();
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    } catch (InterruptedException e) {
-      throw new IllegalStateException(e);
-    }
-  }
-
   /** Returns the last 40 log lines of the process. */
   String lastErrors() {
-    if (!Files.exists(errors)) {
-      return "";
-    }
-    try (BufferedReader reader = Files.newBufferedReader(errors, StandardCharsets.UTF_8)) {
-      List<String> lines = new ArrayList<>(reader.lines().toList());
-      return String.join("\n", lines.subList(Math.max(0, lines.size() - 40), lines.size()));
-    } catch (IOException e) {
-      return e.toString();
-    }
+    return process == null ? "" : String.join("\n", process.lastErrors(40));
   }
 }

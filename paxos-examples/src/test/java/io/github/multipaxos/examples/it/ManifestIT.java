@@ -3,6 +3,7 @@ package io.github.multipaxos.examples.it;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.github.multipaxos.testkit.process.Jvm;
 import io.github.multipaxos.transport.netty.Loopback;
 import io.netty.pkitesting.CertificateBuilder;
 import io.netty.pkitesting.CertificateBuilder.ExtendedKeyUsage;
@@ -104,21 +105,14 @@ class ManifestIT {
   }
 
   private Process start(Path output, Path jar, List<String> arguments) throws IOException {
-    List<String> command = new ArrayList<>();
-    command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-    command.addAll(List.of("-Xmx192m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1"));
-    command.addAll(List.of("-jar", jar.toString()));
-    command.addAll(arguments);
-    ProcessBuilder builder =
-        new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(output.toFile());
     Map<String, String> variables = new HashMap<>();
     VARIABLE.matcher(manifest).results().forEach(it -> variables.put(it.group(1), it.group(2)));
     assertThat(variables).isNotEmpty();
     variables.replaceAll((name, value) -> value.replace("\"", ""));
-    builder.environment().putAll(variables);
-    builder.environment().put("KV_PASSWORD", "for the clients");
-    builder.environment().put("PAXOS_STATUS_PASSWORD", "for the operators");
-    Process process = builder.start();
+    variables.put("KV_PASSWORD", "for the clients");
+    variables.put("PAXOS_STATUS_PASSWORD", "for the operators");
+    Process process =
+        Jvm.small(192).jar(jar).addAll(arguments).environment(variables).start(output).process();
     processes.add(process);
     return process;
   }

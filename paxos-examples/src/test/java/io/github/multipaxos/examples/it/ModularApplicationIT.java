@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.protobuf.ByteString;
 import io.github.multipaxos.PaxosNode;
 import io.github.multipaxos.log.FileLog;
+import io.github.multipaxos.testkit.process.Child;
+import io.github.multipaxos.testkit.process.Jvm;
 import io.github.multipaxos.transport.netty.NettyTransport;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
@@ -21,11 +23,8 @@ import java.net.URISyntaxException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import javax.tools.ToolProvider;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -164,23 +163,12 @@ class ModularApplicationIT {
   }
 
   private String run(String... options) throws Exception {
-    List<String> command = new ArrayList<>();
-    command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-    command.addAll(List.of(options));
-    Stream.of(KvCluster.freePorts(1).get(0), directory.resolve("data"))
-        .map(Object::toString)
-        .forEach(command::add);
-    Path output = directory.resolve("output");
-    Process process =
-        new ProcessBuilder(command)
-            .redirectErrorStream(true)
-            .redirectOutput(output.toFile())
-            .start();
-    try {
-      assertThat(process.waitFor(60, TimeUnit.SECONDS)).isTrue();
-      return Files.readString(output);
-    } finally {
-      process.destroyForcibly().waitFor();
-    }
+    Child application =
+        Jvm.small(192)
+            .addAll(List.of(options))
+            .add(KvCluster.freePorts(1).get(0), directory.resolve("data"))
+            .start(directory.resolve("output"));
+    application.awaitExit();
+    return application.output();
   }
 }

@@ -3,6 +3,8 @@ package io.github.multipaxos.examples.it;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.github.multipaxos.testkit.process.Child;
+import io.github.multipaxos.testkit.process.Jvm;
 import io.github.multipaxos.transport.netty.Loopback;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -31,31 +33,19 @@ class MovedNameIT {
   @Test
   void dialsANameThatAppearsAndThenMoves() throws Exception {
     int port = Loopback.freePort();
-    Path output = directory.resolve("output");
-    Process server =
-        new ProcessBuilder(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "-Xmx192m",
-                "-XX:TieredStopAtLevel=1",
-                "-Djdk.net.hosts.file=" + hosts(""),
-                "-jar",
-                KvProcess.JAR.toString(),
-                "--id=1",
-                "--members=1=127.0.0.1:" + Loopback.freePort() + ",2=two:" + port,
-                "--data=" + directory.resolve("data"),
-                "--port=" + Loopback.freePort())
-            .redirectErrorStream(true)
-            .redirectOutput(output.toFile())
-            .start();
-    try {
+    try (Child server =
+        Jvm.small(192)
+            .add("-Djdk.net.hosts.file=" + hosts(""))
+            .jar(KvProcess.JAR)
+            .add("--id=1", "--members=1=127.0.0.1:" + Loopback.freePort() + ",2=two:" + port)
+            .add("--data=" + directory.resolve("data"), "--port=" + Loopback.freePort())
+            .start(directory.resolve("output"))) {
       await()
           .atMost(Duration.ofSeconds(60))
-          .untilAsserted(() -> assertThat(output).content().contains("unknown host two"));
+          .untilAsserted(() -> assertThat(server.output()).contains("unknown host two"));
 
       expectHelloAt((byte) 3, port);
       expectHelloAt((byte) 4, port);
-    } finally {
-      server.destroyForcibly().waitFor();
     }
   }
 

@@ -3,17 +3,16 @@ package io.github.multipaxos.examples.it;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.multipaxos.operations.OperationsServer;
+import io.github.multipaxos.testkit.process.Child;
+import io.github.multipaxos.testkit.process.Jvm;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;
 import java.net.URL;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
+import java.util.Map;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /** Runs the shipped {@code paxos.jar}. */
 final class PaxosTool {
@@ -37,19 +36,11 @@ final class PaxosTool {
    * @param directory where the output may be written
    */
   static List<String> run(Path directory, String... arguments) {
-    List<String> printed = ask("", directory, arguments);
-    try (Stream<String> errors = Files.lines(errors(directory))) {
-      assertThat(errors.filter(line -> !PROGRESS.matcher(line).matches()))
-          .as("errors of %s", List.of(arguments))
-          .isEmpty();
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
-    return printed;
-  }
-
-  private static Path errors(Path directory) {
-    return directory.resolve("paxos-err.txt");
+    Child paxos = finish("", directory, arguments);
+    assertThat(paxos.errors().lines().filter(line -> !PROGRESS.matcher(line).matches()))
+        .as("errors of %s", List.of(arguments))
+        .isEmpty();
+    return paxos.output().lines().toList();
   }
 
   /**
@@ -58,36 +49,22 @@ final class PaxosTool {
    * @param endpoint the address of the node's status page
    */
   static List<String> ask(String endpoint, Path directory, String... arguments) {
-    try {
-      return runNow(endpoint, directory, arguments);
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    } catch (InterruptedException e) {
-      throw new IllegalStateException(e);
-    }
+    return finish(endpoint, directory, arguments).output().lines().toList();
   }
 
-  private static List<String> runNow(String endpoint, Path directory, String... arguments)
-      throws IOException, InterruptedException {
-    Path out = directory.resolve("paxos-out.txt");
-    List<String> command = new ArrayList<>();
-    command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-    command.addAll(List.of("-Xmx64m", "-jar", JAR.toString()));
-    command.addAll(List.of(arguments));
-    ProcessBuilder builder =
-        new ProcessBuilder(command)
-            .redirectOutput(out.toFile())
-            .redirectError(errors(directory).toFile());
-    builder.environment().put("PAXOS_ENDPOINT", endpoint);
-    Process process = builder.start();
-    try {
-      assertThat(process.waitFor(60, TimeUnit.SECONDS)).isTrue();
-    } finally {
-      process.destroyForcibly();
+  private static Child finish(String endpoint, Path directory, String... arguments) {
+    Jvm jvm =
+        Jvm.small(64)
+            .jar(JAR)
+            .addAll(List.of(arguments))
+            .environment(Map.of("PAXOS_ENDPOINT", endpoint));
+    try (Child paxos =
+        jvm.start(directory.resolve("paxos-out.txt"), directory.resolve("paxos-err.txt"))) {
+      int code = paxos.awaitExit();
+      assertThat(code).as("exit code of %s: %s", List.of(arguments), paxos.errors()).isZero();
+      return paxos;
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
     }
-    assertThat(process.exitValue())
-        .as("exit code of %s: %s", command, Files.readString(errors(directory)))
-        .isZero();
-    return Files.readAllLines(out);
   }
 }

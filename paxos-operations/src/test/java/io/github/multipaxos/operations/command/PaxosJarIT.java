@@ -6,15 +6,14 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import io.github.multipaxos.log.FileLog;
 import io.github.multipaxos.model.ClusterId;
 import io.github.multipaxos.model.NodeId;
+import io.github.multipaxos.testkit.process.Child;
+import io.github.multipaxos.testkit.process.Jvm;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
-import java.util.concurrent.TimeUnit;
 import java.util.jar.JarFile;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -23,35 +22,15 @@ class PaxosJarIT {
 
   @TempDir private Path directory;
   @TempDir private Path output;
-  private Process process;
+  private Child process;
 
-  @AfterEach
-  void stop() {
-    if (process != null) {
-      process.destroyForcibly();
-    }
-  }
-
-  private int run(String... arguments) throws IOException, InterruptedException {
-    List<String> words = new ArrayList<>();
-    words.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-    words.addAll(List.of("-jar", "target/paxos.jar"));
-    words.addAll(List.of(arguments));
+  private int run(String... arguments) throws IOException {
     process =
-        new ProcessBuilder(words)
-            .redirectOutput(output.resolve("out").toFile())
-            .redirectError(output.resolve("err").toFile())
-            .start();
-    assertThat(process.waitFor(60, TimeUnit.SECONDS)).isTrue();
-    return process.exitValue();
-  }
-
-  private String out() throws IOException {
-    return Files.readString(output.resolve("out"));
-  }
-
-  private String err() throws IOException {
-    return Files.readString(output.resolve("err"));
+        Jvm.small(64)
+            .jar(Path.of("target/paxos.jar"))
+            .addAll(List.of(arguments))
+            .start(output.resolve("out"), output.resolve("err"));
+    return process.awaitExit();
   }
 
   @Test
@@ -62,9 +41,9 @@ class PaxosJarIT {
 
       assertThat(run("log", "verify", directory.toString())).isZero();
 
-      assertThat(out()).startsWith("intact: 1 segment");
+      assertThat(process.output()).startsWith("intact: 1 segment");
       assumeTrue(Files.isReadable(Path.of("/proc/locks")));
-      assertThat(err().lines())
+      assertThat(process.errors().lines())
           .containsExactly(
               directory
                   + " is in use by process "
@@ -77,9 +56,9 @@ class PaxosJarIT {
   void complainsInASentence() throws Exception {
     assertThat(run("log", "verify")).isEqualTo(64);
     assertThat(run("log", "verify", output + "/nowhere")).isEqualTo(66);
-    assertThat(err().lines()).containsExactly(output + "/nowhere does not exist");
+    assertThat(process.errors().lines()).containsExactly(output + "/nowhere does not exist");
     assertThat(run("status", "--endpoint", "127.0.0.1:1")).isEqualTo(69);
-    assertThat(err().lines()).hasSize(1);
+    assertThat(process.errors().lines()).hasSize(1);
   }
 
   @Test

@@ -1,12 +1,13 @@
 package io.github.multipaxos.server.coordination;
 
+import static io.github.multipaxos.server.coordination.Programs.awaitOutput;
 import static io.github.multipaxos.server.coordination.Programs.eventually;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.multipaxos.model.Members;
-import io.github.multipaxos.server.coordination.Programs.Program;
+import io.github.multipaxos.testkit.process.Child;
 import io.github.multipaxos.transport.netty.Loopback;
 import java.io.File;
 import java.io.IOException;
@@ -40,7 +41,7 @@ class LockServiceIT {
   private final Members members = Loopback.members(3);
   private final List<Integer> ports = IDS.stream().map(id -> Loopback.freePort()).toList();
   private final List<Integer> pages = IDS.stream().map(id -> Loopback.freePort()).toList();
-  private final Map<Integer, Program> servers = new HashMap<>();
+  private final Map<Integer, Child> servers = new HashMap<>();
   private final HttpClient http = HttpClient.newHttpClient();
   private Programs programs;
 
@@ -106,11 +107,11 @@ class LockServiceIT {
   @Test
   void losesNoUpdateWhileServersAndHoldersAreKilledAndFrozen() throws Exception {
     try (FencedCounter counter = new FencedCounter()) {
-      Map<Long, Program> adders = new HashMap<>();
+      Map<Long, Child> adders = new HashMap<>();
       String classes =
           Programs.SERVER + File.pathSeparator + Programs.SERVER.resolveSibling("test-classes");
       for (int id : IDS) { // each knows one server, and learns the others from it
-        Program adder =
+        Child adder =
             programs.java(
                 Map.of(),
                 List.of("-cp", classes, Adder.class.getName(), address(id), counter.port()));
@@ -118,7 +119,7 @@ class LockServiceIT {
       }
       awaitProgress(counter);
 
-      Program frozen = freezeHolder(counter, adders);
+      Child frozen = freezeHolder(counter, adders);
       awaitProgress(counter);
       wake(frozen, counter);
 
@@ -128,7 +129,7 @@ class LockServiceIT {
       start(killed);
       awaitReady(killed);
 
-      Program leader = servers.get(leader());
+      Child leader = servers.get(leader());
       frozen = freezeHolder(counter, adders);
       leader.signal("STOP");
       awaitProgress(counter);
@@ -142,7 +143,7 @@ class LockServiceIT {
 
       FencedCounter.Totals totals = counter.totals();
       assertThat(totals.value()).isEqualTo(totals.writes());
-      for (Program adder : adders.values()) {
+      for (Child adder : adders.values()) {
         assertThat(adder.output()).doesNotContain(Adder.OVERTAKEN);
       }
       assertThat(adders.values()).filteredOn(it -> it.process().isAlive()).hasSize(2);
@@ -155,15 +156,15 @@ class LockServiceIT {
   }
 
   /** Freezes a holder between its read and its write. */
-  private static Program freezeHolder(FencedCounter counter, Map<Long, Program> adders)
+  private static Child freezeHolder(FencedCounter counter, Map<Long, Child> adders)
       throws Exception {
-    CompletableFuture<Program> frozen = new CompletableFuture<>();
+    CompletableFuture<Child> frozen = new CompletableFuture<>();
     counter.beforeNextAnswer(
         pid -> {
           try {
-            adders.get(pid).freeze();
+            Programs.freeze(adders.get(pid));
             frozen.complete(adders.get(pid));
-          } catch (IOException | InterruptedException | RuntimeException e) {
+          } catch (RuntimeException e) {
             frozen.completeExceptionally(e);
           }
         });
@@ -171,7 +172,7 @@ class LockServiceIT {
   }
 
   /** Its write would undo all that the others have added since. */
-  private static void wake(Program frozen, FencedCounter counter) throws Exception {
+  private static void wake(Child frozen, FencedCounter counter) throws Exception {
     long before = counter.totals().refusals();
     frozen.signal("CONT");
     eventually().until(() -> counter.totals().refusals() > before);
@@ -180,40 +181,40 @@ class LockServiceIT {
   @Test
   void theCommandRunsOnlyWhileItHoldsTheLock() throws Exception {
     String script = "trap 'exit 7' TERM; " + CHILD;
-    Program terminated = lock("10s", script).awaitOutput("child=");
-    Program killed =
-        lock("8s", script).awaitOutput("is held by " + terminated.process().pid() + "@");
+    Child terminated = awaitOutput(lock("10s", script), "child=");
+    Child killed =
+        awaitOutput(lock("8s", script), "is held by " + terminated.process().pid() + "@");
 
     terminated.signal("TERM");
-    assertThat(terminated.exitCode()).isEqualTo(7);
+    assertThat(terminated.awaitExit()).isEqualTo(7);
     assertThat(childRuns(terminated)).isFalse();
 
-    killed.awaitOutput("child=");
-    Program cutOff = lock("8s", "trap '' TERM; " + CHILD).awaitOutput("waiting");
+    awaitOutput(killed, "child=");
+    Child cutOff = awaitOutput(lock("8s", "trap '' TERM; " + CHILD), "waiting");
     killed.kill();
     eventually().until(() -> !childRuns(killed));
 
-    cutOff.awaitOutput("child=");
+    awaitOutput(cutOff, "child=");
     servers.get(1).signal("STOP");
     servers.get(2).signal("STOP");
-    assertThat(cutOff.exitCode()).isEqualTo(74);
+    assertThat(cutOff.awaitExit()).isEqualTo(74);
     assertThat(cutOff.output()).contains("the lock 'billing' may be lost");
     assertThat(childRuns(cutOff)).isFalse();
 
     servers.get(1).signal("CONT");
     servers.get(2).signal("CONT");
     IDS.forEach(this::awaitReady);
-    Program next = lock("10s", "read line; echo \"$line $PAXOS_LOCK_TOKEN\"; exit 3");
+    Child next = lock("10s", "read line; echo \"$line $PAXOS_LOCK_TOKEN\"; exit 3");
     next.process().getOutputStream().write("token\n".getBytes(UTF_8));
     next.process().getOutputStream().close();
-    assertThat(next.exitCode()).isEqualTo(3);
+    assertThat(next.awaitExit()).isEqualTo(3);
     assertThat(next.output()).containsPattern("(?m)^token \\d+$");
 
     servers.get(3).signal("TERM");
-    assertThat(servers.get(3).exitCode()).isEqualTo(143);
+    assertThat(servers.get(3).awaitExit()).isEqualTo(143);
   }
 
-  private Program lock(String ttl, String script) throws IOException {
+  private Child lock(String ttl, String script) throws IOException {
     return programs.java(
         Map.of("PAXOS_SERVERS", IDS.stream().map(this::address).collect(joining(","))),
         List.of(
@@ -230,7 +231,7 @@ class LockServiceIT {
   }
 
   /** Asks ps, because a process that nobody reaps is alive to the JDK. */
-  private static boolean childRuns(Program holder) throws IOException {
+  private static boolean childRuns(Child holder) throws IOException {
     String pid = holder.output().replaceFirst("(?s).*child=(\\d+).*", "$1");
     String state = Programs.state(pid);
     return !state.isEmpty() && !state.startsWith("Z");

@@ -4,15 +4,15 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.github.multipaxos.testkit.process.Child;
+import io.github.multipaxos.testkit.process.Jvm;
 import java.io.IOException;
 import java.net.URI;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
 import org.awaitility.core.ConditionFactory;
 
 /** Starts programs in JVMs of their own, and leaves none behind. */
@@ -27,40 +27,7 @@ final class Programs implements AutoCloseable {
   static final Path PAXOS = Path.of("../paxos-operations").resolve(BUILD).resolve("paxos.jar");
 
   private final Path directory;
-  private final List<Program> started = new ArrayList<>();
-
-  /** A process, and the file with both of its output streams. */
-  record Program(Process process, Path file) {
-
-    String output() throws IOException {
-      return new String(Files.readAllBytes(file), UTF_8);
-    }
-
-    Program awaitOutput(String text) {
-      eventually().untilAsserted(() -> assertThat(output()).contains(text));
-      return this;
-    }
-
-    int exitCode() throws IOException, InterruptedException {
-      assertThat(process.waitFor(MAX_WAIT.toSeconds(), TimeUnit.SECONDS)).as(output()).isTrue();
-      return process.exitValue();
-    }
-
-    void signal(String name) throws IOException, InterruptedException {
-      assertThat(new ProcessBuilder("kill", "-" + name, "" + process.pid()).start().waitFor())
-          .isZero();
-    }
-
-    /** Waits for the effect, because the threads of a process run on until one takes the signal. */
-    void freeze() throws IOException, InterruptedException {
-      signal("STOP");
-      eventually().until(() -> state("" + process.pid()).startsWith("T"));
-    }
-
-    void kill() {
-      process.destroyForcibly().onExit().join();
-    }
-  }
+  private final List<Child> started = new ArrayList<>();
 
   Programs(Path directory) {
     this.directory = directory;
@@ -68,6 +35,17 @@ final class Programs implements AutoCloseable {
 
   static ConditionFactory eventually() {
     return await().atMost(MAX_WAIT).pollInterval(Duration.ofMillis(20));
+  }
+
+  static Child awaitOutput(Child program, String text) {
+    eventually().untilAsserted(() -> assertThat(program.output()).contains(text));
+    return program;
+  }
+
+  /** Waits for the effect, because the threads of a process run on until one takes the signal. */
+  static void freeze(Child program) {
+    program.signal("STOP");
+    eventually().until(() -> state("" + program.process().pid()).startsWith("T"));
   }
 
   /** Returns the state of a process as ps shows it; empty if there is none. */
@@ -82,27 +60,15 @@ final class Programs implements AutoCloseable {
   }
 
   /** Starts a JVM with these arguments. */
-  Program java(Map<String, String> environment, List<?> arguments) throws IOException {
-    List<String> command = new ArrayList<>();
-    command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-    command.addAll(List.of("-Xmx192m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1"));
-    arguments.forEach(it -> command.add(it.toString()));
+  Child java(Map<String, String> environment, List<?> arguments) throws IOException {
     Path output = directory.resolve("output-" + started.size());
-    ProcessBuilder builder =
-        new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(output.toFile());
-    builder.environment().keySet().removeIf(it -> it.startsWith("PAXOS_"));
-    builder.environment().putAll(environment);
-    Program program = new Program(builder.start(), output);
+    Child program = Jvm.small(192).addAll(arguments).environment(environment).start(output);
     started.add(program);
     return program;
   }
 
   @Override
   public void close() {
-    for (Program program : started) {
-      List<ProcessHandle> descendants = program.process().descendants().toList();
-      program.kill();
-      descendants.forEach(ProcessHandle::destroyForcibly);
-    }
+    started.forEach(Child::close);
   }
 }

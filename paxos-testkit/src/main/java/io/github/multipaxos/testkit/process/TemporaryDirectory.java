@@ -27,7 +27,7 @@ public final class TemporaryDirectory implements AutoCloseable {
   /** Creates a temporary directory inside {@code parent}. */
   public static TemporaryDirectory in(Path parent) throws IOException {
     Files.createDirectories(parent);
-    return new TemporaryDirectory(Files.createTempDirectory(parent, "paxos-benchmarks-"));
+    return new TemporaryDirectory(Files.createTempDirectory(parent, "paxos-"));
   }
 
   /** Creates a directory in memory, or inside {@code parent} if there is no such file system. */

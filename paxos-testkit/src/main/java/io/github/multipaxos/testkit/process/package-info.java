@@ -1,4 +1,6 @@
-/** Child processes and their directories, for the project's tests, demos and benchmarks. Not API. */
+/**
+ * Child processes and their directories, for the project's tests, demos and benchmarks. Not API.
+ */
 @NullMarked
 package io.github.multipaxos.testkit.process;
 

@@ -1,6 +1,6 @@
 package io.github.multipaxos.rocksdb.run;
 
-import io.github.multipaxos.files.FileTrees;
+import io.github.multipaxos.testkit.process.TemporaryDirectory;
 import io.github.multipaxos.transport.netty.Loopback;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -102,7 +102,7 @@ final class Measurement {
     member.stop();
     start("after a clean stop", state);
     member.stop();
-    FileTrees.delete(member.store());
+    TemporaryDirectory.remove(member.store());
     start("without the store", state);
   }
 

@@ -2,9 +2,11 @@ package io.github.multipaxos.rocksdb.run;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.github.multipaxos.files.FileTrees;
 import io.github.multipaxos.log.format.DataDirectoryFiles;
 import io.github.multipaxos.rocksdb.Command;
+import io.github.multipaxos.testkit.process.Child;
+import io.github.multipaxos.testkit.process.Jvm;
+import io.github.multipaxos.testkit.process.TemporaryDirectory;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -28,7 +30,7 @@ final class MemberProcess {
   private volatile @Nullable Running running;
   private boolean isDiscarded;
 
-  private record Running(Process process, PrintWriter requests, BufferedReader answers) {}
+  private record Running(Child child, PrintWriter requests, BufferedReader answers) {}
 
   /** The nanoseconds from the launch until the node had started, and until it answered a read. */
   record Start(long startedNanos, long readyNanos) {}
@@ -63,10 +65,6 @@ final class MemberProcess {
     return directory.resolve(MemberMain.STORE);
   }
 
-  private Path output() {
-    return directory.resolve("output.txt");
-  }
-
   /** Launches the process, and waits until its node has started. */
   void launch() throws IOException {
     launchAll(List.of(this));
@@ -87,28 +85,21 @@ final class MemberProcess {
       throw new IOException("interrupted");
     }
     Files.createDirectories(directory);
-    Process process =
-        new ProcessBuilder(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "-Xmx256m",
-                "-XX:-UsePerfData",
-                "--enable-native-access=ALL-UNNAMED",
+    Child child =
+        Child.start(
+            Jvm.with(List.of("-Xmx256m", "--enable-native-access=ALL-UNNAMED"))
                 // A killed process leaves its copy of RocksDB's native library behind.
-                "-Djava.io.tmpdir=" + directory,
-                "-classpath",
-                System.getProperty("java.class.path"),
-                MemberMain.class.getName(),
-                directory.toString(),
-                Integer.toString(id),
-                members,
-                Long.toString(transferRate))
-            .redirectError(ProcessBuilder.Redirect.appendTo(output().toFile()))
-            .start();
+                .add("-Djava.io.tmpdir=" + directory)
+                .main(MemberMain.class)
+                .add(directory, id, members, transferRate)
+                .builder()
+                .redirectError(
+                    ProcessBuilder.Redirect.appendTo(directory.resolve("output.txt").toFile())));
     running =
         new Running(
-            process,
-            new PrintWriter(process.outputWriter(UTF_8), true),
-            process.inputReader(UTF_8));
+            child,
+            new PrintWriter(child.process().outputWriter(UTF_8), true),
+            child.process().inputReader(UTF_8));
   }
 
   /** Launches the process, and waits until its node has caught up. */
@@ -186,7 +177,7 @@ final class MemberProcess {
   /** Closes the node and the store, and waits for the end of the process. */
   void stop() throws IOException {
     running().requests().close();
-    if (running().process().onExit().join().exitValue() != 0) {
+    if (running().child().process().onExit().join().exitValue() != 0) {
       throw failure("has not stopped cleanly");
     }
   }
@@ -195,7 +186,7 @@ final class MemberProcess {
   void kill() {
     Running now = running;
     if (now != null) {
-      now.process().destroyForcibly().onExit().join();
+      now.child().kill();
     }
   }
 
@@ -203,7 +194,7 @@ final class MemberProcess {
   synchronized void discard() throws IOException {
     isDiscarded = true;
     kill();
-    FileTrees.delete(directory);
+    TemporaryDirectory.remove(directory);
   }
 
   private Running running() {
@@ -223,12 +214,11 @@ final class MemberProcess {
         .toArray();
   }
 
-  private synchronized IOException failure(String what) throws IOException {
+  private synchronized IOException failure(String what) {
     if (isDiscarded) {
       return new IOException("interrupted");
     }
-    List<String> lines = new String(Files.readAllBytes(output()), UTF_8).lines().toList();
-    List<String> last = lines.subList(Math.max(0, lines.size() - 40), lines.size());
+    List<String> last = running().child().lastErrors(40);
     return new IOException(
         "member " + id + " " + what + "; the end of its output:\n" + String.join("\n", last));
   }

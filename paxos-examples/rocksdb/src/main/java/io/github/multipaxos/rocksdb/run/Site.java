@@ -1,6 +1,6 @@
 package io.github.multipaxos.rocksdb.run;
 
-import io.github.multipaxos.files.FileTrees;
+import io.github.multipaxos.testkit.process.TemporaryDirectory;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -64,7 +64,7 @@ final class Site implements Closeable {
     for (MemberProcess member : members) {
       member.discard();
     }
-    FileTrees.delete(directory);
+    TemporaryDirectory.remove(directory);
   }
 
   private void discardAtExit() {

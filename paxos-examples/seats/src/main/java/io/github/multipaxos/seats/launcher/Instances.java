@@ -1,5 +1,8 @@
 package io.github.multipaxos.seats.launcher;
 
+import io.github.multipaxos.testkit.process.Child;
+import io.github.multipaxos.testkit.process.Jvm;
+import io.github.multipaxos.testkit.process.TemporaryDirectory;
 import io.github.multipaxos.transport.netty.Loopback;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -10,7 +13,6 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.springframework.util.FileSystemUtils;
 
 /** The processes of the instances, and their temporary directory. Thread-safe. */
 final class Instances implements AutoCloseable {
@@ -24,7 +26,7 @@ final class Instances implements AutoCloseable {
       IntStream.rangeClosed(1, COUNT)
           .mapToObj(id -> id + "=127.0.0.1:" + Loopback.freePort())
           .collect(Collectors.joining(","));
-  private final Map<Integer, Process> processes = new HashMap<>();
+  private final Map<Integer, Child> processes = new HashMap<>();
   private boolean isClosed;
 
   Instances(String page) throws IOException {
@@ -44,7 +46,7 @@ final class Instances implements AutoCloseable {
   }
 
   synchronized boolean isRunning(int id) {
-    Process process = processes.get(id);
+    Child process = processes.get(id);
     return process != null && process.isAlive();
   }
 
@@ -53,32 +55,23 @@ final class Instances implements AutoCloseable {
       return;
     }
     ProcessBuilder builder =
-        new ProcessBuilder(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "-Xmx256m",
-                "-XX:+UseSerialGC",
-                "-XX:TieredStopAtLevel=1",
-                "-XX:-UsePerfData",
-                "-Djava.io.tmpdir=" + root,
-                InstanceMain.class.getName(),
-                "--server.port=" + ports.get(id - 1),
-                "--seats.page=" + page,
-                "--paxos.id=" + id,
-                "--paxos.members=" + members,
-                "--paxos.data=" + root.resolve("data-" + id))
+        Jvm.small(256)
+            .add("-Djava.io.tmpdir=" + root)
+            .main(InstanceMain.class)
+            .add("--server.port=" + ports.get(id - 1), "--seats.page=" + page)
+            .add("--paxos.id=" + id, "--paxos.members=" + members)
+            .add("--paxos.data=" + root.resolve("data-" + id))
+            .builder()
             .redirectErrorStream(true)
             .redirectOutput(ProcessBuilder.Redirect.appendTo(log(id).toFile()));
-    // Variables that are meant for the visitor's own cluster must not reach this one.
-    builder.environment().keySet().removeIf(name -> name.startsWith("PAXOS_"));
-    builder.environment().put("CLASSPATH", System.getProperty("java.class.path"));
-    processes.put(id, builder.start());
+    processes.put(id, Child.start(builder));
   }
 
   /** Ends an instance as a crash would. */
   synchronized void kill(int id) {
-    Process process = processes.remove(id);
+    Child process = processes.remove(id);
     if (process != null) {
-      process.destroyForcibly().onExit().join();
+      process.kill();
     }
   }
 
@@ -87,7 +80,7 @@ final class Instances implements AutoCloseable {
     isClosed = true;
     List.copyOf(processes.keySet()).forEach(this::kill);
     try {
-      FileSystemUtils.deleteRecursively(root);
+      TemporaryDirectory.remove(root);
     } catch (IOException e) {
       System.err.println("seats: cannot delete " + root + ": " + e);
     }

@@ -2,6 +2,7 @@ package io.github.multipaxos.seats.launcher;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.multipaxos.testkit.process.Jvm;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
@@ -29,15 +30,11 @@ class LauncherIT {
 
   private String run(int expectedCode, String option) throws Exception {
     Process process =
-        new ProcessBuilder(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "-XX:TieredStopAtLevel=1",
-                "-Djava.io.tmpdir=" + temporary,
-                "-Dmultipaxos.loopback.fork=" + Integer.getInteger("multipaxos.loopback.fork", 0),
-                "-cp",
-                System.getProperty("java.class.path"),
-                Launcher.class.getName(),
-                option)
+        Jvm.small(256)
+            .add("-Djava.io.tmpdir=" + temporary)
+            .main(Launcher.class)
+            .add(option)
+            .builder()
             .redirectErrorStream(true)
             .start();
     try {

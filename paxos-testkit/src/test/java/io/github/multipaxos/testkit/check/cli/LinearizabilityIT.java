@@ -2,15 +2,14 @@ package io.github.multipaxos.testkit.check.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.multipaxos.testkit.process.Child;
+import io.github.multipaxos.testkit.process.Jvm;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import java.util.jar.JarFile;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -21,39 +20,20 @@ class LinearizabilityIT {
   private static final Path HISTORIES = Path.of("src/test/resources/histories");
 
   @TempDir private Path directory;
-  private Process process;
+  private Child process;
 
-  @AfterEach
-  void stop() {
-    if (process != null) {
-      process.destroyForcibly();
-    }
-  }
-
-  private int run(List<String> options, byte[] input, String... arguments)
-      throws IOException, InterruptedException {
-    List<String> words = new ArrayList<>();
-    words.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-    words.addAll(options);
-    words.addAll(List.of("-jar", "target/linearizability.jar"));
-    words.addAll(List.of(arguments));
-    Path in = Files.write(directory.resolve("in"), input);
+  private int run(List<String> options, byte[] input, String... arguments) throws IOException {
     process =
-        new ProcessBuilder(words)
-            .redirectInput(in.toFile())
-            .redirectOutput(directory.resolve("out").toFile())
-            .redirectError(directory.resolve("err").toFile())
-            .start();
-    assertThat(process.waitFor(60, TimeUnit.SECONDS)).isTrue();
-    return process.exitValue();
-  }
-
-  private String out() throws IOException {
-    return Files.readString(directory.resolve("out"));
-  }
-
-  private String err() throws IOException {
-    return Files.readString(directory.resolve("err"));
+        Child.start(
+            Jvm.small(256)
+                .addAll(options)
+                .jar(Path.of("target/linearizability.jar"))
+                .addAll(List.of(arguments))
+                .builder()
+                .redirectInput(Files.write(directory.resolve("in"), input).toFile())
+                .redirectOutput(directory.resolve("out").toFile())
+                .redirectError(directory.resolve("err").toFile()));
+    return process.awaitExit();
   }
 
   @Test
@@ -62,10 +42,11 @@ class LinearizabilityIT {
     byte[] stale = Files.readAllBytes(HISTORIES.resolve("register-stale-read.jsonl"));
 
     assertThat(run(List.of(), good, "--model", "register", "-")).isZero();
-    assertThat(out()).isEqualToIgnoringNewLines("linearizable: 4 operations");
+    assertThat(process.output()).isEqualToIgnoringNewLines("linearizable: 4 operations");
     assertThat(run(List.of(), stale, "--model", "register", "-")).isOne();
-    assertThat(out()).contains("not linearizable in part x", "read x (line 5) -> 1 (line 6)");
-    assertThat(err()).isEmpty();
+    assertThat(process.output())
+        .contains("not linearizable in part x", "read x (line 5) -> 1 (line 6)");
+    assertThat(process.errors()).isEmpty();
   }
 
   @Test
@@ -73,7 +54,7 @@ class LinearizabilityIT {
     byte[] latin = "{\"process\":1,\"key\":\"\u00e9\"}".getBytes(StandardCharsets.ISO_8859_1);
 
     assertThat(run(List.of(), latin, "--model", "register", "-")).isEqualTo(65);
-    assertThat(err()).startsWith("-:1: ").contains("is not UTF-8");
+    assertThat(process.errors()).startsWith("-:1: ").contains("is not UTF-8");
     assertThat(run(List.of(), new byte[0], "--model", "queue", "-")).isEqualTo(64);
   }
 
@@ -89,10 +70,10 @@ class LinearizabilityIT {
     byte[] history = lines.toString().getBytes(StandardCharsets.UTF_8);
 
     assertThat(run(List.of("-Xmx16m"), history, "--model", "list-append", "-")).isEqualTo(2);
-    assertThat(out())
+    assertThat(process.output())
         .startsWith("unknown: the check needs more than the heap of ")
         .contains("-Xmx");
-    assertThat(err()).doesNotContain("\tat ");
+    assertThat(process.errors()).doesNotContain("\tat ");
   }
 
   @Test

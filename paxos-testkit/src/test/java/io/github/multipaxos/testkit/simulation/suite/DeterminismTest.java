@@ -2,9 +2,9 @@ package io.github.multipaxos.testkit.simulation.suite;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.multipaxos.testkit.process.Jvm;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
 import java.time.LocalDate;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
@@ -17,13 +17,10 @@ class DeterminismTest {
   void ofASeedIsTheSameInAnotherJvm() throws IOException, InterruptedException {
     long first = LocalDate.now().toEpochDay();
     Process other =
-        new ProcessBuilder(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "-XX:+UseSerialGC",
-                "-classpath",
-                System.getProperty("java.class.path"),
-                TraceHashes.class.getName(),
-                String.valueOf(first))
+        Jvm.with(List.of("-XX:+UseSerialGC"))
+            .main(TraceHashes.class)
+            .add(first)
+            .builder()
             .redirectError(ProcessBuilder.Redirect.DISCARD)
             .start();
 
