@@ -354,6 +354,11 @@
         <directory>src/main/resources</directory>
       </resource>
       <resource>
+        <!-- Under META-INF, because "multipaxos" would be a package that three modules share. -->
+        <directory>src/main/proto</directory>
+        <targetPath>META-INF/proto</targetPath>
+      </resource>
+      <resource>
         <!-- Every jar carries the licence. -->
         <directory>${maven.multiModuleProjectDirectory}</directory>
         <targetPath>META-INF</targetPath>
