@@ -6,25 +6,28 @@ import java.nio.file.Path;
 import java.util.Collection;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /**
  * Compares what the product offers with the record of what it has offered, one fact per line.
  *
- * <p>A record has two files of the same name. The one in {@code 3bd5dd14} describes that commit and
- * never changes. The one in {@code added} is optional and only grows.
+ * <p>A record is the files of one name in several directories. Each directory that is named after a
+ * release has what that release added, and never changes. {@code added} only grows.
  */
 final class RecordedLines {
 
-  static final Path BASELINE = Path.of("src/test/resources/compatibility/3bd5dd14");
-  private static final Path ADDED = BASELINE.resolveSibling("added");
+  static final Path ROOT = Path.of("src/test/resources/compatibility");
+  private static final Path ADDED = ROOT.resolve("added");
 
   private RecordedLines() {}
 
   /** Fails if a line of the record is not among the observed ones, or the other way round. */
   static void check(String file, Collection<String> observed) throws IOException {
-    Set<String> gone = new TreeSet<>(Files.readAllLines(BASELINE.resolve(file)));
-    if (Files.exists(ADDED.resolve(file))) {
-      gone.addAll(Files.readAllLines(ADDED.resolve(file)));
+    Set<String> gone = new TreeSet<>();
+    try (Stream<Path> releases = Files.list(ROOT)) {
+      for (Path part : releases.map(it -> it.resolve(file)).filter(Files::exists).toList()) {
+        gone.addAll(Files.readAllLines(part));
+      }
     }
     gone.remove("");
     Set<String> unrecorded = new TreeSet<>(observed);
