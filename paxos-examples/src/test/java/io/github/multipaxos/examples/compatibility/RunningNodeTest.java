@@ -34,8 +34,6 @@ import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.FutureTask;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import jdk.jfr.EventType;
 import jdk.jfr.FlightRecorder;
 import jdk.jfr.ValueDescriptor;
@@ -52,7 +50,6 @@ class RunningNodeTest {
 
   private static final String REQUEST = "application/x-paxos";
   private static final String JSON = "application/json";
-  private static final Pattern LABEL = Pattern.compile("(\\w+)=\"");
   private static final InetSocketAddress ANY_PORT =
       new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
 
@@ -83,7 +80,7 @@ class RunningNodeTest {
     askTheLeader(page);
     changeMembers(one, page);
     askWithoutPermission(one);
-    List<String> metrics = metrics(send(request(page, "/metrics")).body());
+    List<String> metrics = MetricNames.of(send(request(page, "/metrics")).body());
     compact(one);
     compact(two);
     askDuringAChange(page);
@@ -231,22 +228,6 @@ class RunningNodeTest {
     paxos("fetching a snapshot", "status", itsPage);
     page.close();
     paxos.addAll(change.get());
-  }
-
-  private static List<String> metrics(String scrape) {
-    List<String> lines = new ArrayList<>();
-    for (String line : scrape.lines().toList()) {
-      if (line.startsWith("# TYPE ")) {
-        lines.add(line.substring("# TYPE ".length()));
-      } else if (!line.startsWith("#")) {
-        String name = line.split("[{ ]", 2)[0];
-        Matcher label = LABEL.matcher(line);
-        while (label.find()) {
-          lines.add(name + "{" + label.group(1) + "}");
-        }
-      }
-    }
-    return lines;
   }
 
   /** Returns the event types that nodes have registered by using them. */

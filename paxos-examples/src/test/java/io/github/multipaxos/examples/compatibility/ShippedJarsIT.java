@@ -1,7 +1,5 @@
 package io.github.multipaxos.examples.compatibility;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.awaitility.Awaitility.await;
 
@@ -15,11 +13,10 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import redis.clients.jedis.Jedis;
@@ -36,26 +33,21 @@ class ShippedJarsIT {
   private static final String PAXOS = "paxos-operations/target/paxos.jar";
   private static final String CHECKER = "paxos-testkit/target/linearizability.jar";
   private static final String PASSWORD = "a long password";
-  private static final Pattern READY =
-      Pattern.compile("ready id=\\d+ port=(\\d+) status=(\\S+)\\R");
-
-  /** The build directory of a module: {@code target}, unless the build has chosen another. */
-  private static final Path BUILD =
-      Path.of("")
-          .toAbsolutePath()
-          .relativize(ExportedApi.locationOf(ShippedJarsIT.class).getParent());
 
   @TempDir private Path directory;
-  private final List<Process> processes = new ArrayList<>();
+  private Jars jars;
   private final List<String> lines = new ArrayList<>();
   private final String members =
       "1=127.0.0.1:" + Loopback.freePort() + ",2=127.0.0.1:" + Loopback.freePort();
 
+  @BeforeEach
+  void prepare() {
+    jars = new Jars(directory);
+  }
+
   @AfterEach
-  void stop() throws InterruptedException {
-    for (Process process : processes) {
-      process.destroyForcibly().waitFor();
-    }
+  void stop() {
+    jars.close();
   }
 
   @Test
@@ -76,10 +68,8 @@ class ShippedJarsIT {
 
     RecordedLines.check(
         "jars.txt",
-        Stream.concat(
-                libraries,
-                Stream.of(KV_SERVER, PAXOS, CHECKER, "paxos-server/target/coordination-server.jar"))
-            .filter(it -> Files.isRegularFile(built(it.replace("VERSION", "" + version))))
+        Stream.concat(libraries, Stream.of(KV_SERVER, PAXOS, CHECKER, CoordinationServerIT.JAR))
+            .filter(it -> Files.isRegularFile(Jars.built(it.replace("VERSION", "" + version))))
             .toList());
   }
 
@@ -89,7 +79,7 @@ class ShippedJarsIT {
         Map.of("KV_PASSWORD", PASSWORD, "PAXOS_STATUS_PASSWORD", PASSWORD);
     Process one = server(1, "data-1", passwords);
     Process two = server(2, "data-2", Map.of());
-    Matcher ready = awaitReady(one);
+    Matcher ready = jars.awaitReady(one);
     try (Jedis client = new Jedis("127.0.0.1", Integer.parseInt(ready.group(1)), 60_000)) {
       if (catchThrowable(client::dbSize) instanceof JedisAccessControlException) {
         lines.add("kv-server reads $KV_PASSWORD; AUTH answers " + client.auth(PASSWORD));
@@ -107,7 +97,7 @@ class ShippedJarsIT {
     exit(
         "paxos members",
         "$PAXOS_STATUS_PASSWORD is set for both",
-        java(PAXOS, passwords, "members", endpoint));
+        jars.start(PAXOS, passwords, "members", endpoint));
 
     two.destroy();
     exit("kv-server", "terminated", two);
@@ -123,12 +113,8 @@ class ShippedJarsIT {
     RecordedLines.check("processes.txt", lines);
   }
 
-  private static Path built(String jar) {
-    return Path.of("..", jar.replace("/target/", "/" + BUILD + "/"));
-  }
-
   private Process server(int id, String data, Map<String, String> environment) throws IOException {
-    return java(KV_SERVER, environment, options(id, data));
+    return jars.start(KV_SERVER, environment, options(id, data));
   }
 
   private String[] options(int id, String data) {
@@ -141,38 +127,6 @@ class ShippedJarsIT {
     };
   }
 
-  private Process java(String jar, Map<String, String> environment, String... arguments)
-      throws IOException {
-    List<String> command = new ArrayList<>();
-    command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-    command.addAll(List.of("-Xmx192m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1"));
-    command.addAll(List.of("-jar", built(jar).toString()));
-    command.addAll(List.of(arguments));
-    ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true);
-    builder.environment().keySet().removeIf(it -> it.startsWith("PAXOS_") || it.startsWith("KV_"));
-    builder.environment().putAll(environment);
-    Process process = builder.redirectOutput(output(processes.size()).toFile()).start();
-    processes.add(process);
-    return process;
-  }
-
-  private Path output(int index) {
-    return directory.resolve("output-" + index);
-  }
-
-  private String outputOf(Process process) throws IOException {
-    return new String(Files.readAllBytes(output(processes.indexOf(process))), UTF_8);
-  }
-
-  private Matcher awaitReady(Process server) throws IOException {
-    await()
-        .atMost(Duration.ofMinutes(1))
-        .until(() -> !server.isAlive() || READY.matcher(outputOf(server)).find());
-    Matcher ready = READY.matcher(outputOf(server));
-    assertThat(ready.find()).as("'%s' in:%n%s", READY, outputOf(server)).isTrue();
-    return ready;
-  }
-
   /** Saves the start of a JVM where the command ends by itself. */
   private void exitInThisJvm(String situation, String... arguments) throws Exception {
     lines.add(
@@ -180,8 +134,6 @@ class ShippedJarsIT {
   }
 
   private void exit(String command, String situation, Process process) throws Exception {
-    boolean hasEnded = process.waitFor(1, TimeUnit.MINUTES);
-    assertThat(hasEnded).as("%s ends: %s%n%s", command, situation, outputOf(process)).isTrue();
-    lines.add(Commands.exit(command, process.exitValue(), situation));
+    lines.add(Commands.exit(command, jars.exitCode(process), situation));
   }
 }
