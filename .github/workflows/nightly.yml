@@ -39,6 +39,21 @@ jobs:
           cache: maven
       - run: mvn --batch-mode --no-transfer-progress -Pmutants
 
+  upgrade:
+    name: a cluster of 3bd5dd14 is upgraded
+    runs-on: ubuntu-latest
+    timeout-minutes: 30
+    steps:
+      - uses: actions/checkout@v7
+        with:
+          fetch-depth: 0 # the script builds that commit
+      - uses: actions/setup-java@v5
+        with:
+          distribution: temurin
+          java-version: '17'
+          cache: maven
+      - run: .ci/upgrade-from 3bd5dd14
+
   specification:
     name: the specification
     runs-on: ubuntu-latest
