@@ -152,18 +152,26 @@ function events(status) {
 }
 
 /** Shows the tables of the application. Unchanged ones stay, and with them what is selected. */
+/** Only a word that is too long for a column may be broken, so that tokens and times stay whole. */
+function cell(value, column) {
+  const words = value.split(/(\s+)/).map((it, i) => (i % 2 ? it : element('span', it, it.length > 30 ? 'long' : 'word')));
+  const made = element('td', element('div', words));
+  made.dataset.column = column;
+  return made;
+}
+
 function tables(status) {
   const now = JSON.stringify(status.tables ?? []);
   if (now === shownTables) {
     return;
   }
   shownTables = now;
-  const row = (name, cells) => element('tr', cells.map((it) => element(name, it)));
   byId('tables').replaceChildren(...(status.tables ?? []).map((table) => {
     const parts = [element('h2', table.title)];
     if (table.rows.length) {
-      parts.push(element('table', [element('thead', row('th', table.columns)),
-        element('tbody', table.rows.map((it) => row('td', it)))]));
+      const head = element('tr', table.columns.map((it) => element('th', it)));
+      const rows = table.rows.map((it) => element('tr', it.map((value, i) => cell(value, table.columns[i]))));
+      parts.push(element('table', [element('thead', head), element('tbody', rows)]));
     }
     if (table.problem) {
       parts.push(element('p', `Not available: ${table.problem}`));

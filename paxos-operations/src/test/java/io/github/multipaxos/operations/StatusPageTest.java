@@ -18,6 +18,17 @@ import org.junit.jupiter.api.io.TempDir;
 class StatusPageTest {
 
   private static final Duration MAX_WAIT = Duration.ofSeconds(60);
+  private static final String SINCE = "2026-01-02T03:04:05Z";
+
+  /** Says for each cell of the application's table whether its text takes more than one line. */
+  private static final String BROKEN_CELLS =
+      """
+      [...document.querySelectorAll('#tables td')].map(cell => {
+        const text = document.createRange();
+        text.selectNodeContents(cell);
+        return text.getBoundingClientRect().height > 30;
+      }).join()
+      """;
 
   @Test
   void showsWhatHappensToTheCluster(@TempDir Path profile) throws Exception {
@@ -35,12 +46,18 @@ class StatusPageTest {
     try (OperationsServer server =
         OperationsServer.start(cluster.node(1), OperationsOptions.onPort(0))) {
       cluster.node(1).propose(7L).join();
-      server.addTable("Jobs", List.of("Name"), () -> List.of(List.of("<b>a</b>" + "x".repeat(99))));
+      List<String> lock =
+          List.of("<b>a</b>" + "x".repeat(190), "holds", "4711@web-1", "8589934593", SINCE);
+      server.addTable(
+          "Locks", List.of("Name", "State", "Owner", "Token", "Since"), () -> List.of(lock));
       browser.open(server.page(), 375, 812, true);
       awaitText(browser, "verdict", "Ready");
       assertThat(textOf(browser, "members")).contains("leader", "memory:2", "memory:3");
       await().atMost(MAX_WAIT).until(() -> textOf(browser, "tables").contains("<b>a</b>x"));
       assertThat(browser.evaluate("`${document.documentElement.scrollWidth}`")).isEqualTo("375");
+      assertOnlyTheNameIsBroken(browser);
+      browser.open(server.page(), 1280, 812, true);
+      assertOnlyTheNameIsBroken(browser);
 
       cluster.kill(2);
       cluster.kill(3);
@@ -71,6 +88,15 @@ class StatusPageTest {
               });
       assertThat(browser.evaluate("`${document.documentElement.scrollWidth}`")).isEqualTo("375");
     }
+  }
+
+  private static void assertOnlyTheNameIsBroken(Browser browser) {
+    await()
+        .atMost(MAX_WAIT)
+        .untilAsserted(
+            () ->
+                assertThat(browser.evaluate(BROKEN_CELLS))
+                    .isEqualTo("true,false,false,false,false"));
   }
 
   private static void awaitText(Browser browser, String id, String text) {
