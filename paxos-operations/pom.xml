@@ -19,6 +19,19 @@
       <groupId>io.github.multipaxos</groupId>
       <artifactId>paxos-core</artifactId>
     </dependency>
+    <!-- Name only artifacts that Netty 4.1 has too. Its BOM would leave any other at 4.2. -->
+    <dependency>
+      <groupId>io.netty</groupId>
+      <artifactId>netty-codec-http</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.netty</groupId>
+      <artifactId>netty-handler</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.netty</groupId>
+      <artifactId>netty-transport</artifactId>
+    </dependency>
     <!-- These five only for InDoubtStatus and the command paxos, whose jar includes them. -->
     <dependency>
       <groupId>io.github.multipaxos</groupId>
@@ -82,6 +95,43 @@
             <configuration>
               <!-- The tests use an HTTP client, and the module does not require java.net.http. -->
               <useModulePath>false</useModulePath>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
+        <artifactId>maven-surefire-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>oldest-netty</id>
+            <goals>
+              <goal>test</goal>
+            </goals>
+            <configuration>
+              <includes>
+                <include>HttpListenerTest</include>
+                <include>ModulePathTest</include>
+              </includes>
+              <forkCount>1</forkCount>
+              <reportNameSuffix>oldest-netty</reportNameSuffix>
+              <systemPropertyVariables>
+                <netty.expected>${netty.oldest}</netty.expected>
+              </systemPropertyVariables>
+              <classpathDependencyExcludes>
+                <exclude>io.netty:netty-buffer</exclude>
+                <exclude>io.netty:netty-codec*</exclude>
+                <exclude>io.netty:netty-common</exclude>
+                <exclude>io.netty:netty-handler</exclude>
+                <exclude>io.netty:netty-resolver</exclude>
+                <exclude>io.netty:netty-transport*</exclude>
+              </classpathDependencyExcludes>
+              <additionalClasspathDependencies>
+                <dependency>
+                  <groupId>io.netty</groupId>
+                  <artifactId>netty-codec-http</artifactId>
+                  <version>${netty.oldest}</version>
+                </dependency>
+              </additionalClasspathDependencies>
             </configuration>
           </execution>
         </executions>

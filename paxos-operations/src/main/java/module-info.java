@@ -1,7 +1,12 @@
 /** A status page, probes and metrics for a running node. */
 module io.github.multipaxos.operations {
   requires transitive io.github.multipaxos.core;
-  requires jdk.httpserver;
+  requires io.netty.buffer;
+  requires io.netty.codec;
+  requires io.netty.codec.http;
+  requires io.netty.common;
+  requires io.netty.handler;
+  requires io.netty.transport;
   requires static info.picocli; // the paxos command
   requires static io.github.multipaxos.commit;
   requires static io.github.multipaxos.coordination;

@@ -1,14 +1,12 @@
 package io.github.multipaxos.operations;
 
-import com.sun.net.httpserver.Headers;
-import com.sun.net.httpserver.HttpExchange;
-import com.sun.net.httpserver.HttpsExchange;
 import io.github.multipaxos.text.Secret;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import javax.net.ssl.SSLPeerUnverifiedException;
+import javax.net.ssl.SSLSession;
 import org.jspecify.annotations.Nullable;
 
 /** Decides which requests may see the status of the node. */
@@ -30,17 +28,16 @@ final class AccessControl {
    * password only the loopback interface is reachable, but a website could point its own name to it
    * and have a browser read the answers. The name in the request gives that away.
    */
-  boolean isAllowed(HttpExchange exchange) {
-    Headers request = exchange.getRequestHeaders();
-    if (exchange instanceof HttpsExchange encrypted) {
-      if (hasCertificate(encrypted)) {
+  boolean isAllowed(Exchange exchange) {
+    if (exchange.session().isPresent()) {
+      if (hasCertificate(exchange.session().get())) {
         return true;
       }
     } else if (password.isEmpty()) {
-      String host = request.getFirst("Host");
+      String host = exchange.header("Host");
       return host == null || LOCAL_HOST.matcher(host).matches();
     }
-    String sent = secret(request.getFirst("Authorization"));
+    String sent = secret(exchange.header("Authorization"));
     return sent != null && password.isPresent() && matches(password.get(), sent);
   }
 
@@ -51,8 +48,8 @@ final class AccessControl {
   }
 
   /** Returns what a request lacks that is not allowed. */
-  String requirement(HttpExchange exchange) {
-    if (exchange instanceof HttpsExchange) {
+  String requirement(Exchange exchange) {
+    if (exchange.session().isPresent()) {
       return (password.isPresent() ? "the password or " : "") + "a client certificate is required";
     }
     return password.isPresent()
@@ -61,9 +58,9 @@ final class AccessControl {
   }
 
   /** Returns whether the client has shown a certificate. The connection has verified it. */
-  private static boolean hasCertificate(HttpsExchange exchange) {
+  private static boolean hasCertificate(SSLSession session) {
     try {
-      return exchange.getSSLSession().getPeerCertificates().length > 0;
+      return session.getPeerCertificates().length > 0;
     } catch (SSLPeerUnverifiedException e) {
       return false;
     }

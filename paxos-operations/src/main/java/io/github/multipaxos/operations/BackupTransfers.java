@@ -1,10 +1,8 @@
 package io.github.multipaxos.operations;
 
-import com.sun.net.httpserver.HttpExchange;
 import io.github.multipaxos.Backup;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.OutputStream;
 import java.time.Duration;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -20,8 +18,8 @@ final class BackupTransfers implements AutoCloseable {
 
   private final Set<BackupThread> running = ConcurrentHashMap.newKeySet();
 
-  /** Starts to send a backup. Closes the backup and the exchange at the end. */
-  void send(InputStream backup, HttpExchange exchange) {
+  /** Starts to send a backup. Closes the backup, and ends the exchange. */
+  void send(InputStream backup, Exchange exchange) {
     BackupThread transfer = new BackupThread(backup, exchange);
     running.add(transfer);
     transfer.start();
@@ -42,10 +40,10 @@ final class BackupTransfers implements AutoCloseable {
 
   private final class BackupThread extends Thread {
     private final InputStream backup;
-    private final HttpExchange exchange;
+    private final Exchange exchange;
     private volatile long lastNanos = System.nanoTime();
 
-    BackupThread(InputStream backup, HttpExchange exchange) {
+    BackupThread(InputStream backup, Exchange exchange) {
       super("paxos-operations-backup");
       this.backup = backup;
       this.exchange = exchange;
@@ -54,28 +52,34 @@ final class BackupTransfers implements AutoCloseable {
 
     @Override
     public void run() {
-      try (exchange;
-          backup) {
+      boolean isWhole = false;
+      try (backup) {
         Backup header = Backup.readHeader(backup);
         byte[] first = header.header();
-        HttpAnswer.setHeaders(exchange, "application/octet-stream");
-        exchange.sendResponseHeaders(200, first.length + header.bytes());
-        OutputStream to = exchange.getResponseBody();
-        to.write(first);
-        copy(to);
+        exchange.beginStream("application/octet-stream", first.length + header.bytes());
+        exchange.stream(first, first.length);
+        isWhole = copy() == header.bytes();
       } catch (IOException e) {
-        exchange.close(); // the client notices that the backup is incomplete
+        // The client notices that the backup is incomplete.
       } finally {
         running.remove(this);
+        if (isWhole) {
+          exchange.endStream();
+        } else {
+          exchange.abort();
+        }
       }
     }
 
-    private void copy(OutputStream to) throws IOException {
+    private long copy() throws IOException {
+      long copied = 0;
       byte[] buffer = new byte[BUFFER_BYTES];
       for (int count = backup.read(buffer); count > 0; count = backup.read(buffer)) {
-        to.write(buffer, 0, count);
+        exchange.stream(buffer, count);
+        copied += count;
         lastNanos = System.nanoTime();
       }
+      return copied;
     }
   }
 }

@@ -1,7 +1,5 @@
 package io.github.multipaxos.operations;
 
-import com.sun.net.httpserver.HttpHandler;
-import com.sun.net.httpserver.HttpServer;
 import io.github.multipaxos.PaxosNode;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -10,10 +8,7 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.Executor;
-import java.util.function.BiConsumer;
 import java.util.function.Supplier;
-import javax.net.ssl.SSLContext;
 
 /**
  * Serves the status of a node over HTTP, to people and to programs:
@@ -29,9 +24,9 @@ import javax.net.ssl.SSLContext;
  * </ul>
  *
  * <p>Nothing can be changed through it, unless {@link OperationsOptions#withChanges} allows the
- * command {@code paxos} to do so. It answers 16 requests at the same time, and closes the
- * connection of a request that takes longer than ten seconds, or than 0.1 seconds while others
- * wait: slow clients cannot keep a probe from its answer.
+ * command {@code paxos} to do so. It answers 16 requests at the same time. A client has ten seconds
+ * to send its request, and ten to take the answer. Of more than 80 slow or 200 idle connections,
+ * the oldest is closed: slow clients cannot keep a probe from its answer.
  */
 public final class OperationsServer implements AutoCloseable {
 
@@ -39,16 +34,17 @@ public final class OperationsServer implements AutoCloseable {
   public static final String READY_HEADER = "Paxos-Ready";
 
   private static final Duration REQUEST_LIMIT = Duration.ofSeconds(10);
-  private static final int BACKLOG = 64;
 
-  private final Listener server;
+  private final HttpListener server;
+  private final String scheme;
   private final RequestThreads threads;
   private final MetricsText metrics;
   private final BackupTransfers backups;
   private final StatusTables tables;
 
   private OperationsServer(
-      Listener server,
+      HttpListener server,
+      String scheme,
       RequestThreads threads,
       MetricsText metrics,
       BackupTransfers backups,
@@ -56,6 +52,7 @@ public final class OperationsServer implements AutoCloseable {
     this.tables = tables;
     this.backups = backups;
     this.server = server;
+    this.scheme = scheme;
     this.threads = threads;
     this.metrics = metrics;
   }
@@ -68,10 +65,10 @@ public final class OperationsServer implements AutoCloseable {
    */
   public static OperationsServer start(PaxosNode<?, ?> node, OperationsOptions options)
       throws IOException {
-    Listener server = listen(options.listen(), options.tls());
+    RequestThreads threads = new RequestThreads(REQUEST_LIMIT);
+    HttpListener server = listen(options, threads);
     EventHistory history = new EventHistory(InstantSource.system());
     node.addListener(history);
-    RequestThreads threads = new RequestThreads(REQUEST_LIMIT);
     MetricsText metrics = MetricsText.of(node, options, threads);
     SlotRates rates = new SlotRates(node.status().chosenSlot(), System.nanoTime());
     threads.eachSecond(() -> rates.add(node.status().chosenSlot(), System.nanoTime()));
@@ -81,25 +78,19 @@ public final class OperationsServer implements AutoCloseable {
             history, rates, options.data().map(DataDirectory::new), node::warnings, tables);
     BackupTransfers backups = new BackupTransfers();
     threads.eachSecond(backups::abortStalled);
-    OperatorRequests requests = new OperatorRequests(node, options, threads, backups);
-    server
-        .start()
-        .accept(new RequestHandler(node::status, report, metrics, options, requests), threads);
-    return new OperationsServer(server, threads, metrics, backups, tables);
+    OperatorRequests requests = new OperatorRequests(node, options, backups);
+    server.start(new RequestHandler(node::status, report, metrics, options, requests)::handle);
+    String scheme = options.tls().isPresent() ? "https" : "http";
+    return new OperationsServer(server, scheme, threads, metrics, backups, tables);
   }
 
-  /** A bound server, with or without TLS. */
-  private record Listener(
-      String scheme,
-      InetSocketAddress address,
-      BiConsumer<HttpHandler, Executor> start,
-      Runnable stop) {}
-
-  private static Listener listen(InetSocketAddress address, Optional<Supplier<SSLContext>> tls)
+  private static HttpListener listen(OperationsOptions options, RequestThreads threads)
       throws IOException {
+    InetSocketAddress address = options.listen();
     try {
-      return tls.isPresent() ? encrypted(address, tls.get()) : plain(address);
+      return new HttpListener(address, options.tls(), REQUEST_LIMIT, threads);
     } catch (IOException e) {
+      threads.close();
       throw new IOException(
           "cannot listen on "
               + address.getHostString()
@@ -112,31 +103,12 @@ public final class OperationsServer implements AutoCloseable {
     }
   }
 
-  private static Listener plain(InetSocketAddress address) throws IOException {
-    HttpServer server = HttpServer.create(address, BACKLOG);
-    return new Listener(
-        "http",
-        server.getAddress(),
-        (handler, threads) -> {
-          server.createContext("/", handler);
-          server.setExecutor(threads);
-          server.start();
-        },
-        () -> server.stop(0));
-  }
-
-  private static Listener encrypted(InetSocketAddress address, Supplier<SSLContext> tls)
-      throws IOException {
-    TlsServer server = new TlsServer(address, BACKLOG, tls);
-    return new Listener("https", server.address(), server::start, server::close);
-  }
-
   /** Returns the address of the status page. */
   public URI page() {
     InetSocketAddress address = server.address();
     String host = address.getAddress().getHostAddress();
     return URI.create(
-        server.scheme()
+        scheme
             + "://"
             + (host.contains(":") ? "[" + host + "]" : host)
             + ":"
@@ -165,7 +137,7 @@ public final class OperationsServer implements AutoCloseable {
   /** Stops listening and closes all connections. Does not close the node. */
   @Override
   public void close() {
-    server.stop().run();
+    server.close();
     backups.close();
     tables.close();
     threads.close();

@@ -1,21 +1,16 @@
 package io.github.multipaxos.operations;
 
-import com.sun.net.httpserver.Headers;
-import com.sun.net.httpserver.HttpExchange;
 import io.github.multipaxos.OutcomeUnknownException;
 import io.github.multipaxos.PaxosNode;
 import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.operations.json.Json;
 import io.github.multipaxos.text.TextFile;
 import io.github.multipaxos.text.Values;
-import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
-import java.util.concurrent.Executor;
-import java.util.concurrent.RejectedExecutionException;
 
 /**
  * Answers the {@code POST} requests to an {@link OperationsServer}, which change something or
@@ -35,33 +30,30 @@ final class OperatorRequests {
   private final PaxosNode<?, ?> node;
   private final AccessControl access;
   private final boolean isEnabled;
-  private final Executor threads;
   private final BackupTransfers backups;
 
-  OperatorRequests(
-      PaxosNode<?, ?> node, OperationsOptions options, Executor threads, BackupTransfers backups) {
+  OperatorRequests(PaxosNode<?, ?> node, OperationsOptions options, BackupTransfers backups) {
     this.node = node;
     this.access = new AccessControl(options.password());
     this.isEnabled = options.allowsChanges();
-    this.threads = threads;
     this.backups = backups;
   }
 
   /** Begins to carry out a request, and answers it later. */
-  void handle(HttpExchange exchange) throws IOException {
+  void handle(Exchange exchange) {
     Optional<HttpAnswer> refusal = refusal(exchange);
     if (refusal.isPresent()) {
-      answer(exchange, refusal.get());
+      exchange.send(refusal.get());
       return;
     }
-    byte[] body = exchange.getRequestBody().readNBytes(MAX_BYTES + 1);
+    byte[] body = exchange.content();
     if (body.length > MAX_BYTES) { // a part of it would be another change
-      answer(exchange, text(400, "a request may have at most " + MAX_BYTES + " bytes"));
+      exchange.send(text(400, "a request may have at most " + MAX_BYTES + " bytes"));
       return;
     }
     String text = TextFile.decode(body).replaceAll("\\h", " ").strip();
     List<String> words = text.isEmpty() ? List.of() : List.of(text.split("\\s+"));
-    String path = exchange.getRequestURI().getPath();
+    String path = exchange.path();
     if (path.equals("/backup")) {
       node.backup()
           .whenComplete(
@@ -69,21 +61,20 @@ final class OperatorRequests {
                 if (failure == null) {
                   backups.send(in, exchange);
                 } else {
-                  answerLater(exchange, failed(failure));
+                  answer(exchange, failed(failure));
                 }
               });
       return;
     }
     begin(path, words)
         .handle((done, failure) -> failure == null ? new HttpResult(200, done) : failed(failure))
-        .thenAccept(outcome -> answerLater(exchange, outcome));
+        .thenAccept(outcome -> answer(exchange, outcome));
   }
 
   /** The result of a request: an HTTP status and a message. */
   private record HttpResult(int code, String text) {}
 
-  private Optional<HttpAnswer> refusal(HttpExchange exchange) {
-    Headers request = exchange.getRequestHeaders();
+  private Optional<HttpAnswer> refusal(Exchange exchange) {
     if (!access.isAllowed(exchange)) {
       return Optional.of(text(401, access.requirement(exchange)));
     }
@@ -94,10 +85,10 @@ final class OperatorRequests {
               "this node does not allow changes over HTTP; start it with"
                   + " OperationsOptions.withChanges(), or the server with --status-changes"));
     }
-    if (request.containsKey("Origin") || request.containsKey("Sec-Fetch-Site")) {
+    if (exchange.header("Origin") != null || exchange.header("Sec-Fetch-Site") != null) {
       return Optional.of(text(403, "browsers cannot change anything; use the command paxos"));
     }
-    return TYPE.equals(request.getFirst("Content-Type"))
+    return TYPE.equals(exchange.header("Content-Type"))
         ? Optional.empty()
         : Optional.of(text(415, "the content type must be " + TYPE));
   }
@@ -156,26 +147,11 @@ final class OperatorRequests {
     return new HttpResult(code, cause.getMessage() == null ? cause.toString() : cause.getMessage());
   }
 
-  /** Answers on a thread of the server: those of the node must not wait for a client. */
-  private void answerLater(HttpExchange exchange, HttpResult outcome) {
-    boolean isJson = HttpAnswer.wantsJson(exchange);
-    HttpAnswer answer =
-        isJson
+  private static void answer(Exchange exchange, HttpResult outcome) {
+    exchange.send(
+        exchange.wantsJson()
             ? new HttpAnswer(
                 outcome.code(), HttpAnswer.JSON, Json.of(Map.of("message", outcome.text())))
-            : text(outcome.code(), outcome.text());
-    try {
-      threads.execute(() -> answer(exchange, answer));
-    } catch (RejectedExecutionException e) {
-      exchange.close(); // the server is closing, or has no thread left
-    }
-  }
-
-  private static void answer(HttpExchange exchange, HttpAnswer answer) {
-    try (exchange) {
-      answer.send(exchange);
-    } catch (IOException e) {
-      exchange.close(); // the client has gone; what it asked for is done all the same
-    }
+            : text(outcome.code(), outcome.text()));
   }
 }

@@ -1,7 +1,5 @@
 package io.github.multipaxos.operations;
 
-import com.sun.net.httpserver.HttpExchange;
-import com.sun.net.httpserver.HttpHandler;
 import io.github.multipaxos.NodeHealth;
 import io.github.multipaxos.NodeStatus;
 import io.github.multipaxos.model.Role;
@@ -14,7 +12,7 @@ import java.util.Objects;
 import java.util.function.Supplier;
 
 /** Answers the requests to an {@link OperationsServer}. */
-final class RequestHandler implements HttpHandler {
+final class RequestHandler {
 
   private static final String TEXT = HttpAnswer.TEXT;
   private static final int PAUSE_CHECKS = 20;
@@ -54,33 +52,25 @@ final class RequestHandler implements HttpHandler {
     }
   }
 
-  @Override
-  public void handle(HttpExchange exchange) throws IOException {
-    String method = exchange.getRequestMethod();
-    if (method.equals("POST")) {
-      requests.handle(exchange); // closes the exchange when it is done
-      return;
-    }
-    try (exchange) {
-      if (method.equals("HEAD")) {
-        answer(exchange).sendHead(exchange);
-      } else if (method.equals("GET")) {
-        answer(exchange).send(exchange);
-      } else {
-        exchange.getResponseHeaders().set("Allow", "GET, HEAD, POST");
-        new HttpAnswer(405, TEXT, "only GET, HEAD and POST are allowed\n").send(exchange);
+  void handle(Exchange exchange) {
+    switch (exchange.method()) {
+      case "POST" -> requests.handle(exchange);
+      case "GET", "HEAD" -> exchange.send(answer(exchange));
+      default -> {
+        exchange.setHeader("Allow", "GET, HEAD, POST");
+        exchange.send(new HttpAnswer(405, TEXT, "only GET, HEAD and POST are allowed\n"));
       }
     }
   }
 
-  private HttpAnswer answer(HttpExchange exchange) throws IOException {
-    String path = exchange.getRequestURI().getPath();
+  private HttpAnswer answer(Exchange exchange) {
+    String path = exchange.path();
     boolean isAllowed = access.isAllowed(exchange);
     if (path.equals("/live") || path.equals("/ready")) {
       return probe(path.substring(1), isAllowed);
     }
     if (!isAllowed) {
-      exchange.getResponseHeaders().set("WWW-Authenticate", "Basic realm=\"paxos\"");
+      exchange.setHeader("WWW-Authenticate", "Basic realm=\"paxos\"");
       return new HttpAnswer(401, TEXT, access.requirement(exchange) + "\n");
     }
     HttpAnswer file = files.get(path);
@@ -91,7 +81,7 @@ final class RequestHandler implements HttpHandler {
       case "/status" -> new HttpAnswer(200, HttpAnswer.JSON, report.json(status(exchange)));
       case "/status.txt" -> new HttpAnswer(200, TEXT, report.text(status(exchange)));
       case "/members" ->
-          HttpAnswer.wantsJson(exchange)
+          exchange.wantsJson()
               ? new HttpAnswer(200, HttpAnswer.JSON, report.membersJson(node.get()))
               : new HttpAnswer(200, TEXT, MembersText.of(node.get()));
       case "/metrics" ->
@@ -104,10 +94,10 @@ final class RequestHandler implements HttpHandler {
   }
 
   /** Returns the status, and says in a header whether the node is ready, as the content does. */
-  private NodeStatus status(HttpExchange exchange) {
+  private NodeStatus status(Exchange exchange) {
     NodeStatus status = node.get();
     String isReady = String.valueOf(status.health().isReady());
-    exchange.getResponseHeaders().set(OperationsServer.READY_HEADER, isReady);
+    exchange.setHeader(OperationsServer.READY_HEADER, isReady);
     return status;
   }
 

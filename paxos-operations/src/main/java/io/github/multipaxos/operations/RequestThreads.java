@@ -12,9 +12,9 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs requests on a few threads. A client that sends or reads too slowly is interrupted, which
- * closes its connection: after a time limit, and much earlier if other requests wait for a thread.
- * Slow clients therefore cannot keep a probe from its answer.
+ * Runs requests on a few threads. A request that blocks, for instance in the application's metrics,
+ * is interrupted: after a time limit, and much earlier if other requests wait for a thread. It
+ * therefore cannot keep a probe from its answer.
  */
 final class RequestThreads implements Executor, AutoCloseable {
 

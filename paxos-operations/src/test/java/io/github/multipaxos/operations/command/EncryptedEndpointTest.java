@@ -201,7 +201,7 @@ class EncryptedEndpointTest {
         OperationsServer.start(cluster.node(1), OperationsOptions.onPort(0).withTls(() -> context));
 
     assertThat(ask(issue("operator", authority), "members")).as(terminal.err()).isZero();
-    assertThat(clients.latest).isEqualTo("/127.0.0.1"); // a known name would precede the slash
+    assertThat(clients.latest).isEqualTo("127.0.0.1");
   }
 
   /** Accepts every client, and notes what the server knows of its address. */

@@ -1,0 +1,146 @@
+package io.github.multipaxos.operations;
+
+import io.netty.buffer.Unpooled;
+import io.netty.channel.ChannelFuture;
+import io.netty.handler.codec.DateFormatter;
+import io.netty.handler.codec.http.DefaultFullHttpResponse;
+import io.netty.handler.codec.http.DefaultHttpContent;
+import io.netty.handler.codec.http.DefaultHttpHeaders;
+import io.netty.handler.codec.http.DefaultHttpResponse;
+import io.netty.handler.codec.http.FullHttpResponse;
+import io.netty.handler.codec.http.HttpHeaders;
+import io.netty.handler.codec.http.HttpObject;
+import io.netty.handler.codec.http.HttpRequest;
+import io.netty.handler.codec.http.HttpResponseStatus;
+import io.netty.handler.codec.http.HttpVersion;
+import io.netty.handler.codec.http.LastHttpContent;
+import java.io.IOException;
+import java.io.InterruptedIOException;
+import java.net.URI;
+import java.time.Instant;
+import java.util.Date;
+import java.util.Optional;
+import javax.net.ssl.SSLSession;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A whole request, and the way to answer it. It ends with {@link #send}, {@link #endStream} or
+ * {@link #abort}. Used by one thread at a time.
+ */
+final class Exchange {
+
+  /** The page loads nothing from elsewhere, runs no other script and is in no frame. */
+  private static final String CONTENT_POLICY =
+      "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self';"
+          + " connect-src 'self'; base-uri 'none'; form-action 'none'; frame-ancestors 'none'";
+
+  private final HttpConnection connection;
+  private final HttpRequest request;
+  private final byte[] content;
+  private final Optional<SSLSession> session;
+  private final HttpHeaders answerHeaders = new DefaultHttpHeaders();
+
+  Exchange(
+      HttpConnection connection,
+      HttpRequest request,
+      byte[] content,
+      Optional<SSLSession> session,
+      boolean isLast) {
+    this.connection = connection;
+    this.request = request;
+    this.content = content;
+    this.session = session;
+    if (isLast || !request.protocolVersion().isKeepAliveDefault()) {
+      setHeader("Connection", isLast ? "close" : "keep-alive");
+    }
+  }
+
+  String method() {
+    return request.method().name();
+  }
+
+  String path() {
+    return URI.create(request.uri()).getPath();
+  }
+
+  /** Returns the first header of the request with this name; null if there is none. */
+  @Nullable String header(String name) {
+    return request.headers().get(name);
+  }
+
+  byte[] content() {
+    return content;
+  }
+
+  /** Returns the session of TLS; empty if the connection is not encrypted. */
+  Optional<SSLSession> session() {
+    return session;
+  }
+
+  /** Returns whether a program asks for JSON instead of text. */
+  boolean wantsJson() {
+    return HttpAnswer.JSON.equals(header("Accept"));
+  }
+
+  /** Sets a header of the answer. */
+  void setHeader(String name, String value) {
+    answerHeaders.set(name, value);
+  }
+
+  /** Answers, to {@code HEAD} without the content. Never blocks, so a node's thread may call it. */
+  void send(HttpAnswer answer) {
+    FullHttpResponse response =
+        new DefaultFullHttpResponse(
+            HttpVersion.HTTP_1_1,
+            HttpResponseStatus.valueOf(answer.code()),
+            method().equals("HEAD")
+                ? Unpooled.EMPTY_BUFFER
+                : Unpooled.wrappedBuffer(answer.body()));
+    response.headers().set(headers(answer.type(), answer.body().length));
+    connection.finish(response);
+  }
+
+  /** Begins an answer whose content is too large for the memory. Blocks like {@link #stream}. */
+  void beginStream(String type, long length) throws IOException {
+    write(
+        new DefaultHttpResponse(
+            HttpVersion.HTTP_1_1, HttpResponseStatus.OK, headers(type, length)));
+  }
+
+  /** Sends the first bytes of an array. Blocks until the socket takes them, or an interrupt. */
+  void stream(byte[] bytes, int count) throws IOException {
+    write(new DefaultHttpContent(Unpooled.copiedBuffer(bytes, 0, count)));
+  }
+
+  void endStream() {
+    connection.finish(LastHttpContent.EMPTY_LAST_CONTENT);
+  }
+
+  /** Closes the connection, so that the client notices a missing or incomplete answer. */
+  void abort() {
+    HttpConnection.abort(connection.channel());
+  }
+
+  private void write(HttpObject part) throws IOException {
+    try {
+      ChannelFuture written = connection.channel().writeAndFlush(part).await();
+      if (!written.isSuccess()) {
+        throw new IOException("the client has gone", written.cause());
+      }
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new InterruptedIOException("the client is too slow, or the server is closing");
+    }
+  }
+
+  private HttpHeaders headers(String type, long length) {
+    return answerHeaders
+        .set("Date", DateFormatter.format(Date.from(Instant.now())))
+        .set("Content-Type", type)
+        .set("Content-Length", length)
+        .set("Content-Security-Policy", CONTENT_POLICY)
+        .set("X-Content-Type-Options", "nosniff")
+        .set("Referrer-Policy", "no-referrer")
+        .set("Cache-Control", "no-store");
+  }
+}

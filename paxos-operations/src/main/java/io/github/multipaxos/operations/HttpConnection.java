@@ -1,0 +1,275 @@
+package io.github.multipaxos.operations;
+
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.ByteBufUtil;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.netty.channel.SimpleChannelInboundHandler;
+import io.netty.channel.socket.ChannelInputShutdownEvent;
+import io.netty.handler.codec.TooLongFrameException;
+import io.netty.handler.codec.http.DefaultFullHttpResponse;
+import io.netty.handler.codec.http.DefaultHttpRequest;
+import io.netty.handler.codec.http.HttpContent;
+import io.netty.handler.codec.http.HttpMethod;
+import io.netty.handler.codec.http.HttpObject;
+import io.netty.handler.codec.http.HttpRequest;
+import io.netty.handler.codec.http.HttpResponseEncoder;
+import io.netty.handler.codec.http.HttpResponseStatus;
+import io.netty.handler.codec.http.HttpUtil;
+import io.netty.handler.codec.http.HttpVersion;
+import io.netty.handler.codec.http.LastHttpContent;
+import io.netty.handler.ssl.SslHandler;
+import java.io.ByteArrayOutputStream;
+import java.net.URI;
+import java.net.URISyntaxException;
+import java.util.ArrayDeque;
+import java.util.List;
+import java.util.Optional;
+import java.util.Queue;
+import java.util.concurrent.Executor;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.function.Consumer;
+import javax.net.ssl.SSLSession;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Collects the requests of one connection, and has them answered one after the other. A handler
+ * sees only whole requests. Used on the event loop.
+ */
+final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
+
+  /** The most that may arrive between two answers: a request, its framing and a TLS handshake. */
+  private static final int MAX_RECEIVED = 3 * RequestDecoder.MAX_BYTES;
+
+  private static final int MAX_PIPELINED = 16;
+
+  // The refusals quote nothing, because a request may hold a password.
+  private static final String MALFORMED = "the request is malformed; send HTTP/1.1\n";
+  private static final String TOO_LARGE =
+      "the request is larger than 128 KiB, or has more than 200 headers\n";
+
+  private final Channel channel;
+  private final WaitingClients idle;
+  private final WaitingClients slow;
+  private final Executor threads;
+  private final Consumer<Exchange> handler;
+  private final Queue<Runnable> unanswered = new ArrayDeque<>(); // the first is being answered
+  private ByteArrayOutputStream content = new ByteArrayOutputStream();
+  private @Nullable HttpRequest head;
+  private int headBytes;
+  private int received;
+  private boolean isEnding;
+
+  HttpConnection(
+      Channel channel,
+      WaitingClients idle,
+      WaitingClients slow,
+      Executor threads,
+      Consumer<Exchange> handler) {
+    this.channel = channel;
+    this.idle = idle;
+    this.slow = slow;
+    this.threads = threads;
+    this.handler = handler;
+  }
+
+  /** Adds the handlers of HTTP, around that of TLS if the channel has one. */
+  void install() {
+    channel.pipeline().addFirst(new Arrivals());
+    channel.pipeline().addLast(new RequestDecoder(), new HttpResponseEncoder(), this);
+    idle.add(channel);
+  }
+
+  /** Closes a connection past its TLS handler, which would wait for the client. Thread-safe. */
+  static void abort(Channel channel) {
+    ChannelHandlerContext first = channel.pipeline().firstContext();
+    if (first != null && channel.isOpen()) {
+      var unused = first.close();
+    }
+  }
+
+  /** Sees the bytes as they arrive, before they are decrypted. */
+  private final class Arrivals extends ChannelInboundHandlerAdapter {
+    @Override
+    public void channelRead(ChannelHandlerContext context, Object message) {
+      ByteBuf bytes = (ByteBuf) message;
+      received += bytes.readableBytes();
+      if (received > MAX_RECEIVED) {
+        bytes.release();
+        abort(channel);
+        return;
+      }
+      if (unanswered.isEmpty()) {
+        idle.remove(channel);
+        slow.add(channel);
+      }
+      context.fireChannelRead(bytes);
+    }
+
+    /** Delays the end of the input during a handshake: Netty would drop a request that it holds. */
+    @Override
+    public void userEventTriggered(ChannelHandlerContext context, Object event) {
+      SslHandler tls = channel.pipeline().get(SslHandler.class);
+      if (tls == null || tls.handshakeFuture().isDone()) {
+        context.fireUserEventTriggered(event);
+      } else {
+        Runnable pass = () -> context.fireUserEventTriggered(event);
+        var unused = tls.handshakeFuture().addListener(done -> context.executor().execute(pass));
+      }
+    }
+  }
+
+  @Override
+  protected void channelRead0(ChannelHandlerContext context, HttpObject part) {
+    if (isEnding || !channel.isOpen()) {
+      return;
+    }
+    if (part.decoderResult().isFailure()) {
+      refuse(part.decoderResult().cause() instanceof TooLongFrameException ? TOO_LARGE : MALFORMED);
+    } else if (part instanceof HttpRequest request) {
+      begin(request);
+    } else if (head != null) {
+      add(head, (HttpContent) part);
+    }
+  }
+
+  private void begin(HttpRequest request) {
+    head = request;
+    headBytes = request.uri().length();
+    request.headers().forEach(it -> headBytes += it.getKey().length() + it.getValue().length());
+    if (!isUnderstood(request)) {
+      refuse(MALFORMED);
+    } else if (HttpUtil.getContentLength(request, 0L) > RequestDecoder.MAX_BYTES - headBytes) {
+      refuse(TOO_LARGE);
+    } else if (HttpUtil.is100ContinueExpected(request) && unanswered.isEmpty()) {
+      var unused =
+          channel.writeAndFlush(
+              new DefaultFullHttpResponse(HttpVersion.HTTP_1_1, HttpResponseStatus.CONTINUE));
+    }
+  }
+
+  private static boolean isUnderstood(HttpRequest request) {
+    List<String> encodings = request.headers().getAll("Transfer-Encoding");
+    try {
+      return request.protocolVersion().text().startsWith("HTTP/1.")
+          && encodings.stream().allMatch("chunked"::equalsIgnoreCase)
+          && !new URI(request.uri()).isOpaque();
+    } catch (URISyntaxException e) {
+      return false;
+    }
+  }
+
+  private void add(HttpRequest request, HttpContent part) {
+    content.writeBytes(ByteBufUtil.getBytes(part.content()));
+    if (headBytes + content.size() > RequestDecoder.MAX_BYTES) {
+      refuse(TOO_LARGE);
+    } else if (part instanceof LastHttpContent) {
+      Optional<SSLSession> session =
+          Optional.ofNullable(channel.pipeline().get(SslHandler.class))
+              .map(tls -> tls.engine().getSession());
+      isEnding =
+          !HttpUtil.isKeepAlive(request)
+              || session.isPresent() // so that each request meets the present authorities
+              || HttpUtil.isTransferEncodingChunked(request) // a proxy may see another end
+              || unanswered.size() >= MAX_PIPELINED;
+      Exchange exchange = new Exchange(this, request, content.toByteArray(), session, isEnding);
+      head = null;
+      content = new ByteArrayOutputStream();
+      enqueue(() -> dispatch(exchange));
+    }
+  }
+
+  private void refuse(String sentence) {
+    isEnding = true;
+    HttpRequest any = new DefaultHttpRequest(HttpVersion.HTTP_1_1, HttpMethod.GET, "/");
+    Exchange exchange = new Exchange(this, any, new byte[0], Optional.empty(), true);
+    enqueue(() -> exchange.send(new HttpAnswer(400, HttpAnswer.TEXT, sentence)));
+  }
+
+  private void enqueue(Runnable answer) {
+    unanswered.add(answer);
+    if (unanswered.size() == 1) {
+      slow.remove(channel);
+      answer.run();
+    }
+  }
+
+  private void dispatch(Exchange exchange) {
+    try {
+      threads.execute(() -> handle(exchange));
+    } catch (RejectedExecutionException e) {
+      abort(channel); // the server is closing, or too many requests wait
+    }
+  }
+
+  private void handle(Exchange exchange) {
+    try {
+      handler.accept(exchange);
+    } catch (RuntimeException e) {
+      abort(channel); // the client sees that it gets no answer
+    } catch (Error e) {
+      abort(channel);
+      throw e;
+    }
+  }
+
+  Channel channel() {
+    return channel;
+  }
+
+  /** Writes the end of an answer, and then turns to the next request. Thread-safe. */
+  void finish(LastHttpContent end) {
+    try {
+      channel.eventLoop().execute(() -> write(end));
+    } catch (RejectedExecutionException e) {
+      end.release(); // the server has closed all connections
+    }
+  }
+
+  private void write(LastHttpContent end) {
+    var written = channel.writeAndFlush(end);
+    if (!written.isDone()) {
+      slow.add(channel);
+    }
+    var unused = written.addListener(done -> next(done.isSuccess()));
+  }
+
+  private void next(boolean wasWritten) {
+    slow.remove(channel);
+    unanswered.remove();
+    received = 0;
+    if (!wasWritten) {
+      abort(channel);
+    } else if (!unanswered.isEmpty()) {
+      unanswered.element().run();
+    } else if (isEnding) {
+      var unused = channel.close();
+    } else {
+      (head == null ? idle : slow).add(channel);
+    }
+  }
+
+  /** A client may end its half of the connection, and still wait for the answer. */
+  @Override
+  public void userEventTriggered(ChannelHandlerContext context, Object event) {
+    if (event instanceof ChannelInputShutdownEvent) {
+      isEnding = true;
+      if (unanswered.isEmpty()) {
+        abort(channel);
+      }
+    }
+  }
+
+  @Override
+  public void channelInactive(ChannelHandlerContext context) {
+    idle.remove(channel);
+    slow.remove(channel);
+  }
+
+  /** Logs nothing: anybody who reaches the port can cause a reset or a failed handshake. */
+  @Override
+  public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
+    abort(channel);
+  }
+}

@@ -1,0 +1,104 @@
+package io.github.multipaxos.operations;
+
+import io.netty.bootstrap.ServerBootstrap;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelFuture;
+import io.netty.channel.ChannelInitializer;
+import io.netty.channel.ChannelOption;
+import io.netty.channel.EventLoopGroup;
+import io.netty.channel.socket.nio.NioServerSocketChannel;
+import io.netty.util.concurrent.FastThreadLocalThread;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.Executor;
+import java.util.concurrent.ThreadFactory;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import javax.net.ssl.SSLContext;
+
+/**
+ * Serves HTTP/1, with or without TLS. One event loop moves the bytes of all connections, so a slow
+ * client holds no thread. Whatever can block runs on other threads.
+ *
+ * <p>It never looks up the name of a client, as the JDK's {@code HttpsServer} does: without a name
+ * server, all probes would fail and all nodes be restarted.
+ */
+final class HttpListener implements AutoCloseable {
+
+  static final int MAX_IDLE = 200;
+  static final int MAX_SLOW = 80;
+
+  private static final int BACKLOG = 64;
+  private static final long CLOSE_SECONDS = 5;
+
+  private final EventLoopGroup loop = newLoop();
+  private final Channel socket;
+  private volatile Consumer<Exchange> handler = Exchange::abort;
+
+  /**
+   * Binds the address.
+   *
+   * @param tls is asked for the context of each connection
+   * @param limit the time in which a client must send its request, and again take the answer
+   * @param threads run the handler, {@code tls} and the expensive steps of handshakes
+   */
+  HttpListener(
+      InetSocketAddress address,
+      Optional<Supplier<SSLContext>> tls,
+      Duration limit,
+      Executor threads)
+      throws IOException {
+    // A connection without TLS is used again, and should outlast the pause between two scrapes.
+    WaitingClients idle = new WaitingClients(MAX_IDLE, limit.multipliedBy(tls.isEmpty() ? 3 : 1));
+    WaitingClients slow = new WaitingClients(MAX_SLOW, limit);
+    ChannelFuture bound =
+        new ServerBootstrap()
+            .group(loop)
+            .channel(NioServerSocketChannel.class)
+            .option(ChannelOption.SO_BACKLOG, BACKLOG)
+            .option(ChannelOption.AUTO_READ, false)
+            .childOption(ChannelOption.ALLOW_HALF_CLOSURE, true)
+            .childHandler(
+                new ChannelInitializer<>() {
+                  @Override
+                  protected void initChannel(Channel channel) {
+                    tls.ifPresent(it -> channel.pipeline().addLast(new TlsStart(it, threads)));
+                    new HttpConnection(channel, idle, slow, threads, handler).install();
+                  }
+                })
+            .bind(address)
+            .awaitUninterruptibly();
+    socket = bound.channel();
+    if (!bound.isSuccess()) {
+      close();
+      throw new IOException(bound.cause().getMessage(), bound.cause());
+    }
+  }
+
+  /** The thread is no daemon, unless its creator is: a program runs as long as it serves. */
+  @SuppressWarnings("deprecation") // Netty 4.1 lacks the replacement
+  private static EventLoopGroup newLoop() {
+    ThreadFactory thread = task -> new FastThreadLocalThread(task, "paxos-operations-io");
+    return new io.netty.channel.nio.NioEventLoopGroup(1, thread);
+  }
+
+  InetSocketAddress address() {
+    return (InetSocketAddress) socket.localAddress();
+  }
+
+  /** Begins to accept connections. The handler ends each exchange, at once or later. */
+  void start(Consumer<Exchange> handler) {
+    this.handler = handler;
+    socket.config().setAutoRead(true);
+  }
+
+  /** Stops listening and closes all connections. */
+  @Override
+  public void close() {
+    loop.shutdownGracefully(0, CLOSE_SECONDS, TimeUnit.SECONDS)
+        .awaitUninterruptibly(CLOSE_SECONDS, TimeUnit.SECONDS);
+  }
+}
