@@ -3,6 +3,7 @@ package io.github.multipaxos.rocksdb;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.github.multipaxos.DiskState;
+import io.github.multipaxos.log.DirectoryLock;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.InputStream;
@@ -44,6 +45,7 @@ public final class RocksStore implements DiskState, Closeable {
   private static final byte[] MARK = {(byte) 0xFF};
 
   private static final String DATABASE = "rocksdb";
+  private static final String LOCK = "store.lock";
 
   /** The file that names the manifest. Without it, a directory is no database. */
   private static final String CURRENT = "CURRENT";
@@ -251,10 +253,28 @@ public final class RocksStore implements DiskState, Closeable {
     }
   }
 
+  /** Takes the right to erase the directory. RocksDB releases its own lock during a restore. */
   private void lockDirectory() throws IOException {
     requireNotClosed();
     if (lock == null) {
-      lock = DirectoryLock.acquire(home, DATABASE);
+      Files.createDirectories(home);
+      refuseForeignFiles();
+      lock = DirectoryLock.acquire(home, LOCK);
+    }
+  }
+
+  private void refuseForeignFiles() throws IOException {
+    List<String> own = Files.exists(home.resolve(LOCK)) ? List.of(LOCK, DATABASE) : List.of();
+    for (Path entry : filesIn(home).stream().sorted().toList()) {
+      String name = entry.getFileName().toString();
+      if (!own.contains(name) && !name.equals("lost+found")) {
+        throw new IOException(
+            home
+                + " contains "
+                + name
+                + ", which is not part of a store; a restore erases the store, so give it a"
+                + " directory of its own");
+      }
     }
   }
 

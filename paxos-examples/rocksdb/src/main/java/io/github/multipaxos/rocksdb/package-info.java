@@ -1,6 +1,6 @@
 /**
- * A replicated state machine that keeps its state in RocksDB. Copy {@code RocksStore} and {@code
- * DirectoryLock}, and write your own {@code RocksMachine}.
+ * A replicated state machine that keeps its state in RocksDB. Copy {@code RocksStore}, and write
+ * your own {@code RocksMachine}.
  *
  * <pre>{@code
  * try (var store = new RocksStore(data.resolve("store"));

@@ -210,10 +210,10 @@ class RocksStoreTest {
     slot(first, 1);
     RocksStore second = store("a");
 
-    assertThatIOException().isThrownBy(second::open).withMessageContaining("is in use");
+    assertThatIOException().isThrownBy(second::open).withMessageContaining("is already open");
     assertThatIOException()
         .isThrownBy(() -> second.restoreFrom(emptyDirectory()))
-        .withMessageContaining("is in use");
+        .withMessageContaining("is already open");
 
     first.close();
     assertThat(second.open()).contains(bytes(1));

@@ -2,6 +2,7 @@ package io.github.multipaxos.log.file;
 
 import static java.nio.file.StandardOpenOption.READ;
 
+import io.github.multipaxos.log.DirectoryLock;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
@@ -18,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 /** A directory on disk. */
 public final class DiskDirectory implements StorageDirectory {
 
-  static final boolean WINDOWS = System.getProperty("os.name", "").startsWith("Windows");
+  public static final boolean WINDOWS = System.getProperty("os.name", "").startsWith("Windows");
 
   private final Path directory;
 

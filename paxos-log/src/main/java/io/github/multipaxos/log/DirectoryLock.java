@@ -1,9 +1,10 @@
-package io.github.multipaxos.log.file;
+package io.github.multipaxos.log;
 
 import static java.nio.file.StandardOpenOption.CREATE;
 import static java.nio.file.StandardOpenOption.READ;
 import static java.nio.file.StandardOpenOption.WRITE;
 
+import io.github.multipaxos.log.file.DiskDirectory;
 import java.io.Closeable;
 import java.io.IOException;
 import java.lang.ref.Reference;
@@ -17,16 +18,18 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The exclusive use of a directory, held as a lock on one of its files.
- *
- * <p>On POSIX systems a file lock belongs to the whole process, and closing any channel of the file
- * releases it. A second attempt in this process must therefore be refused before it opens the file.
- * A static table cannot do that, because each class loader has its own. The JVM has one table of
- * file locks for all of them, and identifies files by inode, whatever the path. So the holder first
- * takes a lock on the directory itself, the <em>claim</em>, whose only purpose is the entry in that
- * table. The claim is shared, and keeps no other process out.
+ * The exclusive use of a directory, held as a lock on one of its files. It keeps out other
+ * processes, and other holders in this process, also those of another class loader. A {@link
+ * FileLog} locks its directory this way, and a store of the application can lock its own.
  */
-final class DirectoryLock implements Closeable {
+public final class DirectoryLock implements Closeable {
+
+  // On POSIX systems a file lock belongs to the whole process, and closing any channel of the file
+  // releases it. A second attempt in this process must therefore be refused before it opens the
+  // file. A static table cannot do that, because each class loader has its own. The JVM has one
+  // table of file locks for all of them, and identifies files by inode, whatever the path. So the
+  // holder first takes a lock on the directory itself, the "claim", whose only purpose is the entry
+  // in that table. The claim is shared, and keeps no other process out.
 
   /**
    * The channels that found their file locked by code in this JVM that takes no claim, such as an
@@ -45,11 +48,12 @@ final class DirectoryLock implements Closeable {
   }
 
   /**
-   * Locks the file {@code name} of a directory, and creates it if it is missing.
+   * Locks the file {@code name} of a directory, and creates the file if it is missing. Does not
+   * wait. All who use the directory must pass the same name.
    *
-   * @throws IOException if this or another process holds the lock
+   * @throws IOException if this or another process holds the lock, or the directory does not exist
    */
-  static synchronized DirectoryLock acquire(Path directory, String name) throws IOException {
+  public static synchronized DirectoryLock acquire(Path directory, String name) throws IOException {
     FileChannel claim = DiskDirectory.WINDOWS ? null : claim(directory);
     try {
       return new DirectoryLock(claim, lock(directory, directory.resolve(name)));
@@ -124,13 +128,13 @@ final class DirectoryLock implements Closeable {
 
   private static IOException openInThisProcess(Path directory) {
     return new IOException(
-        directory + " is already open in this process; close the other log first");
+        directory + " is already open in this process; close the log or store that uses it first");
   }
 
-  /** Releases the claim last, so that the next holder opens the file after this one closed it. */
+  /** Releases the lock, and leaves its file. Does nothing the second time. */
   @Override
   public void close() throws IOException {
-    try (claim) {
+    try (claim) { // last, so that the next holder opens the file after this one closed it
       file.close();
     }
   }
