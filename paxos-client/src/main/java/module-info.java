@@ -7,7 +7,6 @@ module io.github.multipaxos.client {
   requires io.netty.buffer;
   requires io.netty.codec;
   requires io.netty.common;
-  requires io.netty.transport.classes.epoll;
   requires org.slf4j;
   requires static org.jspecify;
 
