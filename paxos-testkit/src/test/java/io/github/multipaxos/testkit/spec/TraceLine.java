@@ -1,24 +1,23 @@
 package io.github.multipaxos.testkit.spec;
 
+import com.fasterxml.jackson.core.JsonFactory;
+import com.fasterxml.jackson.core.JsonGenerator;
+import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.core.JsonToken;
 import io.github.multipaxos.model.NodeId;
+import java.io.IOException;
+import java.io.StringWriter;
+import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
-/**
- * One event of a trace, as a line of JSON. Its fields are numbers, words, or lists of words. A word
- * contains no quotes and no backslashes, so no JSON library is needed.
- */
+/** One event of a trace, as a line of JSON. Its fields are numbers, words, or lists of words. */
 final class TraceLine {
 
-  private static final Pattern LINE = Pattern.compile("\\{(\"\\w+\":[^{}]*)\\}");
-  private static final Pattern FIELD =
-      Pattern.compile("\"(\\w+)\":(?:\"([^\"\\\\]*)\"|(\\d+)|\\[([^\\]]*)\\])(?:,|$)");
-  private static final Pattern WORD = Pattern.compile("\"([^\"\\\\]*)\"");
+  private static final JsonFactory JSON = new JsonFactory();
 
   private final Map<String, Object> fields = new LinkedHashMap<>();
 
@@ -71,42 +70,48 @@ final class TraceLine {
 
   /** Parses a line. Returns nothing if it is not an event. */
   static Optional<TraceLine> parse(String text) {
-    Matcher line = LINE.matcher(text.strip());
-    if (!line.matches()) {
+    TraceLine line = new TraceLine();
+    try (JsonParser json = JSON.createParser(text)) {
+      json.nextToken();
+      for (String name = json.nextFieldName(); name != null; name = json.nextFieldName()) {
+        json.nextToken();
+        line.fields.put(name, value(json));
+      }
+      return json.nextToken() == null && line.has("event") ? Optional.of(line) : Optional.empty();
+    } catch (IOException e) {
       return Optional.empty();
     }
-    TraceLine parsed = new TraceLine();
-    Matcher field = FIELD.matcher(line.group(1));
-    int at = 0;
-    while (field.lookingAt()) {
-      parsed.fields.put(field.group(1), value(field));
-      at = field.end();
-      field.region(at, line.group(1).length());
-    }
-    boolean isWhole = at == line.group(1).length() && parsed.has("event");
-    return isWhole ? Optional.of(parsed) : Optional.empty();
   }
 
-  private static Object value(Matcher field) {
-    if (field.group(2) != null) {
-      return field.group(2);
+  private static Object value(JsonParser json) throws IOException {
+    if (!json.isExpectedStartArrayToken()) {
+      return json.hasToken(JsonToken.VALUE_STRING) ? json.getText() : json.getLongValue();
     }
-    return field.group(3) != null
-        ? Long.valueOf(field.group(3))
-        : WORD.matcher(field.group(4)).results().map(word -> word.group(1)).toList();
+    List<String> words = new ArrayList<>();
+    while (json.nextToken() == JsonToken.VALUE_STRING) {
+      words.add(json.getText());
+    }
+    return words;
   }
 
   @Override
   public String toString() {
-    List<String> parts = new ArrayList<>();
-    fields.forEach((name, value) -> parts.add("\"" + name + "\":" + json(value)));
-    return "{" + String.join(",", parts) + "}";
-  }
-
-  private static String json(Object value) {
-    if (value instanceof List<?> words) {
-      return "[" + String.join(",", words.stream().map(TraceLine::json).toList()) + "]";
+    StringWriter text = new StringWriter();
+    try (JsonGenerator json = JSON.createGenerator(text)) {
+      json.writeStartObject();
+      for (String name : fields.keySet()) {
+        json.writeFieldName(name);
+        if (fields.get(name) instanceof List<?> words) {
+          json.writeArray(words.toArray(new String[0]), 0, words.size());
+        } else if (fields.get(name) instanceof Number number) {
+          json.writeNumber(number.longValue());
+        } else {
+          json.writeString(fields.get(name).toString());
+        }
+      }
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
     }
-    return value instanceof Number ? value.toString() : "\"" + value + "\"";
+    return text.toString();
   }
 }
