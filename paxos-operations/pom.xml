@@ -131,6 +131,11 @@
                   <artifactId>netty-codec-http</artifactId>
                   <version>${netty.oldest}</version>
                 </dependency>
+                <dependency>
+                  <groupId>io.netty</groupId>
+                  <artifactId>netty-transport-classes-epoll</artifactId>
+                  <version>${netty.oldest}</version>
+                </dependency>
               </additionalClasspathDependencies>
             </configuration>
           </execution>
