@@ -3,6 +3,7 @@ package io.github.multipaxos;
 import io.github.multipaxos.text.Settings;
 import io.github.multipaxos.text.Values;
 import java.time.Duration;
+import java.util.Locale;
 
 /**
  * The configuration of one node. Immutable; all values are validated when it is built. {@link
@@ -80,23 +81,27 @@ public record PaxosConfig(
 
   /** Validates each setting, and checks that the settings are consistent with each other. */
   public PaxosConfig {
-    require(!tick.isNegative() && !tick.isZero(), "tick must be positive, was " + tick);
+    require(!tick.isNegative() && !tick.isZero(), "tick must be positive, was " + text(tick));
     require(
         heartbeat.compareTo(tick) >= 0,
-        "heartbeat must be at least one tick of " + tick + ", was " + heartbeat);
+        "heartbeat must be at least one tick of " + text(tick) + ", was " + text(heartbeat));
     require(
         electionTimeout.compareTo(heartbeat.multipliedBy(3)) >= 0,
         "electionTimeout must be at least three heartbeats of "
-            + heartbeat
+            + text(heartbeat)
             + ", was "
-            + electionTimeout);
+            + text(electionTimeout));
     require(
         retransmit.compareTo(tick) >= 0,
-        "retransmit must be at least one tick of " + tick + ", was " + retransmit);
+        "retransmit must be at least one tick of " + text(tick) + ", was " + text(retransmit));
     require(
         operationTimeout.compareTo(tick) >= 0,
-        "operationTimeout must be at least one tick of " + tick + ", was " + operationTimeout);
-    require(!closeTimeout.isNegative(), "closeTimeout must not be negative, was " + closeTimeout);
+        "operationTimeout must be at least one tick of "
+            + text(tick)
+            + ", was "
+            + text(operationTimeout));
+    require(
+        !closeTimeout.isNegative(), "closeTimeout must not be negative, was " + text(closeTimeout));
     require(windowSlots >= 1, "windowSlots must be at least 1, was " + windowSlots);
     require(
         batchBytes >= 1 && batchBytes <= COMMAND_BYTES_LIMIT,
@@ -124,15 +129,16 @@ public record PaxosConfig(
             || (leaseDuration.compareTo(heartbeat.multipliedBy(3)) >= 0
                 && leaseDuration.compareTo(electionTimeout) <= 0),
         "leaseDuration must be zero (leases disabled), or at least three heartbeats of "
-            + heartbeat
+            + text(heartbeat)
             + " and at most the electionTimeout of "
-            + electionTimeout
+            + text(electionTimeout)
             + ", was "
-            + leaseDuration);
+            + text(leaseDuration));
     require(
         clockDrift >= 0 && clockDrift <= DRIFT_LIMIT,
         "clockDrift must be 0 to " + DRIFT_LIMIT + ", was " + clockDrift);
-    require(!upgradeDelay.isNegative(), "upgradeDelay must not be negative, was " + upgradeDelay);
+    require(
+        !upgradeDelay.isNegative(), "upgradeDelay must not be negative, was " + text(upgradeDelay));
   }
 
   /**
@@ -182,6 +188,11 @@ public record PaxosConfig(
         leaseDuration,
         clockDrift,
         defaults().upgradeDelay());
+  }
+
+  /** Returns a duration as a setting is written, such as {@code 0.02s}. */
+  private static String text(Duration time) {
+    return time.toString().substring(2).toLowerCase(Locale.ROOT);
   }
 
   private static void require(boolean holds, String message) {

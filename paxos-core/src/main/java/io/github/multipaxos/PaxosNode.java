@@ -329,6 +329,7 @@ public final class PaxosNode<C, R> implements AutoCloseable {
     private @Nullable DiskState diskState;
     private boolean isJoining;
     private boolean isExisting;
+    private boolean mayFound = true;
     private boolean hasSettings;
     private @Nullable NodeId self;
     private @Nullable Members members;
@@ -428,8 +429,8 @@ public final class PaxosNode<C, R> implements AutoCloseable {
 
     /**
      * Applies the settings {@code id}, {@code cluster}, {@code members}, {@code join}, {@code
-     * join-as} and {@code existing}, and {@linkplain PaxosConfig#with those of the configuration}.
-     * What they leave out stays as it is.
+     * join-as}, {@code existing} and {@code bootstrap}, and {@linkplain PaxosConfig#with those of
+     * the configuration}. What they leave out stays as it is.
      *
      * @throws IllegalArgumentException if a value is invalid
      */
@@ -439,6 +440,7 @@ public final class PaxosNode<C, R> implements AutoCloseable {
       cluster = settings.get("cluster", ClusterId::new).orElse(cluster);
       isJoining = settings.get("join", Values::bool).orElse(isJoining);
       isExisting = settings.get("existing", Values::bool).orElse(isExisting);
+      mayFound = settings.get("bootstrap", Values::bool).orElse(mayFound);
       config = config.with(settings);
       Optional<Members> listed = settings.get("members", Members::parse);
       listed.ifPresent(this::members);
@@ -448,6 +450,9 @@ public final class PaxosNode<C, R> implements AutoCloseable {
               address -> {
                 if (self == null || listed.isPresent()) {
                   throw new IllegalArgumentException("set id too, and leave out members");
+                }
+                if (settings.has("join") && !isJoining) {
+                  throw new IllegalArgumentException("contradicts join=false; remove one of them");
                 }
                 return joinsAs(self.value(), address);
               })
@@ -537,7 +542,8 @@ public final class PaxosNode<C, R> implements AutoCloseable {
                   time)
               .with(new Attachments<>(wakeUps, feeds, diskState));
       return new PaxosNode<>(
-          ThreadedNode.start(isExisting ? settings.existing() : settings),
+          ThreadedNode.start(
+              isExisting || !(mayFound || isJoining) ? settings.existing() : settings),
           config.operationTimeout());
     }
   }

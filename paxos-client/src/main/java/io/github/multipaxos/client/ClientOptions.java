@@ -1,5 +1,7 @@
 package io.github.multipaxos.client;
 
+import io.github.multipaxos.text.Settings;
+import io.github.multipaxos.text.Values;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.concurrent.Executor;
@@ -48,6 +50,22 @@ public final class ClientOptions {
   public static ClientOptions defaults() {
     return new ClientOptions(
         Duration.ofSeconds(10), Duration.ofSeconds(45), Duration.ofSeconds(5), CALLBACKS);
+  }
+
+  /**
+   * Returns a copy in which the settings {@code client.ttl}, {@code client.grace} and {@code
+   * client.timeout} replace the present ones.
+   *
+   * @throws IllegalArgumentException if a value is invalid
+   */
+  public ClientOptions with(Settings settings) {
+    return new ClientOptions(
+        settings.get("client.ttl", it -> withTtl(Values.duration(it)).ttl).orElse(ttl),
+        settings.get("client.grace", it -> withGrace(Values.duration(it)).grace).orElse(grace),
+        settings
+            .get("client.timeout", it -> withTimeout(Values.duration(it)).timeout)
+            .orElse(timeout),
+        executor);
   }
 
   /**

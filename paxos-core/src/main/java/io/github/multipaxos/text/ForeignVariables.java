@@ -22,9 +22,14 @@ final class ForeignVariables {
           """,
           Pattern.COMMENTS);
 
-  /** Those of {@code paxos lock} and the coordination server. A key of that name is a mistake. */
-  private static final Pattern OF_PROGRAMS =
-      Pattern.compile("PAXOS_(LOCK_TOKEN|LOCK_NAME|SERVERS|PASSWORD|BOOTSTRAP)");
+  /** What is meant for a node although it resembles no key: a group of keys, or a server's flag. */
+  private static final Pattern MEANT =
+      Pattern.compile(
+          "(TLS|STATUS|SERVE|SESSIONS)_.*|PORT|BIND|WITNESS|SNAPSHOT_EVERY|SEGMENT_SIZE|LEASE"
+              + "|MAX_CLIENTS|ADVERTISE|CLIENT_TLS_.*");
+
+  /** The likeness to a key from which a name counts as a misspelling of it. */
+  private static final double MISSPELT = 0.8;
 
   private ForeignVariables() {}
 
@@ -37,7 +42,20 @@ final class ForeignVariables {
   static boolean contains(String name, String value, boolean hasPrefix) {
     String variable = hasPrefix ? name : "PAXOS_" + name.replace('.', '_').toUpperCase(Locale.ROOT);
     return variable.equals("PAXOS_ENDPOINT")
-        || OF_PROGRAMS.matcher(name).matches()
+        || name.matches("PAXOS_LOCK_(TOKEN|NAME)")
         || SERVICE_LINK.matcher(variable + "=" + value).matches();
+  }
+
+  /**
+   * Returns whether an unknown name is that of a variable of another program, as {@code PAXOS_HOME}
+   * is. Nobody controls the whole environment, so only what looks like a setting is refused there.
+   *
+   * @param rest the name without its prefix
+   */
+  static boolean isUnrelated(String name, String rest, SettingKeys keys) {
+    return name.matches("[A-Z0-9_]+")
+        && !name.equals(rest)
+        && !MEANT.matcher(rest).matches()
+        && keys.likeness(rest) < MISSPELT;
   }
 }

@@ -78,7 +78,8 @@ public final class Secret {
    * if the variable is not set either.
    *
    * @param environment the variables, usually {@link System#getenv()}
-   * @throws IOException if the source cannot be read or decoded
+   * @throws IOException if the source cannot be read or decoded, or if the variable has a
+   *     placeholder such as <code>${NAME}</code>. A file is taken as it is
    */
   public static Optional<Secret> from(
       @Nullable Path file, String variable, Map<String, String> environment) throws IOException {
@@ -88,6 +89,10 @@ public final class Secret {
     String text = environment.get(variable);
     if (text == null) {
       return Optional.empty();
+    }
+    Optional<String> refusal = Placeholders.refusal(variable, text, true);
+    if (refusal.isPresent()) {
+      throw new IOException(refusal.get());
     }
     return Optional.of(of(text.indexOf(UNDECODABLE) < 0 ? text : undecoded(variable)));
   }

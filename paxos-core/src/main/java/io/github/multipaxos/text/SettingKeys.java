@@ -3,6 +3,9 @@ package io.github.multipaxos.text;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * The keys of all modules. They are listed in one place so that a misspelt key is refused at once,
@@ -13,7 +16,7 @@ final class SettingKeys {
   static final List<String> ALL =
       List.of(
           """
-          id cluster members join join-as existing
+          id cluster members join join-as existing bootstrap
 
           tick heartbeat election-timeout retransmit operation-timeout close-timeout window-slots
           window-bytes batch-bytes max-command-bytes max-pending-operations max-pending-bytes
@@ -28,23 +31,76 @@ final class SettingKeys {
           tls.key-store tls.key-store-password tls.key-store-password-file
 
           status.listen status.password status.password-file status.changes status.tls
+
+          sessions.max-bytes sessions.max-result-bytes sessions.max-in-flight-commands
+          sessions.max-ttl
+
+          serve.listen serve.addresses serve.password serve.password-file serve.certificates
+          serve.trusted-network serve.tls.cert-file serve.tls.key-file serve.tls.ca-cert-file
+          serve.tls.key-store serve.tls.key-store-password serve.tls.key-store-password-file
+          serve.max-connections serve.max-request-bytes serve.max-requests-per-second
+          serve.max-requests-in-flight serve.max-requests-in-flight-per-connection
+          serve.max-bytes-in-flight serve.max-bytes-in-flight-per-connection
+          serve.max-watches serve.max-watches-per-connection
+          serve.handshake-timeout serve.idle-timeout
+
+          servers client.ttl client.grace client.timeout client.user client.password
+          client.password-file password password-file
           """
               .split("\\s+"));
 
-  private SettingKeys() {}
+  /** The key of one element of a list: the list, and an index or an id. */
+  private static final Pattern ELEMENT =
+      Pattern.compile("(?i)(members|servers|serve[._]addresses)[._\\[]+([0-9]+)[\\]_]?");
 
-  /** Returns the key that the name spells. */
-  static Optional<String> find(String name) {
+  private final List<String> keys;
+
+  SettingKeys(List<String> ofProgram) {
+    this.keys = Stream.concat(ALL.stream(), ofProgram.stream()).toList();
+  }
+
+  boolean contains(String key) {
+    return keys.contains(key);
+  }
+
+  /**
+   * Returns the key that the name spells, or {@code key[N]} for an element of a list. A limit of
+   * the client port needs no {@code serve.}, because messages name it without.
+   */
+  Optional<String> find(String name) {
+    Matcher element = ELEMENT.matcher(name);
+    if (element.matches()) {
+      return find(element.group(1)).map(list -> list + "[" + element.group(2) + "]");
+    }
     String letters = Values.letters(name);
-    return ALL.stream().filter(key -> Values.letters(key).equals(letters)).findFirst();
+    return keys.stream()
+        .filter(
+            key ->
+                Values.letters(key).equals(letters)
+                    || Values.letters(key.replace("serve.max", "max")).equals(letters))
+        .findFirst();
+  }
+
+  /** Returns the key of the list that has an element, or else the key itself. */
+  static String whole(String key) {
+    return key.replaceFirst("\\[.*", "");
+  }
+
+  /** Returns what the keys have in common that give one setting in different ways. */
+  static String family(String key) {
+    return whole(key).replace("password-file", "password").replace("join-as", "members");
   }
 
   /** Returns the key that is most like the name. */
-  static String nearest(String name) {
-    String letters = Values.letters(name);
-    return ALL.stream()
-        .max(Comparator.comparingDouble(key -> likeness(letters, Values.letters(key))))
+  String nearest(String name) {
+    return keys.stream()
+        .max(Comparator.comparingDouble(key -> likeness(Values.letters(name), Values.letters(key))))
         .orElseThrow();
+  }
+
+  /** Returns how much the name is like the nearest key, from 0 to 1. */
+  double likeness(String name) {
+    return likeness(Values.letters(name), Values.letters(nearest(name)));
   }
 
   /** Returns the share of the letters that both have in the same order. */

@@ -7,11 +7,15 @@ import java.nio.file.Path;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Properties;
 import java.util.StringJoiner;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -31,7 +35,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>{@code election-timeout}, {@code electionTimeout} and {@code ELECTION_TIMEOUT} are the same
  * key. {@link Values} describes the values. No message shows the value of a secret or of an unknown
- * key.
+ * key. A value with a placeholder that nobody has replaced, such as <code>${NAME}</code> or {@code
+ * $(NAME)}, is refused.
  */
 public final class Settings {
 
@@ -40,26 +45,47 @@ public final class Settings {
 
   private static final Pattern QUOTED = Pattern.compile("([\"'])(.*)\\1", Pattern.DOTALL);
 
-  /** What follows the prefix in the key of one member: an index in a list, or an id. */
-  private static final Pattern MEMBER = Pattern.compile("(?i)members[._\\[]+([0-9]+)[\\]_]?");
-
-  /** Begins the key under which one member is kept. */
-  private static final String MEMBER_KEY = "members.";
-
   private final Map<String, Given> byKey = new TreeMap<>();
-  private final Pattern ownKey;
+  private final SettingKeys keys;
+  private final UnaryOperator<String> names;
+
+  /** A password file may be a pipe, which can be read only once. */
+  private final Map<String, Optional<Secret>> secrets = new ConcurrentHashMap<>();
 
   /** A value, and its key as the user has spelt it. */
   private record Given(String name, String text) {}
 
-  private Settings(String prefix) {
+  private Settings(SettingKeys keys, UnaryOperator<String> names) {
+    this.keys = keys;
+    this.names = names;
+  }
+
+  private Settings copy() {
+    Settings copy = new Settings(keys, names);
+    copy.byKey.putAll(byKey);
+    return copy;
+  }
+
+  /** Returns the pattern of the names with a prefix. Its group is the rest. */
+  private static Pattern beginningWith(String prefix) {
     String letters =
         Values.letters(prefix)
             .chars()
             .mapToObj(letter -> Pattern.quote(Character.toString(letter)))
             .collect(Collectors.joining("[-_.]*"));
     String wordEnd = letters.isEmpty() ? "" : "(?:[-_.]+|(?<=[a-z0-9])(?=[A-Z]))";
-    this.ownKey = Pattern.compile("(?i:" + letters + ")" + wordEnd + "(.*)", Pattern.DOTALL);
+    return Pattern.compile("(?i:" + letters + ")" + wordEnd + "(.*)", Pattern.DOTALL);
+  }
+
+  /**
+   * Returns empty settings, to which a program adds its input {@link #with(Map, String) with} maps
+   * or flags.
+   *
+   * @param ownKeys the keys that the program has beside {@link #keys}
+   * @param names returns what messages call a key that is not given, such as its flag
+   */
+  public static Settings forProgram(List<String> ownKeys, UnaryOperator<String> names) {
+    return new Settings(new SettingKeys(ownKeys), names);
   }
 
   /** Returns the settings in a map that contains nothing else; see {@link #of(Map, String)}. */
@@ -69,25 +95,60 @@ public final class Settings {
 
   /**
    * Returns the settings whose keys begin with a prefix, and ignores other keys. It also ignores
-   * the variables that Kubernetes sets for a Service, and those of the command {@code paxos}, such
-   * as {@code PAXOS_ENDPOINT}. Members may have a key each: {@code members[0]} with {@code
+   * the variables that Kubernetes sets for a Service, and variables that resemble no setting, such
+   * as {@code PAXOS_HOME}. Members may have a key each: {@code members[0]} with {@code
    * id=host:port}, or {@code members.1} with {@code host:port}.
    *
    * @param values a map or {@link Properties}. Values count as their text; a collection counts as a
    *     list with commas, and the keys of a nested map continue the outer key, as in YAML
    * @param prefix such as {@code paxos}, for {@code paxos.id} or {@code PAXOS_ID}; may be empty
-   * @throws IllegalArgumentException if a key is unknown, has no value, or has two
+   * @throws IllegalArgumentException if a key is unknown, or has no value, a placeholder or two
+   *     values
    */
   public static Settings of(Map<?, ?> values, String prefix) {
-    Settings settings = new Settings(prefix);
-    values.forEach((name, value) -> settings.add(String.valueOf(name), value));
+    return forProgram(List.of(), key -> key).with(values, prefix);
+  }
+
+  /** Returns a copy with the settings of a map too; see {@link #of(Map, String)}. */
+  public Settings with(Map<?, ?> values, String prefix) {
+    Pattern own = beginningWith(prefix);
+    Settings settings = copy();
+    values.forEach((name, value) -> settings.add(own, String.valueOf(name), value, true));
     if (values instanceof Properties properties) {
       for (String name : properties.stringPropertyNames()) {
-        if (settings.keyOf(name).filter(settings.byKey::containsKey).isEmpty()) {
-          settings.add(name, properties.getProperty(name)); // one of its defaults
+        Matcher rest = own.matcher(name);
+        if (!rest.matches()
+            || keys.find(rest.group(1)).filter(settings.byKey::containsKey).isEmpty()) {
+          settings.add(own, name, properties.getProperty(name), true); // one of its defaults
         }
       }
     }
+    return settings;
+  }
+
+  /**
+   * Returns a copy with one more setting.
+   *
+   * @param name what messages call it, such as the flag that has given it
+   * @param key a key in any spelling, without a prefix
+   * @throws IllegalArgumentException as {@link #of(Map, String)} does
+   */
+  public Settings with(String name, String key, String text) {
+    Settings settings = copy();
+    settings.put(keys.find(key).orElseThrow(() -> unknown(key, key)), new Given(name, text));
+    return settings;
+  }
+
+  /** Returns a copy that takes from {@code fallback} what these settings leave out. */
+  public Settings or(Settings fallback) {
+    List<String> taken = byKey.keySet().stream().map(SettingKeys::family).toList();
+    Settings settings = copy();
+    fallback.byKey.forEach(
+        (key, given) -> {
+          if (!taken.contains(SettingKeys.family(key))) {
+            settings.byKey.put(key, given);
+          }
+        });
     return settings;
   }
 
@@ -97,12 +158,13 @@ public final class Settings {
    * @throws IOException if the file cannot be read
    */
   public static Settings read(Path file, String prefix) throws IOException {
-    Settings settings = new Settings(prefix);
+    Settings settings = of(Map.of());
+    Pattern own = beginningWith(prefix);
     try {
       new Properties() {
         @Override
         public synchronized @Nullable Object put(Object name, Object value) {
-          settings.add(name.toString(), value); // also sees a key that is repeated
+          settings.add(own, name.toString(), value, false); // also sees a key that is repeated
           return null;
         }
       }.load(new StringReader(TextFile.read(file)));
@@ -117,21 +179,10 @@ public final class Settings {
     return SettingKeys.ALL;
   }
 
-  private Optional<String> keyOf(String name) {
-    Matcher own = ownKey.matcher(name);
-    if (!own.matches()) {
-      return Optional.empty();
-    }
-    Matcher member = MEMBER.matcher(own.group(1));
-    return member.matches()
-        ? Optional.of(MEMBER_KEY + member.group(1))
-        : SettingKeys.find(own.group(1));
-  }
-
-  private void add(String spelt, @Nullable Object value) {
+  private void add(Pattern prefix, String spelt, @Nullable Object value, boolean mayBeVariable) {
     String name = MARK.matcher(spelt).replaceFirst("").strip();
     if (value instanceof Map<?, ?> nested) {
-      nested.forEach((inner, it) -> add(name + "." + inner, it));
+      nested.forEach((inner, it) -> add(prefix, name + "." + inner, it, mayBeVariable));
       return;
     }
     String text = text(value);
@@ -140,24 +191,58 @@ public final class Settings {
       throw new IllegalArgumentException(
           "member " + name + " is on a line of its own; end the line before it with a backslash");
     }
-    Matcher own = ownKey.matcher(name);
+    Matcher own = prefix.matcher(name);
     if (!own.matches() || name.isEmpty() || name.startsWith("#")) {
       return;
     }
     if (ForeignVariables.contains(name, text, own.start(1) > 0)) {
       return;
     }
-    String key = keyOf(name).orElseThrow(() -> unknown(name, own.start(1), text));
-    if (text.isBlank()) {
-      throw new IllegalArgumentException(name + " has no value; give it one, or leave it out");
+    Optional<String> key = keys.find(own.group(1));
+    if (key.isPresent()) {
+      if ((value instanceof Boolean || value instanceof Double) && isText(key.get())) {
+        throw new IllegalArgumentException(
+            name + " is text, but was read as a number or a switch; put it in quotes");
+      }
+      put(key.get(), new Given(name, text));
+    } else if (own.start(1) == 0 && text.isEmpty()) { // could be a password on the next line
+      throw new IllegalArgumentException(
+          "a key is unknown and has no value; write each setting as key=value on one line");
+    } else if (!mayBeVariable || !ForeignVariables.isUnrelated(name, own.group(1), keys)) {
+      throw unknown(name, own.group(1));
     }
-    Given other = byKey.put(key, new Given(name, text));
-    if (other != null && !other.text().equals(text)) {
-      throw twoValues(other.name(), name);
+  }
+
+  /**
+   * Returns whether every character of a setting counts, so that YAML must not read it as a number.
+   *
+   * @param key in any spelling
+   */
+  public static boolean isText(String key) {
+    return Values.letters(key).matches(".*(password|file|store|bundle|user|cluster|data)");
+  }
+
+  private void put(String key, Given given) {
+    // A program without clients may inherit PAXOS_PASSWORD, so that is checked when it is read.
+    if (!key.equals("password")) {
+      if (given.text().isBlank()) {
+        throw new IllegalArgumentException(
+            given.name() + " has no value; give it one, or leave it out");
+      }
+      Optional<String> refusal =
+          Placeholders.refusal(given.name(), given.text(), key.endsWith("password"));
+      if (refusal.isPresent()) {
+        throw new IllegalArgumentException(refusal.get());
+      }
     }
-    Given list = byKey.get("members");
-    if (list != null && !memberKeys().isEmpty()) {
-      throw twoValues(list.name(), memberKeys().get(0).getValue().name());
+    Given other = byKey.put(key, given);
+    if (other != null && !other.text().equals(given.text())) {
+      throw twoValues(other.name(), given.name());
+    }
+    Given list = byKey.get(SettingKeys.whole(key));
+    List<String> elements = elementsOf(SettingKeys.whole(key));
+    if (list != null && !elements.isEmpty()) {
+      throw twoValues(list.name(), Objects.requireNonNull(byKey.get(elements.get(0))).name());
     }
   }
 
@@ -166,24 +251,25 @@ public final class Settings {
         one + " and " + other + " give one setting two values; remove one of them");
   }
 
-  private List<Map.Entry<String, Given>> memberKeys() {
-    return byKey.entrySet().stream().filter(it -> it.getKey().startsWith(MEMBER_KEY)).toList();
+  private List<String> elementsOf(String list) {
+    return byKey.keySet().stream().filter(it -> it.startsWith(list + "[")).toList();
   }
 
   /**
-   * Joins the members that have a key each. Only the value tells an index from an id, because
-   * Spring writes both with brackets, and binds both with a dot.
+   * Joins the elements that have a key each. Only the value tells an index from the id of a member,
+   * because Spring writes both with brackets, and binds both with a dot.
    */
-  private Given joinedMembers() {
-    StringJoiner names = new StringJoiner(", ");
+  private Given joined(String list) {
+    StringJoiner spelt = new StringJoiner(", ");
     StringJoiner lines = new StringJoiner("\n");
-    for (Map.Entry<String, Given> member : memberKeys()) {
-      String text = bare(member.getValue().text());
-      String number = member.getKey().substring(MEMBER_KEY.length());
-      names.add(member.getValue().name());
-      lines.add(text.contains("=") ? text : number + "=" + text);
+    for (String key : elementsOf(list)) {
+      Given element = Objects.requireNonNull(byKey.get(key));
+      String text = bare(element.text());
+      spelt.add(element.name());
+      boolean isWhole = list.equals("servers") || text.contains("=");
+      lines.add(isWhole ? text : key.replaceAll("[^0-9]", "") + "=" + text);
     }
-    return new Given(names.toString(), lines.toString());
+    return new Given(spelt.toString(), lines.toString());
   }
 
   private static String bare(String value) {
@@ -201,14 +287,45 @@ public final class Settings {
         : value == null ? "" : value.toString();
   }
 
-  private static IllegalArgumentException unknown(String name, int start, String text) {
-    if (start == 0 && text.isEmpty()) { // could be a password that has slipped to the next line
-      return new IllegalArgumentException(
-          "a key is unknown and has no value; write each setting as key=value on one line");
-    }
-    String nearest = SettingKeys.nearest(name.substring(start));
+  private IllegalArgumentException unknown(String name, String rest) {
     return new IllegalArgumentException(
-        "unknown setting " + Values.quoted(name) + "; the nearest known key is '" + nearest + "'");
+        "unknown setting %s; the nearest known key is '%s'"
+            .formatted(Values.quoted(name), keys.nearest(rest)));
+  }
+
+  /** Returns the keys that are given, in alphabetical order. */
+  public List<String> givenKeys() {
+    return byKey.keySet().stream().map(SettingKeys::whole).distinct().toList();
+  }
+
+  /** Returns whether a key, or one that begins with this text and a dot, is given. */
+  public boolean has(String keyOrGroup) {
+    return givenKeys().stream().anyMatch(key -> (key + ".").startsWith(keyOrGroup + "."));
+  }
+
+  /** Returns what a message should call a key: as the user has spelt it, or would. */
+  public String nameOf(String key) {
+    return keys.contains(key) && has(key)
+        ? given(key).map(Given::name).orElse(key)
+        : names.apply(key);
+  }
+
+  /**
+   * Refuses the settings that would have no effect.
+   *
+   * @param reason follows the name in the message, such as {@code "needs servers"}
+   * @throws IllegalArgumentException if a key that is given passes the test
+   */
+  public void refuse(Predicate<String> isWithoutEffect, String reason) {
+    Optional<String> key = givenKeys().stream().filter(isWithoutEffect).findFirst();
+    if (key.isPresent()) {
+      throw new IllegalArgumentException(nameOf(key.get()) + " " + reason);
+    }
+  }
+
+  /** Returns whether a switch is given and on. */
+  public boolean isOn(String key) {
+    return get(key, Values::bool).orElse(false);
   }
 
   /**
@@ -246,7 +363,13 @@ public final class Settings {
       throw new IllegalArgumentException(
           "the path has lost a backslash; in a properties file, write / or \\\\");
     }
-    if (text.isEmpty() || text.startsWith("~") || text.contains(" #") || text.contains("${")) {
+    if (text.matches("(?is)(file|classpath\\*?|optional|configtree):.*|[a-z][a-z0-9+]+://.*")) {
+      // Reading the URL would hide a directory that an earlier start has made of this text.
+      throw new IllegalArgumentException(
+          "expected a path such as /volume, not a URL; if a directory of this very name holds data,"
+              + " move it, or begin the path with ./");
+    }
+    if (text.matches("(?s)|~.*|\\$[A-Z].*|%\\w+%.*|.* #.*")) {
       throw new IllegalArgumentException(
           "write the path in full, without ~, variables or a comment after it");
     }
@@ -261,38 +384,47 @@ public final class Settings {
 
   /**
    * Returns a password, which is given under its key, or in the file that the key with the suffix
-   * {@code -file} names. Quotes and spaces belong to it.
+   * {@code -file} names. Quotes and spaces belong to it, and so does all that a file's line has.
    *
    * @param key such as {@code status.password}
-   * @throws IllegalArgumentException if both keys are given, or the password cannot be read
+   * @throws IllegalArgumentException if both keys are given, or if the password cannot be read or,
+   *     except for that of a key store, is empty
    */
   public Optional<Secret> secret(String key) {
+    return secrets.computeIfAbsent(key, this::readSecret);
+  }
+
+  private Optional<Secret> readSecret(String key) {
     Optional<Given> text = given(key);
     String fileKey = key + "-file";
     Optional<Path> file = path(fileKey);
     if (text.isPresent() && file.isPresent()) {
       throw new IllegalArgumentException(
-          key + " and " + fileKey + " are both given; remove one of them");
+          nameOf(key) + " and " + nameOf(fileKey) + " are both given; remove one of them");
     }
     // The name may be that of a variable which the JDK could not decode.
-    Given source = text.orElse(new Given(fileKey, ""));
+    String name = nameOf(text.isPresent() ? key : fileKey);
     try {
-      return Secret.from(
-          file.orElse(null),
-          source.name(),
-          text.isPresent() ? Map.of(source.name(), source.text()) : Map.of());
+      Optional<Secret> secret =
+          Secret.from(
+              file.orElse(null), name, text.map(it -> Map.of(name, it.text())).orElse(Map.of()));
+      if (!key.contains("key-store") && secret.filter(it -> it.reveal().isBlank()).isPresent()) {
+        throw new IllegalArgumentException(
+            name + ": the password is empty; give one, which in a file is the first line");
+      }
+      return secret;
     } catch (IOException e) {
-      throw new IllegalArgumentException(source.name() + ": " + e.getMessage(), e);
+      throw new IllegalArgumentException((file.isPresent() ? name + ": " : "") + e.getMessage(), e);
     }
   }
 
   private Optional<Given> given(String key) {
-    if (!SettingKeys.ALL.contains(key)) {
+    if (!keys.contains(key)) {
       throw new IllegalArgumentException(key + " is not one of Settings.keys()");
     }
-    return key.equals("members") && !memberKeys().isEmpty()
-        ? Optional.of(joinedMembers())
-        : Optional.ofNullable(byKey.get(key));
+    return elementsOf(key).isEmpty()
+        ? Optional.ofNullable(byKey.get(key))
+        : Optional.of(joined(key));
   }
 
   /** Returns the keys that are given, without their values. */

@@ -133,6 +133,8 @@ class SettingsTest {
           p.service.host=10.0.0.1      | unknown setting
           p.endpoint=a:1               | unknown setting
           p.data=C:\\data              | p.data: the path has lost a backslash
+          p.data=file:/volume          | not a URL
+          p.data=$HOME/data            | write the path in full
           p.data=~/data                | write the path in full
           p.data=/data # the volume    | write the path in full
           """)
@@ -181,5 +183,54 @@ class SettingsTest {
         .hasMessageContaining("both given");
     assertThatThrownBy(() -> Settings.of(Map.of(key + "-file", "hunter2")).secret(key))
         .hasMessage("status.password-file: the password file does not exist; check its path");
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {"${UNSET}", "hunter2${UNSET}x", "hunter2$(UNSET)", "$UN_SET", "${A:hunter2"})
+  void refusesAPlaceholderInEverySetting(String text) {
+    for (String key : Settings.keys()) {
+      for (Object value : List.of(text, List.of(text))) {
+        assertThatIllegalArgumentException()
+            .isThrownBy(() -> Settings.of(Map.of(key, value)).secret("password"))
+            .withMessageContainingAll(key, "unresolved placeholder")
+            .withMessageNotContaining("hunter2");
+      }
+    }
+  }
+
+  @Test
+  void takesAPasswordFileAsItIsUnlessItIsEmpty() throws IOException {
+    Path file = Files.writeString(scratch.resolve("password"), "a${b}$(c)\n");
+    Map<String, Path> values = Map.of("serve.password-file", file);
+
+    assertThat(Settings.of(values).secret("serve.password").map(Secret::reveal))
+        .contains("a${b}$(c)");
+    assertThat(Settings.of(Map.of("password", "$a$1(b)")).secret("password")).isPresent();
+    Files.writeString(file, " \nsecond line");
+    assertThatIllegalArgumentException()
+        .isThrownBy(() -> Settings.of(values).secret("serve.password"))
+        .withMessageContaining("the password is empty");
+  }
+
+  @Test
+  void ignoresAnUnrelatedVariableButNoMisspeltOne() {
+    for (String name : List.of("HOME", "VERSION", "OPTS", "JAVA_OPTS", "DATA_DIR", "LOG_LEVEL")) {
+      assertThat(Settings.of(Map.of("PAXOS_" + name, "${X}"), "paxos").givenKeys()).isEmpty();
+    }
+    for (String name : List.of("ELECTON_TIMEOUT", "BOOSTRAP", "SERVE_SECRET", "WITNESS")) {
+      assertThatIllegalArgumentException()
+          .isThrownBy(() -> Settings.of(Map.of("PAXOS_" + name, "1"), "paxos"))
+          .withMessageContaining("unknown setting");
+    }
+  }
+
+  @Test
+  void aFallbackGivesOnlyWhatIsLeftOutInEveryForm() {
+    Settings first = Settings.of(Map.of("members.1", "a:1", "password-file", "f"));
+    Settings second = Settings.of(Map.of("members", "2=b:1", "password", "p", "maxWatches", "9"));
+
+    assertThat(first.or(second))
+        .hasToString("Settings[members[1], password-file, serve.max-watches]");
   }
 }

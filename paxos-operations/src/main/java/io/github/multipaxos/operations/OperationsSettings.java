@@ -3,11 +3,10 @@ package io.github.multipaxos.operations;
 import io.github.multipaxos.text.Secret;
 import io.github.multipaxos.text.Settings;
 import io.github.multipaxos.text.Values;
-import io.github.multipaxos.transport.netty.NettyOptions;
-import io.github.multipaxos.transport.netty.Tls;
 import io.github.multipaxos.transport.netty.tls.KeyFiles;
 import io.github.multipaxos.transport.netty.tls.RotatingContext;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -27,24 +26,57 @@ public final class OperationsSettings {
    * @throws IllegalArgumentException if a value is invalid
    */
   public static Optional<OperationsOptions> from(Settings settings) throws IOException {
+    boolean usesFiles = settings.has("status.listen") && settings.isOn("status.tls");
+    return from(settings, usesFiles ? Optional.of(Certificates.of(settings)) : Optional.empty());
+  }
+
+  /**
+   * Like {@link #from(Settings)}, with the context that {@code status.tls} turns on.
+   *
+   * @throws IllegalArgumentException if a value is invalid
+   */
+  public static Optional<OperationsOptions> from(
+      Settings settings, Optional<Supplier<SSLContext>> ofMembers) {
     Optional<InetSocketAddress> listen = settings.get("status.listen", OperationsSettings::address);
-    boolean allowsChanges = settings.get("status.changes", Values::bool).orElse(false);
-    boolean isEncrypted = settings.get("status.tls", Values::bool).orElse(false);
     if (listen.isEmpty()) {
-      if (allowsChanges || isEncrypted) {
-        throw new IllegalArgumentException(
-            "status.changes and status.tls require status.listen, such as 127.0.0.1:8081");
-      }
+      settings.refuse(
+          key -> key.matches("status\\.(changes|tls)") && settings.isOn(key),
+          "needs " + settings.nameOf("status.listen") + ", which opens the status page");
       return Optional.empty();
+    }
+    Optional<Supplier<SSLContext>> tls =
+        settings.isOn("status.tls")
+            ? Optional.of(ofMembers.orElseThrow(() -> withoutCertificate(settings)))
+            : Optional.empty();
+    Optional<Secret> password = settings.secret("status.password");
+    String name = settings.nameOf("status.password");
+    InetAddress host = listen.get().getAddress();
+    if (password.isEmpty() && tls.isEmpty() && host != null && !host.isLoopbackAddress()) {
+      throw new IllegalArgumentException(
+          "the status page needs a password to listen on %s, which other machines can reach; set %s, or listen on 127.0.0.1"
+              .formatted(listen.get().getHostString(), name));
+    }
+    if (password
+        .filter(it -> it.revealSource().length() < OperationsOptions.MIN_PASSWORD)
+        .isPresent()) {
+      settings.refuse(
+          key -> key.startsWith("status.password"),
+          "must have at least " + OperationsOptions.MIN_PASSWORD + " characters");
     }
     return Optional.of(
         new OperationsOptions(
             listen.get(),
-            settings.secret("status.password").map(Secret::revealSource),
+            password.map(Secret::revealSource),
             settings.path("data"),
             Optional.empty(),
-            allowsChanges,
-            isEncrypted ? Optional.of(Certificates.of(settings)) : Optional.empty()));
+            settings.isOn("status.changes"),
+            tls));
+  }
+
+  private static IllegalArgumentException withoutCertificate(Settings settings) {
+    return new IllegalArgumentException(
+        "%s requires the certificate of this node; set %s and the other key files"
+            .formatted(settings.nameOf("status.tls"), settings.nameOf("tls.cert-file")));
   }
 
   private static InetSocketAddress address(String text) {
@@ -59,14 +91,8 @@ public final class OperationsSettings {
   private static final class Certificates {
 
     static Supplier<SSLContext> of(Settings settings) throws IOException {
-      Optional<KeyFiles> files =
-          NettyOptions.defaults().with(settings).tls().flatMap(Tls::keyFiles);
-      if (files.isEmpty()) {
-        throw new IllegalArgumentException(
-            "status.tls requires tls.ca-cert-file, and tls.key-store or tls.cert-file and"
-                + " tls.key-file");
-      }
-      return RotatingContext.of(files.get());
+      return RotatingContext.of(
+          KeyFiles.from(settings, "tls").orElseThrow(() -> withoutCertificate(settings)));
     }
   }
 }

@@ -13,6 +13,8 @@ import io.github.multipaxos.client.PaxosClient;
 import io.github.multipaxos.client.Service;
 import io.github.multipaxos.client.member.Endpoint;
 import io.github.multipaxos.coordination.Coordination;
+import io.github.multipaxos.log.FileLog;
+import io.github.multipaxos.spi.DurableLog;
 import io.github.multipaxos.spring.shedlock.PaxosLockProvider;
 import io.github.multipaxos.transport.netty.Loopback;
 import io.netty.pkitesting.CertificateBuilder;
@@ -282,10 +284,27 @@ class AutoConfigurationTest {
           paxos.client.ttl=1ms         | paxos.client.ttl: ttl must be
           paxos.ssl-bundle=absent      | there is no SSL bundle 'absent'
           paxos.serve.listen=127.0.0.1 | needs a host and a port
+          paxos.status.password=${NO}  | paxos.status.password has an unresolved placeholder
+          PAXOS_BOOTSTRAP=false        | told to use an existing data directory
+          paxos.sessions.max-ttl=0     | maxTtlMillis must be
           paxos.status.changes=true    | needs paxos.status.listen
           """)
   void namesABadProperty(String property, String message) {
-    member(property).run(it -> assertThat(it).getFailure().hasMessageContaining(message));
+    member(property).run(it -> assertThat(it).getFailure().hasStackTraceContaining(message));
+  }
+
+  @Test
+  void aNodeThatJoinsStartsAlthoughItMayFoundNoCluster() {
+    member("PAXOS_BOOTSTRAP=false", "paxos.join=true")
+        .withUserConfiguration(PlainMachine.class)
+        .run(it -> assertThat(it).hasSingleBean(PaxosNode.class));
+  }
+
+  @Test
+  void refusesASettingOfAPartThatABeanReplaces() {
+    member()
+        .withBean(DurableLog.class, () -> FileLog.in(data))
+        .run(it -> assertThat(it).getFailure().hasMessageContaining("segment-bytes has no effect"));
   }
 
   @Test

@@ -6,6 +6,7 @@ import io.github.multipaxos.client.wire.Protocol;
 import io.github.multipaxos.model.Members;
 import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.text.Secret;
+import io.github.multipaxos.text.Settings;
 import io.github.multipaxos.transport.netty.tls.KeyFiles;
 import io.github.multipaxos.transport.netty.tls.RotatingContext;
 import java.io.IOException;
@@ -44,6 +45,16 @@ public final class ClientServer implements AutoCloseable {
   /** Returns a builder for a server of a member. */
   public static <C> Builder<C> builder(Endpoint<C, ?, ?> endpoint) {
     return new Builder<>(Objects.requireNonNull(endpoint, "endpoint"));
+  }
+
+  /**
+   * Checks what {@link Builder#settings} would, so that a mistake shows before the member starts.
+   *
+   * @throws IOException if a key file cannot be read or used
+   * @throws IllegalArgumentException if a value is invalid
+   */
+  public static void check(Settings settings) throws IOException {
+    new Builder<>(null).settings(settings).checkSizes();
   }
 
   /** Returns the address on which the server listens. */
@@ -105,7 +116,7 @@ public final class ClientServer implements AutoCloseable {
 
     private static final int DEFAULT_PORT = 7101;
 
-    private final Endpoint<C, ?, ?> endpoint;
+    private final @Nullable Endpoint<C, ?, ?> endpoint; // null while settings are only checked
     private final Map<String, Secret> passwords = new HashMap<>();
     private Map<NodeId, Address> addresses = Map.of();
     private Authorizer<? super C> authorizer = Authorizer.allowingAll();
@@ -126,8 +137,34 @@ public final class ClientServer implements AutoCloseable {
     private Duration handshake = Duration.ofSeconds(10);
     private Duration idle = Duration.ofSeconds(30);
 
-    private Builder(Endpoint<C, ?, ?> endpoint) {
+    private Builder(@Nullable Endpoint<C, ?, ?> endpoint) {
       this.endpoint = endpoint;
+    }
+
+    /**
+     * Applies the settings {@code serve.*} and {@code password}. What they leave out stays as it
+     * is, but a limit for each connection does not stay above a total that they set.
+     *
+     * @throws IOException if a key file cannot be read or used
+     */
+    public Builder<C> settings(Settings settings) throws IOException {
+      new PortSettings(settings).applyTo(this);
+      return this;
+    }
+
+    Limits limits() {
+      return new Limits(
+          connections,
+          payloadBytes,
+          requestsEach,
+          requests,
+          bytesEach,
+          bytes,
+          perSecond,
+          watchesEach,
+          watches,
+          handshake,
+          idle);
     }
 
     /** Sets the port; the default is 7101, and 0 leaves the choice to the system. */
@@ -300,30 +337,32 @@ public final class ClientServer implements AutoCloseable {
      *     without {@link #onTrustedNetwork}, or if options contradict each other
      */
     public ClientServer start() throws IOException {
-      check("maxRequestBytes, which must fit in maxBytesInFlight,", payloadBytes, 1, bytesEach);
+      checkSizes();
       if (acceptsCertificates && tls == null) {
         throw new IllegalArgumentException("acceptCertificates() needs TLS; call tls(…) too");
       }
       InetSocketAddress wanted = listenAddress();
-      Limits limits =
-          new Limits(
-              connections,
-              payloadBytes,
-              requestsEach,
-              requests,
-              bytesEach,
-              bytes,
-              perSecond,
-              watchesEach,
-              watches,
-              handshake,
-              idle);
+      Limits limits = limits();
       Load load = new Load(limits);
       Logins logins =
           new Logins(passwords, tls != null && (acceptsCertificates || passwords.isEmpty()));
       Acceptor<C, ?, ?> acceptor =
-          new Acceptor<>(new Gate<>(endpoint, authorizer), limits, load, logins, tls, addresses);
+          new Acceptor<>(
+              new Gate<>(Objects.requireNonNull(endpoint), authorizer),
+              limits,
+              load,
+              logins,
+              tls,
+              addresses);
       return new ClientServer(acceptor, load, acceptor.listen(wanted));
+    }
+
+    private void checkSizes() {
+      check(
+          "maxRequestBytes, which must fit in maxBytesInFlightPerConnection,",
+          payloadBytes,
+          1,
+          bytesEach);
     }
 
     private InetSocketAddress listenAddress() throws IOException {

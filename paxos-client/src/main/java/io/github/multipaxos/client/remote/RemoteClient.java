@@ -10,6 +10,8 @@ import io.github.multipaxos.client.proto.Wire;
 import io.github.multipaxos.client.wire.Address;
 import io.github.multipaxos.client.wire.Protocol;
 import io.github.multipaxos.text.Secret;
+import io.github.multipaxos.text.Settings;
+import io.github.multipaxos.text.Values;
 import io.github.multipaxos.transport.netty.tls.ClientContexts;
 import io.github.multipaxos.transport.netty.tls.KeyFiles;
 import io.github.multipaxos.transport.netty.tls.RotatingContext;
@@ -17,6 +19,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -80,6 +83,29 @@ public final class RemoteClient {
               .distinct()
               .toList();
       return this;
+    }
+
+    /**
+     * Applies the settings {@code servers}, {@code client.*}, {@code password}, {@code tls.*} and
+     * {@code trusted-network}. What they leave out stays as it is.
+     *
+     * @throws IOException if a key file cannot be read or used
+     * @throws IllegalArgumentException if a value is invalid
+     */
+    public Builder<C, R, E> settings(Settings settings) throws IOException {
+      var unused = settings.get("servers", this::seeds);
+      options = options.with(settings);
+      isTrusted = settings.get("trusted-network", Values::bool).orElse(isTrusted);
+      ClientContexts.from(settings).ifPresent(this::tls);
+      Optional<Secret> secret =
+          settings.secret("client.password").or(() -> settings.secret("password"));
+      if (secret.isEmpty()) {
+        settings.refuse(
+            "client.user"::equals, "needs " + settings.nameOf("client.password") + " too");
+        return this;
+      }
+      return password(
+          settings.get("client.user", it -> it).orElse(Protocol.DEFAULT_USER), secret.get());
     }
 
     /** Sets the options; the default is {@link ClientOptions#defaults}. */

@@ -2,11 +2,13 @@ package io.github.multipaxos.operations.command;
 
 import io.github.multipaxos.log.tool.FileCommands;
 import io.github.multipaxos.log.tool.FileCommands.Failure;
-import io.github.multipaxos.text.Secret;
+import io.github.multipaxos.text.Settings;
 import io.github.multipaxos.transport.netty.tls.ClientContexts;
-import io.github.multipaxos.transport.netty.tls.KeyFiles;
 import java.io.IOException;
-import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
@@ -26,7 +28,7 @@ final class CertificateOptions {
               + " Requires --tls-key-file and --tls-ca-cert-file. Default: the environment variable"
               + " PAXOS_TLS_CERT_FILE, and for the other two PAXOS_TLS_KEY_FILE and"
               + " PAXOS_TLS_CA_CERT_FILE.")
-  private @Nullable Path certificate;
+  private @Nullable String certificate;
 
   @Option(
       names = "--tls-key-file",
@@ -34,7 +36,7 @@ final class CertificateOptions {
       paramLabel = "FILE",
       defaultValue = "${env:PAXOS_TLS_KEY_FILE}",
       description = "The private key of the certificate.")
-  private @Nullable Path key;
+  private @Nullable String key;
 
   @Option(
       names = "--tls-ca-cert-file",
@@ -44,7 +46,7 @@ final class CertificateOptions {
       description =
           "The certificates of the authorities of the cluster. With a password, no other --tls-..."
               + " option is needed.")
-  private @Nullable Path authorities;
+  private @Nullable String authorities;
 
   @Option(
       names = "--tls-key-store",
@@ -54,7 +56,7 @@ final class CertificateOptions {
       description =
           "A PKCS #12 key store, in place of --tls-cert-file and --tls-key-file. Default: the"
               + " environment variable PAXOS_TLS_KEY_STORE.")
-  private @Nullable Path store;
+  private @Nullable String store;
 
   @Option(
       names = "--tls-key-store-password-file",
@@ -65,7 +67,7 @@ final class CertificateOptions {
               + " variable "
               + STORE_PASSWORD
               + ".")
-  private @Nullable Path storePasswordFile;
+  private @Nullable String storePasswordFile;
 
   boolean isEncrypted() {
     return certificate != null || key != null || authorities != null || store != null;
@@ -73,18 +75,23 @@ final class CertificateOptions {
 
   /** A key store comes first, because the environment may name the files of a node. */
   SSLContext context() throws Failure, IOException {
-    Path chainFile = store == null ? certificate : store;
-    Path keyFile = store == null ? key : store;
-    if (authorities == null || (chainFile == null) != (keyFile == null)) {
-      throw new Failure(
-          FileCommands.USAGE,
-          "TLS requires all of --tls-cert-file, --tls-key-file and --tls-ca-cert-file; the first two"
-              + " may be replaced by --tls-key-store, or by a password");
+    Map<String, @Nullable String> flags = new HashMap<>();
+    flags.put("--tls-cert-file", store == null ? certificate : null);
+    flags.put("--tls-key-file", store == null ? key : null);
+    flags.put("--tls-ca-cert-file", authorities);
+    flags.put("--tls-key-store", store);
+    flags.put("--tls-key-store-password-file", storePasswordFile);
+    flags.values().removeIf(Objects::isNull);
+    String password = System.getenv().getOrDefault(STORE_PASSWORD, "");
+    Settings none = Settings.forProgram(List.of(), it -> "--" + it.replace('.', '-'));
+    try {
+      Settings settings = none.with(flags, "");
+      if (!password.isEmpty() && storePasswordFile == null) {
+        settings = settings.with(Map.of(STORE_PASSWORD, password), "paxos");
+      }
+      return ClientContexts.from(settings).orElseThrow();
+    } catch (IllegalArgumentException e) {
+      throw new Failure(FileCommands.USAGE, String.valueOf(e.getMessage()));
     }
-    Secret opens =
-        Secret.from(storePasswordFile, STORE_PASSWORD, System.getenv()).orElse(Secret.EMPTY);
-    return chainFile == null || keyFile == null
-        ? ClientContexts.trusting(authorities, opens)
-        : ClientContexts.presenting(KeyFiles.of(chainFile, keyFile, authorities, opens));
   }
 }

@@ -1,5 +1,6 @@
 package io.github.multipaxos.spring.boot;
 
+import io.github.multipaxos.text.Settings;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
@@ -41,7 +42,14 @@ final class Bundles {
 
   /** Returns the context of the bundle that a key names; empty if the key is not given. */
   Optional<Supplier<SSLContext>> follow(String key, Consumer<SslBundle> check) {
-    return properties.get(key, name -> contextOf(name.strip(), check));
+    Settings settings = properties.settings();
+    if (settings.has(key)) {
+      String files = key.equals("serve.ssl-bundle") ? "serve.tls." : "tls.";
+      settings.refuse(
+          it -> it.startsWith(files) && !it.equals("tls.reload"),
+          "names a key file, but paxos." + key + " replaces those; give one or the other");
+    }
+    return settings.get(key, name -> contextOf(name, check));
   }
 
   private Supplier<SSLContext> contextOf(String name, Consumer<SslBundle> check) {

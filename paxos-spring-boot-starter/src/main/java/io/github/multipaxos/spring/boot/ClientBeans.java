@@ -8,11 +8,7 @@ import io.github.multipaxos.coordination.Coordination;
 import io.github.multipaxos.coordination.proto.Event;
 import io.github.multipaxos.coordination.proto.Reply;
 import io.github.multipaxos.coordination.proto.Request;
-import io.github.multipaxos.text.Values;
-import java.time.Duration;
 import java.util.Objects;
-import java.util.Optional;
-import java.util.function.Function;
 import org.springframework.boot.autoconfigure.condition.ConditionOutcome;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
@@ -31,15 +27,7 @@ final class ClientBeans {
   @Bean
   @ConditionalOnMissingBean
   ClientOptions paxosClientOptions(PaxosProperties properties) {
-    ClientOptions options = ClientOptions.defaults();
-    options = with(properties, "client.ttl", options::withTtl).orElse(options);
-    options = with(properties, "client.grace", options::withGrace).orElse(options);
-    return with(properties, "client.timeout", options::withTimeout).orElse(options);
-  }
-
-  private static Optional<ClientOptions> with(
-      PaxosProperties properties, String key, Function<Duration, ClientOptions> change) {
-    return properties.get(key, change.compose(Values::duration));
+    return ClientOptions.defaults().with(properties.settings());
   }
 
   @Bean(destroyMethod = "") // the endpoint closes it, after its clients
@@ -52,8 +40,9 @@ final class ClientBeans {
   @Bean
   @ConditionalOnBean(Endpoint.class)
   @ConditionalOnMissingBean({PaxosClient.class, Coordination.class})
-  PaxosClient<?, ?, ?> paxosClient(Endpoint<?, ?, ?> endpoint, ClientOptions options) {
-    return endpoint.client(options);
+  PaxosClient<?, ?, ?> paxosClient(
+      Endpoint<?, ?, ?> endpoint, ClientOptions options, PaxosProperties properties) {
+    return endpoint.client(options.with(properties.settings()));
   }
 
   @Bean

@@ -24,7 +24,8 @@ final class HealthBeans {
       PaxosProperties properties, ObjectProvider<Connection> connection) {
     // An outage of shared servers should not take every instance out of its load balancer.
     return new Availability(
-        connection, properties.get("readiness", Values::bool).orElse(!properties.isRemote()));
+        connection,
+        properties.settings().get("readiness", Values::bool).orElse(!properties.isRemote()));
   }
 
   private static String statusOf(NodeHealth health) {

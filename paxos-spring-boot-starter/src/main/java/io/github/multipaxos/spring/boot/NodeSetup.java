@@ -11,7 +11,6 @@ import io.github.multipaxos.transport.netty.NettyOptions;
 import io.github.multipaxos.transport.netty.NettyTransport;
 import io.github.multipaxos.transport.netty.Tls;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
 import org.springframework.beans.factory.BeanFactory;
 
 /** Sets the options of a node from the properties, and from the beans that replace its parts. */
@@ -31,16 +30,36 @@ final class NodeSetup implements Consumer<PaxosNode.Builder<?, ?>> {
   @SuppressWarnings("unchecked") // the application declares the command type of its customizer
   public void accept(PaxosNode.Builder<?, ?> node) {
     Settings settings = properties.settings();
-    if (!properties.hasSettings("id")) {
+    if (!settings.has("id")) {
       throw new IllegalArgumentException(
           "paxos.id is missing; set paxos.id, paxos.members and paxos.data for a member, or"
               + " paxos.servers for a remote client");
     }
+    refuseBeside(DurableLog.class, "segment-bytes|block-bytes|durability|unwritten-bytes");
+    refuseBeside(
+        Transport.class,
+        "max-frame-bytes|outbound-bytes|(connect|handshake|silence)-timeout|m..-reconnect|keep-alive"
+            + "|spin|listen"
+            + (settings.isOn("status.tls") ? "" : "|ssl-bundle|tls\\..*"));
     beans.getBeanProvider(PaxosConfig.class).ifAvailable(node::config);
     node.settings(settings)
         .log(beans.getBeanProvider(DurableLog.class).getIfAvailable(() -> FileLog.from(settings)))
         .transport(beans.getBeanProvider(Transport.class).getIfAvailable(this::transport));
     beans.getBeanProvider(NodeCustomizer.class).orderedStream().forEach(it -> it.customize(node));
+  }
+
+  private void refuseBeside(Class<?> part, String keys) {
+    if (beans.getBeanProvider(part).getIfAvailable() != null) {
+      properties
+          .settings()
+          .refuse(
+              key -> key.matches(keys),
+              "has no effect on your own " + part.getSimpleName() + " bean; set it there");
+    }
+  }
+
+  Settings settings() {
+    return properties.settings();
   }
 
   private Transport transport() {
@@ -49,11 +68,6 @@ final class NodeSetup implements Consumer<PaxosNode.Builder<?, ?>> {
             .ofMembers()
             .map(context -> NettyOptions.defaults().withTls(Tls.fromContext(context)))
             .orElse(NettyOptions.defaults());
-    if (options.tls().isPresent()
-        && Stream.of("tls.c", "tls.key").anyMatch(properties::hasSettings)) {
-      throw new IllegalArgumentException(
-          "paxos.ssl-bundle replaces the files of paxos.tls.*; give one or the other");
-    }
     return NettyTransport.create(options.with(properties.settings()));
   }
 }

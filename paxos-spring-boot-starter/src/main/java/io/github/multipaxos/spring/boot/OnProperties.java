@@ -46,13 +46,13 @@ abstract class OnProperties extends SpringBootCondition {
 
   static final class StatusPort extends OnProperties {
     StatusPort() {
-      super("paxos.status.*", it -> it.hasSettings("status."));
+      super("paxos.status.*", it -> it.settings().has("status"));
     }
   }
 
   static final class ClientPort extends OnProperties {
     ClientPort() {
-      super("paxos.serve.*", it -> it.hasOwn("serve."));
+      super("paxos.serve.*", it -> it.settings().has("serve"));
     }
   }
 }

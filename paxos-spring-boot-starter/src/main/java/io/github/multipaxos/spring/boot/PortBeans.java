@@ -7,7 +7,6 @@ import io.github.multipaxos.coordination.Coordination;
 import io.github.multipaxos.operations.OperationsOptions;
 import io.github.multipaxos.operations.OperationsServer;
 import io.github.multipaxos.operations.OperationsSettings;
-import io.github.multipaxos.text.Secret;
 import io.github.multipaxos.text.Settings;
 import io.github.multipaxos.text.Values;
 import java.io.IOException;
@@ -48,40 +47,37 @@ final class PortBeans {
                             + " StateMachine has no clients"));
     ClientServer.Builder<?> server = ClientServer.builder(served);
     authorizer.ifAvailable(rules -> server.authorizer((Authorizer) rules));
-    configure(server, properties, bundles);
+    configure(server, properties.settings(), bundles);
     return server.start();
   }
 
-  private static void configure(
-      ClientServer.Builder<?> server, PaxosProperties properties, Bundles bundles) {
+  private static void configure(ClientServer.Builder<?> server, Settings settings, Bundles bundles)
+      throws IOException {
     InetSocketAddress listen =
-        properties
+        settings
             .get("serve.listen", Values::address)
             .filter(address -> address.getPort() != 0)
             .orElseThrow(
                 () ->
                     new IllegalArgumentException(
                         "paxos.serve.listen needs a host and a port, such as 127.0.0.1:7101"));
-    server.bind(listen.getHostString()).port(listen.getPort());
-    properties.apply("serve.addresses", server::clientAddresses);
-    properties.apply("serve.password", text -> server.password(Secret.of(text)));
-    boolean acceptsCertificates = properties.get("serve.certificates", Values::bool).orElse(false);
-    boolean needsAuthority = acceptsCertificates || !properties.hasOwn("serve.password");
-    Optional<Supplier<SSLContext>> tls =
-        bundles.follow("serve.ssl-bundle", bundle -> Bundles.requireStores(bundle, needsAuthority));
-    tls.ifPresent(server::tls);
-    if (acceptsCertificates) {
-      if (tls.isEmpty()) {
+    boolean hasPassword =
+        settings.secret("serve.password").or(() -> settings.secret("password")).isPresent();
+    boolean needsAuthority = settings.isOn("serve.certificates") || !hasPassword;
+    bundles
+        .follow("serve.ssl-bundle", bundle -> Bundles.requireStores(bundle, needsAuthority))
+        .ifPresent(server::tls);
+    server.settings(settings);
+    if (!settings.has("serve.ssl-bundle") && !settings.has("serve.tls")) {
+      if (settings.isOn("serve.certificates")) {
         throw new IllegalArgumentException("paxos.serve.certificates needs paxos.serve.ssl-bundle");
       }
-      server.acceptCertificates();
-    }
-    if (properties.get("serve.trusted-network", Values::bool).orElse(false)) {
-      server.onTrustedNetwork();
-    } else if (tls.isEmpty() && !listen.getAddress().isLoopbackAddress()) {
-      throw new IllegalArgumentException(
-          "other machines can reach paxos.serve.listen; set paxos.serve.ssl-bundle, or"
-              + " paxos.serve.trusted-network if nobody else can reach or read that network");
+      boolean isReachable = !listen.isUnresolved() && !listen.getAddress().isLoopbackAddress();
+      if (isReachable && !settings.isOn("serve.trusted-network")) {
+        throw new IllegalArgumentException(
+            "other machines can reach paxos.serve.listen; set paxos.serve.ssl-bundle, or"
+                + " paxos.serve.trusted-network if nobody else can reach or read that network");
+      }
     }
   }
 
@@ -96,25 +92,14 @@ final class PortBeans {
 
   private static OperationsOptions operations(Settings settings, Bundles bundles)
       throws IOException {
-    InetSocketAddress listen =
-        settings
-            .get("status.listen", Values::address)
-            .orElseThrow(
-                () ->
-                    new IllegalArgumentException(
-                        "paxos.status.* needs paxos.status.listen, such as 127.0.0.1:8081"));
     Optional<Supplier<SSLContext>> bundle =
-        settings.get("status.tls", Values::bool).orElse(false)
-            ? bundles.ofMembers()
-            : Optional.empty();
-    return bundle.isEmpty()
-        ? OperationsSettings.from(settings).orElseThrow()
-        : new OperationsOptions(
-            listen,
-            settings.secret("status.password").map(Secret::revealSource),
-            settings.path("data"),
-            Optional.empty(),
-            settings.get("status.changes", Values::bool).orElse(false),
-            bundle);
+        settings.isOn("status.tls") ? bundles.ofMembers() : Optional.empty();
+    return (bundle.isEmpty()
+            ? OperationsSettings.from(settings)
+            : OperationsSettings.from(settings, bundle))
+        .orElseThrow(
+            () ->
+                new IllegalArgumentException(
+                    "paxos.status.* needs paxos.status.listen, such as 127.0.0.1:8081"));
   }
 }

@@ -1,20 +1,23 @@
 package io.github.multipaxos.spring.boot;
 
-import java.util.Collection;
+import io.github.multipaxos.text.Settings;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
-import org.jspecify.annotations.Nullable;
+import java.util.stream.Stream;
+import org.springframework.boot.context.properties.source.ConfigurationPropertySources;
 import org.springframework.core.env.CompositePropertySource;
 import org.springframework.core.env.ConfigurableEnvironment;
 import org.springframework.core.env.EnumerablePropertySource;
 import org.springframework.core.env.PropertySource;
+import org.springframework.util.PlaceholderResolutionException;
+import org.springframework.util.PropertyPlaceholderHelper;
 
 /**
  * Finds the properties {@code paxos.*} that are in effect. Spring's binder does not serve: bound to
@@ -26,67 +29,83 @@ final class PropertyScan {
   private static final Pattern OWN = Pattern.compile("(?i)paxos[._].+");
   private static final Pattern LIST = Pattern.compile("(members|servers|serveaddresses)([0-9]*)");
 
-  /** What {@code paxos lock} and {@code paxos elect} give the program that they run, or need. */
-  private static final Pattern FROM_COMMAND =
-      Pattern.compile("PAXOS_(LOCK_TOKEN|LOCK_NAME|PASSWORD|BOOTSTRAP)");
+  /** Leaves what it cannot resolve, which {@link Settings} refuses without showing a secret. */
+  private static final PropertyPlaceholderHelper PLACEHOLDERS =
+      new PropertyPlaceholderHelper("${", "}", ":", '\\', true);
 
   private final ConfigurableEnvironment environment;
+  private final Predicate<String> isWanted;
   private final Map<String, String> found = new LinkedHashMap<>();
 
   /** The keys that a source of higher precedence has set. */
   private final Set<String> taken = new HashSet<>();
 
-  private PropertyScan(ConfigurableEnvironment environment) {
+  private PropertyScan(ConfigurableEnvironment environment, Predicate<String> isWanted) {
     this.environment = environment;
+    this.isWanted = isWanted;
   }
 
-  /** Returns the values under their names as the user has spelt them. */
-  static Map<String, String> of(ConfigurableEnvironment environment) {
-    PropertyScan scan = new PropertyScan(environment);
+  /**
+   * Returns the values under their names as the user has spelt them.
+   *
+   * @param isWanted tests the letters of a key, in lower case
+   */
+  static Map<String, String> of(ConfigurableEnvironment environment, Predicate<String> isWanted) {
+    PropertyScan scan = new PropertyScan(environment, isWanted);
     environment.getPropertySources().forEach(scan::add);
     return scan.found;
-  }
-
-  /** Returns what all spellings of a key have in common. */
-  static String letters(String key) {
-    return key.toLowerCase(Locale.ROOT).replaceAll("[^a-z0-9]", "");
-  }
-
-  /** Returns the {@link #letters} of a name without its prefix. */
-  static String keyOf(String name) {
-    return letters(name.substring("paxos.".length()));
   }
 
   private void add(PropertySource<?> source) {
     if (source instanceof CompositePropertySource composite) {
       composite.getPropertySources().forEach(this::add);
-    } else if (source instanceof EnumerablePropertySource<?> listed) {
+    } else if (!ConfigurationPropertySources.isAttachedConfigurationPropertySource(source)) {
       Set<String> keys = new HashSet<>();
-      for (String name : listed.getPropertyNames()) {
-        if (OWN.matcher(name).matches() && !FROM_COMMAND.matcher(name).matches()) {
-          keys.add(add(name, text(listed.getProperty(name))));
+      for (String name : namesIn(source)) {
+        if (OWN.matcher(name).matches() && isWanted.test(keyOf(name))) {
+          keys.add(add(name, source));
         }
       }
       taken.addAll(keys);
     }
   }
 
-  /** Returns the key that the property takes from later sources. */
-  private String add(String name, String value) {
-    String key = keyOf(name);
-    Matcher list = LIST.matcher(key);
-    String whole = list.matches() ? list.group(1) : key;
-    // As elsewhere in Spring, a list is replaced as a whole, and a map entry by entry.
-    boolean isMapEntry = whole.equals("members") && !key.equals(whole) && !value.contains("=");
-    if (!taken.contains(whole) && !taken.contains(key)) {
-      found.putIfAbsent(name, value);
-    }
-    return isMapEntry ? key : whole;
+  /** Asks a source that cannot list its names for each key. */
+  private static List<String> namesIn(PropertySource<?> source) {
+    return source instanceof EnumerablePropertySource<?> listed
+        ? List.of(listed.getPropertyNames())
+        : Stream.concat(Settings.keys().stream(), PaxosProperties.OWN_KEYS.stream())
+            .map(key -> "paxos." + key)
+            .filter(source::containsProperty)
+            .toList();
   }
 
-  private String text(@Nullable Object value) {
-    return value instanceof Collection<?> list
-        ? list.stream().map(this::text).collect(Collectors.joining(","))
-        : environment.resolvePlaceholders(Objects.toString(value, ""));
+  /** Returns what all spellings of a key have in common. */
+  private static String keyOf(String name) {
+    return name.substring("paxos.".length()).toLowerCase(Locale.ROOT).replaceAll("[^a-z0-9]", "");
+  }
+
+  /** Returns the key that the property takes from later sources. */
+  private String add(String name, PropertySource<?> source) {
+    String key = keyOf(name).replace("passwordfile", "password").replaceFirst("^servemax", "max");
+    Matcher list = LIST.matcher(key);
+    String whole = list.matches() ? list.group(1) : key;
+    if (taken.contains(whole) || taken.contains(key)) {
+      return key;
+    }
+    String value = resolved(name, source);
+    found.putIfAbsent(name, value);
+    // As elsewhere in Spring, a list is replaced as a whole, and a map entry by entry.
+    return whole.equals("members") && !value.contains("=") ? key : whole;
+  }
+
+  private String resolved(String name, PropertySource<?> source) {
+    YamlScalars scalars = new YamlScalars(environment, name, Settings.isText(name));
+    String text = scalars.text(name, source.getProperty(name));
+    try {
+      return PLACEHOLDERS.replacePlaceholders(text, scalars::lookUp);
+    } catch (PlaceholderResolutionException e) {
+      return text; // a circle of references; Spring's message would show the value
+    }
   }
 }

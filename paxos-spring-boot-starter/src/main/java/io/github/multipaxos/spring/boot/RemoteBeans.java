@@ -9,9 +9,7 @@ import io.github.multipaxos.coordination.machine.CoordinationService;
 import io.github.multipaxos.coordination.proto.Event;
 import io.github.multipaxos.coordination.proto.Reply;
 import io.github.multipaxos.coordination.proto.Request;
-import io.github.multipaxos.text.Secret;
-import io.github.multipaxos.text.Values;
-import java.util.Optional;
+import java.io.IOException;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.context.annotation.Bean;
@@ -36,29 +34,19 @@ final class RemoteBeans {
 
   @Bean
   @ConditionalOnBean(Service.class)
-  PaxosClient<?, ?, ?> paxosServiceClient(Service<?, ?, ?> service) {
+  PaxosClient<?, ?, ?> paxosServiceClient(Service<?, ?, ?> service) throws IOException {
     return start(service);
   }
 
   @Bean
   @ConditionalOnMissingBean(Service.class)
-  PaxosClient<Request, Reply, Event> paxosCoordinationClient() {
+  PaxosClient<Request, Reply, Event> paxosCoordinationClient() throws IOException {
     return start(CoordinationService.SERVICE);
   }
 
-  private <C, R, E> PaxosClient<C, R, E> start(Service<C, R, E> service) {
+  private <C, R, E> PaxosClient<C, R, E> start(Service<C, R, E> service) throws IOException {
     RemoteClient.Builder<C, R, E> client = RemoteClient.builder(service).options(options);
-    properties.apply("servers", client::seeds);
     bundles.follow("client.ssl-bundle", bundle -> {}).ifPresent(client::tls);
-    Optional<String> user = properties.get("client.user", String::strip);
-    if (user.isPresent() && !properties.hasOwn("client.password")) {
-      throw new IllegalArgumentException("paxos.client.user needs paxos.client.password too");
-    }
-    properties.apply(
-        "client.password", it -> client.password(user.orElse("default"), Secret.of(it)));
-    if (properties.settings().get("trusted-network", Values::bool).orElse(false)) {
-      client.onTrustedNetwork();
-    }
-    return client.start();
+    return client.settings(properties.settings()).start();
   }
 }

@@ -34,7 +34,7 @@ class PaxosPropertiesTest {
 
     assertThat(properties.settings().get("election-timeout", it -> it)).contains("4s");
     assertThat(properties.settings().get("cluster", it -> it)).contains("shop");
-    assertThat(properties.get("client.ttl", it -> it)).contains("5s");
+    assertThat(properties.settings().get("client.ttl", it -> it)).contains("5s");
   }
 
   @Test
@@ -44,14 +44,26 @@ class PaxosPropertiesTest {
     assertThat(members(LIST, Map.of("PAXOS_MEMBERS_0", "1=x:1"))).containsExactly("x:1");
     assertThat(members("paxos.members: {1: 'a:1', 2: 'b:1'}", Map.of("PAXOS_MEMBERS_2", "x:1")))
         .containsExactly("a:1", "x:1");
-    assertThat(read("paxos.servers: ['a:1', 'b:1']", Map.of()).get("servers", it -> it))
-        .contains("a:1,b:1");
+    assertThat(read("paxos.servers: ['a:1', 'b:1']", Map.of()).settings().get("servers", it -> it))
+        .contains("a:1\nb:1");
   }
 
   @Test
   void theVariablesOfOthersEnableNothing() throws IOException {
     Map<String, Object> variables =
-        Map.of("PAXOS_SERVICE_HOST", "10.0.0.1", "PAXOS_ENDPOINT", "a:1", "PAXOS_LOCK_TOKEN", "7");
+        Map.of(
+            "PAXOS_SERVICE_HOST",
+            "10.0.0.1",
+            "PAXOS_ENDPOINT",
+            "a:1",
+            "PAXOS_LOCK_TOKEN",
+            "7",
+            "PAXOS_HOME",
+            "/opt",
+            "PAXOS_BOOTSTRAP",
+            "false",
+            "PAXOS_PASSWORD",
+            "");
 
     assertThat(read("paxos-like: 1", variables).isEnabled()).isFalse();
     assertThat(read("paxos: {enabled: false, id: 1}", Map.of()).isEnabled()).isFalse();
@@ -63,13 +75,32 @@ class PaxosPropertiesTest {
       textBlock =
           """
           paxos.membres: x              | the nearest known key is 'members'
-          paxos.server: x               | The starter adds these keys: enabled
+          paxos.server: x               | the nearest known key is 'servers'
+          paxos.serve.password: ${A}    | paxos.serve.password has an unresolved placeholder
+          paxos.members: ["1=${A}:1"]   | paxos.members[0] has the unresolved placeholder '${A}'
+          paxos.cluster: ${paxos.cluster} | paxos.cluster has the unresolved placeholder
+          paxos.serve.password: ${A:}   | paxos.serve.password has no value
+          paxos.data: ~                 | paxos.data has no value
+          paxos.serve.password: 0123    | put it in quotes
+          paxos.cluster: no             | put it in quotes
+          paxos.id: 010                 | put it in quotes
+          {a: 1.10, paxos.cluster: "${a}"} | put a in quotes
           paxos.enabled: perhaps        | paxos.enabled: expected true or false
           paxos: {servers: x, id: 1}    | paxos.id is for a member
           paxos.client.password: secret | paxos.client.password needs paxos.servers
           """)
   void refuses(String yaml, String message) {
     assertThatThrownBy(() -> read(yaml, Map.of())).hasMessageContaining(message);
+  }
+
+  @Test
+  void takesWhatYamlLeavesAsItIsMeant() throws IOException {
+    Settings settings = read("paxos: {cluster: 2024, join: yes, id: 1_000}", Map.of()).settings();
+
+    assertThat(
+            Stream.of("cluster", "join", "id")
+                .map(key -> settings.get(key, it -> it).orElseThrow()))
+        .containsExactly("2024", "true", "1000");
   }
 
   @Test

@@ -1,10 +1,13 @@
 package io.github.multipaxos.transport.netty.tls;
 
 import io.github.multipaxos.text.Secret;
+import io.github.multipaxos.text.Settings;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.time.Instant;
+import java.util.Optional;
+import java.util.stream.Stream;
 import javax.net.ssl.KeyManager;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManager;
@@ -43,5 +46,23 @@ public final class ClientContexts {
       throw new InvalidCredentialsException(
           "cannot use the authorities in " + authorities + ": " + e.getMessage(), e);
     }
+  }
+
+  /**
+   * Returns the context that the settings {@code tls.*} describe; empty without them. A client that
+   * has a password needs only {@code tls.ca-cert-file}.
+   *
+   * @throws IOException if a file cannot be read or used
+   * @throws IllegalArgumentException as {@link KeyFiles#from} does
+   */
+  public static Optional<SSLContext> from(Settings settings) throws IOException {
+    Optional<Path> authorities = settings.path("tls.ca-cert-file");
+    if (authorities.isPresent()
+        && Stream.of("tls.cert-file", "tls.key-file", "tls.key-store").noneMatch(settings::has)) {
+      Secret password = settings.secret("tls.key-store-password").orElse(Secret.EMPTY);
+      return Optional.of(trusting(authorities.get(), password));
+    }
+    Optional<KeyFiles> files = KeyFiles.from(settings, "tls");
+    return files.isEmpty() ? Optional.empty() : Optional.of(presenting(files.get()));
   }
 }
