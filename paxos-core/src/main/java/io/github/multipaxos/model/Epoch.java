@@ -69,7 +69,8 @@ public record Epoch(long number, SortedSet<NodeId> voters) {
             + "; start it with the ids "
             + voters
             + " (addresses may change). If the members have changed while this node was down, it"
-            + " learns that from the others after such a start. If it was started with a wrong"
+            + " learns that from the others after such a start; if none of them is left, list only"
+            + " this node and the members that were added. If it was started with a wrong"
             + " member list and has never joined the cluster, give it an empty directory");
   }
 }

@@ -81,6 +81,16 @@ public interface DurableLog extends AutoCloseable {
   }
 
   /**
+   * Returns what {@link #firstEpoch} will return once this log is open; empty if there is no log
+   * yet, or it cannot tell. Writes nothing. Called before {@link #open}, so that a first member
+   * that has missed every membership change can be started with the addresses of later members
+   * (rule N6). If a log does not implement this method, {@code open} refuses that member list.
+   */
+  default Optional<Epoch> peekFirstEpoch() {
+    return Optional.empty();
+  }
+
+  /**
    * Appends the records in order and returns without waiting for the disk. {@code whenDurable} runs
    * once these records, and all records appended before, would survive a power failure. Callbacks
    * run one at a time, in the order of the calls, on a thread of the log. If {@code records} is

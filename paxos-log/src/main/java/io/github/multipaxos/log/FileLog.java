@@ -2,6 +2,7 @@ package io.github.multipaxos.log;
 
 import io.github.multipaxos.log.engine.OpenLog;
 import io.github.multipaxos.log.format.DataDirectoryFiles;
+import io.github.multipaxos.log.identity.IdentityFile;
 import io.github.multipaxos.model.ClusterId;
 import io.github.multipaxos.model.Decree;
 import io.github.multipaxos.model.Epoch;
@@ -100,6 +101,17 @@ public final class FileLog implements DurableLog {
     return DataDirectoryFiles.containsLog(setup.directory())
         ? Optional.empty()
         : Optional.of(setup.directory() + " contains no log");
+  }
+
+  @Override
+  public Optional<Epoch> peekFirstEpoch() {
+    try {
+      return absence().isPresent()
+          ? Optional.empty()
+          : Optional.of(IdentityFile.firstEpochIn(setup.directory()));
+    } catch (IOException e) {
+      return Optional.empty(); // open reports it, with the next step
+    }
   }
 
   @Override

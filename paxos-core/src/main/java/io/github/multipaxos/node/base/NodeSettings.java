@@ -244,7 +244,13 @@ public record NodeSettings<C, R>(
    * joins an existing cluster.
    */
   public ClusterConfiguration firstConfiguration() {
-    return isJoining ? ClusterConfiguration.UNKNOWN : ClusterConfiguration.first(members.ids());
+    return isJoining ? ClusterConfiguration.UNKNOWN : ClusterConfiguration.first(startingIds());
+  }
+
+  /** The open log's first voters come before the member list, which may name later members. */
+  public SortedSet<NodeId> startingIds() {
+    SortedSet<NodeId> recorded = log.firstEpoch().voters();
+    return new TreeSet<>(isJoining || recorded.isEmpty() ? members.ids() : recorded);
   }
 
   /**
@@ -253,7 +259,7 @@ public record NodeSettings<C, R>(
    * this node, and is empty if the settings list no other member.
    */
   private Membership initialMembership() {
-    SortedSet<NodeId> ids = new TreeSet<>(members.ids());
+    SortedSet<NodeId> ids = startingIds();
     if (isJoining) {
       ids.remove(self);
     }

@@ -111,7 +111,7 @@ public final class Group<C, R> {
     transfers = new TransferRequests(host, config.operationTimeout(), inbox);
     statusView =
         new StatusView(
-            settings.members(), settings.self(), host.events().andThen(transfers::observe));
+            settings.startingIds(), settings.self(), host.events().andThen(transfers::observe));
     epochs = new EpochTracker(settings, host, statusView, protocol.timing(), operations::onMembers);
     Snapshots snapshots =
         new Snapshots(

@@ -82,8 +82,8 @@ final class Host<C, R> implements StepLoop.Steps {
       DurableLog log = settings.log();
       LogAlarm alarm = new LogAlarm(failStop);
       FoundRecords found = new FoundRecords(VOTE_WINDOWS * settings.config().windowBytes());
-      Identity opened =
-          log.open(settings.cluster(), settings.self(), settings.firstVoters(), found, alarm);
+      SortedSet<NodeId> voters = FoundingOptions.firstVoters(settings);
+      Identity opened = log.open(settings.cluster(), settings.self(), voters, found, alarm);
       Identity identity = opened.openedAt(found.position().get());
       try {
         Host<C, R> host =

@@ -1,11 +1,15 @@
 package io.github.multipaxos.node.identity;
 
 import io.github.multipaxos.model.ClusterConfiguration;
+import io.github.multipaxos.model.Epoch;
 import io.github.multipaxos.model.Identity;
 import io.github.multipaxos.model.LogPosition;
+import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.node.base.NodeSettings;
 import java.io.IOException;
 import java.util.List;
+import java.util.Optional;
+import java.util.SortedSet;
 
 /** Enforces the option that never founds a cluster, and warns where it is missing (rule N14). */
 public final class FoundingOptions {
@@ -33,14 +37,43 @@ public final class FoundingOptions {
   }
 
   /**
+   * Returns the first voters with which to open the log. A list of this node and later members only
+   * supplies their addresses, which a node needs if certificates name hosts and it has missed their
+   * arrival. The voters stay the recorded ones (rule N6).
+   */
+  public static SortedSet<NodeId> firstVoters(NodeSettings<?, ?> settings) {
+    SortedSet<NodeId> listed = settings.firstVoters();
+    if (listed.size() < 2 || !listed.first().equals(settings.self())) {
+      return listed;
+    }
+    NodeId next = List.copyOf(listed).get(1);
+    return settings
+        .log()
+        .peekFirstEpoch()
+        .map(Epoch::voters)
+        .filter(recorded -> recorded.size() > 1 && recorded.last().compareTo(next) < 0)
+        .orElse(listed);
+  }
+
+  /**
    * Checks that the log was in use before, if the settings demand it. An earlier start may have
    * created it on an empty mount point, and so has this one if the log cannot report its absence.
    *
-   * @throws IOException if the log is new, or is an empty one with which a cluster would be founded
+   * @throws IOException if the log is new, or is an empty one with which a cluster would be
+   *     founded, or has recorded other first members and met none of them
    */
   public static void checkOpened(NodeSettings<?, ?> settings, Identity identity)
       throws IOException {
-    boolean isFirstMember = !settings.log().firstEpoch().voters().isEmpty();
+    Epoch first = settings.log().firstEpoch();
+    Optional<String> mismatch = first.mismatchWith(settings.firstVoters());
+    if (mismatch.isPresent()
+        && first.voters().size() > 1
+        && identity.opened().ballot().epoch() == 0
+        && first.voters().stream().allMatch(it -> settings.log().peers().of(it).isEmpty())) {
+      // No cluster has formed with a first member that has met no other (rule N4).
+      throw new IOException("the log of node " + settings.self() + " " + mismatch.get());
+    }
+    boolean isFirstMember = !first.voters().isEmpty();
     boolean isEmpty = identity.opened().equals(LogPosition.NONE);
     if (settings.isExisting() && isEmpty && (isFirstMember || identity.boot() == 1)) {
       throw new IOException("the log of node " + settings.self() + " is empty" + REMEDY);

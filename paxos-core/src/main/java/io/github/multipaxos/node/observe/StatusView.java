@@ -5,7 +5,6 @@ import io.github.multipaxos.PeerStatus;
 import io.github.multipaxos.SnapshotTransfer;
 import io.github.multipaxos.model.Ballot;
 import io.github.multipaxos.model.ClusterConfiguration;
-import io.github.multipaxos.model.Members;
 import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.model.Role;
 import io.github.multipaxos.model.SnapshotId;
@@ -82,10 +81,10 @@ public final class StatusView {
     }
   }
 
-  public StatusView(Members members, NodeId self, Consumer<NodeEvent> listener) {
+  public StatusView(Collection<NodeId> members, NodeId self, Consumer<NodeEvent> listener) {
     this.listener = listener;
     this.self = self;
-    setMembers(members.ids());
+    setMembers(members);
   }
 
   /** Sets the members whose connection status is reported. */

@@ -77,7 +77,7 @@ class EventLoggerTest {
   @Test
   void missesNoLeaderOnceTheNodeIsRemoved() {
     Members members = Members.parse("1=a:1,2=b:1,3=c:1");
-    StatusView statusView = new StatusView(members, NodeId.of(3), event -> {});
+    StatusView statusView = new StatusView(members.ids(), NodeId.of(3), event -> {});
     assertThat(NoLeaderAlarm.isMissing(statusView)).isTrue();
 
     statusView.enter(ClusterConfiguration.first(List.of(NodeId.of(1), NodeId.of(2))));

@@ -16,7 +16,7 @@ class StatusViewTest {
 
   private final List<NodeEvent> events = new ArrayList<>();
   private final StatusView status =
-      new StatusView(Members.parse("1=a:1,2=b:1,3=c:1"), NodeId.of(1), events::add);
+      new StatusView(Members.parse("1=a:1,2=b:1,3=c:1").ids(), NodeId.of(1), events::add);
 
   /** The warning about a missing leader names them. */
   @Test

@@ -81,6 +81,16 @@ public final class IdentityFile implements Closeable {
     }
   }
 
+  /** Reads the first voters of a log that is not open. */
+  public static Epoch firstEpochIn(StorageDirectory directory) throws IOException {
+    DualCopyFile<IdentityCopy> copies = DualCopyFile.open(directory, LAYOUT);
+    try {
+      return copies.newest().epoch();
+    } finally {
+      copies.close();
+    }
+  }
+
   private static void checkOwner(DualCopyFile<IdentityCopy> copies, ClusterId cluster, NodeId node)
       throws IOException {
     LogOwner owner = copies.newest().owner();

@@ -226,6 +226,10 @@ public final class MemoryDisk {
     }
   }
 
+  synchronized Optional<Epoch> peekFirstEpoch() {
+    return Optional.ofNullable(epoch);
+  }
+
   synchronized Epoch firstEpoch() {
     return Objects.requireNonNull(epoch, "the log is not open");
   }

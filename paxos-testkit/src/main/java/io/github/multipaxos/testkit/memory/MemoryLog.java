@@ -15,6 +15,7 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -174,6 +175,11 @@ public final class MemoryLog implements DurableLog {
   @Override
   public SnapshotStore snapshots() {
     return disk.snapshots();
+  }
+
+  @Override
+  public Optional<Epoch> peekFirstEpoch() {
+    return disk.peekFirstEpoch();
   }
 
   @Override

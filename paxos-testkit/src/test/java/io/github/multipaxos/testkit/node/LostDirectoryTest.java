@@ -3,6 +3,7 @@ package io.github.multipaxos.testkit.node;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.github.multipaxos.PaxosNode;
 import io.github.multipaxos.model.Members;
 import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.transport.netty.Loopback;
@@ -167,6 +168,62 @@ class LostDirectoryTest {
     two.start();
     one.write("without the third");
     assertThat(one.applied()).contains("without the first");
+  }
+
+  /** With certificates that name hosts, only that list lets node 3 talk to nodes 4 and 5. */
+  @Test
+  void aMemberThatMissedEveryChangeReturnsWithTheMembersThatWereAdded() throws Exception {
+    sites.forEach(Site::neverUpgrade);
+    startAll();
+    three.close();
+    String added =
+        "4=127.0.0.1:%d,5=127.0.0.1:%d".formatted(Loopback.freePort(), Loopback.freePort());
+    Members all = Members.parse(members + "," + added);
+    for (int id = 4; id <= 5; id++) {
+      Site joining = new Site(all, id, parent.resolve("added-" + id));
+      sites.add(joining);
+      joining.start(PaxosNode.Builder::joins);
+    }
+    one.node()
+        .changeMembers(to -> to.replace(1, 4, addressOf(4, all)).replace(2, 5, addressOf(5, all)))
+        .get();
+    one.close();
+    two.close();
+    Site returning = three.with(Members.parse("3=" + addressOf(3, all) + "," + added));
+    sites.add(returning);
+
+    returning.start();
+
+    returning.write("back");
+    assertThat(returning.applied()).contains("together", "back");
+  }
+
+  @Test
+  void aListOfLaterMembersDoesNotMakeThemVoters() throws Exception {
+    sites.forEach(Site::neverUpgrade);
+    startAll();
+    sites.forEach(Site::close);
+    Site returning = three.with(Members.parse("3=" + addressOf(3, members) + ",4=127.0.0.1:1"));
+    sites.add(returning);
+
+    returning.start();
+
+    assertThat(returning.node().status().members().membership().voters()).isEqualTo(members.ids());
+  }
+
+  @Test
+  void aFirstMemberThatHasMetNobodyRefusesAListOfLaterMembers() throws Exception {
+    three.start().close();
+    Site mistaken = three.with(Members.parse("3=" + addressOf(3, members) + ",4=127.0.0.1:1"));
+    sites.add(mistaken);
+
+    assertThatThrownBy(mistaken::start)
+        .isInstanceOf(IOException.class)
+        .hasMessageContaining("records the members [1, 2, 3]");
+  }
+
+  private static String addressOf(int id, Members members) {
+    return members.get(NodeId.of(id)).orElseThrow().address();
   }
 
   @Test

@@ -18,6 +18,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -62,9 +63,13 @@ final class Site implements AutoCloseable {
 
   /** Starts a node. It gets a new state machine and an empty list of events. */
   Site start() throws IOException {
+    return start(builder -> {});
+  }
+
+  Site start(Consumer<PaxosNode.Builder<String, String>> customizer) throws IOException {
     Journal fresh = new Journal(id);
     journal = fresh;
-    node =
+    PaxosNode.Builder<String, String> builder =
         PaxosNode.builder(fresh, Codec.strings())
             .self(id.value())
             .cluster("sites")
@@ -72,8 +77,9 @@ final class Site implements AutoCloseable {
             .log(FileLog.in(directory, LOG))
             .transport(NettyTransport.create(NETWORK))
             .config(config.build())
-            .listener(events::add)
-            .start();
+            .listener(events::add);
+    customizer.accept(builder);
+    node = builder.start();
     return this;
   }
 

@@ -258,7 +258,7 @@ public final class Handshake {
         + local.node()
         + " was away, restart node "
         + local.node()
-        + " with the present members";
+        + " with a member list of only itself and the members that were added";
   }
 
   private boolean isSupported(Hello hello) {
