@@ -1,11 +1,20 @@
 package io.github.multipaxos.testkit.spec;
 
+import java.util.ArrayList;
 import java.util.List;
 
 /** Makes a run a lie, in one event. */
 final class Tampering {
 
   private Tampering() {}
+
+  static boolean canAlter(List<String> run, String event, String field) {
+    try {
+      return alter(new ArrayList<>(run), event, field) > 0;
+    } catch (IllegalArgumentException e) {
+      return false;
+    }
+  }
 
   /** Alters the last event of a kind that can be altered, and returns its number. */
   static int alter(List<String> run, String event, String field) {

@@ -10,6 +10,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.LongPredicate;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -40,10 +42,10 @@ class TraceCheckTest {
 
   /** Rules D5, D6, A8 and L11. Of five nodes two may lose records, of three one. */
   @ParameterizedTest
-  @CsvSource({"3, 11, 1", "3, 41, 1", "5, 24, 2", "5, 26, 2"})
-  void soIsWhatReplicasDoThatHaveLostRecords(int size, long seed, int rotting) throws IOException {
+  @CsvSource({"3, 1000, 1", "3, 2000, 1", "5, 3000, 2", "5, 4000, 2"})
+  void soIsWhatReplicasDoThatHaveLostRecords(int size, long from, int rotting) throws IOException {
+    long seed = firstSeed(from, it -> reportsALoss(rottingRun(size, it, rotting)));
     List<String> run = rottingRun(size, seed, rotting);
-    assertThat(run).anyMatch(it -> it.contains("promises") && !it.contains("\"faulty\":0"));
 
     Tlc.Result result = check(run);
 
@@ -64,7 +66,7 @@ class TraceCheckTest {
   })
   void aRunInWhichOneEventIsAnotherIsNot(String what, String event, String field)
       throws IOException {
-    List<String> run = run(3, 2);
+    List<String> run = run(3, firstSeed(2, it -> Tampering.canAlter(run(3, it), event, field)));
     int altered = Tampering.alter(run, event, field);
 
     Tlc.Result result = check(run);
@@ -77,7 +79,8 @@ class TraceCheckTest {
   /** Rule A8. */
   @Test
   void aRunInWhichAPromiseHidesThatVotesAreLostIsNot() throws IOException {
-    List<String> run = rottingRun(5, 31, 2);
+    long seed = firstSeed(31, it -> Tampering.canAlter(rottingRun(5, it, 2), "promises", "faulty"));
+    List<String> run = rottingRun(5, seed, 2);
     int altered = Tampering.alter(run, "promises", "faulty");
 
     Tlc.Result result = check(run);
@@ -112,6 +115,18 @@ class TraceCheckTest {
     SpecTable.trace("an event is left out: " + event, result, run.size() - 1);
     assertThat(result.isExhausted()).as(result.output()).isTrue();
     assertThat(result.reached()).isBetween(dropped - 1, run.size() - 2);
+  }
+
+  /** What a seed provokes changes with the protocol, so the tests search for one. */
+  private static long firstSeed(long from, LongPredicate provokes) {
+    return LongStream.range(from, from + 1000)
+        .filter(provokes)
+        .findFirst()
+        .orElseThrow(() -> new AssertionError("none of 1,000 seeds provokes the event"));
+  }
+
+  private static boolean reportsALoss(List<String> run) {
+    return run.stream().anyMatch(it -> it.contains("promises") && !it.contains("\"faulty\":0"));
   }
 
   private static List<String> rottingRun(int size, long seed, int rotting) {
