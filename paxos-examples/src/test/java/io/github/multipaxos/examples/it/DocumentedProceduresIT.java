@@ -60,13 +60,15 @@ class DocumentedProceduresIT {
     List<String> commands = procedures().get(heading);
     try (PageHosts hosts = new PageHosts(directory)) {
       if (!commands.get(0).contains("--id 1 ")) {
-        hosts.execute("host-a$ kv-server --id 1 --data /data/kv" + FIRST);
-        hosts.execute("host-b$ kv-server --id 2 --data /data/kv" + FIRST);
-        hosts.execute("host-c$ kv-server --id 3 --data /data/kv" + FIRST);
+        hosts.execute(
+            List.of(
+                "host-a$ kv-server --id 1 --data /data/kv" + FIRST,
+                "host-b$ kv-server --id 2 --data /data/kv" + FIRST,
+                "host-c$ kv-server --id 3 --data /data/kv" + FIRST));
         hosts.requireEverything();
       }
 
-      commands.forEach(hosts::execute);
+      hosts.execute(commands);
 
       hosts.requireEverything();
     }

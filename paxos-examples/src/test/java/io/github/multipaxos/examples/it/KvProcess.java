@@ -119,12 +119,17 @@ final class KvProcess {
 
   /** Starts the process. Use {@link #awaitReady} to wait until it is ready for clients. */
   void start() {
+    start(ClassArchive.optionsFor(release));
+  }
+
+  void start(List<String> jvmOptions) {
     life++;
     try {
       Files.deleteIfExists(output);
       process =
           Child.start(
               Jvm.small(192)
+                  .addAll(jvmOptions)
                   .jar(release)
                   .addAll(arguments)
                   .addAll(options)

@@ -2,6 +2,7 @@ package io.github.multipaxos.examples.it;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.multipaxos.testkit.process.TemporaryDirectory;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -40,7 +41,7 @@ class LostDirectoryIT {
       assertThat(victim.awaitExit()).isEqualTo(FAILED);
       assertThat(victim.lastErrors()).contains("must not vote again");
       CrashIT.awaitProgress(workload, 200);
-      delete(victim.data());
+      TemporaryDirectory.remove(victim.data());
       Files.move(aside, victim.data());
       cluster.startAll();
       CrashIT.awaitProgress(workload, 200);
@@ -73,7 +74,7 @@ class LostDirectoryIT {
       victim.start(); // the refusal is persistent and does not depend on its peers
       assertThat(victim.awaitExit()).isNotZero();
       CrashIT.awaitProgress(workload, 200);
-      delete(victim.data());
+      TemporaryDirectory.remove(victim.data());
       Files.move(aside, victim.data());
       cluster.startAll();
       CrashIT.verify(cluster, workload);
@@ -101,14 +102,5 @@ class LostDirectoryIT {
         Files.copy(file, to.resolve(file.getFileName()));
       }
     }
-  }
-
-  private static void delete(Path data) throws IOException {
-    try (Stream<Path> files = Files.list(data)) {
-      for (Path file : files.toList()) {
-        Files.delete(file);
-      }
-    }
-    Files.delete(data);
   }
 }

@@ -30,6 +30,7 @@ final class PageHosts implements AutoCloseable {
 
   private final Path directory;
   private final Map<String, Host> hosts = new LinkedHashMap<>();
+  private final List<KvProcess> starting = new ArrayList<>();
   private int writes;
 
   /** A host, and the server that was started on it last. */
@@ -60,8 +61,24 @@ final class PageHosts implements AutoCloseable {
         });
   }
 
-  /** Executes a line of a code block: a command on a host, or what happens to a host. */
-  void execute(String line) {
+  /** Executes the lines of a code block. Servers on consecutive lines start side by side. */
+  void execute(List<String> lines) {
+    for (String line : lines) {
+      if (!line.contains("$ kv-server ")) {
+        awaitServers();
+      }
+      execute(line);
+    }
+    awaitServers();
+  }
+
+  private void awaitServers() {
+    starting.forEach(KvProcess::awaitReady);
+    starting.clear();
+  }
+
+  /** Executes a command on a host, or what happens to a host. */
+  private void execute(String line) {
     if (line.startsWith("# stop ")) {
       host(line.substring("# stop ".length())).server.terminate();
     } else if (line.matches("# host-. is lost")) {
@@ -98,7 +115,7 @@ final class PageHosts implements AutoCloseable {
         .replace("/data/", host.directory + "/");
   }
 
-  private static void start(Host host, List<String> options) {
+  private void start(Host host, List<String> options) {
     int id = Integer.parseInt(take("--id", options));
     String members =
         options.contains("--members") ? take("--members", options) : take("--join-as", options);
@@ -106,7 +123,7 @@ final class PageHosts implements AutoCloseable {
     host.isWitness = options.contains("--witness");
     host.server = new KvProcess(id, host.ports.get(1), members, data, options);
     host.server.start();
-    host.server.awaitReady();
+    starting.add(host.server);
   }
 
   private static String take(String option, List<String> options) {
