@@ -120,7 +120,8 @@
     <checkstyle.skip>${checks.skip}</checkstyle.skip>
     <japicmp.skip>${checks.skip}</japicmp.skip>
     <maven.source.skip>${checks.skip}</maven.source.skip>
-    <maven.javadoc.skip>${checks.skip}</maven.javadoc.skip>
+    <!-- The compiler checks the Javadoc. Only -Pfull and -Prelease also make pages of it. -->
+    <maven.javadoc.skip>true</maven.javadoc.skip>
 
     <!-- The commit that the API is compared with: see docs/use/compatibility.md. -->
     <api.baseline>022ffe1c</api.baseline>
@@ -137,9 +138,13 @@
     <argLine>-Xmx768m -XX:+UseSerialGC -XX:MarkSweepAlwaysCompactCount=1 ${tests.compiler} -Djava.io.tmpdir=${java.io.tmpdir}</argLine>
     <!-- On two cores, the optimizing compiler takes more time from short tests than it saves them. -->
     <tests.compiler>-XX:TieredStopAtLevel=1</tests.compiler>
+    <!-- What -Pfull uses instead. Modules whose long tests compute set the optimizing compiler. -->
+    <tests.full.compiler>-XX:TieredStopAtLevel=1</tests.full.compiler>
     <!-- Test classes run in JVMs side by side, each with ports of its own. Three keep two cores
-         busy, because many short tests wait for a timer or a disk. -->
+         busy, because many short tests wait for a timer or a disk. Two modules are built at once
+         (.mvn/maven.config), so the ranges of ports allow four at most. -->
     <forkCount>3</forkCount>
+    <tests.forkSeconds>1800</tests.forkSeconds>
     <!-- Tags of tests that only the profile of the same name runs. -->
     <excludedGroups>full,spec</excludedGroups>
     <tests.full>false</tests.full>
@@ -461,7 +466,7 @@
               <multipaxos.loopback.fork>${surefire.forkNumber}</multipaxos.loopback.fork>
               <tests.full>${tests.full}</tests.full>
             </systemPropertyVariables>
-            <forkedProcessTimeoutInSeconds>1800</forkedProcessTimeoutInSeconds>
+            <forkedProcessTimeoutInSeconds>${tests.forkSeconds}</forkedProcessTimeoutInSeconds>
             <forkedProcessExitTimeoutInSeconds>60</forkedProcessExitTimeoutInSeconds>
             <statelessTestsetReporter
                 implementation="org.apache.maven.plugin.surefire.extensions.junit5.JUnit5Xml30StatelessReporter">
@@ -484,7 +489,8 @@
             <runOrder>alphabetical</runOrder>
             <redirectTestOutputToFile>true</redirectTestOutputToFile>
             <systemPropertyVariables>
-              <multipaxos.loopback.fork>${surefire.forkNumber}</multipaxos.loopback.fork>
+              <!-- 41 to 48 have other ports than the 1 to 8 of another module's unit tests. -->
+              <multipaxos.loopback.fork>4${surefire.forkNumber}</multipaxos.loopback.fork>
               <tests.full>${tests.full}</tests.full>
             </systemPropertyVariables>
             <forkedProcessTimeoutInSeconds>3600</forkedProcessTimeoutInSeconds>
@@ -546,10 +552,8 @@
           </dependencies>
           <configuration>
             <consoleOutput>true</consoleOutput>
-            <propertyExpansion>exported=${exported.sources}</propertyExpansion>
             <violationSeverity>warning</violationSeverity>
-            <!-- Asks that the API says what it is for, and that no thread of the library waits for
-                 an appender: loggers come from AsyncLogger. Applications may do as they like. -->
+            <!-- Asks that the API says what it is for. -->
             <checkstyleRules>
               <module name="Checker">
                 <module name="TreeWalker">
@@ -563,27 +567,11 @@
                         name="tokens"
                         value="METHOD_DEF, CTOR_DEF, ANNOTATION_FIELD_DEF" />
                   </module>
-                  <module name="IllegalImport">
-                    <property name="illegalClasses" value="org.slf4j.LoggerFactory" />
-                    <message
-                        key="import.illegal"
-                        value="{0} makes loggers that block; use AsyncLogger.of" />
-                  </module>
-                </module>
-                <module name="SuppressionSingleFilter">
-                  <property name="checks" value="MissingJavadoc" />
-                  <property name="files" value="^(?!${exported})" />
-                </module>
-                <module name="SuppressionSingleFilter">
-                  <property name="checks" value="IllegalImport" />
-                  <property
-                      name="files"
-                      value="AsyncLogger\.java|paxos-examples|paxos-benchmarks" />
                 </module>
               </module>
             </checkstyleRules>
             <sourceDirectories>${project.build.sourceDirectory}</sourceDirectories>
-            <excludes>module-info.java</excludes>
+            <includes>${exported.sources}</includes>
             <includeResources>false</includeResources>
             <includeTestResources>false</includeTestResources>
           </configuration>
@@ -795,6 +783,9 @@
                 <!-- What users run must not ask for a newer Java than we promise. -->
                 <enforceBytecodeVersion>
                   <maxJdkVersion>${maven.compiler.release}</maxJdkVersion>
+                  <ignoredScopes>
+                    <scope>test</scope>
+                  </ignoredScopes>
                 </enforceBytecodeVersion>
               </rules>
             </configuration>
@@ -806,8 +797,8 @@
         <artifactId>build-helper-maven-plugin</artifactId>
         <executions>
           <execution>
-            <!-- Sets the option "linter", and two regular expressions for paths: unchecked.sources
-                 and exported.sources. -->
+            <!-- Sets the option "linter", the regular expression unchecked.sources, and the file
+                 patterns exported.sources. -->
             <id>scope-of-checks</id>
             <phase>initialize</phase>
             <goals>
@@ -859,10 +850,9 @@
                 List exported = new ArrayList();
                 String descriptor = read(new File(module, "src/main/java/module-info.java"));
                 for (Matcher it = Pattern.compile("exports ([\\w.]+);").matcher(descriptor); it.find(); ) {
-                  exported.add(it.group(1)); // as a regular expression, it matches the folder too
+                  exported.add(it.group(1).replace(".", "/") + "/*.java");
                 }
-                properties.setProperty("exported.sources",
-                    ".*java.(" + String.join("|", exported) + ").[A-Za-z0-9]+[.]java$");
+                properties.setProperty("exported.sources", String.join(",", exported));
               ]]></source>
             </configuration>
           </execution>
@@ -979,6 +969,7 @@
            installs nothing: see .ci/release and docs/contribute/contributing.md. -->
       <id>release</id>
       <properties>
+        <maven.javadoc.skip>false</maven.javadoc.skip>
         <maven.install.skip>true</maven.install.skip>
         <altDeploymentRepository>bundle::file://${maven.multiModuleProjectDirectory}/target/central</altDeploymentRepository>
       </properties>
@@ -1014,10 +1005,10 @@
       </modules>
       <properties>
         <excludedGroups>spec</excludedGroups>
-        <forkCount>2</forkCount>
+        <maven.javadoc.skip>${checks.skip}</maven.javadoc.skip>
         <playground.phase>process-classes</playground.phase>
         <tests.full>true</tests.full>
-        <tests.compiler>-XX:+TieredCompilation</tests.compiler>
+        <tests.compiler>${tests.full.compiler}</tests.compiler>
       </properties>
     </profile>
 

@@ -14,6 +14,11 @@
   <name>Multi-Paxos atomic commit</name>
   <description>Two-phase commit over XA resources that survives its coordinator.</description>
 
+  <properties>
+    <!-- The tests mostly wait for a session to end or a database to start. -->
+    <forkCount>4</forkCount>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.github.multipaxos</groupId>

@@ -14,6 +14,10 @@
   <name>Multi-Paxos file log</name>
   <description>A segmented, checksummed, group-committing DurableLog.</description>
 
+  <properties>
+    <tests.full.compiler>-XX:+TieredCompilation</tests.full.compiler>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.github.multipaxos</groupId>

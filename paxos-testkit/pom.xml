@@ -14,6 +14,10 @@
   <name>Multi-Paxos test kit</name>
   <description>Scenarios, conformance suites, checkers and in-memory parts.</description>
 
+  <properties>
+    <tests.full.compiler>-XX:+TieredCompilation</tests.full.compiler>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.github.multipaxos</groupId>
@@ -144,6 +148,13 @@
     </plugins>
   </build>
   <profiles>
+    <profile>
+      <!-- .ci/run has the searches of this module in a build of their own. -->
+      <id>no-searches</id>
+      <properties>
+        <excludedGroups>spec,search</excludedGroups>
+      </properties>
+    </profile>
     <profile>
       <!-- Only the tests of other modules use the test kit, and mvn -Pseats runs none. -->
       <id>seats</id>

@@ -20,6 +20,7 @@
     <maven.install.skip>true</maven.install.skip>
     <maven.deploy.skip>true</maven.deploy.skip>
     <page>${project.build.directory}/playground</page>
+    <tests.full.compiler>-XX:+TieredCompilation</tests.full.compiler>
   </properties>
 
   <dependencies>
@@ -139,6 +140,22 @@
         <!-- The documented place of the page, which bookmarks and scripts know. -->
         <page>${maven.multiModuleProjectDirectory}/paxos-playground/target/playground</page>
       </properties>
+      <dependencies>
+        <dependency>
+          <!-- Puts this module after the library's last, so that nothing is built beside it. -->
+          <groupId>io.github.multipaxos</groupId>
+          <artifactId>paxos-spring-boot-starter</artifactId>
+          <version>${project.version}</version>
+          <type>pom</type>
+          <scope>test</scope>
+          <exclusions>
+            <exclusion>
+              <groupId>*</groupId>
+              <artifactId>*</artifactId>
+            </exclusion>
+          </exclusions>
+        </dependency>
+      </dependencies>
       <build>
         <plugins>
           <plugin>

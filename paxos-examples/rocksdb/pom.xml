@@ -74,6 +74,22 @@
       <properties>
         <rocksdb.args>demo</rocksdb.args>
       </properties>
+      <dependencies>
+        <dependency>
+          <!-- Puts this module after the library's last, so that nothing is built beside it. -->
+          <groupId>io.github.multipaxos</groupId>
+          <artifactId>paxos-spring-boot-starter</artifactId>
+          <version>${project.version}</version>
+          <type>pom</type>
+          <scope>test</scope>
+          <exclusions>
+            <exclusion>
+              <groupId>*</groupId>
+              <artifactId>*</artifactId>
+            </exclusion>
+          </exclusions>
+        </dependency>
+      </dependencies>
       <build>
         <plugins>
           <plugin>

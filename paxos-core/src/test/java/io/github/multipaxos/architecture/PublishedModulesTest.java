@@ -69,6 +69,18 @@ class PublishedModulesTest {
     }
   }
 
+  /** No thread of the library may wait for an appender. Applications may do as they like. */
+  @Test
+  void theLibraryGetsItsLoggersFromAsyncLogger() {
+    assertThat(
+            find(MODULE, ROOT.resolve("pom.xml")).stream()
+                .filter(PublishedModulesTest::isLibrary)
+                .flatMap(module -> Sources.of(ROOT.resolve(module).resolve(Sources.MAIN)).stream())
+                .filter(file -> Sources.read(file).contains("org.slf4j.LoggerFactory"))
+                .map(file -> file.getFileName().toString()))
+        .containsExactly("AsyncLogger.java");
+  }
+
   @Test
   void otherModulesAreNotPublished() {
     List<String> others =

@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Test JVMs that run side by side could be given the same port. To prevent that, give each its
  * number in the system property {@code multipaxos.loopback.fork}; with Maven, that is {@code
- * ${surefire.forkNumber}}. Any eight consecutive numbers have separate ports.
+ * ${surefire.forkNumber}}. Any 16 consecutive numbers have separate ports.
  *
  * @since 0.1.0
  */
@@ -34,7 +34,7 @@ public final class Loopback {
 
   private static final String HOST = "127.0.0.1";
   private static final @Nullable Integer FORK = Integer.getInteger("multipaxos.loopback.fork");
-  private static final int RANGES = FORK == null ? 1 : 8;
+  private static final int RANGES = FORK == null ? 1 : 16;
   private static final int PORTS = (32_768 - 10_000) / RANGES;
   private static final int FIRST_PORT =
       10_000 + (FORK == null ? 0 : Math.floorMod(FORK, RANGES) * PORTS);

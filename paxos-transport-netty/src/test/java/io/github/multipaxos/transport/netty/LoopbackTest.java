@@ -30,8 +30,8 @@ class LoopbackTest {
   @Test
   @EnabledIfSystemProperty(named = "multipaxos.loopback.fork", matches = ".+")
   void staysInTheRangeOfItsFork() {
-    int size = (32_768 - 10_000) / 8;
-    int first = 10_000 + Integer.getInteger("multipaxos.loopback.fork") % 8 * size;
+    int size = (32_768 - 10_000) / 16;
+    int first = 10_000 + Integer.getInteger("multipaxos.loopback.fork") % 16 * size;
 
     assertThat(ports(size + 1)).allMatch(port -> port >= first && port < first + size);
   }
