@@ -10,6 +10,7 @@ import io.github.multipaxos.testkit.process.TemporaryDirectory;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.PrintWriter;
+import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -88,6 +89,7 @@ final class MemberProcess {
     Child child =
         Child.start(
             Jvm.with(List.of("-Xmx256m", "--enable-native-access=ALL-UNNAMED"))
+                .addAll(compilerAndCollector())
                 // A killed process leaves its copy of RocksDB's native library behind.
                 .add("-Djava.io.tmpdir=" + directory)
                 .main(MemberMain.class)
@@ -100,6 +102,13 @@ final class MemberProcess {
             child,
             new PrintWriter(child.process().outputWriter(UTF_8), true),
             child.process().inputReader(UTF_8));
+  }
+
+  /** Returns those that were chosen for this JVM. Tests choose cheap ones. */
+  private static List<String> compilerAndCollector() {
+    return ManagementFactory.getRuntimeMXBean().getInputArguments().stream()
+        .filter(it -> it.matches("-XX:(TieredStopAtLevel=\\d|\\+Use\\w+GC)"))
+        .toList();
   }
 
   /** Launches the process, and waits until its node has caught up. */
