@@ -9,6 +9,7 @@ import io.github.multipaxos.client.ClientOptions;
 import io.github.multipaxos.coordination.Coordination;
 import io.github.multipaxos.log.tool.FileCommands;
 import io.github.multipaxos.server.coordination.CoordinationServer;
+import io.github.multipaxos.testkit.process.Child;
 import io.github.multipaxos.text.Secret;
 import io.github.multipaxos.transport.netty.Loopback;
 import java.io.IOException;
@@ -45,8 +46,8 @@ class CoordinationServerIT {
   void keepsItsExitCodesFieldsAndMetrics() throws Exception {
     Files.writeString(directory.resolve("password"), PASSWORD);
     try (Jars jars = new Jars(directory)) {
-      Process member = jars.start(JAR, Map.of("PAXOS_PASSWORD", PASSWORD), options("data"));
-      Process unmounted = jars.start(JAR, Map.of("PAXOS_BOOTSTRAP", "false"), options("empty"));
+      Child member = jars.start(JAR, Map.of("PAXOS_PASSWORD", PASSWORD), options("data"));
+      Child unmounted = jars.start(JAR, Map.of("PAXOS_BOOTSTRAP", "false"), options("empty"));
       Matcher ready = jars.awaitReady(member);
       address = "127.0.0.1:" + ready.group(1);
       ClientOptions options = ClientOptions.defaults().withTtl(LONG).withTimeout(LONG);
@@ -61,9 +62,8 @@ class CoordinationServerIT {
       exitInThisJvm("cannot start", options("data")); // the directory is in use
       exitInThisJvm("wrong arguments", "--nonsense");
       exitInThisJvm("--help", "--help");
-      member.destroy();
-      exit(jars.exitCode(member), "terminated");
-      exit(jars.exitCode(unmounted), "$PAXOS_BOOTSTRAP is false and the directory is empty");
+      exit(member.terminate(), "terminated");
+      exit(unmounted.awaitExit(), "$PAXOS_BOOTSTRAP is false and the directory is empty");
     }
     paxos.addAll(Commands.paxos("unreachable", "locks", "--servers=" + address, "--timeout=50ms"));
 

@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.github.multipaxos.PaxosNode;
 import io.github.multipaxos.examples.kv.KvServer;
+import io.github.multipaxos.testkit.process.Child;
 import io.github.multipaxos.transport.netty.Loopback;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -77,8 +78,8 @@ class ShippedJarsIT {
   void keepTheirExitCodesVariablesAndCommands() throws Exception {
     Map<String, String> passwords =
         Map.of("KV_PASSWORD", PASSWORD, "PAXOS_STATUS_PASSWORD", PASSWORD);
-    Process one = server(1, "data-1", passwords);
-    Process two = server(2, "data-2", Map.of());
+    Child one = server(1, "data-1", passwords);
+    Child two = server(2, "data-2", Map.of());
     Matcher ready = jars.awaitReady(one);
     try (Jedis client = new Jedis("127.0.0.1", Integer.parseInt(ready.group(1)), 60_000)) {
       if (catchThrowable(client::dbSize) instanceof JedisAccessControlException) {
@@ -99,7 +100,7 @@ class ShippedJarsIT {
         "$PAXOS_STATUS_PASSWORD is set for both",
         jars.start(PAXOS, passwords, "members", endpoint));
 
-    two.destroy();
+    two.terminate();
     exit("kv-server", "terminated", two);
     exit("kv-server", "stopped after a failure", server(2, "empty", Map.of()));
     exit(
@@ -113,7 +114,7 @@ class ShippedJarsIT {
     RecordedLines.check("processes.txt", lines);
   }
 
-  private Process server(int id, String data, Map<String, String> environment) throws IOException {
+  private Child server(int id, String data, Map<String, String> environment) throws IOException {
     return jars.start(KV_SERVER, environment, options(id, data));
   }
 
@@ -133,7 +134,7 @@ class ShippedJarsIT {
         Commands.exit("kv-server", Commands.of(KvServer.class).execute(arguments), situation));
   }
 
-  private void exit(String command, String situation, Process process) throws Exception {
-    lines.add(Commands.exit(command, jars.exitCode(process), situation));
+  private void exit(String command, String situation, Child process) {
+    lines.add(Commands.exit(command, process.awaitExit(), situation));
   }
 }
