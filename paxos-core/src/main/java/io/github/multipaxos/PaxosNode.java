@@ -7,6 +7,7 @@ import io.github.multipaxos.model.ClusterId;
 import io.github.multipaxos.model.Member;
 import io.github.multipaxos.model.Members;
 import io.github.multipaxos.model.NodeId;
+import io.github.multipaxos.model.Versions;
 import io.github.multipaxos.node.base.Attachments;
 import io.github.multipaxos.node.base.NoStateMachine;
 import io.github.multipaxos.node.base.NodeSettings;
@@ -538,13 +539,21 @@ public final class PaxosNode<C, R> implements AutoCloseable {
       }
       NodeSettings<C, R> settings =
           new NodeSettings<>(
-                  cluster, id, all, isJoining, machine, codec, disk, network, config, listener,
-                  time)
-              .with(new Attachments<>(wakeUps, feeds, diskState));
-      return new PaxosNode<>(
-          ThreadedNode.start(
-              isExisting || !(mayFound || isJoining) ? settings.existing() : settings),
-          config.operationTimeout());
+              cluster,
+              id,
+              all,
+              isJoining,
+              machine,
+              codec,
+              disk,
+              network,
+              config,
+              listener,
+              time,
+              Versions.NEWEST_LEVEL,
+              isExisting || !(mayFound || isJoining),
+              new Attachments<>(wakeUps, feeds, diskState));
+      return new PaxosNode<>(ThreadedNode.start(settings), config.operationTimeout());
     }
   }
 }

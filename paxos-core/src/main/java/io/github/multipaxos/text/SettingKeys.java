@@ -65,19 +65,20 @@ final class SettingKeys {
 
   /**
    * Returns the key that the name spells, or {@code key[N]} for an element of a list. A limit of
-   * the client port needs no {@code serve.}, because messages name it without.
+   * the client port or of sessions needs no group, because messages name it without.
    */
   Optional<String> find(String name) {
     Matcher element = ELEMENT.matcher(name);
     if (element.matches()) {
       return find(element.group(1)).map(list -> list + "[" + element.group(2) + "]");
     }
-    String letters = Values.letters(name);
+    String letters = Values.letters(name).replace("ttlmillis", "ttl");
     return keys.stream()
         .filter(
             key ->
                 Values.letters(key).equals(letters)
-                    || Values.letters(key.replace("serve.max", "max")).equals(letters))
+                    || Values.letters(key.replaceFirst("^(serve|sessions)\\.(?=max|idle)", ""))
+                        .equals(letters))
         .findFirst();
   }
 

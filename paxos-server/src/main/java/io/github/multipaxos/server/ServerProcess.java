@@ -1,20 +1,21 @@
 package io.github.multipaxos.server;
 
 import ch.qos.logback.classic.LoggerContext;
-import io.github.multipaxos.log.FileLog;
+import io.github.multipaxos.PaxosConfig;
 import io.github.multipaxos.operations.OperationsOptions;
-import io.github.multipaxos.spi.DurableLog;
-import io.github.multipaxos.spi.Transport;
 import io.github.multipaxos.text.OptionFiles;
 import io.github.multipaxos.text.Secret;
-import io.github.multipaxos.transport.netty.NettyTransport;
+import io.github.multipaxos.text.Settings;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
-import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
 import picocli.CommandLine;
@@ -36,24 +37,34 @@ public final class ServerProcess {
   private static final int FAILED = 3;
 
   private final CommandLine commandLine;
-  private final String bootstrap;
+  private final ServerInput input;
+  private final PaxosConfig defaults;
   private volatile @Nullable RunningServer running;
 
   /** Starts the node of an application, and its server for clients. */
   public interface Starter {
     /** Starts both. Throws if either cannot start, and then leaves nothing running. */
-    RunningServer start(DurableLog log, Transport transport) throws IOException;
+    RunningServer start() throws IOException;
+  }
+
+  /** Reads the settings of an application. */
+  public interface Application {
+    /** Checks the settings, and returns what starts the server. Stores nothing. */
+    Starter prepare(ServerOptions options) throws IOException;
   }
 
   /**
    * Prepares the command line.
    *
    * @param command a command of picocli that calls {@link #serve}
-   * @param bootstrap the environment variable that lets a first member found a cluster
+   * @param flags what the server has beside the flags of every server
+   * @param prefix begins the server's variables {@code _BOOTSTRAP} and {@code _PASSWORD}
+   * @param defaults the configuration that the settings change
    */
-  public ServerProcess(Object command, String bootstrap) {
-    this.bootstrap = bootstrap;
+  public ServerProcess(Object command, List<Flag> flags, String prefix, PaxosConfig defaults) {
+    this.defaults = defaults;
     commandLine = new CommandLine(command).setExpandAtFiles(false);
+    input = new ServerInput(commandLine.getCommandSpec(), flags, prefix);
     commandLine
         .setParameterExceptionHandler(
             (e, args) -> printError(Secret.removeFrom(String.valueOf(e.getMessage())), BAD_OPTIONS))
@@ -106,35 +117,41 @@ public final class ServerProcess {
     }
   }
 
+  /** Returns the options of the parsed command line and of the environment. */
+  public ServerOptions options(Map<String, String> environment) throws IOException {
+    return new ServerOptions(input.read(commandLine.getParseResult(), environment), defaults);
+  }
+
   /** Starts the server, prints that it is ready, and returns the exit code if it fails. */
-  public int serve(NodeOptions node, TlsOptions tls, StatusOptions statusPage, Starter starter)
-      throws IOException {
-    Optional<OperationsOptions> status =
-        checked(() -> statusPage.settings(node.data(), tls.statusTls()));
-    int id = checked(node::id);
-    try (RunningServer started = start(node, tls, starter)) {
+  public int serve(Application application) throws IOException {
+    Settings settings = Settings.of(Map.of());
+    ServerOptions options;
+    Starter starter;
+    try {
+      settings = input.read(commandLine.getParseResult(), System.getenv());
+      options = new ServerOptions(settings, defaults);
+      starter = application.prepare(options);
+    } catch (IllegalArgumentException | IOException e) {
+      return printError(sourcesOf(message(e), settings) + message(e), BAD_OPTIONS);
+    }
+    try (RunningServer started = starter.start()) {
       running = started;
+      Optional<OperationsOptions> status = options.status();
       String page = status.isEmpty() ? "" : " status=" + started.serveStatus(status.get());
-      commandLine.getOut().println("ready id=" + id + " port=" + started.port() + page);
+      commandLine
+          .getOut()
+          .println("ready id=" + options.self().id() + " port=" + started.port() + page);
       commandLine.getOut().flush();
       return printError(started.failure().join(), FAILED);
     }
   }
 
-  /** Starts the server with the log and the transport that the options describe. */
-  public RunningServer start(NodeOptions node, TlsOptions tls, Starter starter) throws IOException {
-    return starter.start(
-        FileLog.in(node.data(), checked(node::log)),
-        NettyTransport.create(checked(() -> tls.secure(node.transport()))));
-  }
-
-  /** Reads options, and reports an {@link IllegalArgumentException} as an invalid option. */
-  public <T> T checked(Supplier<T> read) {
-    try {
-      return read.get();
-    } catch (IllegalArgumentException e) {
-      throw new ParameterException(commandLine, message(e), e);
-    }
+  /** Returns the flag or variable behind the setting that a message of the library begins with. */
+  private static String sourcesOf(String message, Settings settings) {
+    return settings.givenKeys().stream()
+        .filter(key -> message.toLowerCase(Locale.ROOT).startsWith(key.replace("-", "") + " must"))
+        .map(key -> settings.nameOf(key) + ": ")
+        .collect(Collectors.joining());
   }
 
   private int printError(String message, int exitCode) {
@@ -144,35 +161,7 @@ public final class ServerProcess {
     return exitCode;
   }
 
-  private String message(Exception e) {
-    String message = e.getMessage();
-    return message == null ? e.toString() : withOptionNames(message);
-  }
-
-  /** Replaces the names of settings of the library by those of the options that set them. */
-  private String withOptionNames(String message) {
-    String text =
-        message
-            .replace(
-                "add withTls(Tls.fromPem(...)) to the NettyOptions, or onTrustedNetwork()",
-                "set --tls-cert-file, --tls-key-file and --tls-ca-cert-file, or --trusted-network")
-            .replace(
-                "leave out existing() or --existing",
-                "leave out --existing, and set " + bootstrap + "=true")
-            .replace("existing() or --existing", "--existing")
-            .replace("the password of the operations endpoint", StatusOptions.PASSWORD)
-            .replace("the operations endpoint needs a password", "the status page needs a password")
-            .replace(
-                "; set one, or listen on", "; set " + StatusOptions.PASSWORD + ", or listen on");
-    for (String[] names :
-        new String[][] {
-          {"segmentBytes", "--segment-size"},
-          {"snapshotBytes", "--snapshot-every"},
-          {"operationTimeout", "--timeout"},
-          {"leaseDuration", "--lease"}
-        }) {
-      text = text.replaceAll("\\b" + names[0] + "\\b", names[1]);
-    }
-    return text.replaceAll("PT([0-9.]+)S", "$1s");
+  private static String message(Exception e) {
+    return Objects.requireNonNullElse(e.getMessage(), e.toString());
   }
 }

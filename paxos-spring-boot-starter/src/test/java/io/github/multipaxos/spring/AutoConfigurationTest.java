@@ -17,6 +17,8 @@ import io.github.multipaxos.log.FileLog;
 import io.github.multipaxos.spi.DurableLog;
 import io.github.multipaxos.spring.shedlock.PaxosLockProvider;
 import io.github.multipaxos.transport.netty.Loopback;
+import io.micrometer.core.instrument.binder.MeterBinder;
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.netty.pkitesting.CertificateBuilder;
 import io.netty.pkitesting.X509Bundle;
 import java.io.IOException;
@@ -203,6 +205,9 @@ class AutoConfigurationTest {
     remote("paxos.client.ttl=2s")
         .run(
             client -> {
+              SimpleMeterRegistry meters = new SimpleMeterRegistry();
+              client.getBean(MeterBinder.class).bindTo(meters);
+              assertThat(meters.get("paxos.client.safe").gauge().value()).isZero();
               HealthIndicator indicator =
                   client.getBean("paxosHealthIndicator", HealthIndicator.class);
               member("paxos.serve.listen=" + port)

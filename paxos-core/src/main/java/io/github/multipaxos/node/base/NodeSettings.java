@@ -76,7 +76,10 @@ public record NodeSettings<C, R>(
     }
   }
 
-  /** Creates the settings of a node that supports the newest feature level of this release. */
+  /**
+   * Creates the settings of a node of the newest level, without attachments, that may found a
+   * cluster.
+   */
   public NodeSettings(
       ClusterId cluster,
       NodeId self,
@@ -101,76 +104,9 @@ public record NodeSettings<C, R>(
         config,
         listener,
         time,
-        Versions.NEWEST_LEVEL);
-  }
-
-  /** Creates the settings of a node that may begin with an empty log. */
-  public NodeSettings(
-      ClusterId cluster,
-      NodeId self,
-      Members members,
-      boolean isJoining,
-      StateMachine<C, R> machine,
-      Codec<C> codec,
-      DurableLog log,
-      Transport transport,
-      PaxosConfig config,
-      NodeListener listener,
-      TimeSource time,
-      int level) {
-    this(
-        cluster,
-        self,
-        members,
-        isJoining,
-        machine,
-        codec,
-        log,
-        transport,
-        config,
-        listener,
-        time,
-        level,
+        Versions.NEWEST_LEVEL,
         false,
         Attachments.none());
-  }
-
-  /** Returns a copy of these settings with which the node refuses to start with an empty log. */
-  public NodeSettings<C, R> existing() {
-    return new NodeSettings<>(
-        cluster,
-        self,
-        members,
-        isJoining,
-        machine,
-        codec,
-        log,
-        transport,
-        config,
-        listener,
-        time,
-        level,
-        true,
-        attachments);
-  }
-
-  /** Returns a copy of these settings with the deadlines and feeds of the state machine. */
-  public NodeSettings<C, R> with(Attachments<C> parts) {
-    return new NodeSettings<>(
-        cluster,
-        self,
-        members,
-        isJoining,
-        machine,
-        codec,
-        log,
-        transport,
-        config,
-        listener,
-        time,
-        level,
-        isExisting,
-        parts);
   }
 
   /** Returns the newest feature level and command version that this node supports. */

@@ -24,6 +24,7 @@ import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.operations.OperationsOptions;
 import io.github.multipaxos.operations.OperationsServer;
 import io.github.multipaxos.session.SessionCommand;
+import io.github.multipaxos.session.SessionLimits;
 import io.github.multipaxos.session.SessionMachine;
 import io.github.multipaxos.session.SessionReply;
 import io.github.multipaxos.spi.DurableLog;
@@ -109,28 +110,37 @@ public final class KvNode implements KvStore, AutoCloseable {
   public static KvNode start(
       Settings settings, DurableLog log, Transport transport, NodeListener listener)
       throws IOException {
-    KvStateMachine machine = new KvStateMachine();
-    SessionMachine<KvCommand, Reply> sessions = KvSessions.around(machine);
-    PaxosNode.Builder<SessionCommand<KvCommand>, SessionReply<Reply>> builder =
-        (settings.start() == Start.WITNESS
-                ? PaxosNode.<SessionCommand<KvCommand>, SessionReply<Reply>>witness()
-                : PaxosNode.builder(sessions, KvSessions.codec())
-                    .wakeUp(machine::earliestExpiryMillis, ADVANCE))
-            .cluster(settings.cluster())
-            .self(settings.id())
-            .members(settings.members())
-            .config(settings.config())
-            .log(log)
-            .transport(transport)
-            .listener(listener);
-    if (settings.isExisting()) {
-      builder.existing();
-    }
-    return new KvNode(
+    return start(
         settings.members(),
-        machine,
-        sessions,
-        (settings.start() == Start.FIRST_MEMBER ? builder : builder.joins()).start());
+        settings.start() == Start.WITNESS,
+        KvSessions.LIMITS,
+        node -> {
+          node.cluster(settings.cluster()).self(settings.id()).members(settings.members());
+          node.config(settings.config()).log(log).transport(transport).listener(listener);
+          if (settings.isExisting()) {
+            node.existing();
+          }
+          if (settings.start() != Start.FIRST_MEMBER) {
+            node.joins();
+          }
+        });
+  }
+
+  static KvNode start(
+      Members members,
+      boolean isWitness,
+      SessionLimits limits,
+      Consumer<PaxosNode.Builder<?, ?>> options)
+      throws IOException {
+    KvStateMachine machine = new KvStateMachine();
+    SessionMachine<KvCommand, Reply> sessions = KvSessions.around(machine, limits);
+    PaxosNode.Builder<SessionCommand<KvCommand>, SessionReply<Reply>> builder =
+        isWitness
+            ? PaxosNode.witness()
+            : PaxosNode.builder(sessions, KvSessions.codec())
+                .wakeUp(machine::earliestExpiryMillis, ADVANCE);
+    options.accept(builder);
+    return new KvNode(members, machine, sessions, builder.start());
   }
 
   @Override

@@ -1,14 +1,15 @@
 package io.github.multipaxos.examples.kv;
 
 import io.github.multipaxos.examples.kv.resp.ClientOptions;
-import io.github.multipaxos.server.FileDescriptors;
+import io.github.multipaxos.examples.kv.store.KvSessions;
+import io.github.multipaxos.server.ServerOptions;
 import io.github.multipaxos.server.ServerProcess;
-import io.github.multipaxos.server.StatusOptions;
+import io.github.multipaxos.session.SessionLimits;
 import java.io.IOException;
+import java.util.Map;
 import java.util.concurrent.Callable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 
 /** The main class of the key-value server. Each process runs one node. */
 @Command(
@@ -19,14 +20,11 @@ import picocli.CommandLine.Mixin;
     footerHeading = ServerProcess.EXIT_CODES)
 public final class KvServer implements Callable<Integer> {
 
-  @Mixin private final Options options = new Options();
-  @Mixin private final SecurityOptions security = new SecurityOptions();
-  @Mixin private final StatusOptions statusPage = new StatusOptions();
-
   @CommandLine.Option(names = "--help", usageHelp = true, description = "Print this help and exit.")
   private boolean helpRequested;
 
-  private final ServerProcess process = new ServerProcess(this, Options.BOOTSTRAP);
+  private final ServerProcess process =
+      new ServerProcess(this, Options.FLAGS, "KV", Options.DEFAULTS);
 
   private KvServer() {}
 
@@ -42,17 +40,16 @@ public final class KvServer implements Callable<Integer> {
 
   @Override
   public Integer call() throws IOException {
-    KvNode.Settings settings = process.checked(() -> options.settings(System.getenv()));
-    return process.serve(
-        options.node(),
-        security.tls(),
-        statusPage,
-        (log, transport) ->
-            ServerLifecycle.start(settings, log, transport, process.checked(this::clients)));
+    return process.serve(KvServer::prepare);
   }
 
-  private ClientOptions clients() {
-    ClientOptions clients = options.clients(FileDescriptors.ofThisProcess());
-    return clients.with(security.clients(clients.host(), System.getenv()));
+  ServerOptions options(Map<String, String> environment) throws IOException {
+    return process.options(environment);
+  }
+
+  static ServerProcess.Starter prepare(ServerOptions options) {
+    ClientOptions clients = Options.clients(options);
+    SessionLimits limits = KvSessions.LIMITS.with(options.settings());
+    return () -> ServerLifecycle.start(options, limits, clients);
   }
 }

@@ -1,11 +1,15 @@
 package io.github.multipaxos.examples.kv;
 
 import io.github.multipaxos.NodeEvent;
+import io.github.multipaxos.NodeListener;
+import io.github.multipaxos.PaxosConfig;
 import io.github.multipaxos.examples.kv.resp.ClientOptions;
 import io.github.multipaxos.examples.kv.resp.RespServer;
 import io.github.multipaxos.operations.OperationsOptions;
 import io.github.multipaxos.operations.OperationsServer;
 import io.github.multipaxos.server.RunningServer;
+import io.github.multipaxos.server.ServerOptions;
+import io.github.multipaxos.session.SessionLimits;
 import io.github.multipaxos.spi.DurableLog;
 import io.github.multipaxos.spi.Transport;
 import java.io.IOException;
@@ -22,12 +26,15 @@ final class ServerLifecycle implements RunningServer {
   private @Nullable OperationsServer statusPage;
   private boolean closed;
 
-  private ServerLifecycle(
-      KvNode.Settings settings, DurableLog log, Transport transport, ClientOptions clients)
+  private interface NodeStart {
+    KvNode start(NodeListener listener) throws IOException;
+  }
+
+  private ServerLifecycle(NodeStart start, PaxosConfig config, ClientOptions clients)
       throws IOException {
-    node = KvNode.start(settings, log, transport, this::onEvent);
+    node = start.start(this::onEvent);
     try {
-      server = RespServer.start(clients, node, settings.config());
+      server = RespServer.start(clients, node, config);
       server.failure().thenAccept(failure::complete);
     } catch (IOException | RuntimeException e) {
       node.close();
@@ -39,7 +46,26 @@ final class ServerLifecycle implements RunningServer {
   static ServerLifecycle start(
       KvNode.Settings settings, DurableLog log, Transport transport, ClientOptions clients)
       throws IOException {
-    return new ServerLifecycle(settings, log, transport, clients);
+    return new ServerLifecycle(
+        it -> KvNode.start(settings, log, transport, it), settings.config(), clients);
+  }
+
+  static ServerLifecycle start(ServerOptions options, SessionLimits limits, ClientOptions clients)
+      throws IOException {
+    return new ServerLifecycle(
+        listener ->
+            KvNode.start(
+                options.members(),
+                options.isWitness(),
+                limits,
+                it ->
+                    options
+                        .applyTo(it)
+                        .log(options.log())
+                        .transport(options.newTransport())
+                        .listener(listener)),
+        options.config(),
+        clients);
   }
 
   private void onEvent(NodeEvent event) {

@@ -5,12 +5,12 @@ import static org.assertj.core.api.Assertions.assertThatIOException;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.awaitility.Awaitility.await;
 
-import io.github.multipaxos.PaxosConfig;
 import io.github.multipaxos.examples.compatibility.Commands;
 import io.github.multipaxos.log.FileLog;
-import io.github.multipaxos.model.Members;
 import io.github.multipaxos.operations.OperationsOptions;
 import io.github.multipaxos.operations.OperationsServer;
+import io.github.multipaxos.server.ServerOptions;
+import io.github.multipaxos.session.SessionLimits;
 import io.github.multipaxos.transport.netty.Loopback;
 import io.github.multipaxos.transport.netty.NettyOptions;
 import io.github.multipaxos.transport.netty.NettyTransport;
@@ -49,16 +49,25 @@ class EmptiedFirstMemberTest {
     nodes.forEach(KvNode::close);
   }
 
-  private static KvNode.Settings parse(Map<String, String> environment, String arguments) {
-    String[] words = ("--data unused " + arguments).split(" ", -1);
-    return CommandLine.populateCommand(new Options(), words).settings(environment);
+  private static ServerOptions parse(Map<String, String> environment, String arguments)
+      throws IOException {
+    CommandLine line = KvServer.commandLine();
+    line.parseArgs(("--data unused " + arguments).split(" ", 0));
+    return line.<KvServer>getCommand().options(environment);
   }
 
-  private KvNode start(String data, NettyOptions network, KvNode.Settings settings)
+  private KvNode start(String data, NettyOptions network, ServerOptions options)
       throws IOException {
     KvNode node =
         KvNode.start(
-            settings, FileLog.in(directory.resolve(data)), NettyTransport.create(network), e -> {});
+            options.members(),
+            false,
+            SessionLimits.defaults(),
+            it ->
+                options
+                    .applyTo(it)
+                    .log(FileLog.in(directory.resolve(data)))
+                    .transport(NettyTransport.create(network)));
     nodes.add(node);
     return node;
   }
@@ -70,11 +79,7 @@ class EmptiedFirstMemberTest {
   private KvNode growToTwo() throws IOException {
     KvNode one = startFirst("real", QUICK, "");
     String address = "127.0.0.1:" + Loopback.freePort();
-    Members own = Members.parse("2=" + address);
-    start(
-        "two",
-        QUICK,
-        new KvNode.Settings("default", 2, own, KvNode.Start.JOINING, PaxosConfig.defaults()));
+    start("two", QUICK, parse(Map.of(), "--id 2 --join-as " + address));
     assertThat(one.changeMembers(to -> to.add(2, address), MAX_WAIT)).succeedsWithin(MAX_WAIT);
     return one;
   }
@@ -170,13 +175,15 @@ class EmptiedFirstMemberTest {
   }
 
   @Test
-  void theVariableForbidsFoundingButNotJoining() {
+  void theVariableForbidsFoundingButNotJoining() throws IOException {
     Map<String, String> never = Map.of("KV_BOOTSTRAP", "false");
     String founding = "--id 1 --members " + first;
 
-    assertThat(parse(never, founding).isExisting()).isTrue();
-    assertThat(parse(never, "--id 2 --join-as 127.0.0.1:7002").isExisting()).isFalse();
-    assertThat(parse(Map.of("KV_BOOTSTRAP", "true"), founding).isExisting()).isFalse();
+    assertThatIOException()
+        .isThrownBy(() -> start("one", QUICK, parse(never, founding)))
+        .withMessageContainingAll("contains no log", "KV_BOOTSTRAP");
+    start("two", QUICK, parse(never, "--id 2 --join-as 127.0.0.1:" + Loopback.freePort()));
+    start("one", QUICK, parse(Map.of("KV_BOOTSTRAP", "true"), founding));
     assertThatIllegalArgumentException()
         .isThrownBy(() -> parse(Map.of("KV_BOOTSTRAP", "maybe"), founding))
         .withMessageContaining("true or false");

@@ -61,7 +61,7 @@ class InstallationFilesTest {
     return found;
   }
 
-  /** Parses a command line. Fails if the server does not know an option, or needs another one. */
+  /** Parses a command line. Fails if the server does not know an option. */
   private static ParseResult parse(List<String> arguments) {
     return KvServer.commandLine().parseArgs(arguments.toArray(String[]::new));
   }
@@ -82,14 +82,14 @@ class InstallationFilesTest {
     pods.forEach(
         (pod, options) -> {
           ParseResult parsed = parsePod(options);
-          int id = parsed.matchedOptionValue("--id", 0);
-          Members members = parsed.matchedOptionValue("--members", null);
+          int id = Integer.parseInt(parsed.matchedOptionValue("--id", ""));
+          Members members = Members.parse(parsed.matchedOptionValue("--members", ""));
           Member self = members.get(NodeId.of(id)).orElseThrow();
 
           assertThat(self.host()).isEqualTo(pod + ".kv");
           assertThat(ports)
               .containsEntry("members", "" + self.port())
-              .containsEntry("status", "" + parsed.matchedOptionValue("--status-port", 0))
+              .containsEntry("status", parsed.matchedOptionValue("--status-port", ""))
               .containsEntry("clients", defaultOf("--port"));
         });
   }
@@ -103,7 +103,7 @@ class InstallationFilesTest {
     ParseResult parsed = parsePod(find(POD, read("operate/deploying.md")).get("kv-2"));
 
     assertThat(parsed.hasMatchedOption("--join")).isTrue();
-    assertThat(parsed.<Integer>matchedOptionValue("--id", 0)).isEqualTo(4);
+    assertThat(parsed.matchedOptionValue("--id", "")).isEqualTo("4");
   }
 
   @Test
@@ -114,7 +114,7 @@ class InstallationFilesTest {
 
     ParseResult parsed = parse(List.of(command.replaceFirst("@\\S+", "@" + options).split(" ")));
 
-    assertThat(parsed.<Integer>matchedOptionValue("--id", 0)).isEqualTo(1);
+    assertThat(parsed.matchedOptionValue("--id", "")).isEqualTo("1");
     assertThat(unit).contains("\nStateDirectory=kv-server\n");
     assertThat("" + parsed.matchedOptionValue("--data", null)).startsWith("/var/lib/kv-server/");
   }

@@ -2,6 +2,8 @@ package io.github.multipaxos.examples.kv;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.multipaxos.log.FileLogOptions;
+import io.github.multipaxos.server.ServerOptions;
 import io.github.multipaxos.transport.netty.Loopback;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -15,13 +17,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import picocli.CommandLine;
-import picocli.CommandLine.ParseResult;
 
 /** Tests the command line of the server and its error messages. */
 class KvServerTest {
@@ -55,8 +55,8 @@ class KvServerTest {
       delimiter = '|',
       value = {
         "--id         | 4            | --id 4 is not one of --members 1=127.0.0.1:",
-        "--id         | 0            | --id 0 is not one of --members 1=127.0.0.1:",
-        "--id         | x            | Invalid value for option '--id': 'x' is not an int",
+        "--id         | 0            | --id: expected a number of at least 1",
+        "--id         | x            | --id: expected a whole number, was 'x'",
         "--members    | 1=127.0.0.1  | cannot parse member '1=127.0.0.1'; write id=host:port",
         "--members    | 1=a:1,1=b:2  | member 1 is listed twice",
         "--port       | 70000        | --port must be 0 to 65535, was 70000",
@@ -68,13 +68,13 @@ class KvServerTest {
         "--durability | maybe        | expected fsync or unsafe-no-sync, was 'maybe'",
         "--timeout    | soon         | expected a duration such as 5s or 800ms, was 'soon'",
         "--timeout    | 500          | add a unit",
-        "--timeout    | 0.001 s      | --timeout must be at least one tick of 0.02s, was 0.001s",
+        "--timeout    | 0.001 s      | --timeout: operationTimeout must be at least one tick of 0.02s",
         "--snapshot-every | 256      | --snapshot-every must be at least 1KiB, was 256 bytes",
         "--bind       | 6379         | give the port with --port",
-        "--segment-size | 2GiB       | --segment-size must be from 32KiB to 1GiB",
-        "--lease      | 10s          | --lease must be zero (leases disabled)",
-        "--timeout    | 1ms          | --timeout must be at least one tick of 0.02s, was 0.001s",
-        "--max-clients | 0           | --max-clients must be at least 1, was 0",
+        "--segment-size | 2GiB       | --segment-size: segmentBytes must be",
+        "--lease      | 10s          | --lease: leaseDuration must be zero (leases disabled)",
+        "--timeout    | 1ms          | --timeout: operationTimeout must be at least one tick of 0.02s",
+        "--max-clients | 0           | --max-clients: expected a number of at least 1",
         "--max-clients | 2000000000  | ; raise the limit, for example with ulimit -n",
         "--client-memory | 1MiB      | --client-memory must be at least 8MiB, was 1048576 bytes",
         "--client-memory | 900GiB    | --client-memory must be at most half of the heap",
@@ -82,6 +82,8 @@ class KvServerTest {
             + " the --tls-... options, or --trusted-network",
         "--tls-key-file | node.key   | TLS requires all of --tls-cert-file, --tls-key-file and"
             + " --tls-ca-cert-file",
+        "--set | maxWatches=9        | does not apply to the Redis protocol",
+        "--data | file:/volume       | --data: expected a path such as /volume, not a URL",
         "--nonsense   | 1            | Unknown option"
       })
   void rejectsAnInvalidOptionWithOneLine(String option, String value, String message)
@@ -102,11 +104,15 @@ class KvServerTest {
             + " --upgrade-delay 5m --durability UNSAFE_NO_SYNC",
         StandardCharsets.UTF_16LE);
 
-    ParseResult parsed = KvServer.commandLine().parseArgs("@" + file);
+    CommandLine line = KvServer.commandLine();
+    line.parseArgs("@" + file);
+    ServerOptions options = line.<KvServer>getCommand().options(Map.of());
 
-    assertThat(Stream.of("--members", "--snapshot-every", "--upgrade-delay", "--durability"))
-        .map(option -> parsed.matchedOption(option).<Object>getValue().toString())
-        .containsExactly("1=a:1,2=b:1", "67108864", "PT5M", "UNSAFE_NO_SYNC");
+    assertThat(options.members()).hasToString("1=a:1,2=b:1");
+    assertThat(options.config().snapshotBytes()).isEqualTo(64 << 20);
+    assertThat(options.config().upgradeDelay()).hasMinutes(5);
+    assertThat(FileLogOptions.DEFAULT.with(options.settings()).durability())
+        .hasToString("UNSAFE_NO_SYNC");
   }
 
   @Test
@@ -128,7 +134,7 @@ class KvServerTest {
 
     assertThat(exitCode).isEqualTo(2);
     assertThat(err.toString().lines())
-        .containsExactly("kv-server: Missing required option: '--data=DIR'");
+        .containsExactly("kv-server: --data is missing; give it, or set PAXOS_DATA");
   }
 
   @Test
@@ -169,8 +175,7 @@ class KvServerTest {
         .singleElement()
         .asString()
         .contains("refuses to listen on 0.0.0.0")
-        .contains(
-            "set --tls-cert-file, --tls-key-file and --tls-ca-cert-file, or --trusted-network");
+        .contains("set tls.cert-file, tls.key-file and tls.ca-cert-file, or trusted-network");
   }
 
   @Test

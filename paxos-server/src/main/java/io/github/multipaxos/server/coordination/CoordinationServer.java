@@ -2,23 +2,19 @@ package io.github.multipaxos.server.coordination;
 
 import io.github.multipaxos.PaxosConfig;
 import io.github.multipaxos.PaxosNode;
-import io.github.multipaxos.client.member.ClientServer;
 import io.github.multipaxos.coordination.machine.CoordinationService;
-import io.github.multipaxos.model.Member;
-import io.github.multipaxos.model.NodeId;
-import io.github.multipaxos.server.NodeOptions;
-import io.github.multipaxos.server.RunningServer;
+import io.github.multipaxos.server.Flag;
+import io.github.multipaxos.server.ServerOptions;
 import io.github.multipaxos.server.ServerProcess;
-import io.github.multipaxos.server.StatusOptions;
-import io.github.multipaxos.server.TlsOptions;
+import io.github.multipaxos.session.SessionLimits;
 import java.io.IOException;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.function.Consumer;
+import org.slf4j.LoggerFactory;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Option;
 
 /** The main class of the coordination server. Each process runs one member. */
@@ -38,13 +34,38 @@ import picocli.CommandLine.Option;
     footerHeading = ServerProcess.EXIT_CODES)
 public final class CoordinationServer implements Callable<Integer> {
 
-  static final String BOOTSTRAP = "PAXOS_BOOTSTRAP";
-
-  @Mixin private final NodeOptions node = new NodeOptions();
-  @Mixin private final TlsOptions tls = new TlsOptions();
-  @Mixin private final ClientPortOptions port = new ClientPortOptions();
-  @Mixin private final ClientAccessOptions access = new ClientAccessOptions();
-  @Mixin private final StatusOptions statusPage = new StatusOptions();
+  private static final List<Flag> FLAGS =
+      List.of(
+          // Unlike that of kv-server, whose commands would stop every member.
+          Flag.cluster(CoordinationService.SERVICE.name()),
+          Flag.of(
+              "--port PORT",
+              "port",
+              "The port for clients; 0 selects a free port. Default: 7101, or the port in --members plus 100 if members share a host."),
+          Flag.of(
+              "--bind ADDRESS",
+              "bind",
+              "The address to listen on for clients. Default: all interfaces if clients use TLS or with --trusted-network, unless the address in --members is a loopback address; otherwise the loopback interface."),
+          Flag.of(
+              "--advertise ADDRESSES",
+              "serve.addresses",
+              "Where clients reach the members: id=host:port,id=host:port,... Default: the host of each member with --port; if members share a host, with a port that is as far from its port in --members as here."),
+          Flag.of(
+              "--password-file FILE",
+              "serve.password-file",
+              "A file whose first line is the password that clients need. Without the --client-tls-... options, the certificate of this node then encrypts their connections, if it has one. Default: the environment variable PAXOS_PASSWORD."),
+          Flag.of(
+              "--client-tls-cert-file FILE",
+              "serve.tls.cert-file",
+              "Encrypt the connections of clients with this certificate, which names the host that they dial. Without a password, each client needs a certificate too. Requires --client-tls-key-file and --client-tls-ca-cert-file."),
+          Flag.of(
+              "--client-tls-key-file FILE",
+              "serve.tls.key-file",
+              "The private key of that certificate, not encrypted."),
+          Flag.of(
+              "--client-tls-ca-cert-file FILE",
+              "serve.tls.ca-cert-file",
+              "The authorities of that certificate and of the clients. They must not be those of the members, whose certificates open the whole log."));
 
   @Option(
       names = {"-h", "--help"},
@@ -53,19 +74,10 @@ public final class CoordinationServer implements Callable<Integer> {
   @SuppressWarnings("UnusedVariable") // picocli acts on it
   private boolean helpRequested;
 
-  private final ServerProcess process = new ServerProcess(this, BOOTSTRAP);
+  private final ServerProcess process =
+      new ServerProcess(this, FLAGS, "PAXOS", PaxosConfig.defaults());
 
-  private CoordinationServer() {
-    // Unlike that of kv-server, whose commands would stop every member.
-    String cluster = CoordinationService.SERVICE.name();
-    process
-        .commandLine()
-        .setDefaultValueProvider(
-            it ->
-                it instanceof OptionSpec option && option.longestName().equals("--cluster")
-                    ? cluster
-                    : null);
-  }
+  private CoordinationServer() {}
 
   /** Runs a member until the process receives a signal or the node fails. */
   public static void main(String[] args) {
@@ -79,38 +91,30 @@ public final class CoordinationServer implements Callable<Integer> {
 
   @Override
   public Integer call() throws IOException {
-    return process.serve(node, tls, statusPage, process.checked(() -> starter(System.getenv())));
+    return process.serve(CoordinationServer::prepare);
+  }
+
+  ServerOptions options(Map<String, String> environment) throws IOException {
+    return process.options(environment);
   }
 
   /** Checks all options before anything touches the data directory. */
-  private ServerProcess.Starter starter(Map<String, String> environment) {
-    NodeId id = NodeId.of(node.id());
-    PaxosConfig config = node.config().build();
-    boolean isExisting = node.isExisting(BOOTSTRAP, environment);
-    Member self = node.members().get(id).orElseThrow();
-    ClientAccessOptions.Access allowed = access.read(tls, environment);
-    Consumer<ClientServer.Builder<?>> clients =
-        port.settings(self, node.members(), allowed.mayBeReachable()).andThen(allowed::applyTo);
-    return (log, transport) -> {
-      Consumer<PaxosNode.Builder<?, ?>> options =
-          builder -> {
-            builder.cluster(node.cluster()).self(id.value()).members(node.members());
-            builder.config(config).log(log).transport(transport);
-            if (isExisting) {
-              builder.existing();
-            }
-            if (node.isJoining()) {
-              builder.joins();
-            }
-          };
-      return node.isWitness()
-          ? RunningMember.witness(options)
-          : RunningMember.start(options, clients);
-    };
-  }
-
-  /** Starts the member without its status page. */
-  RunningServer start(Map<String, String> environment) throws IOException {
-    return process.start(node, tls, starter(environment));
+  static ServerProcess.Starter prepare(ServerOptions options) throws IOException {
+    ClientPort clients = new ClientPort(options);
+    SessionLimits limits = CoordinationService.SESSION_LIMITS.with(options.settings());
+    Consumer<PaxosNode.Builder<?, ?>> node =
+        it -> options.applyTo(it).log(options.log()).transport(options.newTransport());
+    if (!options.isWitness()) {
+      return () -> RunningMember.start(limits, node, clients);
+    }
+    // No refusal, because all nodes of a cluster may share one file of options.
+    options.settings().givenKeys().stream()
+        .filter(key -> key.matches("port|bind|serve\\..*"))
+        .map(options.settings()::nameOf)
+        .forEach(
+            name ->
+                LoggerFactory.getLogger(CoordinationServer.class)
+                    .warn("{} has no effect, because a witness serves no clients", name));
+    return () -> RunningMember.witness(node);
   }
 }

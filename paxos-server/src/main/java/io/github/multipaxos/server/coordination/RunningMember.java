@@ -12,6 +12,7 @@ import io.github.multipaxos.coordination.proto.Request;
 import io.github.multipaxos.operations.OperationsOptions;
 import io.github.multipaxos.operations.OperationsServer;
 import io.github.multipaxos.server.RunningServer;
+import io.github.multipaxos.session.SessionLimits;
 import java.io.IOException;
 import java.net.URI;
 import java.util.concurrent.CompletableFuture;
@@ -40,15 +41,13 @@ final class RunningMember implements RunningServer {
 
   /** Starts the node, then the server for clients. */
   static RunningMember start(
-      Consumer<PaxosNode.Builder<?, ?>> node, Consumer<ClientServer.Builder<?>> clients)
+      SessionLimits limits, Consumer<PaxosNode.Builder<?, ?>> node, ClientPort clients)
       throws IOException {
     CompletableFuture<String> failure = new CompletableFuture<>();
     Endpoint<Request, Reply, Event> endpoint =
-        CoordinationService.start(node.andThen(it -> it.listener(reportTo(failure))));
+        CoordinationService.start(limits, node.andThen(it -> it.listener(reportTo(failure))));
     try {
-      ClientServer.Builder<Request> builder = ClientServer.builder(endpoint);
-      clients.accept(builder);
-      ClientServer server = builder.start();
+      ClientServer server = clients.start(endpoint);
       return new RunningMember(
           endpoint.node(), failure, server, new ServiceStatus(endpoint, server));
     } catch (IOException | RuntimeException e) {

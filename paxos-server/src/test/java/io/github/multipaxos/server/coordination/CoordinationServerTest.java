@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.github.multipaxos.Codec;
+import io.github.multipaxos.PaxosConfig;
 import io.github.multipaxos.client.ClientOptions;
 import io.github.multipaxos.client.RefusedException;
 import io.github.multipaxos.client.remote.RemoteClient;
@@ -15,11 +16,10 @@ import io.github.multipaxos.coordination.machine.CoordinationService;
 import io.github.multipaxos.coordination.proto.Event;
 import io.github.multipaxos.coordination.proto.Reply;
 import io.github.multipaxos.coordination.proto.Request;
-import io.github.multipaxos.model.Member;
 import io.github.multipaxos.model.Members;
-import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.operations.OperationsOptions;
 import io.github.multipaxos.server.RunningServer;
+import io.github.multipaxos.server.ServerOptions;
 import io.github.multipaxos.text.Secret;
 import io.github.multipaxos.transport.netty.Loopback;
 import io.github.multipaxos.transport.netty.tls.PemFiles;
@@ -38,12 +38,14 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import picocli.CommandLine;
 
 /** Runs servers in this process, from their command lines. */
@@ -74,11 +76,15 @@ class CoordinationServerTest {
         .split(" +", 0);
   }
 
-  private RunningServer start(Map<String, String> environment, String... words) throws IOException {
+  private static ServerOptions read(Map<String, String> environment, String... words)
+      throws IOException {
     CommandLine line = CoordinationServer.commandLine();
     line.parseArgs(words);
-    CoordinationServer server = line.getCommand();
-    RunningServer running = server.start(environment);
+    return line.<CoordinationServer>getCommand().options(environment);
+  }
+
+  private RunningServer start(Map<String, String> environment, String... words) throws IOException {
+    RunningServer running = CoordinationServer.prepare(read(environment, words)).start();
     open.add(running);
     return running;
   }
@@ -273,9 +279,20 @@ class CoordinationServerTest {
         "--port=70000            | --port must be 0 to 65535",
         "--bind=7101             | give the port with --port",
         "--bind=0.0.0.0          | lets other machines connect",
-        "--max-clients=0         | --max-clients must be at least 1",
+        "--max-clients=0         | --max-clients: expected a number of at least 1",
         "--advertise=a:7101      | write id=host:port",
         "--client-tls-key-file=k | requires all of --client-tls-cert-file",
+        "--set=maxWatches=0      | --set maxWatches: maxWatches in total must be",
+        "--set=heartbeat=1s      | electionTimeout must be at least three heartbeats of 1s",
+        "--set=electon-timeout=1s | the nearest known key is 'election-timeout'",
+        "--set=election-timeout  | takes KEY=VALUE",
+        "--set=id=2              | --id and --set id give one setting two values",
+        "--set=client.ttl=5s     | is for clients",
+        "--set=password=secret-word | set password-file, or the variable PAXOS_PASSWORD",
+        "--set=serve.listen=127.0.0.1:1 --port=2 | give one address",
+        "--status-changes        | --status-changes needs --status-port",
+        "--bind=$(POD_IP)        | --bind has the unresolved placeholder '$(POD_IP)'",
+        "--password-file=~/word  | write the path in full",
         "--password=secret-word  | the rest is not shown"
       })
   void refusesAnOptionInOneLineBeforeItStoresAnything(String option, String message) {
@@ -289,7 +306,8 @@ class CoordinationServerTest {
         .singleElement()
         .asString()
         .startsWith("coordination-server: ")
-        .contains(message);
+        .contains(message)
+        .doesNotContain("secret-word");
     assertThat(directory).isEmptyDirectory();
   }
 
@@ -301,15 +319,68 @@ class CoordinationServerTest {
         "1=a:7001,2=a:7002 |                    | 7102 | 1=a:7101,2=a:7102",
         "1=a:7001,2=a:7002 | --port=9002        | 9002 | 1=a:9001,2=a:9002",
         "1=a:7001,2=a:7002 | --port=0           | 0    | ''",
-        "1=a:7001,2=b:7001 | --advertise=1=x:80 | 7101 | 1=x:80"
+        "1=a:7001,2=b:7001 | --advertise=1=x:80 | 7101 | ''"
       })
-  void tellsClientsWhereTheMembersAre(String list, String option, int port, String addresses) {
-    String[] words = option == null ? new String[0] : new String[] {option};
-    ClientPortOptions options = CommandLine.populateCommand(new ClientPortOptions(), words);
-    Members all = Members.parse(list);
-    Member self = all.get(NodeId.of(2)).orElseThrow();
+  void tellsClientsWhereTheMembersAre(String list, String option, int port, String addresses)
+      throws IOException {
+    String line = "--id=2 --data=d --members=" + list + " " + Objects.toString(option, "");
+    ClientPort clients = new ClientPort(read(Map.of(), line.split(" ", 0)));
 
-    assertThat(options.port(self, all)).isEqualTo(port);
-    assertThat(options.addresses(self, all)).isEqualTo(addresses);
+    assertThat(clients.port()).isEqualTo(port);
+    assertThat(clients.addresses()).isEqualTo(addresses);
+  }
+
+  @Test
+  void aFlagOrAnOptionFileOverridesAVariable() throws IOException {
+    Path file = Files.writeString(directory.resolve("options"), "--set electionTimeout = 4 s\r\n");
+    Map<String, String> variables =
+        Map.of(
+            "PAXOS_ELECTION_TIMEOUT", "2s",
+            "PAXOS_HEARTBEAT", "1s",
+            "PAXOS_HOME", "/opt/paxos",
+            "PAXOS_PORT", "tcp://127.0.0.1:7101",
+            "PAXOS_SERVERS", "");
+
+    PaxosConfig config = read(variables, words("@" + file)).config();
+
+    assertThat(config.electionTimeout()).hasSeconds(4);
+    assertThat(config.heartbeat()).hasSeconds(1);
+  }
+
+  @Test
+  void theVariablesOfTheCommandOpenOnlyAServerThatVariablesDescribe() throws IOException {
+    Map<String, String> variables =
+        Map.of(
+            "PAXOS_TRUSTED_NETWORK",
+            "true",
+            "PAXOS_ID",
+            "1",
+            "PAXOS_DATA",
+            "d",
+            "PAXOS_STATUS_PASSWORD",
+            "");
+
+    assertThat(read(variables, words("")).trustsClients()).isFalse();
+    assertThat(read(variables, "--members=" + members).trustsClients()).isTrue();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"", "\n", "${UNSET}", "secret$(UNSET)word"})
+  void aPasswordThatIsNoneStopsTheStart(String text) {
+    for (String variable : List.of("PAXOS_PASSWORD", "PAXOS_STATUS_PASSWORD")) {
+      assertThatIllegalArgumentException()
+          .isThrownBy(() -> start(Map.of(variable, text), words("--port=0 --status-port=0")))
+          .withMessageStartingWith(variable)
+          .withMessageNotContaining("secret");
+    }
+  }
+
+  @Test
+  void obeysALimitOfTheClientPort() throws IOException {
+    RunningServer server = start(Map.of(), words("--port=0 --set maxRequestBytes=1KiB"));
+
+    assertThatThrownBy(
+            connect(client(server)).config(Codec.strings()).put("key", "x".repeat(2000))::join)
+        .hasMessageContaining("maxRequestBytes");
   }
 }

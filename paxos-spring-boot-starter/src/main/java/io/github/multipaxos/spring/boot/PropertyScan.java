@@ -87,7 +87,10 @@ final class PropertyScan {
 
   /** Returns the key that the property takes from later sources. */
   private String add(String name, PropertySource<?> source) {
-    String key = keyOf(name).replace("passwordfile", "password").replaceFirst("^servemax", "max");
+    String key =
+        keyOf(name)
+            .replace("passwordfile", "password")
+            .replaceFirst("^(serve|sessions)(?=max|idle)", "");
     Matcher list = LIST.matcher(key);
     String whole = list.matches() ? list.group(1) : key;
     if (taken.contains(whole) || taken.contains(key)) {

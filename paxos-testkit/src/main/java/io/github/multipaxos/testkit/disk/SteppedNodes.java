@@ -6,6 +6,7 @@ import io.github.multipaxos.StateMachine;
 import io.github.multipaxos.model.ClusterId;
 import io.github.multipaxos.model.Members;
 import io.github.multipaxos.model.NodeId;
+import io.github.multipaxos.model.Versions;
 import io.github.multipaxos.node.base.Attachments;
 import io.github.multipaxos.node.base.NodeSettings;
 import io.github.multipaxos.node.base.TimeSource;
@@ -107,10 +108,12 @@ final class SteppedNodes<C, R> {
             transport,
             config,
             event -> {},
-            time);
+            time,
+            Versions.NEWEST_LEVEL,
+            false,
+            parts);
     SteppedNode<C, R> node =
-        SteppedNode.start(
-            settings.with(parts), Runnable::run, (core, inputs, effects) -> {}, () -> false);
+        SteppedNode.start(settings, Runnable::run, (core, inputs, effects) -> {}, () -> false);
     running.put(id, new Running<>(node, log, transport, hasPower));
   }
 

@@ -69,7 +69,7 @@ final class SimulatedProcess<C, R> {
     this.transfers = new TransferCheck(machine.id(), world.config(), machine.clock());
     this.node =
         SteppedNode.start(
-            settings().with(attachments()), this::read, this::observe, machine::appliesInline);
+            settings(), this::read, this::observe, machine::appliesInline);
     tick();
     watch();
     planApply();
@@ -111,7 +111,9 @@ final class SimulatedProcess<C, R> {
         world.config(),
         event -> world.coverage().mark("event " + event.getClass().getSimpleName()),
         machine.clock(),
-        world.releases().of(machine.id()).level());
+        world.releases().of(machine.id()).level(),
+        false,
+        attachments());
   }
 
   SteppedNode<NumberedCommand<C>, PlacedResult<R>> node() {

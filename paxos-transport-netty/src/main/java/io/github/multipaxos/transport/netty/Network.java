@@ -182,8 +182,9 @@ final class Network {
               + " as node "
               + self.id()
               + ": other machines can reach this address, and connections are neither encrypted nor"
-              + " authenticated; add withTls(Tls.fromPem(...)) to the NettyOptions, or"
-              + " onTrustedNetwork() if only trusted machines can reach this one");
+              + " authenticated; set tls.cert-file, tls.key-file and tls.ca-cert-file, or"
+              + " trusted-network if only trusted machines can reach this one. In code, add"
+              + " withTls(Tls.fromPem(...)) to the NettyOptions, or onTrustedNetwork()");
     }
   }
 

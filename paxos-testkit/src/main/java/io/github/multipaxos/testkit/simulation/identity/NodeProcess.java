@@ -8,7 +8,9 @@ import io.github.multipaxos.model.ClusterId;
 import io.github.multipaxos.model.ConfiguredMember;
 import io.github.multipaxos.model.Member;
 import io.github.multipaxos.model.NodeId;
+import io.github.multipaxos.model.Versions;
 import io.github.multipaxos.model.WantedMembers;
+import io.github.multipaxos.node.base.Attachments;
 import io.github.multipaxos.node.base.NodeSettings;
 import io.github.multipaxos.node.base.TimeSource;
 import io.github.multipaxos.node.host.SteppedNode;
@@ -78,13 +80,11 @@ final class NodeProcess {
             new ObservedTransport(site.network().transport(machine.self())),
             machine.config(),
             event -> {},
-            new TrueTime());
-    node =
-        SteppedNode.start(
-            machine.options().isExisting() ? settings.existing() : settings,
-            this::runSoon,
-            this::observe,
-            () -> false);
+            new TrueTime(),
+            Versions.NEWEST_LEVEL,
+            machine.options().isExisting(),
+            Attachments.none());
+    node = SteppedNode.start(settings, this::runSoon, this::observe, () -> false);
     machine.directory().onOpened(node().identity().incarnation());
     tick();
   }

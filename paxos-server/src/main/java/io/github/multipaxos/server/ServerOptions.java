@@ -1,0 +1,224 @@
+package io.github.multipaxos.server;
+
+import io.github.multipaxos.PaxosConfig;
+import io.github.multipaxos.PaxosNode;
+import io.github.multipaxos.log.FileLog;
+import io.github.multipaxos.log.FileLogOptions;
+import io.github.multipaxos.model.Member;
+import io.github.multipaxos.model.Members;
+import io.github.multipaxos.model.NodeId;
+import io.github.multipaxos.operations.OperationsOptions;
+import io.github.multipaxos.operations.OperationsSettings;
+import io.github.multipaxos.spi.DurableLog;
+import io.github.multipaxos.spi.Transport;
+import io.github.multipaxos.text.Secret;
+import io.github.multipaxos.text.Settings;
+import io.github.multipaxos.text.Values;
+import io.github.multipaxos.transport.netty.NettyOptions;
+import io.github.multipaxos.transport.netty.NettyTransport;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+
+/** The settings of a server, and what every server makes of them. */
+public final class ServerOptions {
+
+  private final Settings settings;
+  private final PaxosConfig config;
+  private final Member self;
+  private final Members members;
+  private final FileLog log;
+  private final NettyOptions transport;
+  private final Optional<OperationsOptions> status;
+
+  /**
+   * Checks the settings of the node, before anything touches the data directory.
+   *
+   * @param defaults the configuration that the settings change
+   */
+  ServerOptions(Settings given, PaxosConfig defaults) throws IOException {
+    settings = withStatusAddress(given);
+    for (String key : List.of("id", "data")) {
+      if (!settings.has(key)) {
+        throw new IllegalArgumentException(
+            "--%s is missing; give it, or set PAXOS_%s"
+                .formatted(key, key.toUpperCase(Locale.ROOT)));
+      }
+    }
+    if (settings.has("members") == settings.has("join-as")) {
+      throw new IllegalArgumentException(
+          "give either --members, or --join-as with the address of this node if it is a new member");
+    }
+    config = defaults.with(settings);
+    var unused = applyTo(PaxosNode.witness());
+    NodeId id = NodeId.of(settings.get("id", Values::integer).orElseThrow());
+    members =
+        settings
+            .get("members", Members::parse)
+            .or(() -> settings.get("join-as", it -> Members.of(List.of(Member.parse(id, it)))))
+            .orElseThrow();
+    self =
+        members
+            .get(id)
+            .orElseThrow(
+                () ->
+                    new IllegalArgumentException(
+                        "%s %s is not one of %s %s"
+                            .formatted(
+                                settings.nameOf("id"), id, settings.nameOf("members"), members)));
+    log = FileLog.from(withSegmentBytes());
+    transport = NettyOptions.defaults().with(settings);
+    status = OperationsSettings.from(settings);
+  }
+
+  private static Settings withStatusAddress(Settings settings) {
+    if (!settings.has("status-port") && !settings.has("status.listen")) {
+      settings.refuse(
+          key -> key.matches("status-bind|status\\.password.*"),
+          "needs --status-port, which opens the status page");
+      return settings;
+    }
+    InetSocketAddress address = address(settings, "status.listen", "status-", "127.0.0.1", 0);
+    String host = address.getHostString().replaceFirst("^([^\\[]*:.*)", "[$1]");
+    return settings.has("status.listen")
+        ? settings
+        : settings.with(
+            settings.nameOf("status-port"), "status.listen", host + ":" + address.getPort());
+  }
+
+  /** Returns an address that is given whole, or by the flags for its host and its port. */
+  private static InetSocketAddress address(
+      Settings settings, String whole, String flags, String defaultHost, int defaultPort) {
+    Optional<InetSocketAddress> given = settings.get(whole, Values::address);
+    if (given.isPresent()) {
+      settings.refuse(
+          key -> key.matches(flags + "(bind|port)"),
+          "and " + settings.nameOf(whole) + " give one address; remove one of them");
+      boolean hasPort = settings.get(whole, it -> it.matches(".+:[0-9]+")).orElseThrow();
+      return hasPort
+          ? given.get()
+          : new InetSocketAddress(given.get().getHostString(), defaultPort);
+    }
+    String host = settings.get(flags + "bind", it -> it).orElse(defaultHost);
+    if (host.matches("[1-9][0-9]{0,4}")) { // the JDK would read it as an IP address
+      throw new IllegalArgumentException(
+          "%s takes an address such as 0.0.0.0; give the port with --%sport"
+              .formatted(settings.nameOf(flags + "bind"), flags));
+    }
+    int port = settings.get(flags + "port", Values::integer).orElse(defaultPort);
+    if (port < 0 || port > 65_535) {
+      throw new IllegalArgumentException(
+          settings.nameOf(flags + "port") + " must be 0 to 65535, was " + port);
+    }
+    return new InetSocketAddress(host, port);
+  }
+
+  /**
+   * Returns the settings with segments of whole blocks, by default of at most half the log between
+   * snapshots. The log deletes whole segments only, so larger ones would keep more than configured.
+   */
+  private Settings withSegmentBytes() {
+    long between = config.snapshotBytes();
+    String name = settings.nameOf("snapshot-bytes");
+    if (between < 1 << 10 && (between > 0 || name.equals("--snapshot-every"))) {
+      throw new IllegalArgumentException(
+          "%s must be at least 1KiB, was %s bytes; add a unit, as in 256MiB"
+              .formatted(name, between));
+    }
+    FileLogOptions usual = FileLogOptions.DEFAULT;
+    long half = between == 0 ? Long.MAX_VALUE : Math.max(1 << 20, between / 2);
+    long bytes =
+        settings.get("segment-bytes", Values::size).orElse(Math.min(usual.segmentBytes(), half));
+    int block =
+        Math.max(1, settings.get("block-bytes", Values::intSize).orElse(usual.blockBytes()));
+    return Settings.of(Map.of("segment-bytes", bytes / block * block)).or(settings);
+  }
+
+  /** Sets all options of the node but its log and its transport. */
+  public PaxosNode.Builder<?, ?> applyTo(PaxosNode.Builder<?, ?> node) {
+    node.config(config).settings(settings);
+    return isWitness() ? node.joins() : node;
+  }
+
+  /** Returns the settings. */
+  public Settings settings() {
+    return settings;
+  }
+
+  /** Returns the configuration of the node. */
+  public PaxosConfig config() {
+    return config;
+  }
+
+  /** Returns this node. */
+  public Member self() {
+    return self;
+  }
+
+  /** Returns the members that the node knows at its first start. */
+  public Members members() {
+    return members;
+  }
+
+  /** Returns whether the node votes without a state machine. */
+  public boolean isWitness() {
+    return settings.isOn("witness");
+  }
+
+  /** Returns the log, which is not open yet. */
+  public DurableLog log() {
+    return log;
+  }
+
+  /** Returns a new transport. */
+  public Transport newTransport() {
+    return NettyTransport.create(transport);
+  }
+
+  Optional<OperationsOptions> status() {
+    return status;
+  }
+
+  /** Returns the password of clients. */
+  public Optional<Secret> password() {
+    return settings.secret("serve.password").or(() -> settings.secret("password"));
+  }
+
+  /** Returns whether clients on other machines may connect without TLS and a password. */
+  public boolean trustsClients() {
+    return settings.get("serve.trusted-network", Values::bool).orElse(transport.trustedNetwork());
+  }
+
+  /**
+   * Returns the address for clients.
+   *
+   * @param missing what the address needs if other machines can reach it; empty if it has that
+   */
+  public InetSocketAddress clientAddress(String defaultHost, int defaultPort, String missing) {
+    InetSocketAddress address = address(settings, "serve.listen", "", defaultHost, defaultPort);
+    String name = settings.nameOf(settings.has("serve.listen") ? "serve.listen" : "bind");
+    if (address.isUnresolved()) { // not an invalid option: it may resolve later
+      throw new IllegalStateException(
+          "cannot listen for clients on '%s': unknown host; check %s"
+              .formatted(address.getHostString(), name));
+    }
+    if (!missing.isEmpty() && !trustsClients() && !address.getAddress().isLoopbackAddress()) {
+      throw new IllegalArgumentException(
+          "%s %s lets other machines connect; set %s, or --trusted-network if no one else can reach this machine"
+              .formatted(name, address.getHostString(), missing));
+    }
+    return address;
+  }
+
+  /** Returns the limit of clients, within what the open file limit allows. */
+  public int maxClients() {
+    int wanted =
+        settings
+            .get("serve.max-connections", it -> (int) Values.number(it, 1, Integer.MAX_VALUE))
+            .orElse(0);
+    return FileDescriptors.ofThisProcess().maxClients(wanted);
+  }
+}
