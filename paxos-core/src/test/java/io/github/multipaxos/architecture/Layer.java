@@ -48,7 +48,7 @@ enum Layer {
    * A decorator of the state machine. The node layer does not use it, and it does not use the node
    * layer.
    */
-  SESSION("session", "model", ""),
+  SESSION("session", "model", "", "text"),
   /**
    * The clients of sessions, with the clock and the timer that the replicated sessions do not have.
    */
