@@ -2,7 +2,6 @@ package io.github.multipaxos.session;
 
 import io.github.multipaxos.text.Settings;
 import io.github.multipaxos.text.Values;
-import java.time.Duration;
 
 /**
  * The limits for all sessions of a cluster. They affect which commands are rejected and which
@@ -87,10 +86,7 @@ public record SessionLimits(
         settings
             .get("sessions.max-in-flight-commands", Values::integer)
             .orElse(maxInFlightCommands),
-        settings
-            .get("sessions.max-ttl", Values::duration)
-            .map(Duration::toMillis)
-            .orElse(maxTtlMillis));
+        settings.get("sessions.max-ttl", Values::millis).orElse(maxTtlMillis));
   }
 
   /** Returns a copy with a different {@link #maxBytes}. */

@@ -57,6 +57,11 @@ public final class Values {
     return Duration.ofNanos(nanos.longValue());
   }
 
+  /** Parses a {@linkplain #duration duration}, and returns its milliseconds, rounded down. */
+  public static long millis(String text) {
+    return duration(text).toMillis();
+  }
+
   /** Returns a negative number if the text is no duration. */
   private static BigDecimal isoNanos(String word) {
     try {

@@ -33,6 +33,12 @@ final class PaxosProperties {
       settings.refuse(
           key -> key.matches("client\\.(user|password.*|ssl-bundle)"),
           "needs paxos.servers; the port of a member has paxos.serve.*");
+      settings.refuse(
+          key ->
+              key.startsWith("password")
+                  && !settings.has("serve")
+                  && !settings.nameOf(key).equals("PAXOS_PASSWORD"),
+          "protects nothing without paxos.serve.listen or paxos.servers; remove it");
     }
   }
 

@@ -80,6 +80,7 @@ class PaxosPropertiesTest {
           paxos.members: ["1=${A}:1"]   | paxos.members[0] has the unresolved placeholder '${A}'
           paxos.cluster: ${paxos.cluster} | paxos.cluster has the unresolved placeholder
           paxos.serve.password: ${A:}   | paxos.serve.password has no value
+          paxos.password: secret        | paxos.password protects nothing
           paxos.data: ~                 | paxos.data has no value
           paxos.serve.password: 0123    | put it in quotes
           paxos.cluster: no             | put it in quotes
