@@ -1,5 +1,7 @@
 package io.github.multipaxos;
 
+import org.jspecify.annotations.Nullable;
+
 /**
  * Thrown when the library cannot tell whether a command was applied: it may have been applied, it
  * may still be applied, or it may be lost.
@@ -16,12 +18,40 @@ public final class OutcomeUnknownException extends PaxosException {
 
   /** Creates an exception with a message that says what happened. */
   public OutcomeUnknownException(UnknownOutcomeReason reason, String message) {
-    super(message);
+    this(reason, message, null);
+  }
+
+  private OutcomeUnknownException(
+      UnknownOutcomeReason reason, @Nullable String message, @Nullable String code) {
+    super(message, code, reason);
     this.reason = reason;
   }
 
   /** Returns why the outcome is unknown. */
   public UnknownOutcomeReason reason() {
     return reason;
+  }
+
+  @Override
+  public String code() {
+    return ownCode == null ? reason.name() : ownCode;
+  }
+
+  /**
+   * Returns a copy with a code.
+   *
+   * @throws IllegalArgumentException if the code lacks the {@linkplain Coded#FORM form}
+   */
+  public OutcomeUnknownException withCode(String code) {
+    return new OutcomeUnknownException(reason, getMessage(), code);
+  }
+
+  /**
+   * Returns a copy with the code of the failure that this exception reports. Returns this exception
+   * if that failure has no code, or only the name of its reason.
+   */
+  public OutcomeUnknownException withCodeOf(@Nullable Throwable failure) {
+    String code = ownCodeOf(failure);
+    return code == null ? this : withCode(code);
   }
 }

@@ -6,7 +6,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Thrown when a command was <em>not</em> applied and never will be, or when a read was not run. It
- * is safe to retry; the {@link #reason()} indicates what must change for a retry to succeed.
+ * is safe to retry; the {@link #reason()} indicates what must change for a retry to succeed, and
+ * the {@link #code()} what happened.
  */
 public final class RejectedException extends PaxosException {
 
@@ -22,7 +23,15 @@ public final class RejectedException extends PaxosException {
 
   /** Creates an exception that also says when to retry. */
   public RejectedException(RejectionReason reason, String message, @Nullable Duration retryAfter) {
-    super(message);
+    this(reason, message, retryAfter, null);
+  }
+
+  private RejectedException(
+      RejectionReason reason,
+      @Nullable String message,
+      @Nullable Duration retryAfter,
+      @Nullable String code) {
+    super(message, code, reason);
     this.reason = reason;
     this.retryAfter = retryAfter;
   }
@@ -38,5 +47,28 @@ public final class RejectedException extends PaxosException {
   /** Returns why the operation was rejected. */
   public RejectionReason reason() {
     return reason;
+  }
+
+  @Override
+  public String code() {
+    return ownCode == null ? reason.name() : ownCode;
+  }
+
+  /**
+   * Returns a copy with a code.
+   *
+   * @throws IllegalArgumentException if the code lacks the {@linkplain Coded#FORM form}
+   */
+  public RejectedException withCode(String code) {
+    return new RejectedException(reason, getMessage(), retryAfter, code);
+  }
+
+  /**
+   * Returns a copy with the code of the failure that this exception reports. Returns this exception
+   * if that failure has no code, or only the name of its reason.
+   */
+  public RejectedException withCodeOf(@Nullable Throwable failure) {
+    String code = ownCodeOf(failure);
+    return code == null ? this : withCode(code);
   }
 }

@@ -1,6 +1,9 @@
 package io.github.multipaxos;
 
-/** Why an operation was rejected: see {@link RejectedException}. */
+/**
+ * Why an operation was rejected: see {@link RejectedException}. This enum does not grow. A cause
+ * that it lacks has a {@linkplain PaxosException#code code}, and the reason whose advice is safe.
+ */
 public enum RejectionReason {
   /** Too many operations are in flight, on this node or on the leader. Retry after a pause. */
   OVERLOADED,
@@ -27,7 +30,10 @@ public enum RejectionReason {
   NO_QUORUM,
   /** The node is a witness, which has no state machine. Use another member. */
   WITNESS,
-  /** The membership change was refused; the message says why. */
+  /**
+   * The membership change was refused; the message says why. Do not repeat the request without
+   * reading it. A refusal with a code of its own has this reason if waiting does not cure it.
+   */
   MEMBERS_UNCHANGED,
   /** The node was removed from the cluster. Send the operation to a current member. */
   REMOVED,

@@ -1,6 +1,10 @@
 package io.github.multipaxos;
 
-/** Why the outcome of an operation is unknown: see {@link OutcomeUnknownException}. */
+/**
+ * Why the outcome of an operation is unknown: see {@link OutcomeUnknownException}. This enum does
+ * not grow. A cause that it lacks has a {@linkplain PaxosException#code code}, and the reason
+ * {@link #DEADLINE}, which promises nothing.
+ */
 public enum UnknownOutcomeReason {
   /** The operation timed out after the command had been proposed or forwarded to the leader. */
   DEADLINE,

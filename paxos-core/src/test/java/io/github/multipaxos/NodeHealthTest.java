@@ -125,6 +125,20 @@ class NodeHealthTest {
   }
 
   @Test
+  void doesNotAdviseToStartASilentVoter() {
+    Sample sample = new Sample();
+    sample.connected = Set.of(NodeId.of(2));
+    NodeWarning silent = NodeWarning.of(NodeWarning.SILENT_PEER, "silent").about(NodeId.of(3));
+
+    NodeHealth health = NodeDetails.of(sample.status()).withWarnings(List.of(silent)).health();
+
+    assertThat(health.isReady()).isTrue();
+    assertThat(health.reasons())
+        .containsExactly(
+            "node 3 does not answer; the cluster stops if one more voter fails", "silent");
+  }
+
+  @Test
   void namesTheNodesThatMustConfirmANewDataDirectory() {
     Sample sample = new Sample();
     sample.leader = Optional.empty();

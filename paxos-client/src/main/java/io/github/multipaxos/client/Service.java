@@ -111,7 +111,7 @@ public final class Service<C, R, E> {
       validator.accept(Objects.requireNonNull(request, "the request is null"));
       version = versions.applyAsInt(request);
     } catch (RuntimeException e) {
-      throw RefusedException.invalid(Objects.requireNonNullElse(e.getMessage(), e.toString()));
+      throw RefusedException.causedBy(e);
     }
     if (version > activeVersion) {
       throw RefusedException.invalid(

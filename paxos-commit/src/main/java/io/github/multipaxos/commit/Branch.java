@@ -109,6 +109,11 @@ final class Branch {
     return failure != null;
   }
 
+  boolean hasVotedAgainst() {
+    Exception known = failure;
+    return known != null && XaErrors.isVoteAgainst(known);
+  }
+
   Verdict.Part part() {
     return new Verdict.Part(id.resource(), link.identity(), state);
   }

@@ -71,13 +71,15 @@ final class Coordinator {
   Transaction begin(Duration timeout) {
     long deadlineNanos = Threads.after(timeout);
     String problem = "the cluster did not answer; check that a majority of its members runs";
+    PaxosException last = null;
     for (CompletableFuture<Term> spent = null; !threads.isStopped(); ) {
       CompletableFuture<Term> next = termAfter(spent);
       if (!Threads.await(next, deadlineNanos)
           || (spent != null && Threads.hasPassed(deadlineNanos))) {
         throw new RejectedException(
-            RejectionReason.DEADLINE,
-            "no transaction could begin in " + timeout.toMillis() + " ms: " + problem);
+                RejectionReason.DEADLINE,
+                "no transaction could begin in " + timeout.toMillis() + " ms: " + problem)
+            .withCodeOf(last);
       }
       try {
         Term term = Threads.join(next);
@@ -87,9 +89,12 @@ final class Coordinator {
           return transaction;
         }
       } catch (PaxosException e) {
-        if (e instanceof RejectedException it && it.reason() == RejectionReason.STOPPED) {
+        if (e instanceof RejectedException it
+            && (it.reason() == RejectionReason.STOPPED
+                || it.reason() == RejectionReason.MEMBERS_UNCHANGED)) {
           throw e;
         }
+        last = e;
         problem = String.valueOf(e.getMessage());
         threads.awaitUnlessStopped(new CompletableFuture<>(), Threads.after(RETRY));
       }

@@ -94,9 +94,11 @@ public final class Transaction implements AutoCloseable {
     try {
       return branch(resource).id();
     } catch (SQLException | XAException e) {
-      throw new RejectedException(
-          Threads.hasPassed(deadlineNanos) ? RejectionReason.DEADLINE : RejectionReason.STORAGE,
-          Objects.requireNonNull(failedStart));
+      String why = Objects.requireNonNull(failedStart);
+      throw Threads.hasPassed(deadlineNanos)
+          ? new RejectedException(RejectionReason.DEADLINE, why)
+          : new RejectedException(RejectionReason.OVERLOADED, why)
+              .withCode(CommitCodes.RESOURCE_FAILED);
     }
   }
 
@@ -145,12 +147,13 @@ public final class Transaction implements AutoCloseable {
    * Commits. If it returns, the transaction is committed: in every resource that answers, and in
    * the others as soon as a resolver reaches them. An interrupt does not stop it.
    *
-   * @throws RejectedException if the transaction is rolled back everywhere. The reason is {@code
-   *     STORAGE} if a resource failed or voted against it, {@code DEADLINE} if its time was up,
-   *     {@code NO_SESSION} if the session ended, or else why the cluster rejected the decision
+   * @throws RejectedException if the transaction is rolled back everywhere. The code is {@link
+   *     CommitCodes#VOTED_AGAINST} or {@link CommitCodes#RESOURCE_FAILED} if a resource is the
+   *     cause, {@code DEADLINE} if its time was up, {@code NO_SESSION} if the session ended, or
+   *     else why the cluster rejected the decision
    * @throws OutcomeUnknownException if the cluster did not confirm the decision; resolvers then end
    *     all branches alike. Also if the only branch did not answer, and if a resource ended its
-   *     branch against the decision, which {@link AtomicCommit#inDoubt} then lists
+   *     branch against the decision, which has the code {@link CommitCodes#HEURISTIC}
    * @throws IllegalStateException if the transaction has ended
    */
   public void commit() {
@@ -162,7 +165,7 @@ public final class Transaction implements AutoCloseable {
       } else if (isLate || Threads.hasPassed(deadlineNanos)) {
         throw rollBack(RejectionReason.DEADLINE, late());
       } else if (failedStart != null) {
-        throw rollBack(RejectionReason.STORAGE, failedStart);
+        throw rollBackForFailure(failedStart);
       }
       branches.forEach(it -> it.end(true));
       checkVotes(Branch::hasFailed);
@@ -183,12 +186,11 @@ public final class Transaction implements AutoCloseable {
     if (stage == Branch.Stage.DONE) {
       return;
     } else if (hasAnswered && (stage == Branch.Stage.ACTIVE || stage == Branch.Stage.REFUSED)) {
-      throw rollBack(RejectionReason.STORAGE, only.problem());
+      throw rollBackFor(only);
     }
     reportDamage(true, List.of());
-    throw unknown(
-        hasAnswered ? UnknownOutcomeReason.RESULT_LOST : UnknownOutcomeReason.DEADLINE,
-        only.problem());
+    OutcomeUnknownException unknown = unknown(UnknownOutcomeReason.DEADLINE, only.problem());
+    throw hasAnswered ? unknown.withCode(CommitCodes.RESOURCE_FAILED) : unknown;
   }
 
   private void commitInTwoPhases() {
@@ -227,8 +229,7 @@ public final class Transaction implements AutoCloseable {
     for (Branch branch : branches) {
       if (isAgainst.test(branch)) {
         boolean isLate = !branch.hasFailed() || Threads.hasPassed(deadlineNanos);
-        throw rollBack(
-            isLate ? RejectionReason.DEADLINE : RejectionReason.STORAGE, branch.problem());
+        throw isLate ? rollBack(RejectionReason.DEADLINE, branch.problem()) : rollBackFor(branch);
       }
     }
   }
@@ -246,8 +247,11 @@ public final class Transaction implements AutoCloseable {
       throw rollBack(RejectionReason.NO_SESSION, "the lock of its coordinator has ended");
     } catch (RejectedException | RefusedException e) {
       throw rollBack(
-          e instanceof RejectedException rejected ? rejected.reason() : RejectionReason.STOPPED,
-          "the decision was not recorded: " + e.getMessage());
+              e instanceof RejectedException rejected
+                  ? rejected.reason()
+                  : RejectionReason.MEMBERS_UNCHANGED,
+              "the decision was not recorded: " + e.getMessage())
+          .withCodeOf(e);
     } catch (RuntimeException e) {
       settle(prepared, e);
       return;
@@ -264,10 +268,15 @@ public final class Transaction implements AutoCloseable {
     Optional<Boolean> isCommit = coordinator.settle(id);
     if (isCommit.isEmpty()) {
       prepared.forEach(Branch::abandon);
+      // A write that was applied may still have lost against a resolver's.
       throw unknown(
-          doubt instanceof OutcomeUnknownException it ? it.reason() : UnknownOutcomeReason.STOPPED,
-          "the cluster did not confirm the decision, so resolvers will end all branches alike: "
-              + doubt.getMessage());
+              doubt instanceof OutcomeUnknownException it
+                      && it.reason() != UnknownOutcomeReason.RESULT_LOST
+                  ? it.reason()
+                  : UnknownOutcomeReason.DEADLINE,
+              "the cluster did not confirm the decision, so resolvers will end all branches alike: "
+                  + doubt.getMessage())
+          .withCode(CommitCodes.COMMIT_UNCONFIRMED);
     } else if (!isCommit.get()) {
       throw rollBack(RejectionReason.DEADLINE, "the decision was not recorded in time");
     }
@@ -284,10 +293,11 @@ public final class Transaction implements AutoCloseable {
       verdict = coordinator.verdicts().find(id);
     } catch (RuntimeException e) {
       throw unknown(
-          UnknownOutcomeReason.RESULT_LOST,
-          "it is decided to commit, but "
-              + missing.get(0).problem()
-              + ", and the cluster does not tell whether a resolver has committed that branch");
+              UnknownOutcomeReason.DEADLINE,
+              "it is decided to commit, but "
+                  + missing.get(0).problem()
+                  + ", and the cluster does not tell whether a resolver has committed that branch")
+          .withCode(CommitCodes.COMMIT_UNCONFIRMED);
     }
     return missing.stream()
         .map(Branch::part)
@@ -326,7 +336,8 @@ public final class Transaction implements AutoCloseable {
     }
     coordinator.noteLater(id, isCommit ? inStage(Branch.Stage.DONE) : List.of());
     throw unknown(
-        UnknownOutcomeReason.RESULT_LOST, what + "; this heuristic outcome needs an operator");
+            UnknownOutcomeReason.DEADLINE, what + "; this heuristic outcome needs an operator")
+        .withCode(CommitCodes.HEURISTIC);
   }
 
   private OutcomeUnknownException unknown(UnknownOutcomeReason reason, String why) {
@@ -337,6 +348,17 @@ public final class Transaction implements AutoCloseable {
   private RejectedException rollBack(RejectionReason reason, String why) {
     rollBackBranches();
     return new RejectedException(reason, "transaction " + id + " is rolled back: " + why);
+  }
+
+  private RejectedException rollBackFor(Branch failed) {
+    return failed.hasVotedAgainst()
+        ? rollBack(RejectionReason.MEMBERS_UNCHANGED, failed.problem())
+            .withCode(CommitCodes.VOTED_AGAINST)
+        : rollBackForFailure(failed.problem());
+  }
+
+  private RejectedException rollBackForFailure(String why) {
+    return rollBack(RejectionReason.OVERLOADED, why).withCode(CommitCodes.RESOURCE_FAILED);
   }
 
   private void rollBackBranches() {

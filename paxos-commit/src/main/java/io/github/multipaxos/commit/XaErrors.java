@@ -26,6 +26,16 @@ final class XaErrors {
         || Set.of("40001", "40P01").contains(sqlStateOf(failure));
   }
 
+  /**
+   * Returns whether the resource refuses the work, as opposed to failing. Drivers report a violated
+   * constraint, a failed earlier statement or an exception of a trigger with any XA code, so the
+   * class of the SQLState counts too.
+   */
+  static boolean isVoteAgainst(Exception failure) {
+    return (isRolledBack(failure) && codeOf(failure) != XAException.XA_RBCOMMFAIL)
+        || sqlStateOf(failure).matches("(0A|2[2357D]|4[0245]|P0)...");
+  }
+
   /** pgjdbc reports XAER_RMERR for a missing branch that was prepared on the same connection. */
   static boolean isMissing(Exception failure) {
     return codeOf(failure) == XAException.XAER_NOTA || sqlStateOf(failure).equals("42704");

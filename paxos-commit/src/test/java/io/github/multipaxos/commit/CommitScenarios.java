@@ -11,6 +11,7 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.github.multipaxos.Codec;
+import io.github.multipaxos.Coded;
 import io.github.multipaxos.OutcomeUnknownException;
 import io.github.multipaxos.RejectedException;
 import io.github.multipaxos.RejectionReason;
@@ -440,7 +441,8 @@ abstract class CommitScenarios extends TwoDatabases {
 
       assertThatThrownBy(transaction::commit)
           .isInstanceOf(RejectedException.class)
-          .hasMessageContainingAll("'second'", "25P02");
+          .hasMessageContainingAll("'second'", "25P02")
+          .returns(CommitCodes.VOTED_AGAINST, e -> ((Coded) e).code());
     }
     resolver();
     check(row, ROLLED_BACK);

@@ -6,8 +6,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.github.multipaxos.Codec;
+import io.github.multipaxos.Coded;
 import io.github.multipaxos.OutcomeUnknownException;
 import io.github.multipaxos.RejectedException;
+import io.github.multipaxos.RejectionReason;
+import io.github.multipaxos.UnknownOutcomeReason;
 import io.github.multipaxos.coordination.Config;
 import io.github.multipaxos.coordination.Coordination;
 import io.github.multipaxos.testkit.memory.MemoryDisk;
@@ -106,8 +109,9 @@ class XaRulesTest {
     b.vote = XAException.XA_RBINTEGRITY;
 
     assertThatThrownBy(this::commit)
-        .isInstanceOf(RejectedException.class)
-        .hasMessageContainingAll("is rolled back", "'b'");
+        .hasMessageContainingAll("is rolled back", "'b'")
+        .returns(CommitCodes.VOTED_AGAINST, it -> ((Coded) it).code())
+        .hasFieldOrPropertyWithValue("reason", RejectionReason.MEMBERS_UNCHANGED);
 
     eventually().untilAsserted(() -> assertThat(a.ends).containsExactly("rollback"));
   }
@@ -119,7 +123,9 @@ class XaRulesTest {
 
     assertThatThrownBy(this::commit)
         .isInstanceOf(OutcomeUnknownException.class)
-        .hasMessageContaining("heuristic");
+        .hasMessageContaining("heuristic")
+        .returns(CommitCodes.HEURISTIC, it -> ((Coded) it).code())
+        .hasFieldOrPropertyWithValue("reason", UnknownOutcomeReason.DEADLINE);
 
     Application resolver = start(Application.QUICK, b);
     eventually()
@@ -131,6 +137,26 @@ class XaRulesTest {
         .matches(InDoubt::needsOperator)
         .asString()
         .contains("COMMIT", "heuristic: b");
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {XAException.XAER_RMFAIL, XAException.XA_RBCOMMFAIL})
+  void aFailureIsNoVoteAgainst(int code) {
+    b.vote = code;
+    assertThatThrownBy(this::commit)
+        .returns(CommitCodes.RESOURCE_FAILED, it -> ((Coded) it).code())
+        .hasFieldOrPropertyWithValue("reason", RejectionReason.OVERLOADED);
+  }
+
+  @Test
+  void aFailedCommitOfTheOnlyBranchIsNotReportedAsApplied() {
+    a.error = XAException.XAER_RMFAIL;
+    try (Transaction transaction = coordinator.commit.begin(LONG)) {
+      transaction.enlist("a");
+      assertThatThrownBy(transaction::commit)
+          .returns(CommitCodes.RESOURCE_FAILED, it -> ((Coded) it).code())
+          .hasFieldOrPropertyWithValue("reason", UnknownOutcomeReason.DEADLINE);
+    }
   }
 
   @Test
@@ -184,7 +210,9 @@ class XaRulesTest {
   void aDecisionOfANewerReleaseIsLeftAlone() {
     coordinator.faults.at("decide.after", Faults.timeOut());
     coordinator.faults.at("read.before", Faults.timeOut());
-    assertThatThrownBy(this::commit).isInstanceOf(OutcomeUnknownException.class);
+    assertThatThrownBy(this::commit)
+        .isInstanceOf(OutcomeUnknownException.class)
+        .returns(CommitCodes.COMMIT_UNCONFIRMED, it -> ((Coded) it).code());
     config.put(config.list(Verdicts.OPEN).join().firstKey(), "2 other").join();
     coordinator.die();
 

@@ -135,7 +135,7 @@ final class Acquisition {
     } else if (status == Reply.Status.QUEUED) {
       holdings.follow();
     } else {
-      fail(Calls.failure(reply));
+      fail(Calls.failure(reply, Calls.Full.PERMITS));
     }
     holdings.order(name()).onAnswered();
   }

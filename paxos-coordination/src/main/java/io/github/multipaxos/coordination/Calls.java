@@ -105,10 +105,25 @@ final class Calls {
     return duration.toDays() > 1_000_000 ? Long.MAX_VALUE : duration.plusNanos(999_999).toMillis();
   }
 
+  /** What the status {@code FULL} means, which depends on the request. */
+  enum Full {
+    IDS(RejectionReason.OVERLOADED, RejectionReason.OVERLOADED.name()),
+    PERMITS(RejectionReason.OVERLOADED, CoordinationCodes.TOO_MANY_PERMITS),
+    ENTRIES(RejectionReason.MEMBERS_UNCHANGED, CoordinationCodes.STORE_FULL);
+
+    private final RejectionReason reason;
+    private final String code;
+
+    Full(RejectionReason reason, String code) {
+      this.reason = reason;
+      this.code = code;
+    }
+  }
+
   /** Returns the exception for a reply that no caller expects. */
-  static RuntimeException failure(Reply reply) {
+  static RuntimeException failure(Reply reply, Full full) {
     return reply.getStatus() == Reply.Status.FULL
-        ? new RejectedException(RejectionReason.OVERLOADED, reply.getMessage())
+        ? new RejectedException(full.reason, reply.getMessage()).withCode(full.code)
         : RefusedException.invalid(reply.getMessage());
   }
 

@@ -174,7 +174,7 @@ public final class Config<T> {
                           + request.getName()
                           + "' was not changed: no lock is held with token "
                           + template.getIfHeld());
-              default -> throw Calls.failure(reply);
+              default -> throw Calls.failure(reply, Calls.Full.ENTRIES);
             });
   }
 

@@ -149,7 +149,7 @@ public final class Coordination implements AutoCloseable {
         calls.client().exec(request),
         reply -> {
           if (reply.getStatus() != Reply.Status.OK) {
-            throw Calls.failure(reply);
+            throw Calls.failure(reply, Calls.Full.IDS);
           }
           return reply.getToken();
         });

@@ -107,7 +107,7 @@ public final class RegisteredEntry implements Registration {
       }
       case CONFLICT -> onReplaced();
       case NOT_HELD -> end(new NotHeldException("the lock of ifHeld(…) is not held"));
-      default -> onFailure(Calls.failure(reply));
+      default -> onFailure(Calls.failure(reply, Calls.Full.ENTRIES));
     }
   }
 

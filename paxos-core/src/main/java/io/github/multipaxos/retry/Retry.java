@@ -117,11 +117,12 @@ public final class Retry<T> {
 
   private OutcomeUnknownException unknown(RejectedException last) {
     return new OutcomeUnknownException(
-        policy.meansStopped(last.reason())
-            ? UnknownOutcomeReason.STOPPED
-            : UnknownOutcomeReason.DEADLINE,
-        "an earlier attempt may have been applied; the last attempt was rejected: "
-            + last.getMessage());
+            policy.meansStopped(last.reason())
+                ? UnknownOutcomeReason.STOPPED
+                : UnknownOutcomeReason.DEADLINE,
+            "an earlier attempt may have been applied; the last attempt was rejected: "
+                + last.getMessage())
+        .withCodeOf(last);
   }
 
   private long leftNanos() {

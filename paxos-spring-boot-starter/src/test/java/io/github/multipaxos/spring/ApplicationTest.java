@@ -19,6 +19,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.locks.Lock;
@@ -48,13 +49,26 @@ class ApplicationTest {
   private static final Map<String, RuntimeException> FAILURES =
       Map.of(
           "rejected",
-              new RejectedException(RejectionReason.OVERLOADED, "host-a", Duration.ofMillis(2500)),
-          "large", new RejectedException(RejectionReason.TOO_LARGE, "host-a"),
-          "unknown", new OutcomeUnknownException(UnknownOutcomeReason.DEADLINE, "host-a"),
-          "invalid", RefusedException.invalid("no such seat"),
-          "denied", RefusedException.denied("host-a"),
-          "handled", new NotHeldException("host-a"),
-          "wrapped", new SoldOut(RefusedException.invalid("no such seat")));
+          new RejectedException(RejectionReason.OVERLOADED, "host-a", Duration.ofMillis(2500)),
+          "against",
+          new RejectedException(RejectionReason.MEMBERS_UNCHANGED, "host-a")
+              .withCode("VOTED_AGAINST"),
+          "removed",
+          new RejectedException(RejectionReason.REMOVED, "host-a"),
+          "applied",
+          new OutcomeUnknownException(UnknownOutcomeReason.RESULT_LOST, "host-a"),
+          "large",
+          new RejectedException(RejectionReason.TOO_LARGE, "host-a"),
+          "unknown",
+          new OutcomeUnknownException(UnknownOutcomeReason.DEADLINE, "host-a"),
+          "invalid",
+          RefusedException.invalid("no such seat"),
+          "denied",
+          RefusedException.denied("host-a"),
+          "handled",
+          new NotHeldException("host-a"),
+          "wrapped",
+          new SoldOut(RefusedException.invalid("no such seat")));
 
   @TempDir Path data;
 
@@ -167,6 +181,12 @@ class ApplicationTest {
             Map.of(
                 "rejected",
                 503,
+                "against",
+                409,
+                "removed",
+                503,
+                "applied",
+                504,
                 "large",
                 413,
                 "unknown",
@@ -180,6 +200,13 @@ class ApplicationTest {
                 "wrapped",
                 410));
     assertThat(get(path + "rejected").headers().firstValue("Retry-After")).contains("3");
+    for (String name : List.of("against", "removed", "applied")) {
+      HttpResponse<String> response = get(path + name);
+      assertThat(response.body()).doesNotContain("Retry");
+      assertThat(response.headers().firstValue("Retry-After")).isEmpty();
+    }
+    assertThat(get(path + "against").body()).contains("\"code\":\"VOTED_AGAINST\"");
+    assertThat(get(path + "applied").body()).contains("has taken effect");
     assertThat(get(path + "invalid").body()).contains("no such seat");
   }
 

@@ -29,7 +29,10 @@ final class Attempts implements RetryPolicy, RetryTimer {
     this.clock = clock;
   }
 
-  /** Starts a call. An attempt that fails with {@code NO_SESSION} is the last. */
+  /**
+   * Starts a call. An attempt that fails with {@code NO_SESSION} is the last, unless it names a
+   * pause.
+   */
   <T> Retry<T> begin(Function<Duration, CompletableFuture<T>> attempt, long timeoutNanos) {
     return Retry.begin(attempt, this, this, Duration.ofNanos(timeoutNanos), false);
   }
@@ -61,11 +64,13 @@ final class Attempts implements RetryPolicy, RetryTimer {
     if (isClosed) {
       return true;
     } else if (failure instanceof OutcomeUnknownException unknown) {
-      return unknown.reason() == UnknownOutcomeReason.STOPPED && !link.hasOtherMembers();
+      return unknown.reason() == UnknownOutcomeReason.RESULT_LOST
+          || (unknown.reason() == UnknownOutcomeReason.STOPPED && !link.hasOtherMembers());
     }
     return !(failure instanceof RejectedException rejected)
         || switch (rejected.reason()) {
-          case TOO_LARGE, INSIDE_STATE_MACHINE, NO_SESSION -> true;
+          case TOO_LARGE, INSIDE_STATE_MACHINE, MEMBERS_UNCHANGED -> true;
+          case NO_SESSION -> rejected.retryAfter().isEmpty();
           case STOPPED, REMOVED, WITNESS -> !link.hasOtherMembers();
           default -> false;
         };

@@ -5,6 +5,7 @@ import io.github.multipaxos.OutcomeUnknownException;
 import io.github.multipaxos.RejectedException;
 import io.github.multipaxos.RejectionReason;
 import io.github.multipaxos.client.Answer;
+import io.github.multipaxos.client.ClientCodes;
 import io.github.multipaxos.client.ClientOptions;
 import io.github.multipaxos.watch.Update;
 import java.time.Duration;
@@ -64,7 +65,8 @@ final class ClientState<C, R, E> {
               if (last != null) {
                 last.end(
                     LiveSession.noSession(
-                        "the servers now belong to another cluster, for instance a restored one"));
+                            "the servers now belong to another cluster, for instance a restored one")
+                        .withCode(ClientCodes.OTHER_CLUSTER));
               }
               List.copyOf(watches).forEach(ResumingWatch::onOtherCluster);
             });
@@ -132,6 +134,7 @@ final class ClientState<C, R, E> {
               result.completeExceptionally(
                   failure instanceof OutcomeUnknownException
                       ? timedOut("the query got no answer: " + failure.getMessage())
+                          .withCodeOf(failure)
                       : failure));
       return result;
     }

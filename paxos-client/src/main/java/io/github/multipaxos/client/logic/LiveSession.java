@@ -1,5 +1,6 @@
 package io.github.multipaxos.client.logic;
 
+import io.github.multipaxos.ErrorCodes;
 import io.github.multipaxos.Registration;
 import io.github.multipaxos.RejectedException;
 import io.github.multipaxos.RejectionReason;
@@ -8,6 +9,7 @@ import io.github.multipaxos.client.ClientOptions;
 import io.github.multipaxos.client.RefusedException;
 import io.github.multipaxos.client.SessionStatus;
 import io.github.multipaxos.logging.AsyncLogger;
+import io.github.multipaxos.retry.SessionAttempt;
 import io.github.multipaxos.session.OwningSessions;
 import io.github.multipaxos.session.SessionCommand;
 import io.github.multipaxos.session.SessionId;
@@ -77,16 +79,18 @@ final class LiveSession<C, R> {
                 failure instanceof RuntimeException lasting
                         && (lasting instanceof RefusedException || isStopped(lasting))
                     ? lasting
-                    : noSession("no session could be opened: " + failure.getMessage())));
+                    : noSession("no session could be opened: " + failure.getMessage())
+                        .withCodeOf(failure)));
   }
 
   private void onOpened(Timed<R> timed) {
     if (!(timed.response().reply() instanceof SessionReply.Opened<R> opened)) {
       end(
           new RejectedException(
-              RejectionReason.OVERLOADED,
-              "the cluster has as many sessions as its limit allows; close clients that are not"
-                  + " needed, and use one client in each process"));
+                  RejectionReason.OVERLOADED,
+                  "the cluster has as many sessions as its limit allows; close clients that are not"
+                      + " needed, and use one client in each process")
+              .withCode(ErrorCodes.TOO_MANY_SESSIONS));
     } else if (end == null) {
       ttlNanos = opened.ttlMillis() * MILLIS;
       renewedNanos = timed.sentNanos();
@@ -109,7 +113,7 @@ final class LiveSession<C, R> {
         },
         failure -> {
           lastFailure = String.valueOf(failure.getMessage());
-          result.completeExceptionally(failure);
+          result.completeExceptionally(SessionAttempt.failure(failure));
         });
     return result;
   }
@@ -118,7 +122,8 @@ final class LiveSession<C, R> {
     RuntimeException ended = end;
     return ended == null
         ? send(command, timeout)
-        : CompletableFuture.failedFuture(noSession(String.valueOf(ended.getMessage())));
+        : CompletableFuture.failedFuture(
+            noSession(String.valueOf(ended.getMessage())).withCodeOf(ended));
   }
 
   /** Sends a command of the open session. Every reply tells whether the session lives. */
@@ -188,7 +193,9 @@ final class LiveSession<C, R> {
           isRenewing = false;
           renewNotBeforeNanos = context.clock().nanos() + Attempts.pauseNanos(failure);
           if (failure instanceof RefusedException || isStopped(failure)) {
-            end(noSession("session " + id + " cannot be renewed: " + failure.getMessage()));
+            end(
+                noSession("session " + id + " cannot be renewed: " + failure.getMessage())
+                    .withCodeOf(failure));
           }
           check();
         });

@@ -167,12 +167,15 @@ final class SessionCommands<C, R> {
       boolean isStopped =
           closed instanceof RejectedException why && why.reason() == RejectionReason.STOPPED;
       return new OutcomeUnknownException(
-          isStopped ? UnknownOutcomeReason.STOPPED : UnknownOutcomeReason.NO_SESSION,
-          "the command may have been applied, and cannot be repeated: " + closed.getMessage());
+              isStopped ? UnknownOutcomeReason.STOPPED : UnknownOutcomeReason.NO_SESSION,
+              "the command may have been applied, and cannot be repeated: " + closed.getMessage())
+          .withCodeOf(unknown)
+          .withCodeOf(closed);
     }
     return new OutcomeUnknownException(
-        UnknownOutcomeReason.DEADLINE,
-        "an earlier attempt may have been applied; the last one failed: " + last.getMessage());
+            UnknownOutcomeReason.DEADLINE,
+            "an earlier attempt may have been applied; the last one failed: " + last.getMessage())
+        .withCodeOf(last);
   }
 
   private void onCompleted(long sequence) {
@@ -189,9 +192,13 @@ final class SessionCommands<C, R> {
     }
     return mayBeApplied
         ? new OutcomeUnknownException(
-            UnknownOutcomeReason.NO_SESSION,
-            "an earlier attempt may have been applied; session " + session + " has expired since")
-        : LiveSession.noSession("the command was not applied: session " + session + " has expired");
+                UnknownOutcomeReason.NO_SESSION,
+                "an earlier attempt may have been applied; session "
+                    + session
+                    + " has expired since")
+            .withCodeOf(closed)
+        : LiveSession.noSession("the command was not applied: session " + session + " has expired")
+            .withCodeOf(closed);
   }
 
   /** Fails the commands that were not sent. The others end with their present attempts. */

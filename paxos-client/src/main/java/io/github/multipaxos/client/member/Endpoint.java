@@ -16,7 +16,6 @@ import io.github.multipaxos.session.SessionResponse;
 import io.github.multipaxos.watch.Feed;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
@@ -140,8 +139,7 @@ public final class Endpoint<C, R, E> implements AutoCloseable {
           try {
             return new Answer<>(machine.query(query, at), at.slot());
           } catch (RuntimeException | StackOverflowError e) {
-            throw RefusedException.invalid(
-                Objects.requireNonNullElse(e.getMessage(), e.toString()));
+            throw RefusedException.causedBy(e);
           }
         },
         timeout);

@@ -12,6 +12,7 @@ import io.github.multipaxos.client.wire.FramedConnection;
 import io.github.multipaxos.client.wire.Loops;
 import io.github.multipaxos.client.wire.Messages;
 import io.github.multipaxos.client.wire.Protocol;
+import io.github.multipaxos.retry.SessionAttempt;
 import io.github.multipaxos.session.SessionReply;
 import io.github.multipaxos.session.SessionResponse;
 import io.netty.channel.EventLoop;
@@ -77,7 +78,7 @@ final class Requests<C, R> {
     Consumer<Throwable> onFailure =
         failure -> {
           room.release();
-          send(failed(id, failure));
+          send(failed(id, SessionAttempt.failure(failure)));
         };
     try {
       room.take(request, nowNanos);

@@ -89,7 +89,8 @@ final class Watches<E> {
             + what
             + " has its limit of "
             + limit
-            + " watches; cancel some, watch a shorter prefix in place of many, or raise maxWatches");
+            + " watches; cancel some, watch a shorter prefix in place of many, or raise"
+            + " maxWatchesPerConnection and maxWatches");
   }
 
   void demand(Wire.Demand demand) {

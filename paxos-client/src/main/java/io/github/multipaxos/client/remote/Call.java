@@ -8,6 +8,7 @@ import io.github.multipaxos.RejectedException;
 import io.github.multipaxos.RejectionReason;
 import io.github.multipaxos.UnknownOutcomeReason;
 import io.github.multipaxos.client.Answer;
+import io.github.multipaxos.client.ClientCodes;
 import io.github.multipaxos.client.RefusedException;
 import io.github.multipaxos.client.Service;
 import io.github.multipaxos.client.proto.Wire;
@@ -147,10 +148,13 @@ final class Call<T> {
     } catch (Throwable e) {
       String message =
           "the client cannot decode the result; give it the codec of the members (" + e + ")";
+      UnknownOutcomeReason reason =
+          reply.hasResult() ? UnknownOutcomeReason.RESULT_LOST : UnknownOutcomeReason.DEADLINE;
       fail(
           isQuery
-              ? RefusedException.invalid(message)
-              : new OutcomeUnknownException(UnknownOutcomeReason.RESULT_LOST, message));
+              ? RefusedException.invalid(message).withCode(ClientCodes.UNREADABLE_REPLY)
+              : new OutcomeUnknownException(reason, message)
+                  .withCode(ClientCodes.UNREADABLE_REPLY));
       return;
     }
     stopTimer();

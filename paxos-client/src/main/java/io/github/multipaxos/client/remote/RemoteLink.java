@@ -4,6 +4,7 @@ import io.github.multipaxos.Consistency;
 import io.github.multipaxos.RejectedException;
 import io.github.multipaxos.RejectionReason;
 import io.github.multipaxos.client.Answer;
+import io.github.multipaxos.client.ClientCodes;
 import io.github.multipaxos.client.RefusedException;
 import io.github.multipaxos.client.Service;
 import io.github.multipaxos.client.logic.Link;
@@ -201,9 +202,11 @@ final class RemoteLink<C, R, E> implements Link<C, R, E>, Navigator.Passenger {
     era.incrementAndGet();
   }
 
+  /** It names a pause, because queries and watches go on with the other cluster. */
   private static RejectedException otherCluster() {
     return new RejectedException(
-        RejectionReason.DEADLINE, "the servers now belong to another cluster");
+            RejectionReason.NO_SESSION, "the servers now belong to another cluster", Duration.ZERO)
+        .withCode(ClientCodes.OTHER_CLUSTER);
   }
 
   private void failWaiting(Throwable why) {

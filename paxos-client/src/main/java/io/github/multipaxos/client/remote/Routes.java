@@ -130,7 +130,8 @@ final class Routes {
       return null;
     }
     String message = "the client cannot connect: " + this;
-    return first.isDenied() ? RefusedException.denied(message) : RefusedException.invalid(message);
+    return (first.isDenied() ? RefusedException.denied(message) : RefusedException.invalid(message))
+        .withCode(first.code());
   }
 
   @Override

@@ -1,9 +1,11 @@
 package io.github.multipaxos.client.wire;
 
+import io.github.multipaxos.Coded;
 import io.github.multipaxos.OutcomeUnknownException;
 import io.github.multipaxos.RejectedException;
 import io.github.multipaxos.RejectionReason;
 import io.github.multipaxos.UnknownOutcomeReason;
+import io.github.multipaxos.client.ClientCodes;
 import io.github.multipaxos.client.RefusedException;
 import io.github.multipaxos.client.proto.Wire;
 import io.github.multipaxos.session.SessionId;
@@ -48,24 +50,45 @@ public final class Messages {
     } else if (failure instanceof OutcomeUnknownException unknown) {
       out.setReason(unknown.reason().name());
     }
+    if (failure instanceof Coded coded && !coded.code().equals(codeOf(out))) {
+      out.setCode(coded.code());
+    }
     return out.build();
   }
 
-  /** Converts a failure. A reason of a later release becomes one that is retried. */
+  /** Returns the code of a failure, which a server sends only if it differs from the default. */
+  private static String codeOf(Wire.FailureOrBuilder failure) {
+    if (Coded.FORM.matcher(failure.getCode()).matches()) {
+      return failure.getCode();
+    }
+    String reason = failure.getReason();
+    boolean isNamed = Coded.FORM.matcher(reason).matches();
+    return switch (failure.getKind()) {
+      case INVALID -> ClientCodes.INVALID;
+      case DENIED -> ClientCodes.DENIED;
+      case REJECTED -> isNamed ? reason : RejectionReason.OVERLOADED.name();
+      case UNKNOWN, UNRECOGNIZED -> isNamed ? reason : UnknownOutcomeReason.DEADLINE.name();
+    };
+  }
+
+  /** Converts a failure. A reason of a later release becomes the code of one that is retried. */
   public static RuntimeException exception(Wire.Failure failure) {
     String message = harmless(failure.getMessage());
     long pause = Math.min(failure.getRetryAfterMillis(), MAX_RETRY_AFTER_MILLIS);
+    String code = codeOf(failure);
     return switch (failure.getKind()) {
-      case INVALID -> RefusedException.invalid(message);
-      case DENIED -> RefusedException.denied(message);
+      case INVALID -> RefusedException.invalid(message).withCode(code);
+      case DENIED -> RefusedException.denied(message).withCode(code);
       case REJECTED ->
           new RejectedException(
-              named(failure.getReason(), RejectionReason.OVERLOADED),
-              message,
-              pause > 0 ? Duration.ofMillis(pause) : null);
+                  named(failure.getReason(), RejectionReason.OVERLOADED),
+                  message,
+                  pause > 0 ? Duration.ofMillis(pause) : null)
+              .withCode(code);
       case UNKNOWN, UNRECOGNIZED ->
           new OutcomeUnknownException(
-              named(failure.getReason(), UnknownOutcomeReason.DEADLINE), message);
+                  named(failure.getReason(), UnknownOutcomeReason.DEADLINE), message)
+              .withCode(code);
     };
   }
 

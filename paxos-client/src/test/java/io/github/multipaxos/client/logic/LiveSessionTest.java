@@ -6,8 +6,10 @@ import static io.github.multipaxos.client.SessionStatus.OPENING;
 import static io.github.multipaxos.client.SessionStatus.SAFE;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.multipaxos.Coded;
 import io.github.multipaxos.RejectionReason;
 import io.github.multipaxos.UnknownOutcomeReason;
+import io.github.multipaxos.client.ClientCodes;
 import io.github.multipaxos.client.RefusedException;
 import io.github.multipaxos.client.SessionStatus;
 import io.github.multipaxos.session.SessionCommand.Close;
@@ -175,6 +177,7 @@ class LiveSessionTest extends WithFakeLink {
     clock.advance(60_000);
 
     assertThat(session.end().orElseThrow()).hasMessageContaining("another cluster");
+    assertThat(failureOf(result)).returns(ClientCodes.OTHER_CLUSTER, it -> ((Coded) it).code());
     assertThat(reasonOf(result)).isEqualTo(UnknownOutcomeReason.NO_SESSION);
     assertThat(link.proposals).hasSize(2);
   }

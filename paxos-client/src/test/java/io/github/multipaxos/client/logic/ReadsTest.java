@@ -3,11 +3,13 @@ package io.github.multipaxos.client.logic;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.multipaxos.Consistency;
+import io.github.multipaxos.RejectedException;
 import io.github.multipaxos.RejectionReason;
 import io.github.multipaxos.client.Answer;
 import io.github.multipaxos.session.SessionCommand.Exec;
 import io.github.multipaxos.session.SessionReply.Applied;
 import io.github.multipaxos.session.SessionResponse;
+import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
@@ -54,7 +56,10 @@ class ReadsTest extends WithFakeLink {
   void acceptTheLowerSlotsOfAnotherCluster() {
     assertThat(localRead(100)).isCompleted();
     var begunBefore = client.query("q");
-    link.lastQuery().result().completeExceptionally(FakeLink.lost());
+    link.lastQuery()
+        .result()
+        .completeExceptionally(
+            new RejectedException(RejectionReason.NO_SESSION, "another cluster", Duration.ZERO));
     link.onOtherCluster.run();
     clock.advance(20);
     link.lastQuery().answer(5);

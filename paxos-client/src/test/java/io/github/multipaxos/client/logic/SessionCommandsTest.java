@@ -3,12 +3,14 @@ package io.github.multipaxos.client.logic;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.multipaxos.Codec;
+import io.github.multipaxos.Coded;
 import io.github.multipaxos.Moment;
 import io.github.multipaxos.OutcomeUnknownException;
 import io.github.multipaxos.RejectedException;
 import io.github.multipaxos.RejectionReason;
 import io.github.multipaxos.Snapshot;
 import io.github.multipaxos.UnknownOutcomeReason;
+import io.github.multipaxos.client.ClientCodes;
 import io.github.multipaxos.client.RefusedException;
 import io.github.multipaxos.session.OwningSessions;
 import io.github.multipaxos.session.OwningStateMachine;
@@ -137,6 +139,34 @@ class SessionCommandsTest extends WithFakeLink {
     var expired = repeated();
     link.only(Exec.class).reply(EXPIRED);
     assertThat(reasonOf(expired)).isEqualTo(UnknownOutcomeReason.NO_SESSION);
+  }
+
+  @Test
+  void keepsTheCodeOfTheLastAttempt() {
+    open();
+    var rejected = repeated();
+    link.only(Exec.class).fail(rejected(RejectionReason.MEMBERS_UNCHANGED).withCode("OWN"));
+    var refused = repeated();
+    link.only(Exec.class).fail(RefusedException.denied("wrong password"));
+
+    assertThat(failureOf(rejected))
+        .returns("OWN", it -> ((Coded) it).code())
+        .hasFieldOrPropertyWithValue("reason", UnknownOutcomeReason.DEADLINE);
+    assertThat(failureOf(refused)).returns(ClientCodes.DENIED, it -> ((Coded) it).code());
+  }
+
+  @Test
+  void saysAppliedOnlyIfTheSessionHasSaidSo() {
+    open();
+    var lost = new OutcomeUnknownException(UnknownOutcomeReason.RESULT_LOST, "lost");
+    var unreadable = client.exec("a");
+    link.only(Exec.class).fail(lost.withCode(ClientCodes.UNREADABLE_REPLY));
+    assertThat(reasonOf(unreadable)).isEqualTo(UnknownOutcomeReason.RESULT_LOST);
+
+    var skipped = client.exec("b");
+    link.only(Exec.class).fail(lost);
+    clock.advance(60_000);
+    assertThat(reasonOf(skipped)).isNotEqualTo(UnknownOutcomeReason.RESULT_LOST);
   }
 
   @Test

@@ -1,5 +1,6 @@
 package io.github.multipaxos.node.apply;
 
+import io.github.multipaxos.ErrorCodes;
 import io.github.multipaxos.RejectedException;
 import io.github.multipaxos.RejectionReason;
 import io.github.multipaxos.logging.AsyncLogger;
@@ -118,7 +119,8 @@ final class SnapshotStart {
       obstructedNanos = now;
     } else if (now - obstructedNanos >= PATIENCE_NANOS) {
       schedule.reject(
-          new RejectedException(RejectionReason.STORAGE, "no snapshot is taken: " + why));
+          new RejectedException(RejectionReason.STORAGE, "no snapshot is taken: " + why)
+              .withCode(ErrorCodes.SNAPSHOT_FAILED));
       if (!hasWarned) {
         hasWarned = true;
         LOG.warn("takes no snapshot, and the log grows: {}", why);

@@ -1,5 +1,6 @@
 package io.github.multipaxos.node.client;
 
+import io.github.multipaxos.ErrorCodes;
 import io.github.multipaxos.NodeEvent;
 import io.github.multipaxos.RejectedException;
 import io.github.multipaxos.RejectionReason;
@@ -34,7 +35,8 @@ public final class PendingLeadershipTransfer {
     future = next;
     superseded.completeExceptionally(
         new RejectedException(
-            RejectionReason.OVERLOADED, "another leadership transfer was requested"));
+                RejectionReason.OVERLOADED, "another leadership transfer was requested")
+            .withCode(ErrorCodes.SUPERSEDED));
     return next;
   }
 

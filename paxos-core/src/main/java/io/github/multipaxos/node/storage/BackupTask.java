@@ -1,6 +1,7 @@
 package io.github.multipaxos.node.storage;
 
 import io.github.multipaxos.Backup;
+import io.github.multipaxos.ErrorCodes;
 import io.github.multipaxos.RejectedException;
 import io.github.multipaxos.RejectionReason;
 import io.github.multipaxos.model.Identity;
@@ -85,7 +86,8 @@ public record BackupTask<T>(
    */
   private RejectedException unavailable() {
     return new RejectedException(
-        RejectionReason.STORAGE,
-        "the snapshot of slot " + slot + " cannot be read any more; take the backup again");
+            RejectionReason.STORAGE,
+            "the snapshot of slot " + slot + " cannot be read any more; take the backup again")
+        .withCode(ErrorCodes.SNAPSHOT_FAILED);
   }
 }

@@ -1,5 +1,6 @@
 package io.github.multipaxos.node.storage;
 
+import io.github.multipaxos.ErrorCodes;
 import io.github.multipaxos.RejectedException;
 import io.github.multipaxos.RejectionReason;
 import io.github.multipaxos.logging.AsyncLogger;
@@ -166,7 +167,8 @@ public final class SnapshotSchedule {
       LOG.warn("cannot capture the state machine, the node continues slot={}", state.slot(), e);
       written.completeExceptionally(
           new RejectedException(
-              RejectionReason.STORAGE, "the state machine cannot be captured: " + e));
+                  RejectionReason.STORAGE, "the state machine cannot be captured: " + e)
+              .withCode(ErrorCodes.SNAPSHOT_FAILED));
       if (FailStop.isFatal(e)) {
         throw (Error) e;
       }

@@ -1,5 +1,6 @@
 package io.github.multipaxos.node.storage;
 
+import io.github.multipaxos.ErrorCodes;
 import io.github.multipaxos.RejectedException;
 import io.github.multipaxos.RejectionReason;
 import io.github.multipaxos.files.FileSnapshots;
@@ -242,11 +243,12 @@ public final class Snapshots {
           e);
       written.completeExceptionally(
           new RejectedException(
-              RejectionReason.STORAGE,
-              "the snapshot of slot "
-                  + checkpoint.slot()
-                  + " could not be written: "
-                  + causeOf(e)));
+                  RejectionReason.STORAGE,
+                  "the snapshot of slot "
+                      + checkpoint.slot()
+                      + " could not be written: "
+                      + causeOf(e))
+              .withCode(ErrorCodes.SNAPSHOT_FAILED));
       if (FailStop.isFatal(e)) {
         throw (Error) e; // ends the thread, which stops the node
       }

@@ -1,5 +1,6 @@
 package io.github.multipaxos.session.client;
 
+import io.github.multipaxos.ErrorCodes;
 import io.github.multipaxos.OutcomeUnknownException;
 import io.github.multipaxos.PaxosException;
 import io.github.multipaxos.RejectedException;
@@ -8,11 +9,13 @@ import io.github.multipaxos.UnknownOutcomeReason;
 import io.github.multipaxos.retry.Retry;
 import io.github.multipaxos.retry.RetryPolicy;
 import io.github.multipaxos.retry.RetryTimer;
+import io.github.multipaxos.retry.SessionAttempt;
 import io.github.multipaxos.session.SessionCommand;
 import io.github.multipaxos.session.SessionReply;
 import io.github.multipaxos.session.SessionReply.RejectionCause;
 import java.time.Duration;
 import java.util.OptionalLong;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
 /**
@@ -42,7 +45,12 @@ final class CommandPolicy implements RetryPolicy {
       Duration timeout,
       boolean mayBeApplied) {
     return Retry.begin(
-        left -> cluster.propose(command.get(), left).thenApply(CommandPolicy::unlessOverloaded),
+        left ->
+            cluster
+                .propose(command.get(), left)
+                .exceptionallyCompose(
+                    it -> CompletableFuture.failedFuture(SessionAttempt.failure(it)))
+                .thenApply(CommandPolicy::unlessOverloaded),
         new CommandPolicy(cluster),
         timer,
         timeout,
@@ -53,7 +61,9 @@ final class CommandPolicy implements RetryPolicy {
     if (reply instanceof SessionReply.Rejected<R> refused) {
       if (refused.reason() == RejectionCause.TOO_MANY_SESSIONS) {
         throw new RejectedException(
-            RejectionReason.OVERLOADED, "too many sessions: the limit of SessionLimits is reached");
+                RejectionReason.OVERLOADED,
+                "too many sessions: the limit of SessionLimits is reached")
+            .withCode(ErrorCodes.TOO_MANY_SESSIONS);
       } else if (refused.reason() == RejectionCause.TOO_MANY_IN_FLIGHT) {
         throw new RejectedException(
             RejectionReason.OVERLOADED, "too many commands of this session are in flight");

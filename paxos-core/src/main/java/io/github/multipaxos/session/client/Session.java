@@ -1,5 +1,6 @@
 package io.github.multipaxos.session.client;
 
+import io.github.multipaxos.ErrorCodes;
 import io.github.multipaxos.OutcomeUnknownException;
 import io.github.multipaxos.PaxosException;
 import io.github.multipaxos.PaxosNode;
@@ -166,12 +167,15 @@ public final class Session<C, R> {
           RejectionReason.NO_SESSION,
           which + " was not applied: the session has expired; open a new one");
     }
+    if (isExpired) {
+      throw new OutcomeUnknownException(
+          UnknownOutcomeReason.NO_SESSION,
+          which + " may have been applied by an earlier attempt; the session has expired since");
+    }
     throw new OutcomeUnknownException(
-        UnknownOutcomeReason.NO_SESSION,
-        which
-            + (isExpired
-                ? " may have been applied by an earlier attempt; the session has expired since"
-                : " was acknowledged earlier, so its result is no longer stored"));
+            UnknownOutcomeReason.NO_SESSION,
+            which + " was acknowledged earlier, so its result is no longer stored")
+        .withCode(ErrorCodes.ALREADY_ACKNOWLEDGED);
   }
 
   /**

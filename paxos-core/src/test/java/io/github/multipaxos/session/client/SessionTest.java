@@ -3,6 +3,7 @@ package io.github.multipaxos.session.client;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.multipaxos.Codec;
+import io.github.multipaxos.Coded;
 import io.github.multipaxos.Moment;
 import io.github.multipaxos.OutcomeUnknownException;
 import io.github.multipaxos.PaxosException;
@@ -280,6 +281,36 @@ class SessionTest {
             it -> assertThat(it.reason()).isEqualTo(UnknownOutcomeReason.RESULT_LOST))
         .hasMessageContaining("was applied");
     assertThat(tally.applied()).isEqualTo(1);
+  }
+
+  /** The node's result is the reply of the session, which may be that the session has expired. */
+  @Test
+  void doesNotTakeALostReplyOfTheSessionForAnAppliedCommand() {
+    Session<String, String> session = open();
+    for (int i = 0; i < 10_000; i++) {
+      fail(false, UnknownOutcomeReason.RESULT_LOST);
+    }
+
+    CompletableFuture<String> answer = session.exec("a");
+    timer.pass(TIMEOUT);
+
+    assertThat(failureOf(answer))
+        .hasFieldOrPropertyWithValue("reason", UnknownOutcomeReason.DEADLINE);
+  }
+
+  @Test
+  void keepsTheCodeOfTheLastAttempt() {
+    Session<String, String> session = open();
+    fail(false, UnknownOutcomeReason.DEADLINE);
+    attempts.add(
+        new Attempt(false, new RejectedException(RejectionReason.TOO_LARGE, "no").withCode("OWN")));
+
+    CompletableFuture<String> answer = session.exec("a");
+    timer.pass(TIMEOUT);
+
+    assertThat(failureOf(answer))
+        .isInstanceOf(OutcomeUnknownException.class)
+        .returns("OWN", it -> ((Coded) it).code());
   }
 
   /** With an in-flight limit of three, the fourth command waits until the first is complete. */

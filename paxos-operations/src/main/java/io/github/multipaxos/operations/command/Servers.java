@@ -1,7 +1,9 @@
 package io.github.multipaxos.operations.command;
 
+import io.github.multipaxos.Coded;
 import io.github.multipaxos.OutcomeUnknownException;
 import io.github.multipaxos.RejectedException;
+import io.github.multipaxos.client.ClientCodes;
 import io.github.multipaxos.client.ClientOptions;
 import io.github.multipaxos.client.RefusedException;
 import io.github.multipaxos.client.remote.RemoteClient;
@@ -121,16 +123,24 @@ final class Servers {
     }
   }
 
+  /** Returns the failure of the command, whose cause has the code. */
   private Failure explain(Throwable cause) {
+    if (cause instanceof Failure failure) {
+      return failure;
+    }
+    Failure failure = failureOf(cause);
+    failure.initCause(cause);
+    return failure;
+  }
+
+  private Failure failureOf(Throwable cause) {
     String message =
         String.valueOf(cause.getMessage())
             .replace(
                 "call tls(…), or onTrustedNetwork()",
                 "add --tls-ca-cert-file, or --trusted-network")
             .replace("give the client TLS", "add --tls-ca-cert-file");
-    if (cause instanceof Failure failure) {
-      return failure;
-    } else if (cause instanceof NotHeldException) {
+    if (cause instanceof NotHeldException) {
       return new Failure(ServiceCommand.LOST, message);
     } else if (cause instanceof RefusedException refused) {
       return refused.isDenied()
@@ -141,9 +151,12 @@ final class Servers {
     } else if (cause instanceof OutcomeUnknownException) {
       return new Failure(
           Endpoint.UNKNOWN, "the outcome is unknown, so look before you retry: " + message);
+    } else if (cause instanceof Coded coded && coded.code().equals(ClientCodes.OTHER_CLUSTER)) {
+      return new Failure(Endpoint.REJECTED, message);
     } else if (cause instanceof RejectedException rejected) {
       return switch (rejected.reason()) {
-        case OVERLOADED, TOO_LARGE, STORAGE -> new Failure(Endpoint.REJECTED, message);
+        case OVERLOADED, TOO_LARGE, STORAGE, MEMBERS_UNCHANGED ->
+            new Failure(Endpoint.REJECTED, message);
         default ->
             new Failure(
                 Endpoint.UNREACHABLE,

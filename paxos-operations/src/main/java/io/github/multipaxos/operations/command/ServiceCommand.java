@@ -1,16 +1,20 @@
 package io.github.multipaxos.operations.command;
 
+import io.github.multipaxos.Coded;
 import io.github.multipaxos.client.ClientOptions;
 import io.github.multipaxos.coordination.Coordination;
 import io.github.multipaxos.log.tool.FileCommands;
 import io.github.multipaxos.log.tool.FileCommands.Failure;
+import io.github.multipaxos.operations.json.Json;
 import io.github.multipaxos.operations.text.TerminalText;
 import io.github.multipaxos.text.Values;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
@@ -63,10 +67,21 @@ abstract class ServiceCommand implements Callable<Integer> {
       say(e.getMessage() + "; see --help");
       return FileCommands.USAGE;
     } catch (Failure e) {
-      say(String.valueOf(e.getMessage()));
+      report(e);
       return e.exitCode();
     } finally {
       out().flush();
+    }
+  }
+
+  private void report(Failure failure) {
+    String message = String.valueOf(failure.getMessage());
+    if (failure.getCause() instanceof Coded coded
+        && commandLine().getParseResult().hasMatchedOption("--json")) {
+      err().println(Json.of(new TreeMap<>(Map.of("code", coded.code(), "message", message))));
+      err().flush();
+    } else {
+      say(message);
     }
   }
 

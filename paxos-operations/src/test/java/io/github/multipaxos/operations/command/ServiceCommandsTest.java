@@ -186,6 +186,8 @@ class ServiceCommandsTest {
     String nobody = "--servers=127.0.0.1:" + Loopback.freePort();
     assertThat(terminal.run("lock", "a", nobody, "--timeout=200ms", "--", "true")).isEqualTo(69);
     assertThat(terminal.err()).startsWith("paxos: cannot reach a server");
+    assertThat(terminal.run("locks", nobody, "--timeout=200ms", "--json")).isEqualTo(69);
+    assertThat(terminal.err()).startsWith("{").contains("\"DEADLINE\"", "cannot reach a server");
   }
 
   @Test

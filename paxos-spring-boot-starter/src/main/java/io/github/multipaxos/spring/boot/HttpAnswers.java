@@ -1,9 +1,11 @@
 package io.github.multipaxos.spring.boot;
 
+import io.github.multipaxos.Coded;
 import io.github.multipaxos.OutcomeUnknownException;
 import io.github.multipaxos.PaxosException;
 import io.github.multipaxos.RejectedException;
 import io.github.multipaxos.RejectionReason;
+import io.github.multipaxos.UnknownOutcomeReason;
 import io.github.multipaxos.client.RefusedException;
 import io.github.multipaxos.coordination.NotHeldException;
 import java.util.concurrent.CompletionException;
@@ -25,6 +27,9 @@ import org.springframework.web.bind.annotation.ExceptionHandler;
 @Order(Ordered.LOWEST_PRECEDENCE)
 final class HttpAnswers {
 
+  private static final String ELSEWHERE =
+      "This instance cannot serve the request. Use another one.";
+
   @ExceptionHandler({PaxosException.class, RefusedException.class, NotHeldException.class})
   ResponseEntity<ProblemDetail> answer(Exception thrown) throws Exception {
     Throwable failure = thrown;
@@ -34,32 +39,52 @@ final class HttpAnswers {
     if (failure instanceof RejectedException rejected
         && rejected.reason() != RejectionReason.INSIDE_STATE_MACHINE) {
       return rejected(rejected);
-    } else if (failure instanceof OutcomeUnknownException) {
-      return problem(
-              HttpStatus.GATEWAY_TIMEOUT,
-              "The request may or may not have taken effect. Check before you repeat it.")
-          .build();
+    } else if (failure instanceof OutcomeUnknownException unknown) {
+      String detail =
+          unknown.reason() == UnknownOutcomeReason.RESULT_LOST
+              ? "The request has taken effect, but its result is lost. Do not repeat it."
+              : "The request may or may not have taken effect. Check before you repeat it.";
+      return problem(HttpStatus.GATEWAY_TIMEOUT, detail, unknown).build();
     } else if (failure instanceof RefusedException refused) {
       return refused.isDenied()
-          ? problem(HttpStatus.FORBIDDEN, "The cluster does not allow this request.").build()
-          : problem(HttpStatus.BAD_REQUEST, String.valueOf(refused.getMessage())).build();
-    } else if (failure instanceof NotHeldException) {
-      return problem(HttpStatus.CONFLICT, "A lock that the request needs is not held.").build();
+          ? problem(HttpStatus.FORBIDDEN, "The cluster does not allow this request.", refused)
+              .build()
+          : problem(HttpStatus.BAD_REQUEST, String.valueOf(refused.getMessage()), refused).build();
+    } else if (failure instanceof NotHeldException notHeld) {
+      return problem(HttpStatus.CONFLICT, "A lock that the request needs is not held.", notHeld)
+          .build();
     }
     throw thrown; // a bug, or wrapped by the application, whose exception decides
   }
 
   private static ResponseEntity<ProblemDetail> rejected(RejectedException rejected) {
-    if (rejected.reason() == RejectionReason.TOO_LARGE) {
-      return problem(HttpStatus.valueOf(413), "The request is too large.").build();
-    }
+    return switch (rejected.reason()) {
+      case TOO_LARGE ->
+          problem(HttpStatus.valueOf(413), "The request is too large.", rejected).build();
+      case MEMBERS_UNCHANGED ->
+          problem(
+                  HttpStatus.CONFLICT,
+                  "The request was refused, and has changed nothing.",
+                  rejected)
+              .build();
+      case REMOVED, WITNESS, NOT_LEADING ->
+          problem(HttpStatus.SERVICE_UNAVAILABLE, ELSEWHERE, rejected).build();
+      case STOPPED, STORAGE -> later(ELSEWHERE, rejected);
+      default -> later("The cluster has rejected the request. Retry.", rejected);
+    };
+  }
+
+  private static ResponseEntity<ProblemDetail> later(String detail, RejectedException rejected) {
     long seconds = rejected.retryAfter().map(it -> it.plusMillis(999).toSeconds()).orElse(1L);
-    return problem(HttpStatus.SERVICE_UNAVAILABLE, "The cluster has rejected the request. Retry.")
+    return problem(HttpStatus.SERVICE_UNAVAILABLE, detail, rejected)
         .header(HttpHeaders.RETRY_AFTER, Long.toString(Math.max(1, seconds)))
         .build();
   }
 
-  private static ResponseEntity.HeadersBuilder<?> problem(HttpStatus status, String detail) {
-    return ResponseEntity.of(ProblemDetail.forStatusAndDetail(status, detail));
+  private static ResponseEntity.HeadersBuilder<?> problem(
+      HttpStatus status, String detail, Coded failure) {
+    ProblemDetail problem = ProblemDetail.forStatusAndDetail(status, detail);
+    problem.setProperty("code", failure.code());
+    return ResponseEntity.of(problem);
   }
 }

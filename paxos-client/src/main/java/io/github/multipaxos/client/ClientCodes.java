@@ -1,0 +1,26 @@
+package io.github.multipaxos.client;
+
+/** The {@linkplain io.github.multipaxos.Coded codes} that clients and their servers add. */
+public final class ClientCodes {
+
+  /** No client may make this request: see {@link RefusedException#invalid}. */
+  public static final String INVALID = "INVALID";
+
+  /** The client is unknown, or lacks the permission: see {@link RefusedException#denied}. */
+  public static final String DENIED = "DENIED";
+
+  /**
+   * The servers belong to another cluster than before, for instance a restored one, so the session
+   * and all that it owned are lost. The reason is {@code NO_SESSION}.
+   */
+  public static final String OTHER_CLUSTER = "OTHER_CLUSTER";
+
+  /**
+   * The client cannot decode the reply. The reason is {@code RESULT_LOST} if the reply says that
+   * the command was applied, and else {@code DEADLINE}. A query is {@linkplain RefusedException
+   * refused}.
+   */
+  public static final String UNREADABLE_REPLY = "UNREADABLE_REPLY";
+
+  private ClientCodes() {}
+}

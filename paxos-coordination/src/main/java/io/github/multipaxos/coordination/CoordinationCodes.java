@@ -1,0 +1,22 @@
+package io.github.multipaxos.coordination;
+
+/** The {@linkplain io.github.multipaxos.Coded codes} that locks and the configuration add. */
+public final class CoordinationCodes {
+
+  /** A lock that the operation needs is not held: see {@link NotHeldException}. */
+  public static final String NOT_HELD = "NOT_HELD";
+
+  /**
+   * The configuration has no room for the entry until others are deleted. Waiting does not help, so
+   * the reason is {@code MEMBERS_UNCHANGED}.
+   */
+  public static final String STORE_FULL = "STORE_FULL";
+
+  /**
+   * A lock, the session or the cluster has as many holders and waiters as its limit allows. That
+   * ends when permits are released, so the reason is {@code OVERLOADED}.
+   */
+  public static final String TOO_MANY_PERMITS = "TOO_MANY_PERMITS";
+
+  private CoordinationCodes() {}
+}

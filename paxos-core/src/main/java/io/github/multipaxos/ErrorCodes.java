@@ -1,0 +1,30 @@
+package io.github.multipaxos;
+
+/**
+ * The {@linkplain Coded codes} of a node and its sessions. The name of each {@link RejectionReason}
+ * and {@link UnknownOutcomeReason} is a code too.
+ */
+public final class ErrorCodes {
+
+  /**
+   * A requested snapshot or backup was not made, and the node continues. The reason is {@code
+   * STORAGE}, although the cause may be the state machine.
+   */
+  public static final String SNAPSHOT_FAILED = "SNAPSHOT_FAILED";
+
+  /**
+   * A later request for a leadership transfer replaced this one. The reason is {@code OVERLOADED}.
+   */
+  public static final String SUPERSEDED = "SUPERSEDED";
+
+  /** The cluster has as many sessions as its limit allows. The reason is {@code OVERLOADED}. */
+  public static final String TOO_MANY_SESSIONS = "TOO_MANY_SESSIONS";
+
+  /**
+   * The session has forgotten the outcome of this sequence number, because its client has
+   * acknowledged it. The outcome is unknown, with the reason {@code NO_SESSION}.
+   */
+  public static final String ALREADY_ACKNOWLEDGED = "ALREADY_ACKNOWLEDGED";
+
+  private ErrorCodes() {}
+}

@@ -1,0 +1,27 @@
+package io.github.multipaxos.retry;
+
+import io.github.multipaxos.OutcomeUnknownException;
+import io.github.multipaxos.UnknownOutcomeReason;
+import java.util.concurrent.CompletionException;
+
+/** Says what the failure of a proposal means for the command of a session that it carried. */
+public final class SessionAttempt {
+
+  private SessionAttempt() {}
+
+  /**
+   * Returns the failure of the command. A node's plain {@code RESULT_LOST} says only that the
+   * sessions got the command: the lost reply may have been their refusal.
+   */
+  public static Throwable failure(Throwable ofProposal) {
+    Throwable cause =
+        ofProposal instanceof CompletionException ? ofProposal.getCause() : ofProposal;
+    return cause instanceof OutcomeUnknownException unknown
+            && unknown.code().equals(UnknownOutcomeReason.RESULT_LOST.name())
+        ? new OutcomeUnknownException(
+            UnknownOutcomeReason.DEADLINE,
+            "the command may have been applied; the node caught up from a snapshot, and has not"
+                + " seen the reply of the session")
+        : ofProposal;
+  }
+}
