@@ -27,8 +27,8 @@ public final class NodeDetails {
 
   /**
    * Returns the details as far as a status alone tells them, for instance in a test. A status does
-   * not tell a failed download from a shortage, or a silent peer from an unreachable one; {@code
-   * PaxosNode.details()} does.
+   * not tell a failed download from a shortage, or a silent peer from an unreachable one; {@link
+   * PaxosNode#details} does.
    */
   public static NodeDetails of(NodeStatus status) {
     boolean isBehind = status.appliedSlot() < status.knownSlot();

@@ -264,6 +264,14 @@ public final class PaxosNode<C, R> implements AutoCloseable {
     return node.status();
   }
 
+  /** Returns the status together with the lag, the warnings and the cluster id. Never blocks. */
+  public NodeDetails details() {
+    NodeDetails details = node.details();
+    List<NodeWarning> all = new ArrayList<>(details.warnings());
+    warnings().forEach(it -> all.add(NodeWarning.of(NodeWarning.OPTIONS, it)));
+    return details.withWarnings(all);
+  }
+
   /**
    * Returns a future that completes as soon as this node is {@linkplain NodeHealth ready}: it knows
    * a leader and has caught up, so that it answers proposals and reads. In a new cluster, that
@@ -277,9 +285,9 @@ public final class PaxosNode<C, R> implements AutoCloseable {
 
   /**
    * Returns what an operator should change in the options of this node, as sentences; empty if
-   * nothing. A warning affects neither liveness nor readiness: show it after the reasons of {@link
-   * NodeStatus#health}. There is one if the cluster has gained members, and this node was started
-   * with neither {@link Builder#existing} nor {@link Builder#joins}. Never blocks.
+   * nothing. A warning affects neither liveness nor readiness: {@link #details} has it among the
+   * reasons of its health. There is one if the cluster has gained members, and this node was
+   * started with neither {@link Builder#existing} nor {@link Builder#joins}. Never blocks.
    */
   public List<String> warnings() {
     return node.warnings();

@@ -1,7 +1,9 @@
 package io.github.multipaxos.operations;
 
 import io.github.multipaxos.MembershipPreview;
+import io.github.multipaxos.NodeDetails;
 import io.github.multipaxos.NodeStatus;
+import io.github.multipaxos.NodeWarning;
 import io.github.multipaxos.PeerStatus;
 import io.github.multipaxos.model.ClusterConfiguration;
 import io.github.multipaxos.model.ConfiguredMember;
@@ -12,6 +14,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /** Formats the members of a cluster, and changes of them, as text for terminals. */
 final class MembersText {
@@ -21,7 +24,8 @@ final class MembersText {
   private MembersText() {}
 
   /** Returns a table of the members, after a line that says what a change waits for. */
-  static String of(NodeStatus status) {
+  static String of(NodeDetails details) {
+    NodeStatus status = details.status();
     StringBuilder text = new StringBuilder();
     SortedSet<NodeId> joining = status.members().all(Kind.JOINING);
     if (!joining.isEmpty()) {
@@ -39,12 +43,12 @@ final class MembersText {
                   text,
                   node,
                   kind(member),
-                  peer == null ? "this node" : connection(peer),
+                  peer == null ? "this node" : connection(node, peer, details),
                   votes ? member.settings().weight() : "-",
                   votes ? member.settings().priority() : "-",
                   peer == null ? "-" : peer.address());
             });
-    List<String> problems = problems(status);
+    List<String> problems = problems(details);
     text.append(problems.isEmpty() ? "" : "\n");
     problems.forEach(it -> text.append(it).append('\n'));
     return text.toString();
@@ -64,15 +68,22 @@ final class MembersText {
   }
 
   /** Returns in one word whether a member is connected. */
-  static String connection(PeerStatus peer) {
+  static String connection(NodeId node, PeerStatus peer, NodeDetails details) {
+    if (details.isSilent(node)) {
+      return "silent";
+    }
     return peer.isConnected() ? "connected" : peer.isRefused() ? "refused" : "unreachable";
   }
 
-  /** Returns why members are not connected, as far as that is known. */
-  static List<String> problems(NodeStatus status) {
-    return status.peers().entrySet().stream()
-        .flatMap(entry -> entry.getValue().describeProblem(entry.getKey()).stream())
-        .toList();
+  /** Returns why members are not connected or do not answer, as far as that is known. */
+  static List<String> problems(NodeDetails details) {
+    Stream<String> unconnected =
+        details.status().peers().entrySet().stream()
+            .filter(entry -> !details.isSilent(entry.getKey()))
+            .flatMap(entry -> entry.getValue().describeProblem(entry.getKey()).stream());
+    Stream<String> warned =
+        details.warnings().stream().filter(it -> it.peer().isPresent()).map(NodeWarning::message);
+    return Stream.concat(unconnected, warned).toList();
   }
 
   private static String waiting(SortedSet<NodeId> joining, NodeStatus status) {

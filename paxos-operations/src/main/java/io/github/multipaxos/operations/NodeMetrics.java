@@ -93,7 +93,7 @@ public final class NodeMetrics implements AutoCloseable {
     gauge("paxos.leading", "1 if the node leads", it -> oneIf(it.role() == Role.LEADER));
     gauge(
         "paxos.storage.short",
-        "1 if the node rejects commands or cannot catch up because it lacks disk space or file descriptors",
+        "1 if the node rejects commands for lack of disk space or file descriptors, or cannot store a snapshot that it downloads",
         it -> oneIf(it.shortage().isPresent()));
     gauge(
         "paxos.voters.spare",

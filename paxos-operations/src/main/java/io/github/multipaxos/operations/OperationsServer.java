@@ -74,12 +74,11 @@ public final class OperationsServer implements AutoCloseable {
     threads.eachSecond(() -> rates.add(node.status().chosenSlot(), System.nanoTime()));
     StatusTables tables = new StatusTables();
     StatusReport report =
-        new StatusReport(
-            history, rates, options.data().map(DataDirectory::new), node::warnings, tables);
+        new StatusReport(history, rates, options.data().map(DataDirectory::new), tables);
     BackupTransfers backups = new BackupTransfers();
     threads.eachSecond(backups::abortStalled);
     OperatorRequests requests = new OperatorRequests(node, options, backups);
-    server.start(new RequestHandler(node::status, report, metrics, options, requests)::handle);
+    server.start(new RequestHandler(node::details, report, metrics, options, requests)::handle);
     String scheme = options.tls().isPresent() ? "https" : "http";
     return new OperationsServer(server, scheme, threads, metrics, backups, tables);
   }

@@ -1,11 +1,13 @@
 package io.github.multipaxos.operations;
 
+import io.github.multipaxos.Coded;
 import io.github.multipaxos.OutcomeUnknownException;
 import io.github.multipaxos.PaxosNode;
 import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.operations.json.Json;
 import io.github.multipaxos.text.TextFile;
 import io.github.multipaxos.text.Values;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -67,12 +69,21 @@ final class OperatorRequests {
       return;
     }
     begin(path, words)
-        .handle((done, failure) -> failure == null ? new HttpResult(200, done) : failed(failure))
+        .handle(
+            (done, failure) ->
+                failure == null ? new HttpResult(200, done, Optional.empty()) : failed(failure))
         .thenAccept(outcome -> answer(exchange, outcome));
   }
 
-  /** The result of a request: an HTTP status and a message. */
-  private record HttpResult(int code, String text) {}
+  /** The result of a request: an HTTP status, a message, and the code of a failure. */
+  private record HttpResult(int status, String text, Optional<String> code) {
+    String json() {
+      Map<String, Object> json = new LinkedHashMap<>();
+      json.put("message", text);
+      code.ifPresent(it -> json.put("code", it));
+      return Json.of(json);
+    }
+  }
 
   private Optional<HttpAnswer> refusal(Exchange exchange) {
     if (!access.isAllowed(exchange)) {
@@ -140,18 +151,20 @@ final class OperatorRequests {
         failure instanceof CompletionException && failure.getCause() != null
             ? failure.getCause()
             : failure;
-    int code =
+    int status =
         cause instanceof IllegalArgumentException
             ? 400
             : cause instanceof OutcomeUnknownException ? 504 : 409;
-    return new HttpResult(code, cause.getMessage() == null ? cause.toString() : cause.getMessage());
+    return new HttpResult(
+        status,
+        cause.getMessage() == null ? cause.toString() : cause.getMessage(),
+        cause instanceof Coded coded ? Optional.of(coded.code()) : Optional.empty());
   }
 
   private static void answer(Exchange exchange, HttpResult outcome) {
     exchange.send(
         exchange.wantsJson()
-            ? new HttpAnswer(
-                outcome.code(), HttpAnswer.JSON, Json.of(Map.of("message", outcome.text())))
-            : text(outcome.code(), outcome.text()));
+            ? new HttpAnswer(outcome.status(), HttpAnswer.JSON, outcome.json())
+            : text(outcome.status(), outcome.text()));
   }
 }

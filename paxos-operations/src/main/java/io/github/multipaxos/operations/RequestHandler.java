@@ -1,7 +1,7 @@
 package io.github.multipaxos.operations;
 
+import io.github.multipaxos.NodeDetails;
 import io.github.multipaxos.NodeHealth;
-import io.github.multipaxos.NodeStatus;
 import io.github.multipaxos.model.Role;
 import java.io.IOException;
 import java.io.InputStream;
@@ -17,7 +17,7 @@ final class RequestHandler {
   private static final String TEXT = HttpAnswer.TEXT;
   private static final int PAUSE_CHECKS = 20;
 
-  private final Supplier<NodeStatus> node;
+  private final Supplier<NodeDetails> node;
   private final StatusReport report;
   private final MetricsText metrics;
   private final AccessControl access;
@@ -25,7 +25,7 @@ final class RequestHandler {
   private final Map<String, HttpAnswer> files;
 
   RequestHandler(
-      Supplier<NodeStatus> node,
+      Supplier<NodeDetails> node,
       StatusReport report,
       MetricsText metrics,
       OperationsOptions options,
@@ -94,8 +94,8 @@ final class RequestHandler {
   }
 
   /** Returns the status, and says in a header whether the node is ready, as the content does. */
-  private NodeStatus status(Exchange exchange) {
-    NodeStatus status = node.get();
+  private NodeDetails status(Exchange exchange) {
+    NodeDetails status = node.get();
     String isReady = String.valueOf(status.health().isReady());
     exchange.setHeader(OperationsServer.READY_HEADER, isReady);
     return status;
@@ -103,7 +103,7 @@ final class RequestHandler {
 
   /** Answers a probe. Probes need no password, but then do not learn the reasons. */
   private HttpAnswer probe(String what, boolean isAllowed) {
-    NodeHealth health = report.health(afterPause());
+    NodeHealth health = afterPause().health();
     boolean isWell = what.equals("live") ? health.isLive() : health.isReady();
     List<String> reasons = isAllowed ? health.reasons() : List.of();
     String text = (isWell ? what : "not " + what) + "\n" + String.join("\n", reasons);
@@ -114,8 +114,8 @@ final class RequestHandler {
    * Returns the status. If the whole process was paused, gives the node half a second to process
    * events again: otherwise the first probe after a pause would have it restarted.
    */
-  private NodeStatus afterPause() {
-    NodeStatus status = node.get();
+  private NodeDetails afterPause() {
+    NodeDetails status = node.get();
     try {
       for (int attempt = 0; attempt < PAUSE_CHECKS && isBlocked(status); attempt++) {
         Thread.sleep(25);
@@ -127,7 +127,7 @@ final class RequestHandler {
     return status;
   }
 
-  private static boolean isBlocked(NodeStatus status) {
-    return status.role() != Role.STOPPED && !status.health().isLive();
+  private static boolean isBlocked(NodeDetails details) {
+    return details.status().role() != Role.STOPPED && !details.health().isLive();
   }
 }

@@ -1,7 +1,9 @@
 package io.github.multipaxos.operations;
 
+import io.github.multipaxos.NodeDetails;
 import io.github.multipaxos.NodeHealth;
 import io.github.multipaxos.NodeStatus;
+import io.github.multipaxos.NodeWarning;
 import io.github.multipaxos.PeerStatus;
 import io.github.multipaxos.model.ConfiguredMember;
 import io.github.multipaxos.model.NodeId;
@@ -9,14 +11,11 @@ import io.github.multipaxos.model.Role;
 import io.github.multipaxos.model.Versions;
 import io.github.multipaxos.operations.json.Json;
 import io.github.multipaxos.spi.ConnectionProblem;
-import java.util.ArrayList;
-import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Supplier;
 
 /** Formats the status of a node as JSON, for the status page and for scripts. */
 final class StatusReport {
@@ -24,49 +23,39 @@ final class StatusReport {
   private final EventHistory history;
   private final SlotRates rates;
   private final Optional<DataDirectory> disk;
-  private final Supplier<List<String>> warnings;
+
   private final StatusTables tables;
 
   StatusReport(
-      EventHistory history,
-      SlotRates rates,
-      Optional<DataDirectory> disk,
-      Supplier<List<String>> warnings,
-      StatusTables tables) {
+      EventHistory history, SlotRates rates, Optional<DataDirectory> disk, StatusTables tables) {
+
     this.tables = tables;
-    this.warnings = warnings;
+
     this.history = history;
     this.rates = rates;
     this.disk = disk;
   }
 
-  /** Returns the health of the node, with the warnings about its options as the last reasons. */
-  NodeHealth health(NodeStatus status) {
-    NodeHealth health = status.health();
-    List<String> reasons = new ArrayList<>(health.reasons());
-    reasons.addAll(warnings.get());
-    return new NodeHealth(health.isLive(), health.isReady(), reasons);
-  }
-
   /** Returns the text for terminals. */
-  String text(NodeStatus status) {
-    StringBuilder text =
-        new StringBuilder(StatusText.of(status, health(status), history.newestFirst()));
+  String text(NodeDetails details) {
+    StringBuilder text = new StringBuilder(StatusText.of(details, history.newestFirst()));
     tables.read().forEach(it -> text.append('\n').append(it.text()));
     return text.toString();
   }
 
-  String json(NodeStatus status) {
-    NodeHealth health = health(status);
+  String json(NodeDetails details) {
+    NodeStatus status = details.status();
+    NodeHealth health = details.health();
     Map<String, Object> report = new LinkedHashMap<>();
     report.put("cluster", status.identity().cluster().name());
-    if (status.members().clusterId() != 0) {
-      report.put("clusterId", HexFormat.of().toHexDigits(status.members().clusterId()));
-    }
+    details.clusterId().ifPresent(it -> report.put("clusterId", it));
     report.put("node", status.identity().node().value());
     report.put("live", health.isLive());
     report.put("ready", health.isReady());
     report.put("reasons", health.reasons());
+    report.put("warnings", details.warnings().stream().map(StatusReport::warning).toList());
+    report.put("lagMillis", details.lag().toMillis());
+    report.put("stallMillis", details.stall().toMillis());
     report.put("role", name(status.role()));
     status.leader().ifPresent(leader -> report.put("leader", leader.value()));
     report.put("ballot", status.ballot().toString());
@@ -81,7 +70,7 @@ final class StatusReport {
                     Map.of("slot", it.slot(), "bytes", it.bytes(), "totalBytes", it.totalBytes())));
     report.put("pending", pending(status));
     report.put("voters", voters(status));
-    report.put("members", members(status));
+    report.put("members", members(details));
     report.put("versions", versions(status.members().versions()));
     report.put("upgradeWaitsFor", status.delayingUpgrade().stream().map(NodeId::value).toList());
     status
@@ -97,17 +86,18 @@ final class StatusReport {
   }
 
   /** Returns only the members, as the command {@code paxos members} prints them for scripts. */
-  String membersJson(NodeStatus status) {
+  String membersJson(NodeDetails details) {
+    NodeStatus status = details.status();
     Map<String, Object> report = new LinkedHashMap<>();
     report.put("epoch", status.members().epoch());
     report.put("changing", status.members().isChanging());
-    report.put("members", members(status));
+    report.put("members", members(details));
     return Json.of(report);
   }
 
-  private static List<Map<String, Object>> members(NodeStatus status) {
-    return status.members().members().entrySet().stream()
-        .map(entry -> member(entry.getKey(), entry.getValue(), status))
+  private static List<Map<String, Object>> members(NodeDetails details) {
+    return details.status().members().members().entrySet().stream()
+        .map(entry -> member(entry.getKey(), entry.getValue(), details))
         .toList();
   }
 
@@ -135,7 +125,8 @@ final class StatusReport {
   }
 
   private static Map<String, Object> member(
-      NodeId node, ConfiguredMember configured, NodeStatus status) {
+      NodeId node, ConfiguredMember configured, NodeDetails details) {
+    NodeStatus status = details.status();
     PeerStatus peer = status.peers().get(node);
     Map<String, Object> member = new LinkedHashMap<>();
     member.put("node", node.value());
@@ -149,12 +140,23 @@ final class StatusReport {
       peer.problem().ifPresent(it -> member.put("problem", problem(it)));
       peer.behind().ifPresent(it -> member.put("behind", it));
     }
+    if (details.isSilent(node)) {
+      member.put("silent", true);
+    }
     member.put("witness", configured.isWitness());
     Versions supported = status.supported().get(node);
     if (supported != null) {
       member.put("supports", versions(supported));
     }
     return member;
+  }
+
+  private static Map<String, Object> warning(NodeWarning warning) {
+    Map<String, Object> json = new LinkedHashMap<>();
+    json.put("code", warning.code());
+    json.put("message", warning.message());
+    warning.peer().ifPresent(it -> json.put("node", it.value()));
+    return json;
   }
 
   private static Map<String, Object> problem(ConnectionProblem problem) {

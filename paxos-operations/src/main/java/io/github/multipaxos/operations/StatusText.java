@@ -1,5 +1,6 @@
 package io.github.multipaxos.operations;
 
+import io.github.multipaxos.NodeDetails;
 import io.github.multipaxos.NodeHealth;
 import io.github.multipaxos.NodeStatus;
 import io.github.multipaxos.PeerStatus;
@@ -23,12 +24,9 @@ final class StatusText {
 
   private StatusText() {}
 
-  static String of(NodeStatus status, List<EventHistory.TimedEvent> newestFirst) {
-    return of(status, status.health(), newestFirst);
-  }
-
-  static String of(
-      NodeStatus status, NodeHealth health, List<EventHistory.TimedEvent> newestFirst) {
+  static String of(NodeDetails details, List<EventHistory.TimedEvent> newestFirst) {
+    NodeStatus status = details.status();
+    NodeHealth health = details.health();
     StringBuilder text = new StringBuilder();
     add(
         text,
@@ -38,8 +36,8 @@ final class StatusText {
         !health.isLive() ? "not live" : health.isReady() ? "ready" : "not ready");
     health.reasons().forEach(reason -> add(text, "%s\n", reason));
     add(text, "\n" + ROW, "NODE", "ROLE", "CONNECTION", "BEHIND", "ADDRESS");
-    status.members().members().forEach((node, member) -> addMember(text, node, member, status));
-    List<String> problems = new ArrayList<>(MembersText.problems(status));
+    status.members().members().forEach((node, member) -> addMember(text, node, member, details));
+    List<String> problems = new ArrayList<>(MembersText.problems(details));
     problems.removeAll(health.reasons());
     text.append(problems.isEmpty() ? "" : "\n");
     problems.forEach(it -> add(text, "%s\n", it));
@@ -51,8 +49,8 @@ final class StatusText {
           status.members().versions(),
           status.supported());
     }
-    long clusterId = status.members().clusterId();
-    add(text, "\ncluster id: %s", clusterId == 0 ? "none yet" : "%016x".formatted(clusterId));
+
+    add(text, "\ncluster id: %s", details.clusterId().orElse("none yet"));
     add(
         text,
         "\nslots: %,d chosen, %,d applied, snapshot at %,d\noperations in flight: %,d\n",
@@ -77,7 +75,8 @@ final class StatusText {
   }
 
   private static void addMember(
-      StringBuilder text, NodeId node, ConfiguredMember member, NodeStatus status) {
+      StringBuilder text, NodeId node, ConfiguredMember member, NodeDetails details) {
+    NodeStatus status = details.status();
     boolean isLeader = status.leader().equals(Optional.of(node));
     String role = isLeader ? "leader" : MembersText.kind(member);
     PeerStatus peer = status.peers().get(node);
@@ -85,7 +84,7 @@ final class StatusText {
       String behind = String.valueOf(status.knownSlot() - status.appliedSlot());
       add(text, ROW, node, role, "this node", behind, "-");
     } else {
-      String connection = MembersText.connection(peer);
+      String connection = MembersText.connection(node, peer, details);
       String behind = peer.behind().isPresent() ? "" + peer.behind().getAsLong() : "-";
       add(text, ROW, node, role, connection, behind, peer.address());
     }

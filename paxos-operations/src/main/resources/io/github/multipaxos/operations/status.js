@@ -78,6 +78,9 @@ function connectionOf(member) {
   if (member.connected) {
     return member.self ? '–' : 'connected';
   }
+  if (member.silent) {
+    return 'silent';
+  }
   if (!member.problem) {
     return 'unreachable';
   }

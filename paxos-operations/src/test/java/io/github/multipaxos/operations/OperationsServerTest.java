@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.github.multipaxos.PaxosNode;
+import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.model.Versions;
 import io.github.multipaxos.testkit.memory.MemoryCluster;
 import java.io.IOException;
@@ -76,6 +78,28 @@ class OperationsServerTest {
                   + " permanently lost, see 'paxos recover'\n");
       assertThat(get(server, "live").statusCode()).isEqualTo(200);
       assertThat(get(server, "live").body()).startsWith("live\n");
+    }
+  }
+
+  @Test
+  void tellsASilentVoterFromAnUnreachableOne() throws Exception {
+    cluster.node(1).propose(1L).join();
+    NodeId leader = cluster.node(1).status().leader().orElseThrow();
+    NodeId silent = NodeId.of(leader.value() % 3 + 1);
+    PaxosNode<Long, Long> node = cluster.node(leader.value());
+    try (OperationsServer server = OperationsServer.start(node, OperationsOptions.onPort(0))) {
+      cluster.network().loseIf(it -> it.from().equals(silent));
+
+      await().atMost(MAX_WAIT).until(() -> node.details().isSilent(silent));
+
+      assertThat(get(server, "status.txt").body())
+          .contains("node " + silent + " is silent")
+          .containsPattern("voter +silent")
+          .doesNotContain("unreachable");
+      assertThat(get(server, "ready").body()).contains("node " + silent + " does not answer");
+      assertThat(get(server, "status").body())
+          .contains("\"code\":\"SILENT_PEER\"", "\"silent\":true", "\"kind\":\"unreachable\"");
+      assertThat(node.status().spareVoters()).isZero();
     }
   }
 

@@ -84,7 +84,9 @@ final class Pulse {
     return new RejectedException(
         RejectionReason.NO_QUORUM,
         "the member cannot serve: "
-            + node.status().health().reasons().stream().findFirst().orElse("it reaches no quorum"));
+            + node.details().health().reasons().stream()
+                .findFirst()
+                .orElse("it reaches no quorum"));
   }
 
   private Wire.Cluster cluster(NodeStatus status, int port) {

@@ -2,6 +2,7 @@ package io.github.multipaxos.node.group;
 
 import io.github.multipaxos.Consistency;
 import io.github.multipaxos.Moment;
+import io.github.multipaxos.NodeDetails;
 import io.github.multipaxos.NodeStatus;
 import io.github.multipaxos.PaxosConfig;
 import io.github.multipaxos.RejectedException;
@@ -277,6 +278,10 @@ public final class Group<C, R> {
 
   public NodeStatus status() {
     return status.get();
+  }
+
+  public NodeDetails details() {
+    return status.details();
   }
 
   public CompletableFuture<Void> whenReady() {

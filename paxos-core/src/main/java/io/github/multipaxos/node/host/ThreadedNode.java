@@ -3,6 +3,7 @@ package io.github.multipaxos.node.host;
 import io.github.multipaxos.Consistency;
 import io.github.multipaxos.LeaderTask;
 import io.github.multipaxos.Moment;
+import io.github.multipaxos.NodeDetails;
 import io.github.multipaxos.NodeEvent;
 import io.github.multipaxos.NodeListener;
 import io.github.multipaxos.NodeStatus;
@@ -181,6 +182,10 @@ public final class ThreadedNode<C, R> implements AutoCloseable {
   /** Returns the current status of the node. */
   public NodeStatus status() {
     return group.status();
+  }
+
+  public NodeDetails details() {
+    return group.details();
   }
 
   /**

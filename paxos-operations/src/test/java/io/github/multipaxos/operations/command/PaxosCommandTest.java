@@ -209,6 +209,8 @@ class PaxosCommandTest {
       assertThat(terminal.out()).isEqualTo("node " + target + " leads\n");
       assertThat(terminal.ask(leading, "transfer", leader)).isEqualTo(75);
       assertThat(terminal.err()).contains("node " + leader + " does not lead");
+      assertThat(terminal.ask(leading, "transfer", leader, "--json")).isEqualTo(75);
+      assertThat(terminal.err()).contains("\"code\":\"NOT_LEADING\"");
     }
   }
 

@@ -6,7 +6,6 @@ import io.github.multipaxos.client.PaxosClient;
 import io.github.multipaxos.client.SessionStatus;
 import io.github.multipaxos.client.member.Endpoint;
 import io.github.multipaxos.coordination.Coordination;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -43,10 +42,7 @@ record Connection(
   /** Returns the health of the member, or else that of the client's session. Never blocks. */
   NodeHealth health() {
     if (node.isPresent()) {
-      NodeHealth health = node.get().status().health();
-      List<String> reasons = new ArrayList<>(health.reasons());
-      reasons.addAll(node.get().warnings());
-      return new NodeHealth(health.isLive(), health.isReady(), reasons);
+      return node.get().details().health();
     }
     // A restart does not bring the servers back, so a remote client is always live.
     return client.map(it -> it.session().status() == SessionStatus.SAFE).orElse(true)

@@ -2,6 +2,7 @@ package io.github.multipaxos.testkit.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.multipaxos.NodeWarning;
 import io.github.multipaxos.RejectionReason;
 import org.junit.jupiter.api.Test;
 
@@ -25,6 +26,7 @@ class ShortageTest {
           .failsWithin(Observations.MAX_WAIT)
           .withThrowableThat()
           .withMessageContaining(REASON);
+      assertThat(leader.node().details().warnings()).contains(NodeWarning.shortage(REASON));
       cluster.awaitLeaderAmong(cluster.others(leader)).write();
 
       leader.disk().endShortage();

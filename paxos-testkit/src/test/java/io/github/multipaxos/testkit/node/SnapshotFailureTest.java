@@ -3,6 +3,7 @@ package io.github.multipaxos.testkit.node;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.github.multipaxos.NodeWarning;
 import io.github.multipaxos.RejectionReason;
 import io.github.multipaxos.model.NodeId;
 import java.io.UncheckedIOException;
@@ -113,6 +114,12 @@ class SnapshotFailureTest {
       assertThat(away.node().status().failure()).isEmpty();
       assertThat(away.node().status().health().isReady()).isFalse();
       assertThat(away.node().status().shortage().orElseThrow()).contains("no space left");
+      assertThat(away.node().details().warnings())
+          .extracting(NodeWarning::code)
+          .containsExactly(NodeWarning.DOWNLOAD_FAILED);
+      assertThat(away.node().details().health().isReady()).isFalse();
+      assertThat(away.node().details().health().reasons())
+          .anyMatch(it -> it.startsWith("this node cannot catch up"));
       disk.fill(false);
 
       Journals.stabilize(cluster);
