@@ -24,6 +24,9 @@ module io.github.multipaxos.core {
       io.github.multipaxos.testkit;
   exports io.github.multipaxos.node.host to
       io.github.multipaxos.testkit;
+  exports io.github.multipaxos.node.identity to
+      io.github.multipaxos.testkit,
+      io.github.multipaxos.transport.netty;
   exports io.github.multipaxos.node.state to
       io.github.multipaxos.log;
   exports io.github.multipaxos.protocol to

@@ -32,6 +32,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @since 0.1.0
  */
+@SuppressWarnings("deprecation") // the handshake calls these methods, so that overrides see it
 public abstract class ForwardingTransport implements Transport, Transport.Receiver {
 
   private final Transport transport;

@@ -29,9 +29,9 @@ public interface Transport extends AutoCloseable {
    * Called once, before any other method but {@link #redialTime} and {@link #exchangesClusterIds}.
    * The peers need not be running yet.
    *
-   * <p>The transport exchanges messages only with peers that have identified themselves. It
-   * compares the identity of a peer with the entry in {@code peers}, and stores the identity there
-   * durably before it sends the peer any message or accepts one from it (rules N2 and N3).
+   * <p>The transport exchanges messages only with peers that the {@linkplain Receiver#handshake
+   * handshake} has accepted. That compares the identity of a peer with the entry in {@code peers},
+   * and stores the identity there durably before the first message (rules N2 and N3).
    *
    * @param self the identity of this node, including its boot count and the random ids of its
    *     recent boots. Each peer refuses the connection if this identity conflicts with the one that
@@ -52,8 +52,8 @@ public interface Transport extends AutoCloseable {
    * Connections that a former member has opened stay usable in both directions until it closes
    * them, so that the former member can still learn that it was removed. A node that is not a
    * member yet may also open a connection and use it in both directions. A network transport
-   * disconnects peers that do not support the cluster's {@linkplain Receiver#used active feature
-   * level and command version}. Returns at once; called by one thread.
+   * disconnects peers that do not support the cluster's active feature level and command version,
+   * with {@link Meeting#recheck}. Returns at once; called by one thread.
    *
    * @param members all members with their addresses, including this node if it is one
    */
@@ -97,8 +97,8 @@ public interface Transport extends AutoCloseable {
   /**
    * Returns how long after its start a node can expect that every running peer that can reach it
    * has called. A first member with an empty log listens for so long before it votes (rule N13).
-   * Zero if peers need no time, or if the transport does not report {@link Receiver#mistaken}. May
-   * be called before {@link #start}.
+   * Zero if peers need no time, or if the transport does not use the {@link Handshake}. May be
+   * called before {@link #start}.
    */
   default Duration redialTime() {
     return Duration.ZERO;
@@ -113,9 +113,9 @@ public interface Transport extends AutoCloseable {
   }
 
   /**
-   * Returns whether this transport exchanges the {@linkplain Receiver#clusterId ids of clusters}
-   * when it connects. With such a transport, a new cluster is upgraded at once, so that it has an
-   * id. May be called before {@link #start}.
+   * Returns whether this transport exchanges the ids of clusters when it connects, as every
+   * transport does that uses the {@link Handshake}. With such a transport, a new cluster is
+   * upgraded at once, so that it has an id. May be called before {@link #start}.
    *
    * @since 0.1.0
    */
@@ -150,6 +150,23 @@ public interface Transport extends AutoCloseable {
   /** Receives messages and connection events. The methods of a receiver never block. */
   interface Receiver {
     /**
+     * Returns the handshake for the connections of a transport, which calls this method once, from
+     * {@link Transport#start}. Such a transport calls none of the deprecated methods, and returns
+     * true from {@link Transport#exchangesClusterIds}.
+     *
+     * <p>The handshake reaches the node through the deprecated methods of this receiver. A wrapper
+     * therefore forwards either this method or all of those.
+     *
+     * @param self the argument of {@code start}
+     * @param address the {@code host:port} at which peers can call this node; empty if it has none
+     * @param peers the argument of {@code start}
+     * @since 0.1.0
+     */
+    default Handshake handshake(Identity self, String address, PeerMemory peers) {
+      return new Handshake(self, address, peers, this);
+    }
+
+    /**
      * Receives a message. The message is always accepted; the return value applies back-pressure.
      *
      * @param from the peer that sent the message, as it identified itself
@@ -163,7 +180,10 @@ public interface Transport extends AutoCloseable {
      * Returns the highest ballot and slot that are durable in this node's log (rule N8). A network
      * transport reports this position to its peers periodically, and stores the positions reported
      * by them in its {@link PeerMemory}. Called by any thread.
+     *
+     * @deprecated Use {@link #handshake}, which calls this method.
      */
+    @Deprecated
     default LogPosition position() {
       return LogPosition.NONE;
     }
@@ -172,7 +192,10 @@ public interface Transport extends AutoCloseable {
      * Returns the initial members of the cluster; empty if this node joined later. Nodes that were
      * first started with different members refuse each other (rule N5); see {@link
      * io.github.multipaxos.model.Epoch#agreesWith}. Called by any thread.
+     *
+     * @deprecated Use {@link #handshake}, which calls this method.
      */
+    @Deprecated
     default SortedSet<NodeId> firstMembers() {
       return Collections.emptySortedSet();
     }
@@ -182,7 +205,10 @@ public interface Transport extends AutoCloseable {
      * transport exchanges these ids with each peer when it connects, and refuses the peer if the
      * comparison shows that the peer belongs to a different cluster (rule N9). Called by any
      * thread.
+     *
+     * @deprecated Use {@link #handshake}, which calls this method.
      */
+    @Deprecated
     default VoterDirectories directories() {
       return VoterDirectories.NONE;
     }
@@ -194,7 +220,9 @@ public interface Transport extends AutoCloseable {
      * refusal of a copy or of an old release. Called by any thread.
      *
      * @since 0.1.0
+     * @deprecated Use {@link #handshake}, which calls this method.
      */
+    @Deprecated
     default boolean isNamedVoter() {
       return false;
     }
@@ -205,7 +233,9 @@ public interface Transport extends AutoCloseable {
      * 0 (rule N11). Called by any thread.
      *
      * @since 0.1.0
+     * @deprecated Use {@link #handshake}, which calls this method.
      */
+    @Deprecated
     default long clusterId() {
       return 0;
     }
@@ -217,13 +247,18 @@ public interface Transport extends AutoCloseable {
      * reading {@code clusterId} and this call.
      *
      * @since 0.1.0
+     * @deprecated Use {@link #handshake}, which calls this method.
      */
+    @Deprecated
     default void presented(NodeId peer, long clusterId) {}
 
     /**
      * Returns the newest feature level and command version that this node supports. A network
      * transport sends them to each peer when it connects. Called by any thread.
+     *
+     * @deprecated Use {@link #handshake}, which calls this method.
      */
+    @Deprecated
     default Versions supported() {
       return new Versions(Versions.NEWEST_LEVEL, 1);
     }
@@ -231,7 +266,10 @@ public interface Transport extends AutoCloseable {
     /**
      * Returns the cluster's active feature level and command version, as far as this node knows
      * (rule M11). A network transport refuses peers that do not support them. Called by any thread.
+     *
+     * @deprecated Use {@link #handshake}, which calls this method.
      */
+    @Deprecated
     default Versions used() {
       return Versions.FIRST;
     }
@@ -256,7 +294,10 @@ public interface Transport extends AutoCloseable {
      * Called when {@code peer} confirms this node's data directory: the peer has durably recorded
      * its identity and boot count, and has never seen another directory under this node's id.
      * Called before {@link #connected}, possibly several times.
+     *
+     * @deprecated Use {@link #handshake}, which calls this method.
      */
+    @Deprecated
     void confirmed(NodeId peer);
 
     /**
@@ -272,7 +313,9 @@ public interface Transport extends AutoCloseable {
      * {@link #isNamedVoter}.
      *
      * @param detail a sentence from the peer that says what happened and what to do
+     * @deprecated Use {@link #handshake}, which calls this method.
      */
+    @Deprecated
     void rejected(NodeId peer, String detail);
 
     /**
@@ -284,14 +327,16 @@ public interface Transport extends AutoCloseable {
      * @param expected the random id (incarnation) of the directory that the peer knows
      * @param firstMembers the peer's {@link #firstMembers}
      * @param directories the peer's {@link #directories}
+     * @deprecated Use {@link #handshake}, which calls this method.
      */
+    @Deprecated
     default void mistaken(
         NodeId peer, long expected, SortedSet<NodeId> firstMembers, VoterDirectories directories) {}
 
     /**
      * Calls {@link #confirmed}.
      *
-     * @deprecated Use {@link #confirmed}.
+     * @deprecated Use {@link #handshake}.
      */
     @Deprecated
     default void vouched(NodeId peer) {
@@ -301,7 +346,7 @@ public interface Transport extends AutoCloseable {
     /**
      * Calls {@link #rejected}.
      *
-     * @deprecated Use {@link #rejected}.
+     * @deprecated Use {@link #handshake}.
      */
     @Deprecated
     default void disowned(NodeId peer, String detail) {

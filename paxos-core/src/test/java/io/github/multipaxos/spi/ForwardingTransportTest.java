@@ -36,6 +36,9 @@ class ForwardingTransportTest {
           Optional.class,
           Optional.of(7));
 
+  private static final List<String> CALL_THE_OTHERS =
+      List.of("start", "handshake", "vouched", "disowned");
+
   private record Call(Method method, List<Object> arguments) {}
 
   private final List<Call> calls = new ArrayList<>();
@@ -54,8 +57,7 @@ class ForwardingTransportTest {
   static Stream<Method> methods() {
     return Stream.of(Transport.class, Receiver.class)
         .flatMap(type -> Arrays.stream(type.getMethods()))
-        .filter(method -> !method.isAnnotationPresent(Deprecated.class)) // they call the others
-        .filter(method -> !method.getName().equals("start"));
+        .filter(method -> !CALL_THE_OTHERS.contains(method.getName()));
   }
 
   @BeforeEach

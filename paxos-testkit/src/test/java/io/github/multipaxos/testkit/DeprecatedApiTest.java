@@ -147,7 +147,7 @@ class DeprecatedApiTest {
     for (Class<?> type : List.of(Transport.Receiver.class, DurableLog.FailureListener.class)) {
       InvocationHandler node =
           (proxy, method, arguments) -> {
-            if (method.isAnnotationPresent(Deprecated.class)) {
+            if (method.isDefault() && method.isAnnotationPresent(Deprecated.class)) {
               return InvocationHandler.invokeDefault(proxy, method, arguments);
             }
             calls.add(method.getName() + List.of(arguments));

@@ -12,7 +12,6 @@ import io.github.multipaxos.model.Member;
 import io.github.multipaxos.model.Members;
 import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.model.Versions;
-import io.github.multipaxos.model.VoterDirectories;
 import io.github.multipaxos.model.WantedMembers;
 import io.github.multipaxos.node.base.FailStop;
 import io.github.multipaxos.node.base.NodeSettings;
@@ -20,6 +19,7 @@ import io.github.multipaxos.node.client.MembershipStatus;
 import io.github.multipaxos.node.client.PendingMembershipChange;
 import io.github.multipaxos.node.identity.KnownCluster;
 import io.github.multipaxos.node.identity.NamedDirectories;
+import io.github.multipaxos.node.identity.VoterIdentities;
 import io.github.multipaxos.node.identity.VotingAdmission;
 import io.github.multipaxos.node.observe.StatusView;
 import io.github.multipaxos.node.peers.RelayTransport;
@@ -36,7 +36,6 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
-import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
@@ -53,17 +52,11 @@ public final class EpochTracker {
 
   private static final Logger LOG = AsyncLogger.of("io.github.multipaxos.node");
 
-  /**
-   * The exclusive upper bound on the ids of the peers whose data directories a joining node lists
-   * in its handshake. The bound keeps the handshake small.
-   */
-  private static final int NAMED_IDS = 64;
-
   private final Identity self;
   private final boolean isWitness;
   private final Versions supported;
   private final Members local;
-  private final SortedSet<NodeId> firstMembers;
+  private final VoterIdentities identities;
   private final PeerMemory peers;
   private final NamedDirectories named;
   private final KnownCluster cluster;
@@ -88,10 +81,12 @@ public final class EpochTracker {
     this.isWitness = settings.isWitness();
     this.supported = settings.supported();
     this.local = settings.members();
-    this.firstMembers = host.log().firstEpoch().voters();
     this.peers = host.log().peers();
     this.named = host.links().directories();
     this.cluster = host.links().cluster();
+    this.identities =
+        new VoterIdentities(
+            self, host.log().firstEpoch().voters(), peers, cluster, this::configuration);
     this.relays = host.links().relays();
     this.statusView = statusView;
     this.admission = host.links().admission();
@@ -124,70 +119,9 @@ public final class EpochTracker {
     return local.get(node).map(Member::address).orElse(recorded);
   }
 
-  /**
-   * Returns the initial members of the cluster; empty if this node joined later. Called by any
-   * thread.
-   */
-  public SortedSet<NodeId> firstMembers() {
-    return firstMembers;
-  }
-
-  /**
-   * Returns the ids of the voters' data directories, which handshakes compare to detect a node of
-   * another cluster (rule N9). The ids come from the current configuration. This node adds the
-   * directory ids that it learnt in earlier handshakes in two cases: all initial members have
-   * {@linkplain VotingAdmission confirmed} its own directory, or it is joining and may have no
-   * configuration yet. Called by any thread.
-   */
-  public VoterDirectories directories() {
-    SortedMap<NodeId, Long> incarnations = new TreeMap<>();
-    if (firstMembers.isEmpty() && !configuration.isVoter(self.node())) {
-      for (int id = 1; id < Math.min(self.node().value(), NAMED_IDS); id++) {
-        peers
-            .of(NodeId.of(id))
-            .ifPresent(recorded -> incarnations.put(recorded.node(), recorded.incarnation()));
-      }
-    }
-    for (var entry : configuration.members().entrySet()) {
-      NodeId node = entry.getKey();
-      long incarnation = entry.getValue().incarnation();
-      if (incarnation == 0 && isConfirmed() && firstMembers.contains(node)) {
-        incarnation = incarnationOf(node);
-      }
-      if (incarnation != 0) {
-        incarnations.put(node, incarnation);
-      }
-    }
-    return new VoterDirectories(incarnations);
-  }
-
-  private boolean isConfirmed() {
-    return peers.isAdmitted() || firstMembers.size() == 1;
-  }
-
-  /**
-   * Returns whether this node must stop after {@code peer} has permanently rejected it. A voter
-   * ignores a rejection by a non-voter, because the non-voter may come from another cluster with
-   * the same node ids (rule N9). A node whose data directory was found to be a copy always stops.
-   */
-  public boolean mustStopFor(NodeId peer) {
-    ClusterConfiguration now = configuration;
-    return peers.isRejected() || now.isVoter(peer) || !now.isVoter(self.node());
-  }
-
-  /**
-   * Returns whether the configuration names this node's data directory as that of a voter (rule
-   * N10). Holds from the first handshake after a start. Called by any thread.
-   */
-  public boolean isNamedVoter() {
-    long incarnation = NamedDirectories.namedIn(cluster.configuration(), self.node());
-    return incarnation != 0 && incarnation == self.incarnation();
-  }
-
-  private long incarnationOf(NodeId node) {
-    return node.equals(self.node())
-        ? self.incarnation()
-        : peers.of(node).map(KnownPeer::incarnation).orElse(0L);
+  /** Returns what this node knows of the data directories of the voters. */
+  public VoterIdentities identities() {
+    return identities;
   }
 
   /**
@@ -221,12 +155,7 @@ public final class EpochTracker {
     admission.otherDirectoryIn(next).ifPresent(failStop::fail);
     missingStateMachine(next.epoch()).ifPresent(this::onMissingStateMachine);
     relays.begin(addresses(next), next.membership());
-    // A first member with a new directory must never be confirmed again (rule N4).
-    peers.evict(
-        it ->
-            !it.equals(NodeId.NOBODY) // the id of the cluster
-                && !firstMembers.contains(it)
-                && MembershipStatus.of(it, next).isRemoved());
+    identities.forget(it -> MembershipStatus.of(it, next).isRemoved());
     statusView.enter(next);
     operations.accept(next);
     MembershipStatus memberStatus = MembershipStatus.of(self.node(), next);
@@ -354,7 +283,7 @@ public final class EpochTracker {
     }
     SortedMap<NodeId, ConfiguredMember> members = new TreeMap<>(wanted.members());
     members.replaceAll(this::withAddress);
-    members.replaceAll(this::withDirectory);
+    members.replaceAll(identities::withDirectory);
     requireDistinctAddresses(members);
     ClusterConfiguration next =
         withAddresses(now).towards(new WantedMembers(members, wanted.quorums()), id);
@@ -398,20 +327,6 @@ public final class EpochTracker {
   private ConfiguredMember withAddress(NodeId node, ConfiguredMember member) {
     Optional<Member> known = member.address().isEmpty() ? local.get(node) : Optional.empty();
     return known.map(it -> member.at(it.address())).orElse(member);
-  }
-
-  /**
-   * Adds the data directory id (incarnation) of an initial member to its entry in a membership
-   * request. Once the configuration holds this id, the member may vote without its peers confirming
-   * the directory (rule N4), so it cannot get stuck waiting for a removed peer. The id is added
-   * only after all peers have confirmed this node's own directory: by then, this node knows the
-   * directory of every initial member that has voted.
-   */
-  private ConfiguredMember withDirectory(NodeId node, ConfiguredMember member) {
-    boolean isUnnamed = member.kind() == Kind.VOTER && member.incarnation() == 0;
-    return isUnnamed && isConfirmed() && cluster.configuration().isVoter(node)
-        ? member.votingWith(incarnationOf(node))
-        : member;
   }
 
   /** Fails the pending membership change, if any, because the node is closing. */

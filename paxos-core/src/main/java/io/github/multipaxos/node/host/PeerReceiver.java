@@ -20,6 +20,7 @@ import io.github.multipaxos.spi.Transport;
 import java.util.SortedSet;
 
 /** Handles the peer messages and connection events that the transport delivers. */
+@SuppressWarnings("deprecation") // the handshake and older transports call these methods
 final class PeerReceiver implements Transport.Receiver {
 
   private final Group<?, ?> group;
@@ -59,12 +60,12 @@ final class PeerReceiver implements Transport.Receiver {
 
   @Override
   public SortedSet<NodeId> firstMembers() {
-    return epochs.firstMembers();
+    return epochs.identities().firstMembers();
   }
 
   @Override
   public VoterDirectories directories() {
-    return epochs.directories();
+    return epochs.identities().directories();
   }
 
   @Override
@@ -94,7 +95,7 @@ final class PeerReceiver implements Transport.Receiver {
 
   @Override
   public boolean isNamedVoter() {
-    return epochs.isNamedVoter();
+    return epochs.identities().isNamedVoter();
   }
 
   @Override
@@ -120,7 +121,7 @@ final class PeerReceiver implements Transport.Receiver {
 
   @Override
   public void rejected(NodeId peer, String detail) {
-    if (epochs.mustStopFor(peer)) {
+    if (epochs.identities().mustStopFor(peer)) {
       failStop.fail("node " + peer + " permanently rejects this node: " + detail);
     }
   }

@@ -6,16 +6,15 @@ import io.github.multipaxos.message.Message;
 import io.github.multipaxos.message.Reachability;
 import io.github.multipaxos.message.Relayed;
 import io.github.multipaxos.model.Identity;
-import io.github.multipaxos.model.KnownPeer;
 import io.github.multipaxos.model.Members;
 import io.github.multipaxos.model.Membership;
 import io.github.multipaxos.model.NodeId;
+import io.github.multipaxos.node.identity.KnownPeers;
 import io.github.multipaxos.spi.ForwardingTransport;
 import io.github.multipaxos.spi.PeerMemory;
 import io.github.multipaxos.spi.Transport;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.SortedSet;
 import java.util.concurrent.ConcurrentHashMap;
 import org.slf4j.Logger;
@@ -31,6 +30,7 @@ public final class RelayTransport extends ForwardingTransport {
 
   private final Identity self;
   private final PeerMemory peers;
+  private final KnownPeers known;
   private final BrokenLinks brokenLinks;
   private final int heartbeatTicks;
   private final int electionTicks;
@@ -66,6 +66,7 @@ public final class RelayTransport extends ForwardingTransport {
     super(transport);
     this.self = self;
     this.peers = peers;
+    this.known = new KnownPeers(self.node(), peers);
     this.heartbeatTicks = heartbeatTicks;
     this.electionTicks = electionTicks;
     this.brokenLinks = new BrokenLinks(2 * electionTicks);
@@ -212,13 +213,9 @@ public final class RelayTransport extends ForwardingTransport {
     if (route != null && route.isDirect()) {
       return;
     }
-    KnownPeer now = KnownPeer.of(presented);
-    Optional<KnownPeer> recorded = peers.of(node);
-    Long known = bootIds.get(node);
-    boolean hasChanged = known == null || known != now.bootId();
-    if (hasChanged && recorded.flatMap(it -> it.amnesiaOf(presented)).isEmpty()) {
-      peers.put(
-          recorded.filter(now::isSameProcess).orElse(now), () -> bootIds.put(node, now.bootId()));
+    long bootId = presented.boots().bootId();
+    if (!Objects.equals(bootIds.get(node), bootId) && known.check(presented).isEmpty()) {
+      known.persist(presented, () -> bootIds.put(node, bootId));
     }
   }
 

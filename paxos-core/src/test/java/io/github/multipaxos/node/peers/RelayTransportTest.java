@@ -28,6 +28,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** Four nodes in a row: each has a link with the next one only. */
+@SuppressWarnings("deprecation") // uses the methods of a receiver that the handshake calls
 class RelayTransportTest {
 
   private static final Members FOUR = Members.parse("1=a:1,2=b:1,3=c:1,4=d:1");

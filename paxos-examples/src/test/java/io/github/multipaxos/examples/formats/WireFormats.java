@@ -47,6 +47,7 @@ import io.github.multipaxos.model.StateHash;
 import io.github.multipaxos.model.Versions;
 import io.github.multipaxos.model.Vote;
 import io.github.multipaxos.model.VoterDirectories;
+import io.github.multipaxos.node.identity.RefusalReason;
 import io.github.multipaxos.transport.netty.wire.EncodedFrame;
 import io.github.multipaxos.transport.netty.wire.Frame;
 import io.github.multipaxos.transport.netty.wire.FrameDecoder;
@@ -97,7 +98,7 @@ final class WireFormats {
     Format format = new Format("wire", version);
     format.value("Hello-" + version, FRAMES, hello(version));
     format.values(FRAMES, new Frame.Alive(POSITION));
-    for (Refusal.Reason reason : Refusal.Reason.values()) {
+    for (RefusalReason reason : RefusalReason.values()) {
       format.value("Refusal-" + reason.name(), FRAMES, new Refusal(reason, "node 2 says “no”"));
     }
     messages()

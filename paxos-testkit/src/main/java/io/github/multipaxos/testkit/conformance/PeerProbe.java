@@ -25,6 +25,7 @@ import java.util.function.BooleanSupplier;
  * Starts a transport for a check, and records everything that its receiver is told. It only sends
  * what the check requests.
  */
+@SuppressWarnings("deprecation") // the handshake calls these methods, and so do older transports
 final class PeerProbe implements Transport.Receiver, AutoCloseable {
 
   /** A message with its sender and the thread that delivered it. */

@@ -2,6 +2,7 @@ package io.github.multipaxos.testkit.memory;
 
 import io.github.multipaxos.Codec;
 import io.github.multipaxos.Consistency;
+import io.github.multipaxos.NodeStatus;
 import io.github.multipaxos.PaxosConfig;
 import io.github.multipaxos.PaxosNode;
 import io.github.multipaxos.StateMachine;
@@ -9,6 +10,7 @@ import io.github.multipaxos.model.Member;
 import io.github.multipaxos.model.Members;
 import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.model.Role;
+import io.github.multipaxos.model.Versions;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -26,6 +28,9 @@ import java.util.stream.IntStream;
  * Runs a cluster of real nodes in the process of a test, with logs and a network in memory. A test
  * can kill and restart nodes, cut links, and advance the time.
  *
+ * <p>Like a new cluster on sockets, it has a cluster id and the newest feature level, unless {@link
+ * PaxosConfig#upgradeDelay} is zero.
+ *
  * <p>The cluster itself is used by one thread. The {@link PaxosNode}s that it returns may be used
  * by any thread.
  *
@@ -34,6 +39,8 @@ import java.util.stream.IntStream;
  * @param <R> the result type
  */
 public final class MemoryCluster<M extends StateMachine<C, R>, C, R> implements AutoCloseable {
+
+  private static final Duration UPGRADE_WAIT = Duration.ofSeconds(5);
 
   private final Supplier<M> machines;
   private final Codec<C> codec;
@@ -106,6 +113,9 @@ public final class MemoryCluster<M extends StateMachine<C, R>, C, R> implements 
       MemoryCluster<M, C, R> cluster) {
     cluster.disks.keySet().forEach(cluster::restart);
     cluster.running.values().forEach(it -> awaitFounding(it.node));
+    if (!cluster.config.upgradeDelay().isZero()) {
+      cluster.awaitNewestLevel();
+    }
     return cluster;
   }
 
@@ -118,6 +128,28 @@ public final class MemoryCluster<M extends StateMachine<C, R>, C, R> implements 
         && !Thread.currentThread().isInterrupted()) {
       LockSupport.parkNanos(1_000_000);
     }
+  }
+
+  /**
+   * A new cluster raises its level with its first decrees (rule M12). The wait is limited, because
+   * the options of a test may have turned that off.
+   */
+  private void awaitNewestLevel() {
+    long began = System.nanoTime();
+    for (Running<M, C, R> each : running.values()) {
+      while (isUpgrading(each.node.status())
+          && System.nanoTime() - began < UPGRADE_WAIT.toNanos()
+          && !Thread.currentThread().isInterrupted()) {
+        LockSupport.parkNanos(1_000_000);
+      }
+    }
+  }
+
+  /** The upgrade ends the first leader's term, which a test should not see. */
+  private static boolean isUpgrading(NodeStatus status) {
+    return status.role() != Role.STOPPED
+        && (status.members().versions().level() < Versions.NEWEST_LEVEL
+            || status.leader().isEmpty());
   }
 
   /** Returns a running node. */

@@ -23,11 +23,12 @@ import java.util.function.Predicate;
  * stepped transports differ from the interface.
  *
  * <p>Messages leave a node only at {@link Transport#flush}, so that tests detect a missing flush. A
- * message that has left arrives once and in order, unless it is dropped. Two nodes identify
- * themselves to each other when both have started and both links between them work, and store each
- * other's identity as the interface requires. After that a cut link drops messages without
- * notifying either node: {@code connected} reports only that two nodes have identified themselves,
- * and {@code disconnected} that a transport was closed.
+ * message that has left arrives once and in order, unless it is dropped. Two nodes run the {@link
+ * io.github.multipaxos.spi.Handshake} when both have started and both links between them work. A
+ * refused handshake is repeated when a link is healed or the members change. There are no
+ * keep-alives, so a copy of a running node's disk may go unnoticed. After the handshake a cut link
+ * drops messages without notifying either node: {@code connected} reports only that two nodes have
+ * identified themselves, and {@code disconnected} that a transport was closed.
  *
  * <p>Each node holds at most {@code budgetBytes} of messages that have not left, and the same
  * amount of messages that have not been received. Messages that exceed the budget are dropped.

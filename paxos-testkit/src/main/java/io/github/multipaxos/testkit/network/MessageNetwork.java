@@ -1,21 +1,12 @@
 package io.github.multipaxos.testkit.network;
 
-import io.github.multipaxos.model.Amnesia;
-import io.github.multipaxos.model.ClusterId;
-import io.github.multipaxos.model.Epoch;
-import io.github.multipaxos.model.Identity;
-import io.github.multipaxos.model.KnownPeer;
 import io.github.multipaxos.model.Members;
 import io.github.multipaxos.model.NodeId;
 import java.io.IOException;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.Map;
-import java.util.Optional;
-import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,7 +20,6 @@ public final class MessageNetwork {
   private final boolean hasHandshakes;
   private final SortedMap<NodeId, NodeEndpoint> started = new TreeMap<>();
   private final Map<Link, Integer> cuts = new HashMap<>();
-  private final Set<NodeId> lagging = new HashSet<>(); // have refused a named voter (rule N10)
 
   private MessageNetwork(boolean hasHandshakes) {
     this.hasHandshakes = hasHandshakes;
@@ -80,9 +70,11 @@ public final class MessageNetwork {
     return isCut(packet.from(), packet.to()) ? null : started.get(packet.to());
   }
 
-  /** Starts the handshakes that cut links have prevented. */
+  /** Starts the handshakes that cut links or refusals have prevented. */
   public void retryHandshakes() {
-    started.values().forEach(this::meetOthers);
+    for (NodeEndpoint one : started.values()) {
+      started.tailMap(one.id()).values().forEach(other -> meet(one, other));
+    }
   }
 
   void join(NodeEndpoint endpoint, Members members) throws IOException {
@@ -94,21 +86,22 @@ public final class MessageNetwork {
     if (hasHandshakes) {
       meetOthers(endpoint);
     } else {
-      members.ids().forEach(member -> endpoint.connect(member, true));
+      members.ids().forEach(member -> endpoint.connectConfirmed(member));
     }
   }
 
   void onMembers(NodeEndpoint endpoint, Members members) {
     if (!hasHandshakes) { // handshakes connect all nodes of a cluster, members or not
-      members.ids().forEach(member -> endpoint.connect(member, false));
+      members.ids().forEach(member -> endpoint.connect(member, () -> {}));
     } else {
-      retryIfLagging(endpoint);
+      onConfiguration(endpoint);
     }
   }
 
-  /** Repeats the handshakes of a node whose new configuration may name a voter that it refused. */
-  private synchronized void retryIfLagging(NodeEndpoint endpoint) {
-    if (isStarted(endpoint) && lagging.remove(endpoint.self().node())) {
+  /** A new configuration may exclude a peer's release, or name a voter that was refused. */
+  private synchronized void onConfiguration(NodeEndpoint endpoint) {
+    if (isStarted(endpoint)) {
+      endpoint.recheck();
       meetOthers(endpoint);
     }
   }
@@ -117,115 +110,34 @@ public final class MessageNetwork {
     NodeId node = endpoint.self().node();
     endpoint.detach();
     if (started.remove(node, endpoint) && hasHandshakes) {
-      started.values().forEach(other -> other.disconnect(node));
+      started.values().forEach(other -> other.disconnect(node, "its transport was closed"));
     }
   }
 
   /** Lets a node and all others that it can reach identify themselves, unless they have. */
   private void meetOthers(NodeEndpoint endpoint) {
-    for (NodeEndpoint other : started.values()) {
-      if (mayMeet(endpoint, other)
-          && isReached(endpoint, other)
-          && !endpoint.isConnected(other.self().node())) {
-        reportIfMistaken(endpoint, other);
-        reportIfMistaken(other, endpoint);
-        if (!refuses(other, endpoint) && !refuses(endpoint, other)) {
-          introduce(endpoint, other);
-        }
-      }
+    started.values().forEach(other -> meet(endpoint, other));
+  }
+
+  private void meet(NodeEndpoint one, NodeEndpoint other) {
+    if (one != other && reaches(one, other) && !one.isConnected(other.id())) {
+      new Encounter(this, one, other).begin();
     }
   }
 
-  /**
-   * Tells {@code called} if {@code caller} knows another directory of it (rule N13). The report is
-   * not queued, so a node that starts has it before its first tick and need not listen.
-   */
-  private static void reportIfMistaken(NodeEndpoint caller, NodeEndpoint called) {
-    if (knowsAnotherDirectory(caller, called)) {
-      called
-          .receiver()
-          .mistaken(
-              caller.self().node(),
-              caller.peers().of(called.self().node()).orElseThrow().incarnation(),
-              caller.receiver().firstMembers(),
-              caller.receiver().directories());
-    }
-  }
-
-  /** Returns whether both links between two nodes work, as a handshake requires. */
-  private boolean isReached(NodeEndpoint one, NodeEndpoint other) {
-    NodeId from = one.self().node();
-    NodeId to = other.self().node();
-    return !isCut(from, to) && !isCut(to, from);
-  }
-
-  /**
-   * Returns whether {@code verifier} rejects the data directory of {@code other} (rule N3). If so,
-   * {@code other} is notified, unless it has met another directory under the id of {@code verifier}
-   * (rule N7), or its configuration shows that {@code verifier} lags behind (rule N10).
-   */
-  private boolean refuses(NodeEndpoint verifier, NodeEndpoint other) {
-    Identity presented = other.self();
-    Optional<KnownPeer> knownPeer = verifier.peers().of(presented.node());
-    Optional<Amnesia> amnesia = knownPeer.flatMap(it -> it.amnesiaOf(presented));
-    if (amnesia.isPresent() && !knowsAnotherDirectory(other, verifier)) {
-      NodeId id = verifier.self().node();
-      if (amnesia.get() != Amnesia.OTHER_DIRECTORY) {
-        other.peers().reject();
-      } else if (other.receiver().isNamedVoter()) {
-        lagging.add(id);
-        return true;
-      }
-      other.reject(id, amnesia.get().explain(id, knownPeer.get(), presented));
-    }
-    return amnesia.isPresent();
-  }
-
-  private static boolean knowsAnotherDirectory(NodeEndpoint one, NodeEndpoint other) {
-    return one.peers()
-        .of(other.self().node())
-        .filter(knownPeer -> knownPeer.incarnation() != other.self().incarnation())
-        .isPresent();
-  }
-
-  /** Connects two nodes once each has durably stored the identity of the other (rule N2). */
-  private void introduce(NodeEndpoint one, NodeEndpoint other) {
-    AtomicInteger left = new AtomicInteger(2);
-    Runnable noted =
-        () -> {
-          if (left.decrementAndGet() == 0) {
-            connect(one, other);
-          }
-        };
-    one.peers().put(KnownPeer.of(other.self()), noted);
-    other.peers().put(KnownPeer.of(one.self()), noted);
-  }
-
-  private synchronized void connect(NodeEndpoint one, NodeEndpoint other) {
-    if (isStarted(one) && isStarted(other) && isReached(one, other)) {
-      other.connect(one.self().node(), true);
-      one.connect(other.self().node(), true);
-    }
+  /** Returns whether two endpoints run and both links between them work, as a handshake needs. */
+  boolean reaches(NodeEndpoint one, NodeEndpoint other) {
+    return isStarted(one)
+        && isStarted(other)
+        && !isCut(one.id(), other.id())
+        && !isCut(other.id(), one.id());
   }
 
   private boolean isStarted(NodeEndpoint endpoint) {
-    return started.get(endpoint.self().node()) == endpoint;
+    return started.get(endpoint.id()) == endpoint;
   }
 
-  /**
-   * Returns whether two nodes belong to one cluster and were started with the same members (rule
-   * N5).
-   */
-  private static boolean mayMeet(NodeEndpoint one, NodeEndpoint other) {
-    ClusterId cluster = one.self().cluster();
-    return one != other
-        && cluster.equals(other.self().cluster())
-        && agrees(one, other)
-        && agrees(other, one);
-  }
-
-  private static boolean agrees(NodeEndpoint one, NodeEndpoint other) {
-    return Epoch.first(one.receiver().firstMembers())
-        .agreesWith(one.self().node(), other.receiver().firstMembers());
+  boolean hasHandshakes() {
+    return hasHandshakes;
   }
 }

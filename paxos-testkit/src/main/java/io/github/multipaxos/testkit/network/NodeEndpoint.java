@@ -4,23 +4,33 @@ import io.github.multipaxos.message.Message;
 import io.github.multipaxos.model.Identity;
 import io.github.multipaxos.model.Members;
 import io.github.multipaxos.model.NodeId;
+import io.github.multipaxos.spi.ConnectionProblem;
+import io.github.multipaxos.spi.Handshake;
+import io.github.multipaxos.spi.Meeting;
 import io.github.multipaxos.spi.PeerMemory;
 import io.github.multipaxos.spi.Transport;
 import java.io.IOException;
+import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /** The transport of one process on a {@link MessageNetwork}. */
 public final class NodeEndpoint implements Transport {
 
-  private record Owner(Identity self, PeerMemory peers, Receiver receiver) {}
+  private record Owner(Identity self, PeerMemory peers, Receiver receiver, Handshake handshake) {}
 
   private final MessageNetwork network;
   private final Delivery delivery;
   private final Set<NodeId> connected = new TreeSet<>(); // guarded by the network
+  private final Map<NodeId, Meeting> calls = new TreeMap<>(); // guarded by the network
+  private final Map<NodeId, ConnectionProblem> refusals = new ConcurrentHashMap<>();
   private final AtomicLong resumes = new AtomicLong();
   private volatile long pausedAtResumes = -1;
   private volatile boolean isDetached;
@@ -35,7 +45,7 @@ public final class NodeEndpoint implements Transport {
   @Override
   public void start(Identity self, Members members, PeerMemory peers, Receiver receiver)
       throws IOException {
-    owner = new Owner(self, peers, receiver);
+    owner = new Owner(self, peers, receiver, receiver.handshake(self, "", peers));
     synchronized (network) { // no packet arrives before the delivery is ready
       network.join(this, members);
       delivery.onStart();
@@ -45,6 +55,14 @@ public final class NodeEndpoint implements Transport {
   /** Returns the identity with which this endpoint was started. */
   public Identity self() {
     return Objects.requireNonNull(owner).self();
+  }
+
+  NodeId id() {
+    return self().node();
+  }
+
+  Handshake handshake() {
+    return Objects.requireNonNull(owner).handshake();
   }
 
   /** Returns the receiver with which this endpoint was started. */
@@ -76,31 +94,66 @@ public final class NodeEndpoint implements Transport {
   }
 
   /** Tells the node that a peer rejects it. */
+  @SuppressWarnings("deprecation") // a connectionless network has no handshake that would call it
   public void reject(NodeId peer, String detail) {
-    delivery.report(() -> receiver().rejected(peer, detail));
+    report(() -> receiver().rejected(peer, detail));
   }
 
-  void connect(NodeId peer, boolean isConfirmed) {
-    if (!peer.equals(self().node()) && connected.add(peer)) {
-      delivery.report(
+  void report(Runnable event) {
+    delivery.report(event);
+  }
+
+  @SuppressWarnings("deprecation") // a connectionless network has no handshake that would call it
+  void connectConfirmed(NodeId peer) {
+    connect(peer, () -> receiver().confirmed(peer));
+  }
+
+  /** Reports a connection, unless it exists. {@code first} is part of the same event. */
+  void connect(NodeId peer, Runnable first) {
+    if (!peer.equals(id()) && connected.add(peer)) {
+      refusals.remove(peer);
+      report(
           () -> {
-            if (isConfirmed) {
-              receiver().confirmed(peer);
-            }
+            first.run();
             receiver().connected(peer);
           });
     }
   }
 
-  void disconnect(NodeId peer) {
+  /** Keeps the meeting of a connection for {@link #recheck}. */
+  void keep(NodeId peer, Meeting call) {
+    calls.put(peer, call);
+  }
+
+  /** Disconnects the peers that are too old for the cluster. */
+  void recheck() {
+    List.copyOf(calls.values()).forEach(Meeting::recheck);
+  }
+
+  void setProblem(NodeId peer, ConnectionProblem refusal) {
+    refusals.put(peer, refusal);
+  }
+
+  void disconnect(NodeId peer, String reason) {
+    calls.remove(peer);
     if (connected.remove(peer)) {
-      delivery.report(() -> receiver().disconnected(peer, "its transport was closed"));
+      report(() -> receiver().disconnected(peer, reason));
     }
   }
 
   void detach() {
     isDetached = true;
     connected.clear();
+  }
+
+  @Override
+  public boolean exchangesClusterIds() {
+    return network.hasHandshakes();
+  }
+
+  @Override
+  public Optional<ConnectionProblem> problem(NodeId peer) {
+    return Optional.ofNullable(refusals.get(peer));
   }
 
   @Override

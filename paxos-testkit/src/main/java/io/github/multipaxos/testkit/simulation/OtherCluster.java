@@ -1,8 +1,8 @@
 package io.github.multipaxos.testkit.simulation;
 
 import io.github.multipaxos.model.NodeId;
+import io.github.multipaxos.node.identity.RefusalReason;
 import io.github.multipaxos.testkit.simulation.wire.StreamNetwork;
-import io.github.multipaxos.transport.netty.wire.Refusal;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -128,7 +128,7 @@ final class OtherCluster<C, R> {
     clients.stop();
     for (World<C, R> cluster : List.of(own, other)) {
       network(cluster).correctAddresses();
-      long strangers = network(cluster).refused().getOrDefault(Refusal.Reason.STRANGER, 0L);
+      long strangers = network(cluster).refused().getOrDefault(RefusalReason.STRANGER, 0L);
       if (strangers > 0) {
         own.coverage().mark("stranger refused", strangers);
       }

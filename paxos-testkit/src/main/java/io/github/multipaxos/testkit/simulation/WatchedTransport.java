@@ -115,6 +115,7 @@ final class WatchedTransport extends ForwardingTransport {
   }
 
   @Override
+  @SuppressWarnings("deprecation") // the handshake calls it
   public void rejected(NodeId peer, String detail) {
     super.rejected(peer, detail);
     wake.run();

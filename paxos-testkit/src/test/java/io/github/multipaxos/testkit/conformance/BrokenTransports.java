@@ -22,6 +22,7 @@ import java.util.SortedSet;
 import java.util.concurrent.CountDownLatch;
 
 /** Transports that break one promise each. */
+@SuppressWarnings("deprecation") // uses the methods of a receiver that the handshake calls
 final class BrokenTransports {
 
   private BrokenTransports() {}

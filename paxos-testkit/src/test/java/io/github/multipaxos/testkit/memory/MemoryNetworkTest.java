@@ -22,6 +22,7 @@ import java.util.TreeMap;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
+@SuppressWarnings("deprecation") // uses the methods of a receiver that the handshake calls
 class MemoryNetworkTest {
 
   private static final NodeId ONE = NodeId.of(1);

@@ -39,7 +39,7 @@ class ClosedLogTest {
             .self(1)
             .members("1=a:1")
             .log(FileLog.in(directory, SMALL))
-            .transport(MemoryNetwork.threaded().newTransport())
+            .transport(new WithoutIds(MemoryNetwork.threaded().newTransport()))
             .start()) {
       node.propose(1L, Duration.ofMinutes(1)).join();
       node.propose(2L, Duration.ofMinutes(1)).join();

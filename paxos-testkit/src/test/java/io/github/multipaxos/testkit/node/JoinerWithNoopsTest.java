@@ -24,6 +24,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Rule N12: node 4 learns the first slots, and is down while the cluster gets its id. */
+@SuppressWarnings("deprecation") // uses the methods of a receiver that the handshake calls
 class JoinerWithNoopsTest {
 
   private static final Duration SETTLED = Duration.ofSeconds(10);

@@ -280,9 +280,10 @@ class MembershipTest {
     int other = 6 - leader - caller;
     write(other, 1);
     write(caller, 1);
+    long epoch = cluster.node(caller).status().members().epoch();
     cluster.network().loseIf(sent -> sent.to().value() == caller);
     var change = cluster.node(caller).changeMembers(to -> to.priority(leader, 1));
-    Awaitility.await().until(() -> cluster.node(other).status().members().epoch() > 0);
+    Awaitility.await().until(() -> cluster.node(other).status().members().epoch() > epoch);
     for (int snapshots = 0; snapshots < 3; snapshots++) {
       write(leader, 5);
       for (int node : List.of(leader, other)) {
@@ -293,7 +294,7 @@ class MembershipTest {
 
     cluster.network().loseIf(sent -> false);
 
-    assertThat(await(change).epoch()).isEqualTo(1);
+    assertThat(await(change).epoch()).isEqualTo(epoch + 1);
     requireEverything(caller);
   }
 }

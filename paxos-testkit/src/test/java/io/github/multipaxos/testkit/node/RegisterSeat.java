@@ -46,7 +46,7 @@ final class RegisterSeat {
           .cluster(cluster.name())
           .members(cluster.members())
           .log(MemoryLog.threaded(disk))
-          .transport(cluster.network().newTransport())
+          .transport(new WithoutIds(cluster.network().newTransport()))
           .config(CONFIG)
           .listener(cluster.events()::add)
           .start();

@@ -31,6 +31,7 @@ import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
 /** What the state machines see as time while wall clocks are set to anything (rules T1 and T2). */
+@SuppressWarnings("deprecation") // a transport that confirms without a handshake
 class ReplicatedTimeTest {
 
   private static final long MILLI = 1_000_000;

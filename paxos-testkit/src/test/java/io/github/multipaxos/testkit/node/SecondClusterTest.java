@@ -25,6 +25,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Rules N13 and N14: first members on empty directories, and the strangers that resemble them. */
+@SuppressWarnings("deprecation") // uses the methods of a receiver that the handshake calls
 class SecondClusterTest {
 
   private static final Duration SETTLED = Duration.ofSeconds(10);

@@ -134,7 +134,9 @@ final class SteppedCluster {
       throws IOException {
     MemoryLog log = MemoryLog.stepped(disk(id));
     Transport transport =
-        transports.getOrDefault(id, UnaryOperator.identity()).apply(network.newTransport());
+        transports
+            .getOrDefault(id, UnaryOperator.identity())
+            .apply(new WithoutIds(network.newTransport()));
     SteppedNode<Long, Long> node =
         SteppedNode.start(
             new NodeSettings<Long, Long>(

@@ -95,7 +95,7 @@ final class TestMember<M extends StateMachine<String, String>> {
               .cluster(cluster.name())
               .members(cluster.members())
               .log(log.apply(MemoryLog.threaded(disk)))
-              .transport(transport.apply(cluster.network().newTransport()))
+              .transport(transport.apply(new WithoutIds(cluster.network().newTransport())))
               .config(config.build())
               .listener(this::happened)
               .start();

@@ -15,6 +15,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 
 /** Stands in for a member that does nothing but connect and disconnect. */
+@SuppressWarnings("deprecation") // uses the methods of a receiver that the handshake calls
 final class Visitor {
 
   private final Cluster<?> cluster;

@@ -288,7 +288,7 @@ class WitnessTest {
         .joinsAs(3, cluster.addressOf(3))
         .config(CONFIG)
         .log(MemoryLog.threaded(disk))
-        .transport(cluster.network().newTransport())
+        .transport(new WithoutIds(cluster.network().newTransport()))
         .start();
   }
 }

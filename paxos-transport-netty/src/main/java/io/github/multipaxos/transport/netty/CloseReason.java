@@ -1,6 +1,6 @@
 package io.github.multipaxos.transport.netty;
 
-import io.github.multipaxos.transport.netty.wire.Refusal;
+import io.github.multipaxos.node.identity.RefusalReason;
 import java.util.regex.Pattern;
 
 /**
@@ -34,11 +34,6 @@ record CloseReason(Kind kind, String detail) {
     /** The peer refused this node. */
     REFUSED_BY_PEER,
     /**
-     * The peer rejected this node permanently. Either this node's release is too old, or its data
-     * directory is outdated or was replaced and may therefore lack promises and votes.
-     */
-    DIRECTORY_REJECTED,
-    /**
      * The peer refused the connection, because its data directory is not the one that this node has
      * recorded for it. The peer may belong to another cluster.
      */
@@ -60,11 +55,8 @@ record CloseReason(Kind kind, String detail) {
     CLOSED;
 
     /** Maps the reason in a peer's refusal to a kind of close reason. */
-    static Kind of(Refusal.Reason reason) {
-      if (reason.isPermanent()) {
-        return DIRECTORY_REJECTED;
-      }
-      return reason == Refusal.Reason.STRANGER ? STRANGER : REFUSED_BY_PEER;
+    static Kind of(RefusalReason reason) {
+      return reason == RefusalReason.STRANGER ? STRANGER : REFUSED_BY_PEER;
     }
   }
 }

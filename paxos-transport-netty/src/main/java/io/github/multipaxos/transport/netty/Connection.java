@@ -2,9 +2,9 @@ package io.github.multipaxos.transport.netty;
 
 import io.github.multipaxos.logging.AsyncLogger;
 import io.github.multipaxos.model.NodeId;
-import io.github.multipaxos.transport.netty.handshake.Handshake;
-import io.github.multipaxos.transport.netty.handshake.HandshakeResult;
+import io.github.multipaxos.transport.netty.handshake.Local;
 import io.github.multipaxos.transport.netty.handshake.Peer;
+import io.github.multipaxos.transport.netty.handshake.WireHandshake;
 import io.github.multipaxos.transport.netty.wire.EncodedFrame;
 import io.github.multipaxos.transport.netty.wire.Frame;
 import io.github.multipaxos.transport.netty.wire.FrameDecoder;
@@ -25,6 +25,7 @@ import io.netty.util.concurrent.Future;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.Optional;
+import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
@@ -47,16 +48,16 @@ final class Connection extends ChannelInboundHandlerAdapter {
    */
   private static final int FRAME_TIMEOUT_FACTOR = 6;
 
-  private final Handshake handshake;
+  private final WireHandshake handshake;
+  private final Executor loop;
   private final ConnectionEvents handler;
   private final NettyOptions options;
   private final LongSupplier nanos;
-  private final FrameReader reader = new FrameReader(Handshake.MAX_BODY_BYTES);
+  private final FrameReader reader = new FrameReader(WireHandshake.MAX_BODY_BYTES);
   private final FrameDecoder decoder;
 
   private @Nullable Channel channel;
   private @Nullable Future<?> deadline;
-  private boolean isRecording; // the peer's identity must be persisted first
   private @Nullable Peer peer;
   private TrafficCounter traffic = new TrafficCounter(); // replaced by the peer's once established
   private @Nullable TlsSession tls;
@@ -66,13 +67,17 @@ final class Connection extends ChannelInboundHandlerAdapter {
   private long frameNanos; // when the last frame was completed; reset while reads are paused
   private long sentNanos;
 
+  /** Creates a connection to {@code target}, or one that was accepted if that is null. */
   Connection(
-      Handshake handshake,
+      Local local,
+      @Nullable NodeId target,
+      Executor loop,
       ConnectionEvents handler,
       NettyOptions options,
       FrameDecoder decoder,
       LongSupplier nanos) {
-    this.handshake = handshake;
+    this.handshake = new WireHandshake(local, target, new HandshakeOwner());
+    this.loop = loop;
     this.handler = handler;
     this.options = options;
     this.decoder = decoder;
@@ -121,7 +126,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
                 options.handshakeTimeout().toMillis(),
                 TimeUnit.MILLISECONDS);
     if (context.pipeline().get(SslHandler.class) == null) {
-      handshake.opening().ifPresent(this::send);
+      handshake.begin();
     }
   }
 
@@ -154,12 +159,8 @@ final class Connection extends ChannelInboundHandlerAdapter {
       }
       frameNanos = receivedNanos;
       Frame frame = decoder.decode(body);
-      if (peer == null && isRecording) {
-        receiveWhileRecording(frame);
-      } else if (peer == null) {
-        onHandshakeFrame(frame);
-      } else if (frame instanceof Frame.Alive alive) {
-        handshake.receiveAlive(peer, alive);
+      if (peer == null || frame instanceof Frame.Alive) {
+        handshake.receive(frame);
       } else {
         handler.received(this, frame);
       }
@@ -177,13 +178,11 @@ final class Connection extends ChannelInboundHandlerAdapter {
 
   /**
    * Checks the peer's certificate after the TLS handshake. If the certificate is accepted, begins
-   * the transport's own {@link Handshake}.
+   * the transport's own {@link WireHandshake}.
    */
   private void authenticate(TlsSession session) {
     tls = session;
-    handshake
-        .authenticate(session.peer())
-        .ifPresentOrElse(this::refuse, () -> handshake.opening().ifPresent(this::send));
+    handshake.authenticate(session.peer()).ifPresentOrElse(this::refuse, handshake::begin);
   }
 
   /** Refuses the peer because one node uses TLS and the other does not. */
@@ -236,48 +235,49 @@ final class Connection extends ChannelInboundHandlerAdapter {
 
   // ---- the handshake
 
-  private void onHandshakeFrame(Frame first) throws MalformedFrameException {
-    HandshakeResult outcome = handshake.receive(first);
-    if (outcome instanceof HandshakeResult.Established established) {
-      isRecording = true;
-      handshake.persistIdentity(established.peer(), () -> establish(established));
-    } else if (outcome instanceof HandshakeResult.RefusedLocally refused) {
-      if (refused.refusal().reason().isPermanent()) {
-        handler.refusedPermanently(NodeId.of(refused.claimedId()), refused.refusal().detail());
+  private final class HandshakeOwner implements WireHandshake.Owner {
+
+    @Override
+    public void execute(Runnable task) {
+      loop.execute(
+          () -> {
+            if (closeReason == null) { // not closed during the write to disk
+              task.run();
+            }
+          });
+    }
+
+    @Override
+    public void send(Frame frame) {
+      sentNanos = nanos.getAsLong();
+      write(frame);
+    }
+
+    @Override
+    public void established(Peer accepted) {
+      cancelDeadline();
+      peer = accepted;
+      reader.limit(options.maxFrameBytes());
+      handler.established(Connection.this, accepted);
+    }
+
+    @Override
+    public void refuse(int claimedId, Refusal refusal) {
+      if (refusal.reason().isPermanent()) {
+        handler.refusedPermanently(NodeId.of(claimedId), refusal.detail());
       }
-      refuse(refused.refusal());
-    } else if (outcome instanceof HandshakeResult.RefusedByPeer refused) {
-      closeRefused(refused.refusal());
+      Connection.this.refuse(refusal);
     }
-  }
 
-  private void closeRefused(Refusal refusal) {
-    handshake.refusedByPeer(refusal);
-    close(CloseReason.Kind.of(refusal.reason()), refusal.detail());
-  }
-
-  /**
-   * Handles a frame that arrives while the identity of the peer is being written to disk. Only a
-   * refusal or a keep-alive is valid during the write: the peer must not send Paxos messages until
-   * both nodes have completed the handshake.
-   */
-  private void receiveWhileRecording(Frame frame) throws MalformedFrameException {
-    if (frame instanceof Refusal refusal) {
-      closeRefused(refusal);
-    } else if (!(frame instanceof Frame.Alive)) {
-      throw new MalformedFrameException("a message before the end of the handshake");
+    @Override
+    public void refusedByPeer(Refusal refusal) {
+      close(CloseReason.Kind.of(refusal.reason()), refusal.detail());
     }
-  }
 
-  private void establish(HandshakeResult.Established established) {
-    if (closeReason != null) {
-      return; // closed during the write to disk
+    @Override
+    public void dismiss(String detail) {
+      close(CloseReason.Kind.REFUSED, detail);
     }
-    cancelDeadline();
-    established.reply().ifPresent(this::send);
-    peer = established.peer();
-    reader.limit(options.maxFrameBytes());
-    handler.established(this, peer);
   }
 
   private void cancelDeadline() {
@@ -363,13 +363,13 @@ final class Connection extends ChannelInboundHandlerAdapter {
               + FRAME_TIMEOUT_FACTOR * options.silenceTimeout().toMillis()
               + " ms");
     } else if (now - sentNanos >= options.keepAlive().toNanos() && isWritable()) {
-      send(handshake.alive());
+      handshake.keepAlive();
     }
   }
 
-  private void send(Frame frame) {
-    sentNanos = nanos.getAsLong();
-    write(frame);
+  /** Closes the connection if the peer is too old for the cluster. */
+  void recheck() {
+    handshake.recheck();
   }
 
   private ChannelFuture write(Frame frame) {

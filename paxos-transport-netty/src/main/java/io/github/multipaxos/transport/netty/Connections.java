@@ -1,8 +1,7 @@
 package io.github.multipaxos.transport.netty;
 
 import io.github.multipaxos.model.Member;
-import io.github.multipaxos.transport.netty.handshake.Handshake;
-import io.github.multipaxos.transport.netty.handshake.KnownPeers;
+import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.transport.netty.handshake.Local;
 import io.github.multipaxos.transport.netty.wire.FrameDecoder;
 import io.netty.bootstrap.Bootstrap;
@@ -40,17 +39,14 @@ final class Connections {
   private final Resolver resolver;
   private final NettyOptions options;
   private final Local local;
-  private final KnownPeers known;
   private final FrameDecoder decoder;
   private @Nullable TlsSockets tls;
 
-  Connections(
-      EventLoops loops, Resolver resolver, NettyOptions options, Local local, KnownPeers known) {
+  Connections(EventLoops loops, Resolver resolver, NettyOptions options, Local local) {
     this.loops = loops;
     this.resolver = resolver;
     this.options = options;
     this.local = local;
-    this.known = known;
     this.decoder = new FrameDecoder(options.maxFrameBytes());
   }
 
@@ -61,11 +57,12 @@ final class Connections {
 
   /** Creates the {@link Connection} for an accepted socket. */
   Connection inbound(ConnectionEvents handler) {
-    return connection(Handshake.inbound(local, known), handler);
+    return connection(null, handler);
   }
 
-  private Connection connection(Handshake handshake, ConnectionEvents handler) {
-    return new Connection(handshake, handler, options, decoder, System::nanoTime);
+  private Connection connection(@Nullable NodeId target, ConnectionEvents handler) {
+    return new Connection(
+        local, target, loops::execute, handler, options, decoder, System::nanoTime);
   }
 
   /**
@@ -79,7 +76,7 @@ final class Connections {
    */
   Connection connect(
       Member member, int attempt, ConnectionEvents handler, Consumer<Throwable> whenFailed) {
-    Connection connection = connection(Handshake.outbound(local, known, member.id()), handler);
+    Connection connection = connection(member.id(), handler);
     resolver
         .resolve(member.host())
         .whenComplete(

@@ -295,10 +295,6 @@ final class Dialler implements ConnectionEvents {
                 + reason.detail()
                 + "\"");
       }
-      case DIRECTORY_REJECTED -> {
-        refused(reason);
-        link.rejected(reason.detail());
-      }
       case MALFORMED -> unreachable(reason.detail());
       case LOST, HANDSHAKE_TIMEOUT, TIMED_OUT, FAILED -> {
         if (ended.peer() == null) {

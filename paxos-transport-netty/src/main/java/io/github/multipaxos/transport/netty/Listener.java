@@ -161,14 +161,7 @@ final class Listener implements ConnectionEvents {
         switch (reason.kind()) {
           case REPLACED, CLOSED, LOST -> true; // health checks connect and close, too
           case TIMED_OUT -> peer != null;
-          case MALFORMED,
-              REFUSED,
-              REFUSED_BY_PEER,
-              DIRECTORY_REJECTED,
-              STRANGER,
-              HANDSHAKE_TIMEOUT,
-              EVICTED,
-              FAILED ->
+          case MALFORMED, REFUSED, REFUSED_BY_PEER, STRANGER, HANDSHAKE_TIMEOUT, EVICTED, FAILED ->
               false;
         };
     if (!isExpected) {
@@ -188,7 +181,7 @@ final class Listener implements ConnectionEvents {
 
   private static String nextStep(CloseReason.Kind kind) {
     return switch (kind) {
-      case REFUSED, REFUSED_BY_PEER, DIRECTORY_REJECTED, STRANGER -> ""; // part of the reason
+      case REFUSED, REFUSED_BY_PEER, STRANGER -> ""; // part of the reason
       default -> "; if this repeats, check the network and which program uses this address";
     };
   }

@@ -10,7 +10,6 @@ import io.github.multipaxos.spi.ConnectionProblem;
 import io.github.multipaxos.spi.PeerMemory;
 import io.github.multipaxos.spi.Traffic;
 import io.github.multipaxos.spi.Transport;
-import io.github.multipaxos.transport.netty.handshake.KnownPeers;
 import io.github.multipaxos.transport.netty.handshake.Local;
 import io.github.multipaxos.transport.netty.tls.ClaimedNode;
 import io.netty.channel.Channel;
@@ -79,21 +78,15 @@ final class Network {
     this.resolver = new Resolver(threads + "resolve", names);
     this.log = new RateLimitedLog(LOG, LOG_INTERVAL, System::nanoTime);
     Local local =
-        new Local(
+        Local.of(
             self,
-            receiver::firstMembers,
-            receiver::directories,
-            receiver::clusterId,
-            receiver::presented,
-            receiver.supported(),
-            receiver::used,
             this.self.address(),
+            memory,
+            receiver,
             options.maxFrameBytes(),
-            options.tls().map(settings -> isNamedBy(settings, self.cluster())));
-    KnownPeers known =
-        new KnownPeers(self.node(), memory, this::isActive, loops::execute, receiver::position);
-    known.reportMistakesTo(receiver);
-    this.connections = new Connections(loops, resolver, options, local, known);
+            options.tls().map(settings -> isNamedBy(settings, self.cluster())),
+            this::isActive);
+    this.connections = new Connections(loops, resolver, options, local);
     this.receiver = receiver;
     this.peers = new PeerTable(self.node(), members, this::stateFor);
     this.gate = new ReadGate(loops);
@@ -218,7 +211,7 @@ final class Network {
     loops.execute(
         () -> {
           peers.setMembers(members);
-          peers.all().forEach(peer -> peer.link().requireSupport(receiver.used()));
+          peers.all().forEach(peer -> peer.link().recheck());
         });
   }
 

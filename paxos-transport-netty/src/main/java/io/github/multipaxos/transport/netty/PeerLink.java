@@ -2,13 +2,11 @@ package io.github.multipaxos.transport.netty;
 
 import io.github.multipaxos.logging.AsyncLogger;
 import io.github.multipaxos.model.NodeId;
-import io.github.multipaxos.model.Versions;
 import io.github.multipaxos.spi.ConnectionProblem;
 import io.github.multipaxos.spi.ConnectionProblem.Kind;
 import io.github.multipaxos.spi.Traffic;
 import io.github.multipaxos.spi.Transport;
 import io.github.multipaxos.transport.netty.handshake.Peer;
-import java.util.Arrays;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -48,13 +46,8 @@ final class PeerLink {
     this.receiver = receiver;
   }
 
-  /**
-   * Registers the outbound connection after its handshake. A peer answers a hello only after it has
-   * written the sender's identity to disk. A completed handshake therefore proves that the peer has
-   * recorded this node's data directory, and this method reports that confirmation to the node.
-   */
+  /** Registers the outbound connection after its handshake. */
   void dialled(Connection connection, Peer peer) {
-    receiver.confirmed(node);
     permanentRefusal = null;
     connection.setTrafficCounter(traffic);
     replace(dialled, "replaced by a newer connection");
@@ -108,16 +101,6 @@ final class PeerLink {
   private static boolean isOther(@Nullable Connection connection, Peer peer) {
     return connection != null
         && (connection.peer() == null || !peer.isSameProcess(connection.peer()));
-  }
-
-  /**
-   * Reports that the peer has permanently rejected this node's data directory or software release.
-   * Called only for outbound connections, on which the rejection comes from the peer's known
-   * address. A rejection on an inbound connection is not trusted, because any program could have
-   * sent it.
-   */
-  void rejected(String detail) {
-    receiver.rejected(node, detail);
   }
 
   /** Removes a closed connection, if it is the current inbound or outbound connection. */
@@ -193,14 +176,12 @@ final class PeerLink {
    * If the peer stayed connected, it would wait forever for messages that its wire protocol version
    * cannot carry.
    */
-  void requireSupport(Versions used) {
-    for (Connection connection : Arrays.asList(dialled, accepted)) {
-      Peer peer = connection == null ? null : connection.peer();
-      if (peer != null) {
-        peer.supported()
-            .whyTooOld(node, used)
-            .ifPresent(detail -> connection.close(CloseReason.Kind.REFUSED, detail));
-      }
+  void recheck() {
+    if (dialled != null) {
+      dialled.recheck();
+    }
+    if (accepted != null) {
+      accepted.recheck();
     }
   }
 

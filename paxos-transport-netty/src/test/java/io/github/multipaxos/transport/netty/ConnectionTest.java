@@ -3,14 +3,10 @@ package io.github.multipaxos.transport.netty;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.multipaxos.message.Message;
-import io.github.multipaxos.model.LogPosition;
 import io.github.multipaxos.model.NodeId;
-import io.github.multipaxos.model.Versions;
-import io.github.multipaxos.model.VoterDirectories;
-import io.github.multipaxos.transport.netty.handshake.Handshake;
-import io.github.multipaxos.transport.netty.handshake.KnownPeers;
 import io.github.multipaxos.transport.netty.handshake.Local;
 import io.github.multipaxos.transport.netty.handshake.Peer;
+import io.github.multipaxos.transport.netty.handshake.WireHandshake;
 import io.github.multipaxos.transport.netty.wire.EncodedFrame;
 import io.github.multipaxos.transport.netty.wire.Frame;
 import io.github.multipaxos.transport.netty.wire.FrameDecoder;
@@ -29,7 +25,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.TreeSet;
@@ -81,24 +76,10 @@ class ConnectionTest {
   private Connection answering(Recorder recorder, NettyOptions options) {
     TreeSet<NodeId> members = new TreeSet<>(Set.of(NodeId.of(1), NodeId.of(3)));
     Local local =
-        new Local(
-            TestNode.identity(1, 11, 1),
-            () -> members,
-            () -> VoterDirectories.NONE,
-            () -> 0,
-            (peer, clusterId) -> {},
-            Versions.FIRST,
-            () -> Versions.FIRST,
-            "",
-            OPTIONS.maxFrameBytes(),
-            Optional.empty());
-    Handshake handshake = Handshake.inbound(local, known(memory));
-    return new Connection(handshake, recorder, options, decoder, nanos::get);
-  }
-
-  private static KnownPeers known(TestMemory memory) {
-    return new KnownPeers(
-        NodeId.of(1), memory, node -> false, Runnable::run, () -> LogPosition.NONE);
+        new TestReceiver()
+            .withFirstMembers(members)
+            .local(TestNode.identity(1, 11, 1), "", memory, OPTIONS.maxFrameBytes());
+    return new Connection(local, null, Runnable::run, recorder, options, decoder, nanos::get);
   }
 
   private static byte[] hello() {
@@ -205,7 +186,7 @@ class ConnectionTest {
     Recorder recorder = new Recorder();
     EmbeddedChannel channel = new EmbeddedChannel(answering(recorder));
 
-    byte[] length = ByteBuffer.allocate(4).putInt(Handshake.MAX_BODY_BYTES + 1).array();
+    byte[] length = ByteBuffer.allocate(4).putInt(WireHandshake.MAX_BODY_BYTES + 1).array();
     CRC32C crc = new CRC32C();
     crc.update(length);
 

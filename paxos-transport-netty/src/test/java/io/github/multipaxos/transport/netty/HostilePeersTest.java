@@ -12,14 +12,14 @@ import io.github.multipaxos.model.CommandId;
 import io.github.multipaxos.model.Decree;
 import io.github.multipaxos.model.Members;
 import io.github.multipaxos.model.NodeId;
-import io.github.multipaxos.transport.netty.handshake.Handshake;
+import io.github.multipaxos.node.identity.RefusalReason;
+import io.github.multipaxos.transport.netty.handshake.WireHandshake;
 import io.github.multipaxos.transport.netty.wire.EncodedFrame;
 import io.github.multipaxos.transport.netty.wire.Frame;
 import io.github.multipaxos.transport.netty.wire.FrameReader;
 import io.github.multipaxos.transport.netty.wire.Hello;
 import io.github.multipaxos.transport.netty.wire.ProtocolVersion;
 import io.github.multipaxos.transport.netty.wire.Refusal;
-import io.github.multipaxos.transport.netty.wire.Refusal.Reason;
 import io.github.multipaxos.transport.netty.wire.TestHello;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -197,7 +197,7 @@ class HostilePeersTest {
   void takesNoLargeFrameFromAStranger() throws Exception {
     beginWithoutTimeouts();
 
-    assertThat(dial().write(header(Handshake.MAX_BODY_BYTES + 1)).isClosedByOther()).isTrue();
+    assertThat(dial().write(header(WireHandshake.MAX_BODY_BYTES + 1)).isClosedByOther()).isTrue();
   }
 
   @Test
@@ -237,7 +237,7 @@ class HostilePeersTest {
 
   // ---- impostors
 
-  private void refuses(Hello hello, Reason reason) throws Exception {
+  private void refuses(Hello hello, RefusalReason reason) throws Exception {
     try (LogCapture log = LogCapture.begin()) {
       RawPeer peer = dial().say(hello);
 
@@ -259,7 +259,7 @@ class HostilePeersTest {
             .directory(33, 5, 7)
             .maxFrameBytes(1 << 20)
             .build(),
-        Reason.WRONG_CLUSTER);
+        RefusalReason.WRONG_CLUSTER);
   }
 
   @Test
@@ -271,39 +271,39 @@ class HostilePeersTest {
             .directory(33, 5, 7)
             .maxFrameBytes(9)
             .build(),
-        Reason.UNSUPPORTED_VERSION);
+        RefusalReason.UNSUPPORTED_VERSION);
   }
 
   @Test
   void refusesAnUnknownNode() throws Exception {
-    refuses(RawPeer.hello(4, 1, List.of(1, 4)), Reason.UNKNOWN_NODE);
+    refuses(RawPeer.hello(4, 1, List.of(1, 4)), RefusalReason.UNKNOWN_NODE);
   }
 
   @Test
   void refusesACallMeantForAnother() throws Exception {
-    refuses(RawPeer.hello(3, 2, 33, 5), Reason.WRONG_TARGET);
+    refuses(RawPeer.hello(3, 2, 33, 5), RefusalReason.WRONG_TARGET);
   }
 
   @Test
   void refusesItsOwnId() throws Exception {
-    refuses(RawPeer.hello(1, 1, 33, 5), Reason.OWN_ID);
+    refuses(RawPeer.hello(1, 1, 33, 5), RefusalReason.OWN_ID);
   }
 
   @Test
   void refusesASecondProcessUnderTheIdOfALivelyOne() throws Exception {
-    refuses(RawPeer.hello(2, 1, 20, 3), Reason.DUPLICATE_ID);
+    refuses(RawPeer.hello(2, 1, 20, 3), RefusalReason.DUPLICATE_ID);
   }
 
   @Test
   void refusesAnotherDataDirectoryUnderTheIdOfALivelyProcess() throws Exception {
-    refuses(RawPeer.hello(2, 1, 999, 1), Reason.OTHER_INCARNATION);
+    refuses(RawPeer.hello(2, 1, 999, 1), RefusalReason.OTHER_INCARNATION);
   }
 
   @Test
   void refusesAnotherIncarnationAndAnOlderBoot() throws Exception {
     established().close();
-    await().until(() -> isRefusedFor(RawPeer.hello(3, 1, 44, 5), Reason.OTHER_INCARNATION));
-    await().until(() -> isRefusedFor(RawPeer.hello(3, 1, 33, 4), Reason.LOWER_BOOT));
+    await().until(() -> isRefusedFor(RawPeer.hello(3, 1, 44, 5), RefusalReason.OTHER_INCARNATION));
+    await().until(() -> isRefusedFor(RawPeer.hello(3, 1, 33, 4), RefusalReason.LOWER_BOOT));
 
     RawPeer restarted = established(RawPeer.hello(3, 1, 33, 6));
 
@@ -311,7 +311,7 @@ class HostilePeersTest {
     await().until(() -> one.receivedFrom(3).contains(new ReadIndexRequest(6, 1)));
   }
 
-  private boolean isRefusedFor(Hello hello, Reason reason) throws IOException {
+  private boolean isRefusedFor(Hello hello, RefusalReason reason) throws IOException {
     try (RawPeer peer = RawPeer.dial(port)) {
       return peer.say(hello).hear() instanceof Refusal refusal && refusal.reason() == reason;
     }
@@ -337,7 +337,7 @@ class HostilePeersTest {
         RawPeer called = calledByOne(server)) {
       called.say(RawPeer.hello(2, 1, 33, 5)); // the process at node 3's address is node 2
 
-      assertThat(((Refusal) called.hear()).reason()).isEqualTo(Reason.WRONG_TARGET);
+      assertThat(((Refusal) called.hear()).reason()).isEqualTo(RefusalReason.WRONG_TARGET);
       assertThat(called.isClosedByOther()).isTrue();
       await().until(() -> !log.lines("refuses peer=3").isEmpty());
     }
@@ -350,7 +350,7 @@ class HostilePeersTest {
     try (ServerSocket server = new ServerSocket(third, 5, InetAddress.getLoopbackAddress());
         LogCapture log = LogCapture.begin();
         RawPeer called = calledByOne(server)) {
-      called.say(new Refusal(Reason.WRONG_CLUSTER, "go away; check your cluster"));
+      called.say(new Refusal(RefusalReason.WRONG_CLUSTER, "go away; check your cluster"));
 
       await().until(() -> !log.lines("is refused by peer=3").isEmpty());
       assertThat(log.lines("go away; check your cluster")).hasSize(1);
@@ -360,7 +360,7 @@ class HostilePeersTest {
   /** Anybody may dial this node; only where it dials itself does it believe such a thing. */
   @Test
   void stopsForNoRefusalOfWhoeverDialsIt() throws Exception {
-    Refusal refusal = new Refusal(Reason.LOWER_BOOT, "stop; check your directory");
+    Refusal refusal = new Refusal(RefusalReason.LOWER_BOOT, "stop; check your directory");
 
     assertThat(dial().say(refusal).isClosedByOther()).isTrue();
     assertThat(established().say(refusal).isClosedByOther()).isTrue();
@@ -374,7 +374,7 @@ class HostilePeersTest {
     int third = TestMembers.port(members, 3);
     try (ServerSocket server = new ServerSocket(third, 5, InetAddress.getLoopbackAddress());
         RawPeer called = calledByOne(server)) {
-      called.say(new Refusal(Reason.LOWER_BOOT, "too old; check your directory"));
+      called.say(new Refusal(RefusalReason.LOWER_BOOT, "too old; check your directory"));
 
       await().until(() -> one.rejecters().contains("3: too old; check your directory"));
     }
@@ -382,7 +382,7 @@ class HostilePeersTest {
 
   @Test
   void doesAHealthyPeerNoHarmOverWhatItsEarlierProcessSaid() throws Exception {
-    refuses(RawPeer.hello(2, 1, 20, 1), Reason.LOWER_BOOT);
+    refuses(RawPeer.hello(2, 1, 20, 1), RefusalReason.LOWER_BOOT);
 
     assertThat(two.rejecters()).isEmpty();
   }

@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.github.multipaxos.model.Members;
 import io.github.multipaxos.model.NodeId;
+import io.github.multipaxos.node.identity.RefusalReason;
 import io.github.multipaxos.transport.netty.tls.TestAuthority;
 import io.github.multipaxos.transport.netty.wire.Frame;
 import io.github.multipaxos.transport.netty.wire.Hello;
@@ -28,8 +29,7 @@ class PeerHostsTest {
   }
 
   private static boolean isWrongCertificate(Frame answer) {
-    return answer instanceof Refusal refusal
-        && refusal.reason() == Refusal.Reason.WRONG_CERTIFICATE;
+    return answer instanceof Refusal refusal && refusal.reason() == RefusalReason.WRONG_CERTIFICATE;
   }
 
   @Test

@@ -23,6 +23,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 
 /** A transport and a receiver that remembers what it was given. */
+@SuppressWarnings("deprecation") // a receiver that knows only the older methods
 final class TestNode implements Transport.Receiver, AutoCloseable {
 
   private volatile LogPosition position = LogPosition.NONE;

@@ -7,11 +7,11 @@ import static org.awaitility.Awaitility.await;
 import io.github.multipaxos.message.Message;
 import io.github.multipaxos.message.ReadIndexRequest;
 import io.github.multipaxos.model.Members;
+import io.github.multipaxos.node.identity.RefusalReason;
 import io.github.multipaxos.transport.netty.tls.CertificateNames;
 import io.github.multipaxos.transport.netty.tls.TestAuthority;
 import io.github.multipaxos.transport.netty.wire.Hello;
 import io.github.multipaxos.transport.netty.wire.Refusal;
-import io.github.multipaxos.transport.netty.wire.Refusal.Reason;
 import io.netty.pkitesting.X509Bundle;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -206,7 +206,7 @@ class TlsTransportTest {
           .isInstanceOfSatisfying(
               Refusal.class,
               refusal -> {
-                assertThat(refusal.reason()).isEqualTo(Reason.ENCRYPTION_DIFFERS);
+                assertThat(refusal.reason()).isEqualTo(RefusalReason.ENCRYPTION_DIFFERS);
                 assertThat(refusal.detail()).contains("node 1 uses TLS");
               });
     }
@@ -291,7 +291,7 @@ class TlsTransportTest {
       assertThat(peer.hear())
           .isInstanceOfSatisfying(
               Refusal.class,
-              refusal -> assertThat(refusal.reason()).isEqualTo(Reason.WRONG_CERTIFICATE));
+              refusal -> assertThat(refusal.reason()).isEqualTo(RefusalReason.WRONG_CERTIFICATE));
       assertThat(peer.isClosedByOther()).isTrue();
     }
     awaitLog("does not belong to node 2 of cluster 'orders'");
@@ -316,7 +316,7 @@ class TlsTransportTest {
         assertThat(impostor.hear())
             .isInstanceOfSatisfying(
                 Refusal.class,
-                refusal -> assertThat(refusal.reason()).isEqualTo(Reason.WRONG_CERTIFICATE));
+                refusal -> assertThat(refusal.reason()).isEqualTo(RefusalReason.WRONG_CERTIFICATE));
         assertThat(impostor.isClosedByOther()).isTrue();
       }
     }

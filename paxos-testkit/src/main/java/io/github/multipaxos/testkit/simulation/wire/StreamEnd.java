@@ -1,9 +1,9 @@
 package io.github.multipaxos.testkit.simulation.wire;
 
 import io.github.multipaxos.model.NodeId;
-import io.github.multipaxos.transport.netty.handshake.Handshake;
-import io.github.multipaxos.transport.netty.handshake.HandshakeResult;
+import io.github.multipaxos.transport.netty.handshake.Local;
 import io.github.multipaxos.transport.netty.handshake.Peer;
+import io.github.multipaxos.transport.netty.handshake.WireHandshake;
 import io.github.multipaxos.transport.netty.wire.EncodedFrame;
 import io.github.multipaxos.transport.netty.wire.Frame;
 import io.github.multipaxos.transport.netty.wire.FrameDecoder;
@@ -14,7 +14,7 @@ import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 
 /** One process's end of a stream. First the handshake takes place, then frames are sent. */
-final class StreamEnd {
+final class StreamEnd implements WireHandshake.Owner {
 
   private static final long HANDSHAKE_NANOS = 2_000_000_000;
   private static final long SILENCE_NANOS = 1_000_000_000;
@@ -31,8 +31,8 @@ final class StreamEnd {
   private final StreamTransport owner;
   private final StreamNetwork network;
   private final boolean isDialler;
-  private final Handshake handshake;
-  private final FrameReader reader = new FrameReader(Handshake.MAX_BODY_BYTES);
+  private final WireHandshake handshake;
+  private final FrameReader reader = new FrameReader(WireHandshake.MAX_BODY_BYTES);
   private final FrameDecoder decoder = new FrameDecoder(StreamTransport.MAX_FRAME_BYTES);
   private final long begunNanos;
   private long receivedNanos;
@@ -42,14 +42,14 @@ final class StreamEnd {
   private @Nullable Pipe in;
   private @Nullable StreamEnd other;
   private @Nullable Peer peer;
-  private boolean isNoting;
   private boolean isClosed;
 
-  StreamEnd(StreamTransport owner, boolean isDialler, Handshake handshake) {
+  /** Creates the end that dials {@code target}, or the one that listens if that is null. */
+  StreamEnd(StreamTransport owner, Local local, @Nullable NodeId target) {
     this.owner = owner;
     this.network = owner.network();
-    this.isDialler = isDialler;
-    this.handshake = handshake;
+    this.isDialler = target != null;
+    this.handshake = new WireHandshake(local, target, this);
     this.begunNanos = receivedNanos = sentNanos = frameNanos = network.timeline().nanos();
   }
 
@@ -71,7 +71,7 @@ final class StreamEnd {
     this.out = out;
     this.in = in;
     this.other = other;
-    handshake.opening().ifPresent(this::send);
+    handshake.begin();
   }
 
   @Nullable Peer peer() {
@@ -110,12 +110,8 @@ final class StreamEnd {
   }
 
   private void handle(Frame frame) throws MalformedFrameException {
-    if (peer == null && isNoting) {
-      receiveWhileNoting(frame);
-    } else if (peer == null) {
-      shakeHands(frame);
-    } else if (frame instanceof Frame.Alive alive) {
-      handshake.receiveAlive(peer, alive);
+    if (peer == null || frame instanceof Frame.Alive) {
+      handshake.receive(frame);
     } else if (frame instanceof Frame.MessageFrame carrier && !isDialler) {
       owner.onMessage(peer.node(), carrier.message());
     } else {
@@ -123,50 +119,40 @@ final class StreamEnd {
     }
   }
 
-  private void receiveWhileNoting(Frame frame) throws MalformedFrameException {
-    if (frame instanceof Refusal refusal) {
-      dismiss(refusal);
-    } else if (!(frame instanceof Frame.Alive)) {
-      throw new MalformedFrameException("a message before the end of the handshake");
+  @Override
+  public void execute(Runnable task) {
+    if (!isClosed && !owner.isOver()) {
+      task.run();
     }
   }
 
-  private void shakeHands(Frame first) throws MalformedFrameException {
-    HandshakeResult outcome = handshake.receive(first);
-    if (outcome instanceof HandshakeResult.Established established) {
-      isNoting = true;
-      handshake.persistIdentity(established.peer(), () -> establish(established));
-    } else if (outcome instanceof HandshakeResult.RefusedLocally refused) {
-      send(refused.refusal());
-      owner.onRefused(refused.refusal());
-      network.timeline().after(HANDSHAKE_NANOS, this::close); // after the peer has read the refusal
-    } else if (outcome instanceof HandshakeResult.RefusedByPeer refusedByPeer) {
-      dismiss(refusedByPeer.refusal());
-    }
+  @Override
+  public void established(Peer accepted) {
+    peer = accepted;
+    reader.limit(StreamTransport.MAX_FRAME_BYTES);
+    owner.onAdmitted(this);
   }
 
-  private void dismiss(Refusal refusal) {
-    handshake.refusedByPeer(refusal);
-    if (isDialler) {
-      owner.onDismissed(this, refusal);
-    }
+  @Override
+  public void refuse(int claimedId, Refusal refusal) {
+    send(refusal);
+    owner.onRefused(refusal);
+    network.timeline().after(HANDSHAKE_NANOS, this::close); // after the peer has read the refusal
+  }
+
+  @Override
+  public void refusedByPeer(Refusal refusal) {
     close();
   }
 
-  /**
-   * Completes the handshake when the peer is durably noted, unless the stream has ended meanwhile.
-   */
-  private void establish(HandshakeResult.Established established) {
-    if (!isClosed) {
-      established.reply().ifPresent(this::send);
-      peer = established.peer();
-      reader.limit(StreamTransport.MAX_FRAME_BYTES);
-      owner.onAdmitted(this);
-    }
+  @Override
+  public void dismiss(String detail) {
+    close();
   }
 
   /** Sends a frame. The frame is lost if the send buffer is full. */
-  void send(Frame frame) {
+  @Override
+  public void send(Frame frame) {
     if (!isClosed && out != null && out.waitingBytes() < OUTBOUND_BYTES) {
       sentNanos = network.timeline().nanos();
       out.write(EncodedFrame.of(frame).toArray());
@@ -190,7 +176,7 @@ final class StreamEnd {
     if (isLate || isEndless || now - receivedNanos > SILENCE_NANOS) {
       close();
     } else if (isOpen() && now - sentNanos > KEEP_ALIVE_NANOS) {
-      send(handshake.alive());
+      handshake.keepAlive();
     }
   }
 

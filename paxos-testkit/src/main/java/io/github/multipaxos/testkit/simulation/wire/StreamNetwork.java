@@ -1,12 +1,12 @@
 package io.github.multipaxos.testkit.simulation.wire;
 
 import io.github.multipaxos.model.NodeId;
+import io.github.multipaxos.node.identity.RefusalReason;
 import io.github.multipaxos.spi.Transport;
 import io.github.multipaxos.testkit.simulation.RandomSource;
 import io.github.multipaxos.testkit.simulation.engine.Links;
 import io.github.multipaxos.testkit.simulation.engine.SimulatedNetwork;
 import io.github.multipaxos.testkit.simulation.engine.Timeline;
-import io.github.multipaxos.transport.netty.wire.Refusal;
 import java.util.HashSet;
 import java.util.Set;
 import java.util.SortedMap;
@@ -20,7 +20,7 @@ public final class StreamNetwork implements SimulatedNetwork {
   private final RandomSource random;
   private final Links links;
   private final SortedMap<NodeId, StreamTransport> listening = new TreeMap<>();
-  private final SortedMap<Refusal.Reason, Long> refused = new TreeMap<>();
+  private final SortedMap<RefusalReason, Long> refused = new TreeMap<>();
   private final Set<Address> wrong = new HashSet<>();
   private @Nullable StreamNetwork strangers;
   private long malformed;
@@ -64,7 +64,7 @@ public final class StreamNetwork implements SimulatedNetwork {
   }
 
   /** Counts a refused handshake. */
-  void onRefused(Refusal.Reason reason) {
+  void onRefused(RefusalReason reason) {
     refused.merge(reason, 1L, Long::sum);
   }
 
@@ -74,7 +74,7 @@ public final class StreamNetwork implements SimulatedNetwork {
   }
 
   /** Returns how many handshakes were refused, by reason. */
-  public SortedMap<Refusal.Reason, Long> refused() {
+  public SortedMap<RefusalReason, Long> refused() {
     return new TreeMap<>(refused);
   }
 

@@ -6,8 +6,6 @@ import io.github.multipaxos.model.Members;
 import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.spi.PeerMemory;
 import io.github.multipaxos.spi.Transport;
-import io.github.multipaxos.transport.netty.handshake.Handshake;
-import io.github.multipaxos.transport.netty.handshake.KnownPeers;
 import io.github.multipaxos.transport.netty.handshake.Local;
 import io.github.multipaxos.transport.netty.handshake.Peer;
 import io.github.multipaxos.transport.netty.wire.Frame;
@@ -39,7 +37,6 @@ final class StreamTransport implements Transport {
   private final Addressing addressing;
   private final SortedMap<NodeId, StreamPair> links = new TreeMap<>();
   private @Nullable Local local;
-  private @Nullable KnownPeers known;
   private @Nullable Receiver receiver;
   private boolean isOver;
   private boolean isPaused;
@@ -78,20 +75,15 @@ final class StreamTransport implements Transport {
   @Override
   public void start(Identity self, Members members, PeerMemory peers, Receiver receiver) {
     this.receiver = receiver;
-    this.known = new KnownPeers(node, peers, this::isAlive, this::unlessOver, receiver::position);
-    known.reportMistakesTo(receiver);
     this.local =
-        new Local(
+        Local.of(
             self,
-            receiver::firstMembers,
-            receiver::directories,
-            receiver::clusterId,
-            receiver::presented,
-            receiver.supported(),
-            receiver::used,
             addressing.ownAddress(),
+            peers,
+            receiver,
             MAX_FRAME_BYTES,
-            Optional.empty());
+            Optional.empty(),
+            this::isAlive);
     addressing.listen(this);
     addressing.setMembers(members);
     for (NodeId member : members.ids()) {
@@ -130,10 +122,8 @@ final class StreamTransport implements Transport {
     return link;
   }
 
-  private void unlessOver(Runnable task) {
-    if (!isOver) {
-      task.run();
-    }
+  boolean isOver() {
+    return isOver;
   }
 
   private boolean isAlive(NodeId peer) {
@@ -180,9 +170,8 @@ final class StreamTransport implements Transport {
   }
 
   private void connect(NodeId peer, StreamTransport listener) {
-    StreamEnd mine = new StreamEnd(this, true, Handshake.outbound(local, known, peer));
-    StreamEnd theirs =
-        new StreamEnd(listener, false, Handshake.inbound(listener.local, listener.known));
+    StreamEnd mine = new StreamEnd(this, local, peer);
+    StreamEnd theirs = new StreamEnd(listener, listener.local, null);
     links.get(peer).begun.add(mine);
     listener.linkWith(node).begun.add(theirs);
     StreamEnd.join(mine, theirs, node, peer);
@@ -205,7 +194,6 @@ final class StreamTransport implements Transport {
     StreamEnd old = end.isDialler() ? link.dialled : link.accepted;
     StreamEnd pair = end.isDialler() ? link.accepted : link.dialled;
     if (end.isDialler()) {
-      notifyConfirmed(peer.node());
       link.dialled = end;
     } else {
       link.accepted = end;
@@ -221,25 +209,8 @@ final class StreamTransport implements Transport {
     update(peer.node(), link, "the node was restarted");
   }
 
-  private void notifyConfirmed(NodeId peer) {
-    if (!isOver && receiver != null) {
-      receiver.confirmed(peer);
-    }
-  }
-
   private SortedMap<NodeId, StreamPair> copyOfLinks() {
     return new TreeMap<>(links);
-  }
-
-  /** Handles a refusal by the process to which this one connected. */
-  void onDismissed(StreamEnd end, Refusal refusal) {
-    copyOfLinks() // the receiver may add members
-        .forEach(
-            (peer, link) -> {
-              if (link.begun.contains(end) && refusal.reason().isPermanent() && receiver != null) {
-                receiver.rejected(peer, refusal.detail());
-              }
-            });
   }
 
   void onEnded(StreamEnd end) {

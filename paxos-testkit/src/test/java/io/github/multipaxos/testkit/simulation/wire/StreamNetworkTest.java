@@ -9,16 +9,17 @@ import io.github.multipaxos.model.ClusterId;
 import io.github.multipaxos.model.Identity;
 import io.github.multipaxos.model.Members;
 import io.github.multipaxos.model.NodeId;
+import io.github.multipaxos.node.identity.RefusalReason;
 import io.github.multipaxos.spi.Transport;
 import io.github.multipaxos.testkit.memory.MemoryPeers;
 import io.github.multipaxos.testkit.simulation.RandomSource;
 import io.github.multipaxos.testkit.simulation.engine.Links;
 import io.github.multipaxos.testkit.simulation.engine.Timeline;
-import io.github.multipaxos.transport.netty.wire.Refusal;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
+@SuppressWarnings("deprecation") // uses the methods of a receiver that the handshake calls
 class StreamNetworkTest {
   private static final NodeId ONE = NodeId.of(1);
   private static final NodeId TWO = NodeId.of(2);
@@ -206,7 +207,7 @@ class StreamNetworkTest {
     pass(20 * SECOND);
 
     assertThat(receiver.events).containsExactly("connected", "disconnected");
-    assertThat(network.refused()).containsKey(Refusal.Reason.OTHER_INCARNATION);
+    assertThat(network.refused()).containsKey(RefusalReason.OTHER_INCARNATION);
   }
 
   @Test

@@ -2,7 +2,6 @@ package io.github.multipaxos.transport.netty.handshake;
 
 import io.github.multipaxos.model.Identity;
 import io.github.multipaxos.model.NodeId;
-import io.github.multipaxos.model.Versions;
 
 /**
  * A peer whose handshake succeeded.
@@ -11,10 +10,8 @@ import io.github.multipaxos.model.Versions;
  * @param version the wire protocol version that the connection uses
  * @param maxFrameBytes the largest frame body that both nodes accept
  * @param address the advertised {@code host:port} of the peer; empty if it sends none
- * @param supported the highest feature level and command version that the peer supports
  */
-public record Peer(
-    Identity identity, int version, int maxFrameBytes, String address, Versions supported) {
+public record Peer(Identity identity, int version, int maxFrameBytes, String address) {
 
   /** Returns the id of the peer. */
   public NodeId node() {

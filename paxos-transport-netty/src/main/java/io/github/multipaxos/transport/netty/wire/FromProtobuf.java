@@ -34,6 +34,7 @@ import io.github.multipaxos.model.StateHash;
 import io.github.multipaxos.model.Versions;
 import io.github.multipaxos.model.Vote;
 import io.github.multipaxos.model.VoterDirectories;
+import io.github.multipaxos.node.identity.RefusalReason;
 import io.github.multipaxos.transport.netty.proto.Wire;
 import java.util.ArrayList;
 import java.util.List;
@@ -145,7 +146,7 @@ final class FromProtobuf {
 
   private static Refusal refusal(Wire.Refusal m) {
     return new Refusal(
-        Refusal.Reason.of(m.getReasonValue()), forLog(m.getDetail(), MAX_DETAIL_CHARS));
+        RefusalReason.named(m.getReason().name()), forLog(m.getDetail(), MAX_DETAIL_CHARS));
   }
 
   private static Message relayed(Wire.Relay m, Message message) throws MalformedFrameException {

@@ -1,9 +1,14 @@
 package io.github.multipaxos.transport.netty.wire;
 
+import io.github.multipaxos.model.Boots;
 import io.github.multipaxos.model.LogPosition;
+import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.model.Versions;
 import io.github.multipaxos.model.VoterDirectories;
+import io.github.multipaxos.node.identity.Statement.Claims;
 import java.util.List;
+import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /**
  * The first frame on a connection: identifies the sender and the node to which it wants to connect.
@@ -58,5 +63,64 @@ public record Hello(
   public Hello {
     members = List.copyOf(members);
     earlierBootIds = List.copyOf(earlierBootIds);
+  }
+
+  /** Returns the hello that makes a node's claims. */
+  public static Hello of(Claims claims, int version, int maxFrameBytes) {
+    List<Long> bootIds = claims.boots().bootIds();
+    return new Hello(
+        version,
+        ProtocolVersion.OLDEST,
+        claims.cluster(),
+        claims.from(),
+        claims.to(),
+        claims.incarnation(),
+        claims.boots().boot(),
+        bootIds.get(0),
+        maxFrameBytes,
+        claims.firstMembers().stream().map(NodeId::value).toList(),
+        bootIds.subList(1, bootIds.size()),
+        claims.knownIncarnation(),
+        claims.opened(),
+        claims.address(),
+        claims.supported(),
+        claims.directories(),
+        claims.clusterId());
+  }
+
+  /**
+   * Returns the claims that this hello makes.
+   *
+   * @throws MalformedFrameException if no node can have sent them
+   */
+  public Claims claims() throws MalformedFrameException {
+    if (earlierBootIds.size() >= boot) {
+      throw new MalformedFrameException("a hello with more boot ids than boots");
+    }
+    if (members.stream().anyMatch(id -> id < 0)) {
+      throw new MalformedFrameException("a hello with a member whose id is out of range");
+    }
+    return new Claims(
+        cluster,
+        from,
+        to,
+        incarnation,
+        boots(),
+        opened,
+        knownIncarnation,
+        new TreeSet<>(members.stream().map(NodeId::of).toList()),
+        directories,
+        clusterId,
+        supported,
+        address);
+  }
+
+  /** Returns as much of the sender's boot history as this release keeps. */
+  public Boots boots() {
+    return new Boots(
+        boot,
+        Stream.concat(Stream.of(bootId), earlierBootIds.stream())
+            .limit(Boots.MAX_BOOT_IDS)
+            .toList());
   }
 }

@@ -48,7 +48,7 @@ final class ToProtobuf {
     } else if (frame instanceof Refusal refusal) {
       to.setRefusal(
           Wire.Refusal.newBuilder()
-              .setReasonValue(refusal.reason().number())
+              .setReason(Wire.Refusal.Code.valueOf(refusal.reason().name()))
               .setDetailBytes(text(refusal.detail())));
     }
     return to.build();

@@ -14,7 +14,7 @@ import io.github.multipaxos.model.CommandList;
 import io.github.multipaxos.model.Decree;
 import io.github.multipaxos.model.LogPosition;
 import io.github.multipaxos.model.NodeId;
-import io.github.multipaxos.transport.netty.proto.Wire;
+import io.github.multipaxos.node.identity.RefusalReason;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.HashSet;
@@ -169,16 +169,15 @@ class FrameRoundTripTest {
 
   @ParameterizedTest
   @EnumSource
-  void keepsRefusals(Refusal.Reason reason) throws Exception {
+  void keepsRefusals(RefusalReason reason) throws Exception {
     Refusal refusal = new Refusal(reason, "because; check the rest");
 
     assertThat(roundTrip(refusal)).isEqualTo(refusal);
-    assertThat(Wire.Refusal.Code.forNumber(reason.number())).hasToString(reason.name());
   }
 
   @Test
   void makesRefusalsFitForALog() throws Exception {
-    Refusal refusal = (Refusal) roundTrip(new Refusal(Refusal.Reason.OWN_ID, "a\nb".repeat(900)));
+    Refusal refusal = (Refusal) roundTrip(new Refusal(RefusalReason.OWN_ID, "a\nb".repeat(900)));
 
     assertThat(refusal.detail()).doesNotContain("\n").hasSizeLessThanOrEqualTo(1025);
   }

@@ -11,8 +11,9 @@ import io.github.multipaxos.model.LogPosition;
 import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.model.Versions;
 import io.github.multipaxos.model.VoterDirectories;
-import io.github.multipaxos.spi.Transport;
+import io.github.multipaxos.node.identity.RefusalReason;
 import io.github.multipaxos.transport.netty.TestMemory;
+import io.github.multipaxos.transport.netty.TestReceiver;
 import io.github.multipaxos.transport.netty.wire.EncodedFrame;
 import io.github.multipaxos.transport.netty.wire.Frame;
 import io.github.multipaxos.transport.netty.wire.FrameDecoder;
@@ -20,22 +21,19 @@ import io.github.multipaxos.transport.netty.wire.FrameReader;
 import io.github.multipaxos.transport.netty.wire.Hello;
 import io.github.multipaxos.transport.netty.wire.MalformedFrameException;
 import io.github.multipaxos.transport.netty.wire.Refusal;
-import io.github.multipaxos.transport.netty.wire.Refusal.Reason;
 import io.github.multipaxos.transport.netty.wire.TestHello;
-import java.lang.reflect.Proxy;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 
-class HandshakeTest {
+/** The rules of the core's handshake, as hellos meet them. */
+class WireHandshakeTest {
 
   private static final NodeId ONE = NodeId.of(1);
   private static final NodeId TWO = NodeId.of(2);
@@ -43,32 +41,74 @@ class HandshakeTest {
 
   private static final Versions SUPPORTED = new Versions(2, 1);
 
-  private final Set<NodeId> lively = new HashSet<>();
   private final TestMemory memory = new TestMemory();
-  private final KnownPeers known = known(memory);
-  private final Local local = local("orders", 1, 11, 1, 111);
+  private final TestReceiver node = firstMember();
+  private final Set<NodeId> lively = node.lively;
+  private final Local local =
+      node.local(identity("orders", 1, 11, Boots.latest(1, 111)), "", memory, MAX);
 
-  private static Local local(String cluster, int node, long incarnation, long boot, long bootId) {
-    Identity identity = identity(cluster, node, incarnation, Boots.latest(boot, bootId));
-    return new Local(
-        identity,
-        () -> new TreeSet<>(Set.of(ONE, TWO, NodeId.of(3))),
-        () -> VoterDirectories.NONE,
-        () -> 0,
-        (peer, clusterId) -> {},
-        SUPPORTED,
-        () -> Versions.FIRST,
-        "",
-        MAX,
-        Optional.empty());
+  private static TestReceiver firstMember() {
+    return new TestReceiver()
+        .withFirstMembers(Set.of(ONE, TWO, NodeId.of(3)))
+        .withVersions(SUPPORTED, Versions.FIRST);
+  }
+
+  /** One end of a connection, which records what its handshake does. */
+  private static final class End implements WireHandshake.Owner {
+    final WireHandshake handshake;
+    final List<Frame> sent = new ArrayList<>();
+    Peer peer;
+    Refusal refusal;
+    Refusal refusalOfPeer;
+
+    End(Local local, NodeId target) {
+      handshake = new WireHandshake(local, target, this);
+      handshake.begin();
+    }
+
+    End receive(Frame frame) throws MalformedFrameException {
+      handshake.receive(frame);
+      return this;
+    }
+
+    Hello hello() {
+      return (Hello) sent.get(0);
+    }
+
+    @Override
+    public void execute(Runnable task) {
+      task.run();
+    }
+
+    @Override
+    public void send(Frame frame) {
+      sent.add(frame);
+    }
+
+    @Override
+    public void established(Peer accepted) {
+      assertThat(sent).as("the hello precedes the first message").isNotEmpty();
+      peer = accepted;
+    }
+
+    @Override
+    public void refuse(int claimedId, Refusal sentRefusal) {
+      refusal = sentRefusal;
+    }
+
+    @Override
+    public void refusedByPeer(Refusal received) {
+      refusalOfPeer = received;
+    }
+
+    @Override
+    public void dismiss(String detail) {
+      throw new AssertionError(detail);
+    }
   }
 
   private static Identity identity(String cluster, int node, long incarnation, Boots boots) {
     return new Identity(new ClusterId(cluster), NodeId.of(node), incarnation, boots);
-  }
-
-  private KnownPeers known(TestMemory memory) {
-    return new KnownPeers(ONE, memory, lively::contains, Runnable::run, () -> LogPosition.NONE);
   }
 
   /** What a well-behaved node 2 says when it dials node 1. */
@@ -76,25 +116,15 @@ class HandshakeTest {
     return new TestHello().directory(incarnation, boot, bootId).build();
   }
 
-  private HandshakeResult answer(Hello hello) throws MalformedFrameException {
-    return outcome(Handshake.inbound(local, known), hello);
+  private End answer(Frame first) throws MalformedFrameException {
+    return new End(local, null).receive(first);
   }
 
-  /** As a connection does: an accepted peer is recorded before anything else. */
-  private static HandshakeResult outcome(Handshake handshake, Hello hello)
-      throws MalformedFrameException {
-    HandshakeResult outcome = handshake.receive(hello);
-    if (outcome instanceof HandshakeResult.Established established) {
-      handshake.persistIdentity(established.peer(), () -> {});
-    }
-    return outcome;
-  }
+  private void refuses(Hello hello, RefusalReason reason, String... words) throws Exception {
+    End end = answer(hello);
 
-  private void refuses(Hello hello, Reason reason, String... words) throws Exception {
-    HandshakeResult outcome = answer(hello);
-
-    assertThat(outcome).isInstanceOf(HandshakeResult.RefusedLocally.class);
-    Refusal refusal = ((HandshakeResult.RefusedLocally) outcome).refusal();
+    assertThat(end.peer).isNull();
+    Refusal refusal = end.refusal;
     assertThat(refusal.reason()).isEqualTo(reason);
     assertThat(refusal.detail()).containsIgnoringCase("check");
     for (String word : words) {
@@ -104,127 +134,116 @@ class HandshakeTest {
 
   @Test
   void letsTwoNodesMeet() throws Exception {
-    Local other = local("orders", 2, 22, 5, 222);
-    Handshake dialling = Handshake.outbound(other, known(new TestMemory()), ONE);
-    Handshake answering = Handshake.inbound(local, known);
+    Local other =
+        firstMember()
+            .local(identity("orders", 2, 22, Boots.latest(5, 222)), "b:2", new TestMemory(), MAX);
+    End dialling = new End(other, ONE);
 
-    HandshakeResult first = answering.receive(dialling.opening().orElseThrow());
-    Frame reply = ((HandshakeResult.Established) first).reply().orElseThrow();
-    HandshakeResult second = dialling.receive(reply);
+    End answering = answer(dialling.hello());
+    dialling.receive(answering.hello());
 
-    assertThat(answering.opening()).isEmpty();
-    assertThat(((HandshakeResult.Established) first).peer())
-        .isEqualTo(new Peer(other.identity(), 2, MAX, "", other.supported()));
-    assertThat(second)
-        .isEqualTo(
-            new HandshakeResult.Established(
-                new Peer(local.identity(), 2, MAX, "", local.supported()), Optional.empty()));
+    assertThat(answering.sent).hasSize(1);
+    assertThat(answering.hello().knownIncarnation()).as("what it knew before").isZero();
+    assertThat(answering.peer).isEqualTo(new Peer(other.identity(), 2, MAX, "b:2"));
+    assertThat(dialling.peer).isEqualTo(new Peer(local.identity(), 2, MAX, ""));
   }
 
   @Test
   void agreesOnTheSmallerFrame() throws Exception {
-    HandshakeResult small = answer(new TestHello().maxFrameBytes(1000).build());
-    HandshakeResult unlimited = answer(new TestHello().maxFrameBytes(-1).build());
+    End small = answer(new TestHello().maxFrameBytes(1000).build());
+    End unlimited = answer(new TestHello().maxFrameBytes(-1).build());
 
-    assertThat(((HandshakeResult.Established) small).peer().maxFrameBytes()).isEqualTo(1000);
-    assertThat(((HandshakeResult.Established) unlimited).peer().maxFrameBytes()).isEqualTo(MAX);
+    assertThat(small.peer.maxFrameBytes()).isEqualTo(1000);
+    assertThat(unlimited.peer.maxFrameBytes()).isEqualTo(MAX);
   }
 
   @Test
   void refusesAVersionThatItDoesNotSpeak() throws Exception {
-    refuses(new TestHello().versions(8, 9).build(), Reason.UNSUPPORTED_VERSION, "8 to 9", "1 to 2");
-    refuses(new TestHello().versions(0, 0).build(), Reason.UNSUPPORTED_VERSION);
+    refuses(
+        new TestHello().versions(8, 9).build(),
+        RefusalReason.UNSUPPORTED_VERSION,
+        "8 to 9",
+        "1 to 2");
+    refuses(new TestHello().versions(0, 0).build(), RefusalReason.UNSUPPORTED_VERSION);
   }
 
   @Test
   void usesTheVersionOfAnOlderNode() throws Exception {
-    HandshakeResult outcome = answer(new TestHello().versions(1, 1).build());
+    End outcome = answer(new TestHello().versions(1, 1).build());
 
-    assertThat(((HandshakeResult.Established) outcome).peer().version()).isEqualTo(1);
+    assertThat(outcome.peer.version()).isEqualTo(1);
   }
 
   @Test
   void refusesANodeThatIsTooOldForTheCluster() throws Exception {
-    Local upgraded =
-        new Local(
-            local.identity(),
-            TreeSet::new,
-            () -> VoterDirectories.NONE,
-            () -> 0,
-            (peer, clusterId) -> {},
-            new Versions(2, 3),
-            () -> new Versions(2, 3),
-            "",
-            MAX,
-            Optional.empty());
+    node.withFirstMembers(Set.of()).withVersions(new Versions(2, 3), new Versions(2, 3));
 
     Versions[] tooOld = {Versions.FIRST, new Versions(2, 2)};
     for (Versions supported : tooOld) {
-      HandshakeResult outcome =
-          outcome(Handshake.inbound(upgraded, known), new TestHello().supported(supported).build());
+      Refusal refusal = answer(new TestHello().supported(supported).build()).refusal;
 
-      Refusal refusal = ((HandshakeResult.RefusedLocally) outcome).refusal();
-      assertThat(refusal.reason()).isEqualTo(Reason.TOO_OLD);
+      assertThat(refusal.reason()).isEqualTo(RefusalReason.TOO_OLD);
       assertThat(refusal.detail()).contains("node 2", "start the node with the release");
       assertThat(refusal.reason().isCopy()).isFalse();
     }
     Hello newer = new TestHello().supported(new Versions(3, 4)).build();
-    assertThat(outcome(Handshake.inbound(upgraded, known), newer))
-        .isInstanceOf(HandshakeResult.Established.class);
+    assertThat(answer(newer).peer).isNotNull();
   }
 
   @Test
   void takesANewerNodeThatStillSpeaksItsVersion() throws Exception {
-    HandshakeResult outcome = answer(new TestHello().versions(1, 9).build());
+    End outcome = answer(new TestHello().versions(1, 9).build());
 
-    assertThat(((HandshakeResult.Established) outcome).peer().version()).isEqualTo(2);
+    assertThat(outcome.peer.version()).isEqualTo(2);
   }
 
   @Test
   void refusesAnotherCluster() throws Exception {
     refuses(
-        new TestHello().cluster("billing").build(), Reason.WRONG_CLUSTER, "'orders'", "'billing'");
+        new TestHello().cluster("billing").build(),
+        RefusalReason.WRONG_CLUSTER,
+        "'orders'",
+        "'billing'");
   }
 
   @Test
   void refusesAnUnknownNode() throws Exception {
     refuses(
         new TestHello().nodes(4, 1).members(List.of(1, 4)).build(),
-        Reason.UNKNOWN_NODE,
+        RefusalReason.UNKNOWN_NODE,
         "node 4",
         "[1, 2, 3]");
-    refuses(new TestHello().nodes(-4, 1).build(), Reason.UNKNOWN_NODE, "4294967292");
+    refuses(new TestHello().nodes(-4, 1).build(), RefusalReason.UNKNOWN_NODE, "4294967292");
   }
 
   /** A node that joins, or that was removed, has no members to compare. */
   @Test
   void acceptsAnUnknownNodeThatStatesNoMembers() throws Exception {
-    assertThat(answer(new TestHello().nodes(4, 1).build()))
-        .isInstanceOf(HandshakeResult.Established.class);
+    assertThat(answer(new TestHello().nodes(4, 1).build()).peer).isNotNull();
   }
 
   @Test
   void refusesACallThatWasMeantForAnother() throws Exception {
     refuses(
         new TestHello().nodes(2, 3).build(),
-        Reason.WRONG_TARGET,
+        RefusalReason.WRONG_TARGET,
         "this is node 1, but the connection was meant for node 3");
   }
 
   @Test
   void refusesAnAnswerFromAnother() throws Exception {
-    Handshake dialling = Handshake.outbound(local, known, NodeId.of(3));
+    End dialling = new End(local, NodeId.of(3));
 
-    HandshakeResult outcome = dialling.receive(fromTwo(22, 1, 222));
+    End outcome = dialling.receive(fromTwo(22, 1, 222));
 
-    Refusal refusal = ((HandshakeResult.RefusedLocally) outcome).refusal();
-    assertThat(refusal.reason()).isEqualTo(Reason.WRONG_TARGET);
+    Refusal refusal = outcome.refusal;
+    assertThat(refusal.reason()).isEqualTo(RefusalReason.WRONG_TARGET);
     assertThat(refusal.detail()).contains("meant for node 3, but node 2 answered");
   }
 
   @Test
   void refusesItsOwnId() throws Exception {
-    refuses(new TestHello().nodes(1, 1).build(), Reason.OWN_ID, "both sides are node 1");
+    refuses(new TestHello().nodes(1, 1).build(), RefusalReason.OWN_ID, "both sides are node 1");
   }
 
   @Test
@@ -233,7 +252,7 @@ class HandshakeTest {
 
     refuses(
         fromTwo(0x33, 1, 333),
-        Reason.OTHER_INCARNATION,
+        RefusalReason.OTHER_INCARNATION,
         "(incarnation 33)",
         "known to node 1 (incarnation 22)");
   }
@@ -242,15 +261,15 @@ class HandshakeTest {
   void refusesALowerBootOfANodeItHasMet() throws Exception {
     answer(fromTwo(22, 5, 222));
 
-    refuses(fromTwo(22, 4, 333), Reason.LOWER_BOOT, "boot 4", "known to node 1 (boot 5)");
+    refuses(fromTwo(22, 4, 333), RefusalReason.LOWER_BOOT, "boot 4", "known to node 1 (boot 5)");
   }
 
   @Test
   void takesARestartedNode() throws Exception {
     answer(fromTwo(22, 5, 222));
 
-    assertThat(answer(fromTwo(22, 6, 333))).isInstanceOf(HandshakeResult.Established.class);
-    refuses(fromTwo(22, 5, 222), Reason.LOWER_BOOT);
+    assertThat(answer(fromTwo(22, 6, 333)).peer).isNotNull();
+    refuses(fromTwo(22, 5, 222), RefusalReason.LOWER_BOOT);
   }
 
   @Test
@@ -258,9 +277,9 @@ class HandshakeTest {
     answer(fromTwo(22, 5, 222));
     lively.add(TWO);
 
-    refuses(fromTwo(22, 6, 333), Reason.DUPLICATE_ID, "node 2", "copied");
+    refuses(fromTwo(22, 6, 333), RefusalReason.DUPLICATE_ID, "node 2", "copied");
     lively.clear();
-    assertThat(answer(fromTwo(22, 6, 333))).isInstanceOf(HandshakeResult.Established.class);
+    assertThat(answer(fromTwo(22, 6, 333)).peer).isNotNull();
   }
 
   @Test
@@ -268,16 +287,17 @@ class HandshakeTest {
     answer(fromTwo(22, 5, 222));
     lively.add(TWO);
 
-    refuses(fromTwo(33, 1, 333), Reason.OTHER_INCARNATION);
-    refuses(fromTwo(22, 4, 333), Reason.LOWER_BOOT);
-    refuses(fromTwo(22, 5, 333), Reason.COPIED_DIRECTORY);
+    refuses(fromTwo(33, 1, 333), RefusalReason.OTHER_INCARNATION);
+    refuses(fromTwo(22, 4, 333), RefusalReason.LOWER_BOOT);
+    refuses(fromTwo(22, 5, 333), RefusalReason.COPIED_DIRECTORY);
   }
 
   @Test
   void refusesASecondProcessOfOneBootAlsoWhenTheFirstIsGone() throws Exception {
     answer(fromTwo(22, 5, 222));
 
-    refuses(fromTwo(22, 5, 333), Reason.COPIED_DIRECTORY, "copy", "boot 5", "leave it stopped");
+    refuses(
+        fromTwo(22, 5, 333), RefusalReason.COPIED_DIRECTORY, "copy", "boot 5", "leave it stopped");
   }
 
   /** What node 2 says whose boots belonged to these processes, the latest first. */
@@ -295,11 +315,11 @@ class HandshakeTest {
   void refusesACallerThatHasMetAnotherDirectoryUnderThisId() throws Exception {
     refuses(
         havingMet(12),
-        Reason.STRANGER,
+        RefusalReason.STRANGER,
         "node 2 knows another data directory (incarnation c) of node 1",
         "(incarnation b)");
     assertThat(memory.of(TWO)).isEmpty();
-    assertThat(answer(havingMet(11))).isInstanceOf(HandshakeResult.Established.class);
+    assertThat(answer(havingMet(11)).peer).isNotNull();
   }
 
   private static LogPosition at(long counter, long slot) {
@@ -315,11 +335,9 @@ class HandshakeTest {
   }
 
   private void meetTwoAt(LogPosition... positions) throws Exception {
-    Handshake handshake = Handshake.inbound(local, known);
-    HandshakeResult.Established met =
-        (HandshakeResult.Established) outcome(handshake, fromTwo(22, 5, 555));
+    End met = answer(fromTwo(22, 5, 555));
     for (LogPosition position : positions) {
-      handshake.receiveAlive(met.peer(), new Frame.Alive(position));
+      met.receive(new Frame.Alive(position));
     }
   }
 
@@ -330,12 +348,12 @@ class HandshakeTest {
 
     refuses(
         restartedAt(at(7, 41)),
-        Reason.SHORTER_LOG,
+        RefusalReason.SHORTER_LOG,
         "slot 41",
         "slot 42",
         "while the node was running");
-    refuses(restartedAt(at(6, 50)), Reason.SHORTER_LOG, "ballot 6.2", "ballot 7.2");
-    assertThat(answer(restartedAt(at(7, 42)))).isInstanceOf(HandshakeResult.Established.class);
+    refuses(restartedAt(at(6, 50)), RefusalReason.SHORTER_LOG, "ballot 6.2", "ballot 7.2");
+    assertThat(answer(restartedAt(at(7, 42))).peer).isNotNull();
   }
 
   @Test
@@ -343,30 +361,27 @@ class HandshakeTest {
     meetTwoAt(at(7, 42));
     meetTwoAt();
 
-    refuses(restartedAt(at(7, 41)), Reason.SHORTER_LOG);
+    refuses(restartedAt(at(7, 41)), RefusalReason.SHORTER_LOG);
   }
 
   @Test
   void saysWhomItHasMetUnderTheIdThatItCalls() throws Exception {
-    assertThat(((Hello) Handshake.outbound(local, known, TWO).opening().get()).knownIncarnation())
-        .isZero();
+    assertThat(new End(local, TWO).hello().knownIncarnation()).isZero();
 
     answer(fromTwo(22, 5, 555));
 
-    assertThat(((Hello) Handshake.outbound(local, known, TWO).opening().get()).knownIncarnation())
-        .isEqualTo(22);
+    assertThat(new End(local, TWO).hello().knownIncarnation()).isEqualTo(22);
   }
 
   @Test
-  void notesForGoodOnlyThatItIsACopyAndOnlyOnTheWordOfWhomItDialled() {
-    Refusal ofACopy = new Refusal(Reason.LOWER_BOOT, "older");
-    Handshake.inbound(local, known).refusedByPeer(ofACopy);
-    Handshake.outbound(local, known, TWO)
-        .refusedByPeer(new Refusal(Reason.OTHER_INCARNATION, "new"));
-    Handshake.outbound(local, known, TWO).refusedByPeer(new Refusal(Reason.STRANGER, "who"));
+  void notesForGoodOnlyThatItIsACopyAndOnlyOnTheWordOfWhomItDialled() throws Exception {
+    Refusal ofACopy = new Refusal(RefusalReason.LOWER_BOOT, "older");
+    answer(ofACopy);
+    new End(local, TWO).receive(new Refusal(RefusalReason.OTHER_INCARNATION, "new"));
+    new End(local, TWO).receive(new Refusal(RefusalReason.STRANGER, "who"));
     assertThat(memory.isRejected()).isFalse();
 
-    Handshake.outbound(local, known, TWO).refusedByPeer(ofACopy);
+    new End(local, TWO).receive(ofACopy);
 
     assertThat(memory.isRejected()).isTrue();
   }
@@ -377,20 +392,18 @@ class HandshakeTest {
 
     refuses(
         havingBeen(8, 8L, 7L, 6L, 5L, 444L, 333L),
-        Reason.DIVERGED_DIRECTORY,
+        RefusalReason.DIVERGED_DIRECTORY,
         "diverged after boot 4 or earlier",
         "its boot 5 belongs to another process than the one known to node 1",
         "leave it stopped");
-    assertThat(answer(havingBeen(8, 888L, 777L, 666L, 555L, 444L, 333L)))
-        .isInstanceOf(HandshakeResult.Established.class);
+    assertThat(answer(havingBeen(8, 888L, 777L, 666L, 555L, 444L, 333L)).peer).isNotNull();
   }
 
   @Test
   void takesADirectoryThatCannotKnowWhomItHasMet() throws Exception {
     answer(fromTwo(22, 5, 555));
 
-    assertThat(answer(havingBeen(8, 888L, 777L, 666L)))
-        .isInstanceOf(HandshakeResult.Established.class);
+    assertThat(answer(havingBeen(8, 888L, 777L, 666L)).peer).isNotNull();
   }
 
   @Test
@@ -404,41 +417,27 @@ class HandshakeTest {
       members.add(NodeId.of(Integer.MAX_VALUE - i));
     }
     Identity self = identity("c".repeat(64), 1, -1, boots);
-    Handshake dialling =
-        Handshake.outbound(
-            new Local(
-                self,
-                () -> members,
-                () -> VoterDirectories.NONE,
-                () -> 0,
-                (peer, clusterId) -> {},
-                SUPPORTED,
-                () -> Versions.FIRST,
-                "h".repeat(253) + ":65535",
-                MAX,
-                Optional.empty()),
-            known,
-            TWO);
+    node.withFirstMembers(members);
 
-    Frame opening = dialling.opening().orElseThrow();
+    Frame opening = new End(node.local(self, "h".repeat(253) + ":65535", memory, MAX), TWO).hello();
 
     assertThat(((Hello) opening).bootId()).isEqualTo(boots.bootId());
     assertThat(((Hello) opening).earlierBootIds()).isEqualTo(boots.bootIds().subList(1, 256));
     byte[] bytes = EncodedFrame.of(opening).toArray();
-    byte[] body = new FrameReader(Handshake.MAX_BODY_BYTES).read(ByteBuffer.wrap(bytes));
+    byte[] body = new FrameReader(WireHandshake.MAX_BODY_BYTES).read(ByteBuffer.wrap(bytes));
     assertThat(new FrameDecoder(MAX).decode(body)).isEqualTo(opening);
   }
 
   @Test
   void takesOfALaterReleaseWhatItKeepsItself() throws Exception {
-    HandshakeResult outcome =
+    End outcome =
         answer(
             new TestHello()
                 .directory(22, 999, 1)
                 .earlierBootIds(Collections.nCopies(400, 7L))
                 .build());
 
-    Boots boots = ((HandshakeResult.Established) outcome).peer().identity().boots();
+    Boots boots = outcome.peer.identity().boots();
     assertThat(boots.bootIds()).hasSize(Boots.MAX_BOOT_IDS).startsWith(1L, 7L);
   }
 
@@ -454,64 +453,59 @@ class HandshakeTest {
 
   @Test
   void refusesForGoodWhatNoSecondTryMends() {
-    assertThat(Reason.values())
-        .filteredOn(Reason::isPermanent)
+    assertThat(RefusalReason.values())
+        .filteredOn(RefusalReason::isPermanent)
         .containsExactlyInAnyOrder(
-            Reason.OTHER_INCARNATION,
-            Reason.LOWER_BOOT,
-            Reason.COPIED_DIRECTORY,
-            Reason.DIVERGED_DIRECTORY,
-            Reason.SHORTER_LOG,
-            Reason.TOO_OLD);
+            RefusalReason.OTHER_INCARNATION,
+            RefusalReason.LOWER_BOOT,
+            RefusalReason.COPIED_DIRECTORY,
+            RefusalReason.DIVERGED_DIRECTORY,
+            RefusalReason.SHORTER_LOG,
+            RefusalReason.TOO_OLD);
   }
 
   @Test
   void refusesWhomItsEarlierProcessHasMetOtherwise() throws Exception {
     answer(fromTwo(22, 5, 222));
 
-    KnownPeers afterRestart = known(memory);
+    Local afterRestart = firstMember().local(local.identity(), "", memory, MAX);
 
     for (Hello hello : List.of(fromTwo(33, 1, 333), fromTwo(22, 4, 333), fromTwo(22, 5, 333))) {
-      assertThat(Handshake.inbound(local, afterRestart).receive(hello))
-          .isInstanceOf(HandshakeResult.RefusedLocally.class);
+      assertThat(new End(afterRestart, null).receive(hello).refusal).isNotNull();
     }
   }
 
   @Test
   void callsBackOnlyWhenTheDiskHasNotedWhoWasMet() throws Exception {
-    Handshake answering = Handshake.inbound(local, known);
     memory.holdUp(true);
-    List<String> told = new ArrayList<>();
 
-    HandshakeResult.Established established =
-        (HandshakeResult.Established) answering.receive(fromTwo(22, 5, 222));
-    answering.persistIdentity(established.peer(), () -> told.add("noted"));
+    End answering = answer(fromTwo(22, 5, 222));
 
-    assertThat(told).isEmpty();
-    refuses(fromTwo(33, 1, 333), Reason.OTHER_INCARNATION);
+    assertThat(answering.sent).isEmpty();
+    assertThat(answering.peer).isNull();
+    refuses(fromTwo(33, 1, 333), RefusalReason.OTHER_INCARNATION);
     memory.holdUp(false);
-    assertThat(told).containsExactly("noted");
+    assertThat(answering.peer).isNotNull();
   }
 
   @Test
   void refusesANodeThatWasStartedWithOtherMembers() throws Exception {
     refuses(
         new TestHello().members(List.of(1, 2)).build(),
-        Reason.OTHER_MEMBERS,
+        RefusalReason.OTHER_MEMBERS,
         "node 1 was first started with the members [1, 2, 3]",
         "node 2 with the members [1, 2]");
     refuses(
         new TestHello().nodes(4, 1).members(List.of(1, 2, 4)).build(),
-        Reason.UNKNOWN_NODE,
+        RefusalReason.UNKNOWN_NODE,
         "first started with [1, 2, 3]",
         "the other side has [1, 2, 4]");
-    assertThat(answer(new TestHello().members(List.of(3, 2, 1)).build()))
-        .isInstanceOf(HandshakeResult.Established.class);
+    assertThat(answer(new TestHello().members(List.of(3, 2, 1)).build()).peer).isNotNull();
   }
 
   @Test
   void saysWhoItsMembersAre() {
-    Frame opening = Handshake.outbound(local, known, TWO).opening().orElseThrow();
+    Frame opening = new End(local, TWO).hello();
 
     assertThat(((Hello) opening).members()).containsExactly(1, 2, 3);
   }
@@ -521,21 +515,21 @@ class HandshakeTest {
     answer(fromTwo(22, 5, 222));
     lively.add(TWO);
 
-    assertThat(answer(fromTwo(22, 5, 222))).isInstanceOf(HandshakeResult.Established.class);
+    assertThat(answer(fromTwo(22, 5, 222)).peer).isNotNull();
   }
 
   @Test
   void remembersNothingOfWhomItRefuses() throws Exception {
     answer(new TestHello().cluster("billing").directory(99, 9, 999).build());
 
-    assertThat(answer(fromTwo(22, 5, 222))).isInstanceOf(HandshakeResult.Established.class);
+    assertThat(answer(fromTwo(22, 5, 222)).peer).isNotNull();
   }
 
   @Test
   void remembersWhoAnswersAsItRemembersWhoCalls() throws Exception {
-    outcome(Handshake.outbound(local, known, TWO), fromTwo(22, 5, 222));
+    new End(local, TWO).receive(fromTwo(22, 5, 222));
 
-    refuses(fromTwo(33, 5, 333), Reason.OTHER_INCARNATION);
+    refuses(fromTwo(33, 5, 333), RefusalReason.OTHER_INCARNATION);
   }
 
   /**
@@ -543,34 +537,25 @@ class HandshakeTest {
    */
   @Test
   void reportsACallerThatHasMetOrNamesAnotherDirectoryOfThisNode() throws Exception {
-    List<Object> expected = new ArrayList<>();
-    known.reportMistakesTo(
-        (Transport.Receiver)
-            Proxy.newProxyInstance(
-                getClass().getClassLoader(),
-                new Class<?>[] {Transport.Receiver.class},
-                (proxy, method, arguments) -> expected.add(arguments[1])));
-
     answer(new TestHello().met(77).build());
     answer(
         new TestHello().directories(new VoterDirectories(new TreeMap<>(Map.of(ONE, 88L)))).build());
     answer(new TestHello().met(11).build());
     answer(new TestHello().cluster("billing").met(99).build());
 
-    assertThat(expected).containsExactly(77L, 88L);
+    assertThat(node.mistakes).containsExactly(77L, 88L);
   }
 
   @Test
   void passesOnWhyItWasRefused() throws Exception {
-    Refusal refusal = new Refusal(Reason.OWN_ID, "check");
+    Refusal refusal = new Refusal(RefusalReason.OWN_ID, "check");
 
-    assertThat(Handshake.outbound(local, known, TWO).receive(refusal))
-        .isEqualTo(new HandshakeResult.RefusedByPeer(refusal));
+    assertThat(new End(local, TWO).receive(refusal).refusalOfPeer).isEqualTo(refusal);
   }
 
   @Test
   void takesNothingElseForAHandshake() {
-    assertThatThrownBy(() -> Handshake.inbound(local, known).receive(Frame.Alive.INSTANCE))
+    assertThatThrownBy(() -> answer(Frame.Alive.INSTANCE))
         .isInstanceOf(MalformedFrameException.class);
   }
 }

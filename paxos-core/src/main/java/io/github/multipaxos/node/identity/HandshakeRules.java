@@ -1,0 +1,251 @@
+package io.github.multipaxos.node.identity;
+
+import io.github.multipaxos.model.Identity;
+import io.github.multipaxos.model.LogPosition;
+import io.github.multipaxos.model.NodeId;
+import io.github.multipaxos.node.identity.Statement.Claims;
+import io.github.multipaxos.node.identity.Statement.Reached;
+import io.github.multipaxos.node.identity.Statement.Refused;
+import io.github.multipaxos.spi.Meeting;
+import io.github.multipaxos.spi.PeerMemory;
+import io.github.multipaxos.spi.Transport;
+import java.util.Objects;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Decides what this node says in a handshake, whom it refuses, and what an answer means to it. Both
+ * nodes run the same checks on each other, whatever their transport is.
+ *
+ * <p>It reaches the node through the deprecated methods of the receiver. A receiver or a wrapper
+ * that knows only those methods therefore sees and changes a handshake like any other.
+ */
+@SuppressWarnings("deprecation") // see above
+public final class HandshakeRules {
+
+  private final Identity self;
+  private final String address;
+  private final Transport.Receiver node;
+  private final KnownPeers known;
+  private final ClusterCheck cluster;
+
+  /** Takes the arguments of {@link Transport.Receiver#handshake}, and that receiver. */
+  public HandshakeRules(Identity self, String address, PeerMemory peers, Transport.Receiver node) {
+    this.self = self;
+    this.address = Objects.requireNonNull(address, "address");
+    this.node = node;
+    this.known = new KnownPeers(self.node(), Objects.requireNonNull(peers, "peers"));
+    this.cluster = new ClusterCheck(self.node(), node, known);
+  }
+
+  /**
+   * Returns the meeting for a new connection.
+   *
+   * @param target the node that this one calls; null if it is called
+   */
+  public Meeting meeting(@Nullable NodeId target, Meeting.Connection connection) {
+    return new RuledMeeting(this, target, Objects.requireNonNull(connection, "connection"));
+  }
+
+  Claims claimsFor(NodeId peer) {
+    return new Claims(
+        self.cluster().name(),
+        self.node().value(),
+        peer.value(),
+        self.incarnation(),
+        self.boots(),
+        self.opened(),
+        known.incarnationOf(peer),
+        node.firstMembers(),
+        node.directories(),
+        node.clusterId(),
+        node.supported(),
+        address);
+  }
+
+  /**
+   * Returns a refusal if the nodes must not exchange messages. The cluster name is checked before
+   * the node ids, because node ids of different clusters cannot be compared.
+   */
+  Optional<Refused> check(Claims claims, @Nullable NodeId target, Meeting.Connection connection) {
+    if (!claims.cluster().equals(self.cluster().name())) {
+      return refuse(RefusalReason.WRONG_CLUSTER, clusters(claims));
+    }
+    Optional<String> impostor = connection.authenticate(NodeId.of(Math.max(0, claims.from())));
+    if (impostor.isPresent()) {
+      return refuse(RefusalReason.WRONG_CERTIFICATE, impostor.get());
+    }
+    if (claims.from() == self.node().value()) {
+      return refuse(RefusalReason.OWN_ID, ownId());
+    }
+    if (claims.to() != self.node().value() || (target != null && target.value() != claims.from())) {
+      return refuse(RefusalReason.WRONG_TARGET, wrongTarget(claims, target));
+    }
+    reportIfMistaken(claims);
+    if (claims.knownIncarnation() != 0 && claims.knownIncarnation() != self.incarnation()) {
+      return refuse(RefusalReason.STRANGER, otherDirectory(claims));
+    }
+    return cluster
+        .check(claims)
+        .or(() -> checkVersions(claims))
+        .or(() -> known.check(identityOf(claims)))
+        .or(() -> checkProcess(identityOf(claims), connection));
+  }
+
+  /**
+   * Tells the node if the sender has met another directory under this node's id, or has never met
+   * this node but names another one in its configuration (rule N13).
+   */
+  private void reportIfMistaken(Claims claims) {
+    long expected =
+        claims.knownIncarnation() != 0
+            ? claims.knownIncarnation()
+            : claims.directories().incarnations().getOrDefault(self.node(), 0L);
+    if (claims.from() > 0 && expected != 0 && expected != self.incarnation()) {
+      node.mistaken(
+          NodeId.of(claims.from()), expected, claims.firstMembers(), claims.directories());
+    }
+  }
+
+  /** Returns a refusal if the peer lacks the level or command version in use (rule M11). */
+  Optional<Refused> checkVersions(Claims claims) {
+    return claims
+        .supported()
+        .whyTooOld(NodeId.of(claims.from()), node.used())
+        .map(detail -> new Refused(RefusalReason.TOO_OLD, detail));
+  }
+
+  /**
+   * Refuses a peer whose id is in use by another connected process. The refusal is not permanent,
+   * because the apparent duplicate may be the peer's own connection from before a restart.
+   */
+  private Optional<Refused> checkProcess(Identity peer, Meeting.Connection connection) {
+    return known.hasOtherProcess(peer) && connection.isActive(peer.node())
+        ? refuse(
+            RefusalReason.DUPLICATE_ID,
+            "another process is connected as node "
+                + peer.node()
+                + "; check that only one process runs with this id, and that its data directory was not"
+                + " copied")
+        : Optional.empty();
+  }
+
+  /** Takes a peer that has passed the checks. A joining node may adopt the id of its cluster. */
+  Identity accept(Claims claims) {
+    node.presented(NodeId.of(claims.from()), claims.clusterId());
+    return identityOf(claims);
+  }
+
+  void store(Identity peer, Runnable whenDurable) {
+    known.persist(peer, whenDurable);
+  }
+
+  private Identity identityOf(Claims claims) {
+    return new Identity(
+        self.cluster(),
+        NodeId.of(claims.from()),
+        claims.incarnation(),
+        claims.boots(),
+        claims.opened());
+  }
+
+  Reached reached() {
+    return new Reached(node.position());
+  }
+
+  synchronized void onReached(Claims peer, LogPosition position) {
+    known.recordPosition(identityOf(peer), position);
+  }
+
+  void onConfirmed(NodeId peer) {
+    node.confirmed(peer);
+  }
+
+  void onRejected(NodeId peer, String detail) {
+    node.rejected(peer, detail);
+  }
+
+  /**
+   * Returns what the refusal by a called node means. It is temporary if it contradicts this node's
+   * configuration: the peer accepts the named directory once it has learnt that configuration (rule
+   * N10).
+   *
+   * <p>The rejection of a copy is stored (rule N3). The peer recognizes an outdated copy by its low
+   * boot count, and each restart increments that count. If this node forgot the rejection, the peer
+   * could therefore accept the copy after enough restarts.
+   */
+  Refused onRefused(NodeId target, Refused refusal) {
+    if (refusal.reason().isCopy()) {
+      known.reject();
+    }
+    if (refusal.reason() != RefusalReason.OTHER_INCARNATION || !node.isNamedVoter()) {
+      return refusal;
+    }
+    return new Refused(
+        RefusalReason.UNKNOWN_NODE,
+        "node "
+            + target
+            + " has met another data directory under the id of node "
+            + self.node()
+            + " than the one that the configuration names, and refuses this node until it has"
+            + " caught up; if this lasts, check that it reaches the other members, and that no"
+            + " node of another cluster has its address in a member list");
+  }
+
+  private static Optional<Refused> refuse(RefusalReason reason, String detail) {
+    return Optional.of(new Refused(reason, detail));
+  }
+
+  private String clusters(Claims claims) {
+    return "node "
+        + self.node()
+        + " belongs to cluster '"
+        + self.cluster()
+        + "', the other side to cluster '"
+        + claims.cluster()
+        + "'; check the cluster names, and that no address is in the member lists of both. If one"
+        + " cluster continues the other after the loss of its quorum, leave the old members stopped";
+  }
+
+  private String ownId() {
+    return "both sides are node "
+        + self.node()
+        + "; check that only one process is started with this id, and that no other member's"
+        + " address in the member list leads to this node";
+  }
+
+  private String wrongTarget(Claims claims, @Nullable NodeId target) {
+    return target == null
+        ? "this is node "
+            + self.node()
+            + ", but the connection was meant for node "
+            + Integer.toUnsignedString(claims.to())
+            + "; check the ids and the addresses in the member list of node "
+            + Integer.toUnsignedString(claims.from())
+        : "the connection was meant for node "
+            + target
+            + ", but node "
+            + Integer.toUnsignedString(claims.from())
+            + " answered; check the ids and the addresses in the member list of node "
+            + self.node();
+  }
+
+  /**
+   * Returns the refusal text for a peer that has recorded a different data directory under this
+   * node's id (rule N7).
+   */
+  private String otherDirectory(Claims claims) {
+    String caller = "node " + Integer.toUnsignedString(claims.from());
+    return caller
+        + " knows another data directory (incarnation "
+        + Long.toHexString(claims.knownIncarnation())
+        + ") of node "
+        + self.node()
+        + " than the one at this address (incarnation "
+        + Long.toHexString(self.incarnation())
+        + "); if this is another cluster with the same name, check the addresses in the member"
+        + " lists, otherwise start node "
+        + self.node()
+        + " with its own data directory. If that is lost, replace the member by one with a new id";
+  }
+}
