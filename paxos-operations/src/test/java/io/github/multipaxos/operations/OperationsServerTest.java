@@ -38,7 +38,7 @@ class OperationsServerTest {
   private static final String PASSWORD = "correct horse";
 
   private final HttpClient client = HttpClient.newHttpClient();
-  private final MemoryCluster<Total, Long, Long> cluster = Total.cluster(3);
+  private final MemoryCluster<Total, Long, Long> cluster = Total.clusterAtFirstLevel(3);
 
   @AfterEach
   void closeCluster() {
@@ -129,7 +129,7 @@ class OperationsServerTest {
     }
   }
 
-  /** The members of a new cluster support more than it uses until the delay has passed. */
+  /** The members of this cluster support more than it uses. */
   @Test
   void saysForWhichMemberAnUpgradeWaits() throws Exception {
     cluster.node(1).propose(7L).join();

@@ -2,6 +2,7 @@ package io.github.multipaxos.operations;
 
 import io.github.multipaxos.Codec;
 import io.github.multipaxos.Moment;
+import io.github.multipaxos.PaxosConfig;
 import io.github.multipaxos.Snapshot;
 import io.github.multipaxos.StateMachine;
 import io.github.multipaxos.testkit.memory.MemoryCluster;
@@ -9,6 +10,7 @@ import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.time.Duration;
 
 /** A replicated sum. */
 public final class Total implements StateMachine<Long, Long> {
@@ -18,6 +20,20 @@ public final class Total implements StateMachine<Long, Long> {
   /** Starts a cluster whose nodes add up numbers. */
   public static MemoryCluster<Total, Long, Long> cluster(int nodes) {
     return MemoryCluster.start(nodes, Total::new, Codec.longs());
+  }
+
+  /** Starts a cluster that stays at level 1 until it is asked to upgrade. */
+  public static MemoryCluster<Total, Long, Long> clusterAtFirstLevel(int nodes) {
+    PaxosConfig config =
+        PaxosConfig.builder()
+            .heartbeat(Duration.ofMillis(50))
+            .electionTimeout(Duration.ofMillis(300))
+            .retransmit(Duration.ofMillis(100))
+            .operationTimeout(Duration.ofSeconds(30))
+            .closeTimeout(Duration.ZERO)
+            .upgradeDelay(Duration.ZERO)
+            .build();
+    return MemoryCluster.start(nodes, Total::new, Codec.longs(), config);
   }
 
   @Override

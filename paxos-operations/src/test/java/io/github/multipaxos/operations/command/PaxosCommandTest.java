@@ -31,7 +31,7 @@ class PaxosCommandTest {
 
   private static final Duration MAX_WAIT = Duration.ofSeconds(60);
 
-  private final MemoryCluster<Total, Long, Long> cluster = Total.cluster(3);
+  private final MemoryCluster<Total, Long, Long> cluster = Total.clusterAtFirstLevel(3);
   private final Terminal terminal = new Terminal();
   private OperationsServer node;
 
