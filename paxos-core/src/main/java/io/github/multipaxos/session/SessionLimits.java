@@ -1,8 +1,5 @@
 package io.github.multipaxos.session;
 
-import io.github.multipaxos.text.Settings;
-import io.github.multipaxos.text.Values;
-
 /**
  * The limits for all sessions of a cluster. They affect which commands are rejected and which
  * results are cached, so they must be the same on every node and must never change during the life
@@ -72,21 +69,6 @@ public record SessionLimits(
    */
   public static SessionLimits defaults() {
     return new SessionLimits(64L << 20, 64 << 10, 32, 60L * 60 * 1000);
-  }
-
-  /**
-   * Returns a copy in which the settings {@code sessions.*} replace the present limits.
-   *
-   * @throws IllegalArgumentException if a value is invalid
-   */
-  public SessionLimits with(Settings settings) {
-    return new SessionLimits(
-        settings.get("sessions.max-bytes", Values::size).orElse(maxBytes),
-        settings.get("sessions.max-result-bytes", Values::intSize).orElse(maxResultBytes),
-        settings
-            .get("sessions.max-in-flight-commands", Values::integer)
-            .orElse(maxInFlightCommands),
-        settings.get("sessions.max-ttl", Values::millis).orElse(maxTtlMillis));
   }
 
   /** Returns a copy with a different {@link #maxBytes}. */

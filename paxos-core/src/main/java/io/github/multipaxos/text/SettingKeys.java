@@ -32,9 +32,6 @@ final class SettingKeys {
 
           status.listen status.password status.password-file status.changes status.tls
 
-          sessions.max-bytes sessions.max-result-bytes sessions.max-in-flight-commands
-          sessions.max-ttl
-
           serve.listen serve.addresses serve.password serve.password-file serve.certificates
           serve.trusted-network serve.tls.cert-file serve.tls.key-file serve.tls.ca-cert-file
           serve.tls.key-store serve.tls.key-store-password serve.tls.key-store-password-file
@@ -53,6 +50,10 @@ final class SettingKeys {
   private static final Pattern ELEMENT =
       Pattern.compile("(?i)(members|servers|serve[._]addresses)[._\\[]+([0-9]+)[\\]_]?");
 
+  /** A member that replayed its log with other limits would end other sessions, and their locks. */
+  private static final Pattern SESSION_LIMIT =
+      Pattern.compile("sessions?max.*|max(ttl(millis)?|(result)?bytes|inflightcommands|sessions)");
+
   private final List<String> keys;
 
   SettingKeys(List<String> ofProgram) {
@@ -65,19 +66,26 @@ final class SettingKeys {
 
   /**
    * Returns the key that the name spells, or {@code key[N]} for an element of a list. A limit of
-   * the client port or of sessions needs no group, because messages name it without.
+   * the client port needs no group, because messages name it without.
    */
   Optional<String> find(String name) {
     Matcher element = ELEMENT.matcher(name);
     if (element.matches()) {
       return find(element.group(1)).map(list -> list + "[" + element.group(2) + "]");
     }
-    String letters = Values.letters(name).replace("ttlmillis", "ttl");
+    String letters = Values.letters(name);
+    if (SESSION_LIMIT.matcher(letters).matches()) {
+      throw new IllegalArgumentException(
+          Values.quoted(name)
+              + " is no setting: the limits of sessions decide what the commands in the log do, so"
+              + " they belong to the state machine and never change. Leave it out; a state machine"
+              + " of your own takes SessionLimits in its code");
+    }
     return keys.stream()
         .filter(
             key ->
                 Values.letters(key).equals(letters)
-                    || Values.letters(key.replaceFirst("^(serve|sessions)\\.(?=max|idle)", ""))
+                    || Values.letters(key.replaceFirst("^serve\\.(?=max|idle)", ""))
                         .equals(letters))
         .findFirst();
   }

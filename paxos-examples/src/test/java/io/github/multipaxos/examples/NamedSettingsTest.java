@@ -58,6 +58,10 @@ class NamedSettingsTest {
   private static final Set<String> NO_SETTINGS =
       Set.of("backlogBytes", "clientAddresses", "orTimeout", "storedBytes", "withLockDelay");
 
+  /** Parts of a state machine's code, which the pages describe as such. */
+  private static final Set<String> SESSION_LIMITS =
+      Set.of("maxBytes", "maxInFlightCommands", "maxResultBytes", "maxTtlMillis");
+
   private static Set<String> namedSettings() throws IOException {
     Set<String> names = new TreeSet<>();
     for (String folder : FOLDERS) {
@@ -75,6 +79,7 @@ class NamedSettingsTest {
       }
     }
     names.removeIf(it -> NO_SETTINGS.contains(it) || it.matches(".*\\.(md|crt|key)"));
+    names.removeAll(SESSION_LIMITS);
     return names;
   }
 
@@ -104,6 +109,14 @@ class NamedSettingsTest {
                 assertThat(answer(CoordinationServer.class, name)).contains("--id is missing");
               }
             });
+  }
+
+  @Test
+  void aLimitThatWouldChangeWhatTheLogDoesIsRefusedWithTheReason() {
+    assertThat(SESSION_LIMITS)
+        .allSatisfy(
+            name ->
+                assertThat(answer(CoordinationServer.class, name)).contains(name, "is no setting"));
   }
 
   /** Returns why a server does not start with this setting alone. */

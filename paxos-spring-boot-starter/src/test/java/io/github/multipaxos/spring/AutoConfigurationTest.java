@@ -291,7 +291,7 @@ class AutoConfigurationTest {
           paxos.serve.listen=127.0.0.1 | needs a host and a port
           paxos.status.password=${NO}  | paxos.status.password has an unresolved placeholder
           PAXOS_BOOTSTRAP=false        | told to use an existing data directory
-          paxos.sessions.max-ttl=0     | maxTtlMillis must be
+          paxos.sessions.max-ttl=1s    | is no setting
           paxos.status.changes=true    | needs paxos.status.listen
           """)
   void namesABadProperty(String property, String message) {

@@ -41,18 +41,7 @@ public final class CoordinationService {
    */
   public static Endpoint<Request, Reply, Event> start(Consumer<PaxosNode.Builder<?, ?>> node)
       throws IOException {
-    return start(SESSION_LIMITS, node);
-  }
-
-  /**
-   * Starts a member with other limits than {@link #SESSION_LIMITS}. They must be the same on every
-   * member, for the life of the cluster.
-   *
-   * @throws IOException if {@link PaxosNode.Builder#start} throws it
-   */
-  public static Endpoint<Request, Reply, Event> start(
-      SessionLimits limits, Consumer<PaxosNode.Builder<?, ?>> node) throws IOException {
-    return Endpoint.start(SERVICE, new CoordinationMachine(), limits, node);
+    return Endpoint.start(SERVICE, new CoordinationMachine(), SESSION_LIMITS, node);
   }
 
   /** Returns the prefix of the events of the entries whose keys have a prefix. */

@@ -24,7 +24,6 @@ import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.operations.OperationsOptions;
 import io.github.multipaxos.operations.OperationsServer;
 import io.github.multipaxos.session.SessionCommand;
-import io.github.multipaxos.session.SessionLimits;
 import io.github.multipaxos.session.SessionMachine;
 import io.github.multipaxos.session.SessionReply;
 import io.github.multipaxos.spi.DurableLog;
@@ -113,7 +112,6 @@ public final class KvNode implements KvStore, AutoCloseable {
     return start(
         settings.members(),
         settings.start() == Start.WITNESS,
-        KvSessions.LIMITS,
         node -> {
           node.cluster(settings.cluster()).self(settings.id()).members(settings.members());
           node.config(settings.config()).log(log).transport(transport).listener(listener);
@@ -126,14 +124,10 @@ public final class KvNode implements KvStore, AutoCloseable {
         });
   }
 
-  static KvNode start(
-      Members members,
-      boolean isWitness,
-      SessionLimits limits,
-      Consumer<PaxosNode.Builder<?, ?>> options)
+  static KvNode start(Members members, boolean isWitness, Consumer<PaxosNode.Builder<?, ?>> options)
       throws IOException {
     KvStateMachine machine = new KvStateMachine();
-    SessionMachine<KvCommand, Reply> sessions = KvSessions.around(machine, limits);
+    SessionMachine<KvCommand, Reply> sessions = KvSessions.around(machine);
     PaxosNode.Builder<SessionCommand<KvCommand>, SessionReply<Reply>> builder =
         isWitness
             ? PaxosNode.witness()

@@ -1,10 +1,8 @@
 package io.github.multipaxos.examples.kv;
 
 import io.github.multipaxos.examples.kv.resp.ClientOptions;
-import io.github.multipaxos.examples.kv.store.KvSessions;
 import io.github.multipaxos.server.ServerOptions;
 import io.github.multipaxos.server.ServerProcess;
-import io.github.multipaxos.session.SessionLimits;
 import java.io.IOException;
 import java.util.Map;
 import java.util.concurrent.Callable;
@@ -49,7 +47,6 @@ public final class KvServer implements Callable<Integer> {
 
   static ServerProcess.Starter prepare(ServerOptions options) {
     ClientOptions clients = Options.clients(options);
-    SessionLimits limits = KvSessions.LIMITS.with(options.settings());
-    return () -> ServerLifecycle.start(options, limits, clients);
+    return () -> ServerLifecycle.start(options, clients);
   }
 }

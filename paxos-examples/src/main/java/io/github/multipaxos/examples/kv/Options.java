@@ -48,9 +48,7 @@ final class Options {
   static ClientOptions clients(ServerOptions options) {
     Settings settings = options.settings();
     settings.refuse(
-        key ->
-            key.matches(
-                "serve\\.(?!listen|password|max-connections|trusted-network).*|sessions.max-in.*"),
+        key -> key.matches("serve\\.(?!listen|password|max-connections|trusted-network).*"),
         "does not apply to the Redis protocol of kv-server; remove it");
     ClientSecurity security =
         new ClientSecurity(KeyFiles.from(settings, "tls"), options.password().map(Password::new));

@@ -9,7 +9,6 @@ import io.github.multipaxos.operations.OperationsOptions;
 import io.github.multipaxos.operations.OperationsServer;
 import io.github.multipaxos.server.RunningServer;
 import io.github.multipaxos.server.ServerOptions;
-import io.github.multipaxos.session.SessionLimits;
 import io.github.multipaxos.spi.DurableLog;
 import io.github.multipaxos.spi.Transport;
 import java.io.IOException;
@@ -50,14 +49,12 @@ final class ServerLifecycle implements RunningServer {
         it -> KvNode.start(settings, log, transport, it), settings.config(), clients);
   }
 
-  static ServerLifecycle start(ServerOptions options, SessionLimits limits, ClientOptions clients)
-      throws IOException {
+  static ServerLifecycle start(ServerOptions options, ClientOptions clients) throws IOException {
     return new ServerLifecycle(
         listener ->
             KvNode.start(
                 options.members(),
                 options.isWitness(),
-                limits,
                 it ->
                     options
                         .applyTo(it)

@@ -10,7 +10,6 @@ import io.github.multipaxos.log.FileLog;
 import io.github.multipaxos.operations.OperationsOptions;
 import io.github.multipaxos.operations.OperationsServer;
 import io.github.multipaxos.server.ServerOptions;
-import io.github.multipaxos.session.SessionLimits;
 import io.github.multipaxos.transport.netty.Loopback;
 import io.github.multipaxos.transport.netty.NettyOptions;
 import io.github.multipaxos.transport.netty.NettyTransport;
@@ -62,7 +61,6 @@ class EmptiedFirstMemberTest {
         KvNode.start(
             options.members(),
             false,
-            SessionLimits.defaults(),
             it ->
                 options
                     .applyTo(it)

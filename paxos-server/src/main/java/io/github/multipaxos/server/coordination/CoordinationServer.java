@@ -6,7 +6,6 @@ import io.github.multipaxos.coordination.machine.CoordinationService;
 import io.github.multipaxos.server.Flag;
 import io.github.multipaxos.server.ServerOptions;
 import io.github.multipaxos.server.ServerProcess;
-import io.github.multipaxos.session.SessionLimits;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
@@ -101,11 +100,10 @@ public final class CoordinationServer implements Callable<Integer> {
   /** Checks all options before anything touches the data directory. */
   static ServerProcess.Starter prepare(ServerOptions options) throws IOException {
     ClientPort clients = new ClientPort(options);
-    SessionLimits limits = CoordinationService.SESSION_LIMITS.with(options.settings());
     Consumer<PaxosNode.Builder<?, ?>> node =
         it -> options.applyTo(it).log(options.log()).transport(options.newTransport());
     if (!options.isWitness()) {
-      return () -> RunningMember.start(limits, node, clients);
+      return () -> RunningMember.start(node, clients);
     }
     // No refusal, because all nodes of a cluster may share one file of options.
     options.settings().givenKeys().stream()

@@ -12,7 +12,6 @@ import io.github.multipaxos.coordination.proto.Request;
 import io.github.multipaxos.operations.OperationsOptions;
 import io.github.multipaxos.operations.OperationsServer;
 import io.github.multipaxos.server.RunningServer;
-import io.github.multipaxos.session.SessionLimits;
 import java.io.IOException;
 import java.net.URI;
 import java.util.concurrent.CompletableFuture;
@@ -40,12 +39,11 @@ final class RunningMember implements RunningServer {
   }
 
   /** Starts the node, then the server for clients. */
-  static RunningMember start(
-      SessionLimits limits, Consumer<PaxosNode.Builder<?, ?>> node, ClientPort clients)
+  static RunningMember start(Consumer<PaxosNode.Builder<?, ?>> node, ClientPort clients)
       throws IOException {
     CompletableFuture<String> failure = new CompletableFuture<>();
     Endpoint<Request, Reply, Event> endpoint =
-        CoordinationService.start(limits, node.andThen(it -> it.listener(reportTo(failure))));
+        CoordinationService.start(node.andThen(it -> it.listener(reportTo(failure))));
     try {
       ClientServer server = clients.start(endpoint);
       return new RunningMember(

@@ -43,8 +43,7 @@ final class MemberBeans {
     ResolvableType[] types = GenericTypes.argumentsOf(ServiceMachine.class, beans);
     Service<C, R, E> service = required(Service.class, types, beans);
     ServiceMachine<C, R, E> machine = required(ServiceMachine.class, types, beans);
-    SessionLimits sessions = limits.getIfAvailable(SessionLimits::defaults).with(setup.settings());
-    return Endpoint.start(service, machine, sessions, setup);
+    return Endpoint.start(service, machine, limits.getIfAvailable(SessionLimits::defaults), setup);
   }
 
   @Bean
@@ -55,11 +54,6 @@ final class MemberBeans {
     ResolvableType[] types = GenericTypes.argumentsOf(StateMachine.class, beans);
     StateMachine<C, R> machine = required(StateMachine.class, types, beans);
     Codec<C> codec = required(Codec.class, Arrays.copyOf(types, Math.min(1, types.length)), beans);
-    setup
-        .settings()
-        .refuse(
-            key -> key.startsWith("sessions."),
-            "needs a ServiceMachine or coordination; pass the limits to your own SessionMachine");
     PaxosNode.Builder<C, R> builder = PaxosNode.builder(machine, codec);
     setup.accept(builder);
     return builder.start();
@@ -68,8 +62,7 @@ final class MemberBeans {
   @Bean
   @ConditionalOnMissingBean(StateMachine.class)
   Endpoint<Request, Reply, Event> paxosCoordinationEndpoint(NodeSetup setup) throws IOException {
-    return CoordinationService.start(
-        CoordinationService.SESSION_LIMITS.with(setup.settings()), setup);
+    return CoordinationService.start(setup);
   }
 
   @SuppressWarnings({"unchecked", "TypeParameterUnusedInFormals"}) // Spring matches the arguments

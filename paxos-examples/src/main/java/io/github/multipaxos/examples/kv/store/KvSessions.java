@@ -15,13 +15,7 @@ public final class KvSessions {
 
   /** Returns a state machine that adds sessions to the given one. */
   public static SessionMachine<KvCommand, Reply> around(KvStateMachine machine) {
-    return around(machine, LIMITS);
-  }
-
-  /** Returns a state machine that adds sessions with other limits. */
-  public static SessionMachine<KvCommand, Reply> around(
-      KvStateMachine machine, SessionLimits limits) {
-    return new SessionMachine<>(machine, new ReplyCodec(), limits);
+    return new SessionMachine<>(machine, new ReplyCodec(), LIMITS);
   }
 
   /** Returns the codec for the commands of the state machine with sessions. */
