@@ -4,6 +4,7 @@ import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.multipaxos.Codec;
+import io.github.multipaxos.Coded;
 import io.github.multipaxos.client.ClientOptions;
 import io.github.multipaxos.coordination.Coordination;
 import io.github.multipaxos.examples.compatibility.FrozenPrograms;
@@ -93,7 +94,9 @@ class CoordinationUpgradeIT {
 
   @Test
   void aNewClientUnderstandsTheResultsAndFailuresOfAnOldServer() throws Exception {
-    assertThat(failures(newPrograms, oldPrograms)).hasSize(4);
+    assertThat(failures(newPrograms, oldPrograms))
+        .extracting(failure -> ((Coded) failure).code())
+        .containsExactly("INVALID", "DENIED", "TOO_LARGE", "RESULT_LOST");
   }
 
   private List<?> failures(ClassLoader client, ClassLoader server) throws Exception {
