@@ -146,6 +146,11 @@ public abstract class ForwardingTransport implements Transport, Transport.Receiv
   }
 
   @Override
+  public void namedBy(NodeId peer) {
+    receiver().namedBy(peer);
+  }
+
+  @Override
   public Versions supported() {
     return receiver().supported();
   }

@@ -167,6 +167,15 @@ public interface Transport extends AutoCloseable {
     }
 
     /**
+     * Called by the {@link #handshake} when it accepts a voter whose configuration names this
+     * node's data directory as that of a voter too (rule N12). No transport calls this method; a
+     * wrapper forwards it.
+     *
+     * @since 0.1.0
+     */
+    default void namedBy(NodeId peer) {}
+
+    /**
      * Receives a message. The message is always accepted; the return value applies back-pressure.
      *
      * @param from the peer that sent the message, as it identified itself

@@ -56,7 +56,13 @@ class NamedSettingsTest {
 
   /** Names of methods and fields. */
   private static final Set<String> NO_SETTINGS =
-      Set.of("backlogBytes", "clientAddresses", "orTimeout", "storedBytes", "withLockDelay");
+      Set.of(
+          "backlogBytes",
+          "clientAddresses",
+          "orTimeout",
+          "storedBytes",
+          "toBytes",
+          "withLockDelay");
 
   /** Parts of a state machine's code, which the pages describe as such. */
   private static final Set<String> SESSION_LIMITS =

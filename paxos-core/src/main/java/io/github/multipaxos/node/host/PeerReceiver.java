@@ -79,6 +79,11 @@ final class PeerReceiver implements Transport.Receiver {
   }
 
   @Override
+  public void namedBy(NodeId peer) {
+    cluster.onNamedBy(peer);
+  }
+
+  @Override
   public Versions supported() {
     return epochs.supported();
   }

@@ -9,6 +9,7 @@ import io.github.multipaxos.node.identity.Statement.Refused;
 import io.github.multipaxos.spi.Meeting;
 import io.github.multipaxos.spi.PeerMemory;
 import io.github.multipaxos.spi.Transport;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -133,6 +134,12 @@ public final class HandshakeRules {
   /** Takes a peer that has passed the checks. A joining node may adopt the id of its cluster. */
   Identity accept(Claims claims) {
     node.presented(NodeId.of(claims.from()), claims.clusterId());
+    // A peer that is no voter names the nodes that it has merely met, but not itself (rule N9).
+    Map<NodeId, Long> named = claims.directories().incarnations();
+    if (Objects.equals(named.get(NodeId.of(claims.from())), claims.incarnation())
+        && Objects.equals(named.get(self.node()), self.incarnation())) {
+      node.namedBy(NodeId.of(claims.from()));
+    }
     return identityOf(claims);
   }
 

@@ -6,6 +6,7 @@ import io.github.multipaxos.model.LogPosition;
 import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.spi.PeerMemory;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
@@ -26,6 +27,7 @@ public final class KnownCluster {
   private final boolean areIdsExchanged;
   private final boolean beganEmpty;
   private final Map<NodeId, Long> peerIds = new ConcurrentHashMap<>();
+  private final Set<NodeId> namingPeers = ConcurrentHashMap.newKeySet();
   private volatile ClusterConfiguration configuration;
   private volatile long id;
   private volatile boolean isIdPending;
@@ -109,6 +111,15 @@ public final class KnownCluster {
     store(peerId, () -> isIdPending = false);
   }
 
+  /**
+   * Records that the configuration of a peer has both the peer's directory and this node's as
+   * voters. For a first member that has missed the id and every command, nothing else tells the
+   * later members from strangers.
+   */
+  public void onNamedBy(NodeId peer) {
+    namingPeers.add(peer);
+  }
+
   /** Returns whether this node is in that epoch, and so knows who may lead it. */
   public boolean isIn(long epoch) {
     return configuration.epoch() == epoch;
@@ -144,6 +155,7 @@ public final class KnownCluster {
     boolean canJudge = wasMember || (id != 0 ? areIdsExchanged : peerIds.containsKey(peer));
     return !canJudge
         || (wasMember && configuration.isVoter(peer))
+        || (wasMember && id == 0 && namingPeers.contains(peer))
         || (id != 0 && peerIds.getOrDefault(peer, 0L) == id);
   }
 }

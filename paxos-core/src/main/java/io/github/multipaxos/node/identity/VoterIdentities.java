@@ -65,7 +65,8 @@ public final class VoterIdentities {
   public VoterDirectories directories() {
     ClusterConfiguration configuration = current.get();
     SortedMap<NodeId, Long> incarnations = new TreeMap<>();
-    if (firstMembers.isEmpty() && !configuration.isVoter(self.node())) {
+    boolean namesWhomItMet = firstMembers.isEmpty() && !configuration.isVoter(self.node());
+    if (namesWhomItMet) {
       for (int id = 1; id < Math.min(self.node().value(), NAMED_IDS); id++) {
         peers
             .of(NodeId.of(id))
@@ -81,6 +82,9 @@ public final class VoterIdentities {
       if (incarnation != 0) {
         incarnations.put(node, incarnation);
       }
+    }
+    if (namesWhomItMet) {
+      incarnations.remove(self.node()); // a demoted voter must not pass for a voter (rule N12)
     }
     return new VoterDirectories(incarnations);
   }

@@ -18,6 +18,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Three nodes on real files and real sockets, and what happens when a directory is not what it was.
@@ -171,11 +173,20 @@ class LostDirectoryTest {
   }
 
   /** With certificates that name hosts, only that list lets node 3 talk to nodes 4 and 5. */
-  @Test
-  void aMemberThatMissedEveryChangeReturnsWithTheMembersThatWereAdded() throws Exception {
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void aMemberThatMissedEveryChangeReturnsWithTheMembersThatWereAdded(boolean hasSeenACommand)
+      throws Exception {
     sites.forEach(Site::neverUpgrade);
-    startAll();
+    for (Site site : sites) {
+      site.start();
+    }
+    sites.forEach(site -> site.node().whenReady().join());
+    if (hasSeenACommand) { // otherwise it has no history to compare with that of a new member
+      three.write("early");
+    }
     three.close();
+    one.write("together");
     String added =
         "4=127.0.0.1:%d,5=127.0.0.1:%d".formatted(Loopback.freePort(), Loopback.freePort());
     Members all = Members.parse(members + "," + added);
