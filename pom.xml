@@ -1008,6 +1008,8 @@
         <maven.javadoc.skip>${checks.skip}</maven.javadoc.skip>
         <playground.phase>process-classes</playground.phase>
         <tests.full>true</tests.full>
+        <!-- Several clusters of processes share the cores. -->
+        <tests.timeout>5 m</tests.timeout>
         <tests.compiler>${tests.full.compiler}</tests.compiler>
       </properties>
     </profile>

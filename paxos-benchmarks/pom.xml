@@ -18,6 +18,8 @@
     <!-- A tool for contributors; not published. -->
     <maven.install.skip>true</maven.install.skip>
     <maven.deploy.skip>true</maven.deploy.skip>
+    <!-- The tests put clusters under load, beside those of the examples. -->
+    <forkCount>2</forkCount>
     <program.main>io.github.multipaxos.benchmarks.Benchmarks</program.main>
   </properties>
 
