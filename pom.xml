@@ -463,7 +463,8 @@
             <!-- The console keeps one line per class; what tests print is in *-output.txt. -->
             <redirectTestOutputToFile>true</redirectTestOutputToFile>
             <systemPropertyVariables>
-              <multipaxos.loopback.fork>${surefire.forkNumber}</multipaxos.loopback.fork>
+              <!-- Without the sign, Maven replaces the placeholder by nothing. -->
+              <multipaxos.loopback.fork>+${surefire.forkNumber}</multipaxos.loopback.fork>
               <tests.full>${tests.full}</tests.full>
             </systemPropertyVariables>
             <forkedProcessTimeoutInSeconds>${tests.forkSeconds}</forkedProcessTimeoutInSeconds>

@@ -26,7 +26,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Test JVMs that run side by side could be given the same port. To prevent that, give each its
  * number in the system property {@code multipaxos.loopback.fork}; with Maven, that is {@code
- * ${surefire.forkNumber}}. Any 16 consecutive numbers have separate ports.
+ * +${surefire.forkNumber}}, whose sign keeps Maven from replacing it by nothing. Any 16 consecutive
+ * numbers have separate ports.
  *
  * @since 0.1.0
  */

@@ -28,7 +28,7 @@ class LoopbackTest {
   }
 
   @Test
-  @EnabledIfSystemProperty(named = "multipaxos.loopback.fork", matches = ".+")
+  @EnabledIfSystemProperty(named = "multipaxos.loopback.fork", matches = ".*")
   void staysInTheRangeOfItsFork() {
     int size = (32_768 - 10_000) / 16;
     int first = 10_000 + Integer.getInteger("multipaxos.loopback.fork") % 16 * size;
