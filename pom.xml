@@ -815,7 +815,8 @@
 
                 Properties properties = project.getProperties();
                 int jdk = Integer.parseInt(System.getProperty("java.specification.version"));
-                boolean isUnchecked = "true".equals(properties.getProperty("checks.skip"));
+                boolean isUnchecked = "true".equals(
+                    System.getProperty("checks.skip", properties.getProperty("checks.skip")));
                 // Error Prone uses the compiler's internals, and its last line for Java 17 ends at
                 // JDK 25. The compiler ignores an unknown option that starts with -XD.
                 properties.setProperty("linter",
