@@ -33,8 +33,8 @@ public final class OutcomeUnknownException extends PaxosException {
   }
 
   @Override
-  public String code() {
-    return ownCode == null ? reason.name() : ownCode;
+  String reasonName() {
+    return reason.name();
   }
 
   /**

@@ -15,7 +15,7 @@ public abstract sealed class PaxosException extends RuntimeException implements 
   /**
    * Null if the name of the reason is the code, as in instances that earlier releases serialized.
    */
-  final @Nullable String ownCode;
+  private final @Nullable String ownCode;
 
   /**
    * Creates an exception without a stack trace, because thousands of operations may fail at once.
@@ -31,7 +31,11 @@ public abstract sealed class PaxosException extends RuntimeException implements 
    * not know the code.
    */
   @Override
-  public abstract String code();
+  public String code() {
+    return ownCode == null ? reasonName() : ownCode;
+  }
+
+  abstract String reasonName();
 
   static @Nullable String ownCodeOf(@Nullable Throwable failure) {
     if (failure instanceof PaxosException known) {

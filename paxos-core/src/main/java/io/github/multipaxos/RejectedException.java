@@ -50,8 +50,8 @@ public final class RejectedException extends PaxosException {
   }
 
   @Override
-  public String code() {
-    return ownCode == null ? reason.name() : ownCode;
+  String reasonName() {
+    return reason.name();
   }
 
   /**
