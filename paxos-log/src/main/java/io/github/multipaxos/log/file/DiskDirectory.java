@@ -2,7 +2,6 @@ package io.github.multipaxos.log.file;
 
 import static java.nio.file.StandardOpenOption.READ;
 
-import io.github.multipaxos.log.DirectoryLock;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.channels.FileChannel;

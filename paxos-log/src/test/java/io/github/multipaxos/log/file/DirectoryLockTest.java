@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import io.github.multipaxos.log.DirectoryLock;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.InputStream;
