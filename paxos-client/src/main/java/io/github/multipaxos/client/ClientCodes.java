@@ -22,5 +22,8 @@ public final class ClientCodes {
    */
   public static final String UNREADABLE_REPLY = "UNREADABLE_REPLY";
 
+  /** A server {@linkplain RefusedException refuses} a watch beyond its limit. */
+  public static final String TOO_MANY_WATCHES = "TOO_MANY_WATCHES";
+
   private ClientCodes() {}
 }

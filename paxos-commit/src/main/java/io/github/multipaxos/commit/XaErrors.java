@@ -1,5 +1,8 @@
 package io.github.multipaxos.commit;
 
+import io.github.multipaxos.RejectedException;
+import io.github.multipaxos.RejectionReason;
+import io.github.multipaxos.client.RefusedException;
 import java.sql.SQLException;
 import java.util.Optional;
 import java.util.Set;
@@ -7,6 +10,10 @@ import javax.transaction.xa.XAException;
 
 /** Reads the failures of resources. */
 final class XaErrors {
+
+  /** The other codes of a rollback blame the resource, the connection or the time. */
+  private static final Set<Integer> VOTES =
+      Set.of(XAException.XA_RBROLLBACK, XAException.XA_RBINTEGRITY, XAException.XA_RBDEADLOCK);
 
   private XaErrors() {}
 
@@ -32,8 +39,12 @@ final class XaErrors {
    * class of the SQLState counts too.
    */
   static boolean isVoteAgainst(Exception failure) {
-    return (isRolledBack(failure) && codeOf(failure) != XAException.XA_RBCOMMFAIL)
-        || sqlStateOf(failure).matches("(0A|2[2357D]|4[0245]|P0)...");
+    return VOTES.contains(codeOf(failure))
+        || failure.getCause() instanceof RefusedException
+        || (failure.getCause() instanceof RejectedException rejected
+            && rejected.reason() == RejectionReason.TOO_LARGE)
+        // Not: read-only after a failover, the timeouts of a transaction, an unknown completion.
+        || sqlStateOf(failure).matches("(?!25006|25P0[34]|40003)(0A|2[2357D]|4[0245]|P0)...");
   }
 
   /** pgjdbc reports XAER_RMERR for a missing branch that was prepared on the same connection. */

@@ -140,7 +140,14 @@ class XaRulesTest {
   }
 
   @ParameterizedTest
-  @ValueSource(ints = {XAException.XAER_RMFAIL, XAException.XA_RBCOMMFAIL})
+  @ValueSource(
+      ints = {
+        XAException.XAER_RMFAIL,
+        XAException.XA_RBCOMMFAIL,
+        XAException.XA_RBOTHER,
+        XAException.XA_RBTIMEOUT,
+        XAException.XA_RBTRANSIENT
+      })
   void aFailureIsNoVoteAgainst(int code) {
     b.vote = code;
     assertThatThrownBy(this::commit)

@@ -1,6 +1,7 @@
 package io.github.multipaxos.client.member;
 
 import com.google.protobuf.UnsafeByteOperations;
+import io.github.multipaxos.client.ClientCodes;
 import io.github.multipaxos.client.RefusedException;
 import io.github.multipaxos.client.proto.Wire;
 import io.github.multipaxos.client.wire.FramedConnection;
@@ -85,12 +86,13 @@ final class Watches<E> {
 
   private static RefusedException tooMany(String what, int limit) {
     return RefusedException.invalid(
-        "the "
-            + what
-            + " has its limit of "
-            + limit
-            + " watches; cancel some, watch a shorter prefix in place of many, or raise"
-            + " maxWatchesPerConnection and maxWatches");
+            "the "
+                + what
+                + " has its limit of "
+                + limit
+                + " watches; cancel some, watch a shorter prefix in place of many, or raise"
+                + " maxWatchesPerConnection and maxWatches")
+        .withCode(ClientCodes.TOO_MANY_WATCHES);
   }
 
   void demand(Wire.Demand demand) {

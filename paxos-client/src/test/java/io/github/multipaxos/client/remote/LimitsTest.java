@@ -10,6 +10,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
+import io.github.multipaxos.Coded;
 import io.github.multipaxos.OutcomeUnknownException;
 import io.github.multipaxos.RejectedException;
 import io.github.multipaxos.RejectionReason;
@@ -205,7 +206,8 @@ class LimitsTest {
     until(() -> server.watches() == 2);
 
     assertThat(failure(Watcher.of(first, "", 1).end))
-        .hasMessageContaining("connection has its limit of 2 watches");
+        .hasMessageContaining("connection has its limit of 2 watches")
+        .returns("TOO_MANY_WATCHES", it -> ((Coded) it).code());
     assertThat(failure(Watcher.of(second, "p".repeat(2_000_000), 1).end))
         .hasMessageContaining("use at most 1024");
     Watcher.of(second, "", 1);

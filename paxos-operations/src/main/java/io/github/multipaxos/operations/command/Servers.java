@@ -142,6 +142,8 @@ final class Servers {
             .replace("give the client TLS", "add --tls-ca-cert-file");
     if (cause instanceof NotHeldException) {
       return new Failure(ServiceCommand.LOST, message);
+    } else if (cause instanceof Coded coded && coded.code().equals(ClientCodes.TOO_MANY_WATCHES)) {
+      return new Failure(Endpoint.REJECTED, message);
     } else if (cause instanceof RefusedException refused) {
       return refused.isDenied()
           ? new Failure(

@@ -42,7 +42,7 @@ final class HttpAnswers {
     } else if (failure instanceof OutcomeUnknownException unknown) {
       String detail =
           unknown.reason() == UnknownOutcomeReason.RESULT_LOST
-              ? "The request has taken effect, but its result is lost. Do not repeat it."
+              ? "A command of the request was applied, but its result is lost. Do not repeat it unchecked."
               : "The request may or may not have taken effect. Check before you repeat it.";
       return problem(HttpStatus.GATEWAY_TIMEOUT, detail, unknown).build();
     } else if (failure instanceof RefusedException refused) {
