@@ -173,6 +173,7 @@ public record NodeHealth(boolean isLive, boolean isReady, List<String> reasons) 
         + (absent.isEmpty()
             ? ""
             : ". Start " + addresses(absent, status) + ", or restore the connection")
+        + ". If they were replaced, ask a new member for its status"
         + ". If these nodes or their data are permanently lost, see 'paxos recover'";
   }
 

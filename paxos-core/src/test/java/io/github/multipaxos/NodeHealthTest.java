@@ -28,7 +28,8 @@ class NodeHealthTest {
 
   private static final List<NodeId> MEMBERS = List.of(NodeId.of(1), NodeId.of(2), NodeId.of(3));
   private static final String RECOVER =
-      ". If these nodes or their data are permanently lost, see 'paxos recover'";
+      ". If they were replaced, ask a new member for its status"
+          + ". If these nodes or their data are permanently lost, see 'paxos recover'";
 
   @Test
   void findsNothingWrongWithANodeThatFollowsALeader() {

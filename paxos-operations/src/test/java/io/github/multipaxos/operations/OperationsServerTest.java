@@ -74,7 +74,8 @@ class OperationsServerTest {
       assertThat(get(server, "ready").body())
           .isEqualTo(
               "not ready\nno quorum: 2 of 3 unreachable. Start node 2 (memory:2) and node 3"
-                  + " (memory:3), or restore the connection. If these nodes or their data are"
+                  + " (memory:3), or restore the connection. If they were replaced, ask a new member"
+                  + " for its status. If these nodes or their data are"
                   + " permanently lost, see 'paxos recover'\n");
       assertThat(get(server, "live").statusCode()).isEqualTo(200);
       assertThat(get(server, "live").body()).startsWith("live\n");

@@ -20,7 +20,8 @@ class StatusPageIT {
 
   private static final String NO_QUORUM =
       "not ready\nno quorum: 2 of 3 unreachable\\. Start node 2 \\(127\\.0\\.0\\.1:[0-9]+\\) and"
-          + " node 3 \\(127\\.0\\.0\\.1:[0-9]+\\), or restore the connection\\. If these nodes or"
+          + " node 3 \\(127\\.0\\.0\\.1:[0-9]+\\), or restore the connection\\. If they were"
+          + " replaced, ask a new member for its status\\. If these nodes or"
           + " their data are permanently lost, see 'paxos recover'\n";
 
   private final HttpClient client = HttpClient.newHttpClient();

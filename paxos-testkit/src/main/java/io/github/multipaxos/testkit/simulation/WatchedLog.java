@@ -202,6 +202,11 @@ final class WatchedLog implements DurableLog {
   }
 
   @Override
+  public Optional<Epoch> peekFirstEpoch() {
+    return log.peekFirstEpoch();
+  }
+
+  @Override
   public Epoch firstEpoch() {
     return log.firstEpoch();
   }

@@ -239,9 +239,9 @@ public final class WireHandshake {
         + cluster
         + "/"
         + node
-        + ", or check the addresses in the member lists. If it became a member while node "
+        + ", or check the addresses in the member lists. If the members have changed while node "
         + local.node()
-        + " was away, restart node "
+        + " was away, and none that it knows is running, restart node "
         + local.node()
         + " with a member list of only itself and the members that were added";
   }
