@@ -37,11 +37,11 @@ class EmbeddingPageTest {
     }
   }
 
-  /** Returns the first column of the table, for one exception. */
+  /** Returns the column of codes, for one exception. */
   private static String reasons(String exception) throws IOException {
     return Files.readAllLines(PAGE).stream()
-        .filter(line -> line.startsWith("| `" + exception + "`: "))
-        .map(line -> line.split("\\|")[1])
+        .filter(line -> line.startsWith("| `" + exception + "` "))
+        .map(line -> line.split("\\|")[2])
         .collect(Collectors.joining());
   }
 }

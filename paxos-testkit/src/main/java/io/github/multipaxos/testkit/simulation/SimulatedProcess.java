@@ -67,9 +67,7 @@ final class SimulatedProcess<C, R> {
     this.stateMachine = new CheckedStateMachine<>(world, machine.id());
     this.delays = new DelayCheck(machine.id(), world.config());
     this.transfers = new TransferCheck(machine.id(), world.config(), machine.clock());
-    this.node =
-        SteppedNode.start(
-            settings(), this::read, this::observe, machine::appliesInline);
+    this.node = SteppedNode.start(settings(), this::read, this::observe, machine::appliesInline);
     tick();
     watch();
     planApply();
