@@ -52,6 +52,7 @@ class HandshakeTest {
     final Map<NodeId, KnownPeer> notes = new HashMap<>();
     final Queue<Runnable> unsynced = new ArrayDeque<>();
     final List<String> events = new ArrayList<>();
+    final List<NodeId> namedBy = new ArrayList<>();
     SortedSet<NodeId> firstMembers = new TreeSet<>(List.of(ONE, TWO, THREE));
     VoterDirectories directories = VoterDirectories.NONE;
     LogPosition position = LogPosition.NONE;
@@ -116,6 +117,11 @@ class HandshakeTest {
     @Override
     public void presented(NodeId peer, long id) {
       clusterId = clusterId == 0 ? id : clusterId;
+    }
+
+    @Override
+    public void namedBy(NodeId peer) {
+      namedBy.add(peer);
     }
 
     @Override
@@ -302,6 +308,21 @@ class HandshakeTest {
 
     assertThat(caller.problem).endsWith("no?certificate");
     assertThat(one.notes).isEmpty();
+  }
+
+  /** Rule N12. A joining node names the nodes that it has met, whatever their cluster is. */
+  @Test
+  void reportsOnlyAPeerThatNamesBothDirectories() {
+    two.directories = new VoterDirectories(new TreeMap<>(Map.of(ONE, 11L)));
+    meet(one);
+    two.directories = new VoterDirectories(new TreeMap<>(Map.of(TWO, 22L)));
+    meet(one);
+    assertThat(one.namedBy).isEmpty();
+
+    two.directories = new VoterDirectories(new TreeMap<>(Map.of(ONE, 11L, TWO, 22L)));
+    meet(one);
+
+    assertThat(one.namedBy).containsExactly(TWO);
   }
 
   /** Rule N8. */

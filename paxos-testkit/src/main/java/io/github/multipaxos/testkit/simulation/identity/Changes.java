@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Function;
 
 /** Changes the members of the clusters, and sometimes names a node that is meant for the other. */
@@ -48,6 +49,13 @@ final class Changes {
   /** Replaces all voters. */
   void replaceAll(Cluster cluster) {
     request(cluster, startJoiners(cluster, site.random().between(1, 3)), voters(cluster));
+  }
+
+  /** Replaces all voters but one by two new ones. */
+  void replaceAllBut(Cluster cluster, NodeId kept) {
+    Set<NodeId> leaving = new TreeSet<>(voters(cluster));
+    leaving.remove(kept);
+    request(cluster, startJoiners(cluster, 2), leaving);
   }
 
   /** Upgrades the cluster, which gives it an id if it has none. */

@@ -1,5 +1,6 @@
 package io.github.multipaxos.testkit.simulation.identity;
 
+import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.testkit.simulation.RandomSource;
 import io.github.multipaxos.testkit.simulation.Report;
 import io.github.multipaxos.testkit.simulation.SimulationFailure;
@@ -64,6 +65,9 @@ public final class IdentitySearch {
 
   private Outcome run() {
     clusters.forEach(Cluster::found);
+    if (seed % 8 == 5) { // not drawn, so that recorded seeds keep their runs
+      replaceThePeersOfAnAbsentMember(clusters.get(1));
+    }
     requireService();
     for (Cluster cluster : clusters) {
       if (random.chance(0.4)) {
@@ -85,6 +89,18 @@ public final class IdentitySearch {
     clusters.forEach(mishaps::correctRecordedAddresses);
     requireService();
     return new Outcome(report(faultyNanos), site.failure(), List.copyOf(site.story()));
+  }
+
+  /** A first member is cut off before the first command, and so has no history to compare. */
+  private void replaceThePeersOfAnAbsentMember(Cluster cluster) {
+    site.run(10 * Site.SECONDS);
+    NodeId absent = cluster.voters().get(0).id();
+    site.tell("the nodes with id " + absent + " are cut off before the first command");
+    site.isolated().add(absent);
+    site.run(5 * Site.SECONDS);
+    changes.replaceAllBut(cluster, absent);
+    site.run(10 * Site.SECONDS);
+    site.isolated().remove(absent);
   }
 
   /** Starts the clients. Logs of very different lengths have no hash in common (rule L13). */
