@@ -21,8 +21,8 @@ import java.util.concurrent.TimeUnit;
  *
  * <p>Settings are system properties: {@code root}, the checkout; {@code mutants}, the numbers of
  * those to run, with commas between (all); {@code seeds}, how many each may take (2000); {@code
- * seconds}, how long (60); {@code first}, the first seed (1); {@code coordination}, whether to run
- * the mutants of that profile, instead of all others (false).
+ * seconds}, how long (60), unless it must be caught; {@code first}, the first seed (1); {@code
+ * coordination}, whether to run the mutants of that profile, instead of all others (false).
  */
 final class Mutants {
 
@@ -105,7 +105,7 @@ final class Mutants {
   /** In the product as it is, nothing is found. */
   private boolean showControl(Tier tier, String profile) throws IOException, InterruptedException {
     String name = "none, " + (profile.isEmpty() ? tier : profile);
-    Catch came = hunt(name, tier, profile, "-", System.getProperty("java.class.path"));
+    Catch came = hunt(name, tier, profile, "-", seconds, System.getProperty("java.class.path"));
     row(name, came.isCaught ? "FOUND" : "good", came, "");
     return !came.isCaught;
   }
@@ -116,8 +116,10 @@ final class Mutants {
           build.classesOf(mutant)
               + System.getProperty("path.separator")
               + System.getProperty("java.class.path");
+      // Only the seeds limit these, so that the verdict does not depend on the machine's speed.
+      String limit = mutant.mustBeCaught() ? Integer.toString(Integer.MAX_VALUE) : seconds;
       Catch came =
-          hunt(mutant.name(), mutant.tier(), mutant.profile(), mutant.expected(), classPath);
+          hunt(mutant.name(), mutant.tier(), mutant.profile(), mutant.expected(), limit, classPath);
       boolean isGood = came.isCaught || !mutant.mustBeCaught();
       row(
           mutant.name(),
@@ -141,7 +143,8 @@ final class Mutants {
         came.sentence.substring(0, Math.min(90, came.sentence.length())));
   }
 
-  private Catch hunt(String name, Tier tier, String profile, String expected, String classPath)
+  private Catch hunt(
+      String name, Tier tier, String profile, String expected, String limit, String classPath)
       throws IOException, InterruptedException {
     Process hunt =
         new ProcessBuilder(
@@ -154,7 +157,7 @@ final class Mutants {
                 tier.name(),
                 first,
                 seeds,
-                seconds,
+                limit,
                 expected,
                 name,
                 profile)
