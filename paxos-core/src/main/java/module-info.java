@@ -16,6 +16,7 @@ module io.github.multipaxos.core {
       io.github.multipaxos.coordination,
       io.github.multipaxos.log,
       io.github.multipaxos.operations,
+      io.github.multipaxos.spring,
       io.github.multipaxos.testkit,
       io.github.multipaxos.transport.netty;
   exports io.github.multipaxos.message;

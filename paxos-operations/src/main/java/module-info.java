@@ -7,6 +7,7 @@ module io.github.multipaxos.operations {
   requires io.netty.common;
   requires io.netty.handler;
   requires io.netty.transport;
+  requires org.slf4j;
   requires static info.picocli; // the paxos command
   requires static io.github.multipaxos.commit;
   requires static io.github.multipaxos.coordination;

@@ -4,6 +4,7 @@ module io.github.multipaxos.spring {
   requires io.github.multipaxos.log;
   requires io.github.multipaxos.operations;
   requires io.github.multipaxos.transport.netty;
+  requires org.slf4j;
   requires static micrometer.core;
   requires static net.javacrumbs.shedlock.core;
   requires static org.jspecify;

@@ -43,6 +43,8 @@ final class ForeignVariables {
     String variable = hasPrefix ? name : "PAXOS_" + name.replace('.', '_').toUpperCase(Locale.ROOT);
     return variable.equals("PAXOS_ENDPOINT")
         || name.matches("PAXOS_LOCK_(TOKEN|NAME)")
+        || (name.matches("PAXOS_(BOOTSTRAP|SERVERS)")
+            && value.isBlank()) // unset, as Compose passes it on
         || SERVICE_LINK.matcher(variable + "=" + value).matches();
   }
 

@@ -11,6 +11,12 @@ final class Placeholders {
   private static final Pattern ANY =
       Pattern.compile("\\$\\{[^}]*}?|\\$\\([A-Za-z_][\\w.-]*\\)|^\\s*\\$[A-Z]+_[A-Z0-9_]+\\s*$");
 
+  /**
+   * Inside a random password, brackets count only if they close, and {@code $(A_B)} in capitals.
+   */
+  private static final Pattern IN_SECRET =
+      Pattern.compile("^\\s*[\"']?\\$|\\$\\{[^}]*}|\\$\\([A-Z][A-Z0-9_]+\\)");
+
   private Placeholders() {}
 
   /**
@@ -20,7 +26,7 @@ final class Placeholders {
    */
   static Optional<String> refusal(String name, String text, boolean isSecret) {
     Matcher found = ANY.matcher(text);
-    if (!found.find()) {
+    if (!found.find() || (isSecret && !IN_SECRET.matcher(text).find())) {
       return Optional.empty();
     }
     // What follows the name may be a default, and that may be a secret.

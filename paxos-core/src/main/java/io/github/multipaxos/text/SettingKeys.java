@@ -54,6 +54,8 @@ final class SettingKeys {
   private static final Pattern SESSION_LIMIT =
       Pattern.compile("sessions?max.*|max(ttl(millis)?|(result)?bytes|inflightcommands|sessions)");
 
+  private static final Pattern ADDRESS = Pattern.compile("(status|serve)(port|bind|host)");
+
   private final List<String> keys;
 
   SettingKeys(List<String> ofProgram) {
@@ -102,6 +104,10 @@ final class SettingKeys {
 
   /** Returns the key that is most like the name. */
   String nearest(String name) {
+    Matcher address = ADDRESS.matcher(Values.letters(name));
+    if (address.matches()) {
+      return address.group(1) + ".listen";
+    }
     return keys.stream()
         .max(Comparator.comparingDouble(key -> likeness(Values.letters(name), Values.letters(key))))
         .orElseThrow();

@@ -1,5 +1,6 @@
 package io.github.multipaxos.text;
 
+import java.io.File;
 import java.io.IOException;
 import java.io.StringReader;
 import java.nio.file.InvalidPathException;
@@ -13,6 +14,7 @@ import java.util.Properties;
 import java.util.StringJoiner;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
@@ -53,7 +55,11 @@ public final class Settings {
   private final Map<String, Optional<Secret>> secrets = new ConcurrentHashMap<>();
 
   /** A value, and its key as the user has spelt it. */
-  private record Given(String name, String text) {}
+  private record Given(String name, String text, boolean isLiteral) {
+    Given(String name, String text) {
+      this(name, text, false);
+    }
+  }
 
   private Settings(SettingKeys keys, UnaryOperator<String> names) {
     this.keys = keys;
@@ -100,7 +106,8 @@ public final class Settings {
    * id=host:port}, or {@code members.1} with {@code host:port}.
    *
    * @param values a map or {@link Properties}. Values count as their text; a collection counts as a
-   *     list with commas, and the keys of a nested map continue the outer key, as in YAML
+   *     list with commas, and the keys of a nested map continue the outer key, as in YAML. A {@link
+   *     Secret} is not searched for placeholders
    * @param prefix such as {@code paxos}, for {@code paxos.id} or {@code PAXOS_ID}; may be empty
    * @throws IllegalArgumentException if a key is unknown, or has no value, a placeholder or two
    *     values
@@ -200,11 +207,11 @@ public final class Settings {
     }
     Optional<String> key = keys.find(own.group(1));
     if (key.isPresent()) {
-      if ((value instanceof Boolean || value instanceof Double) && isText(key.get())) {
+      if ((value instanceof Boolean || value instanceof Double) && key.get().endsWith("password")) {
         throw new IllegalArgumentException(
             name + " is text, but was read as a number or a switch; put it in quotes");
       }
-      put(key.get(), new Given(name, text));
+      put(key.get(), new Given(name, text, value instanceof Secret));
     } else if (own.start(1) == 0 && text.isEmpty()) { // could be a password on the next line
       throw new IllegalArgumentException(
           "a key is unknown and has no value; write each setting as key=value on one line");
@@ -231,7 +238,7 @@ public final class Settings {
       }
       Optional<String> refusal =
           Placeholders.refusal(given.name(), given.text(), key.endsWith("password"));
-      if (refusal.isPresent()) {
+      if (refusal.isPresent() && !given.isLiteral()) {
         throw new IllegalArgumentException(refusal.get());
       }
     }
@@ -248,7 +255,9 @@ public final class Settings {
 
   private static IllegalArgumentException twoValues(String one, String other) {
     return new IllegalArgumentException(
-        one + " and " + other + " give one setting two values; remove one of them");
+        one
+            + (one.equals(other) ? " is given twice, with" : " and " + other + " give one setting")
+            + " two values; remove one of them");
   }
 
   private List<String> elementsOf(String list) {
@@ -266,7 +275,7 @@ public final class Settings {
       Given element = Objects.requireNonNull(byKey.get(key));
       String text = bare(element.text());
       spelt.add(element.name());
-      boolean isWhole = list.equals("servers") || text.contains("=");
+      boolean isWhole = list.equals("servers") || key.endsWith("[0]") || text.contains("=");
       lines.add(isWhole ? text : key.replaceAll("[^0-9]", "") + "=" + text);
     }
     return new Given(spelt.toString(), lines.toString());
@@ -282,15 +291,21 @@ public final class Settings {
     if (value instanceof Collection<?> list) {
       return list.stream().map(String::valueOf).collect(Collectors.joining(","));
     }
+    if (value instanceof Secret secret) {
+      return secret.revealSource();
+    }
     return value instanceof char[] secret
         ? new String(secret)
         : value == null ? "" : value.toString();
   }
 
   private IllegalArgumentException unknown(String name, String rest) {
+    String slipped = "(?s)([:=\\s]).+"; // a value, which may be a password
     return new IllegalArgumentException(
         "unknown setting %s; the nearest known key is '%s'"
-            .formatted(Values.quoted(name), keys.nearest(rest)));
+            .formatted(
+                Values.quoted(name.replaceFirst(slipped, "$1...")),
+                keys.nearest(rest.replaceFirst(slipped, ""))));
   }
 
   /** Returns the keys that are given, in alphabetical order. */
@@ -323,6 +338,13 @@ public final class Settings {
     }
   }
 
+  /** Like {@link #refuse}, but logs a message for each key, where ignoring it does no harm. */
+  public void warn(Predicate<String> isWithoutEffect, String reason, Consumer<String> log) {
+    givenKeys().stream()
+        .filter(isWithoutEffect)
+        .forEach(it -> log.accept(nameOf(it) + " " + reason));
+  }
+
   /** Returns whether a switch is given and on. */
   public boolean isOn(String key) {
     return get(key, Values::bool).orElse(false);
@@ -349,9 +371,19 @@ public final class Settings {
             });
   }
 
-  /** Returns a setting that names a file or directory; see {@link #get}. */
+  /**
+   * Returns a setting that names a file or directory; see {@link #get}. Quotes and white space
+   * belong to the name if only that file exists, or if it exists and a flag names it.
+   */
   public Optional<Path> path(String key) {
-    return get(key, Settings::toPath);
+    return get(
+        key,
+        bare -> {
+          // Any other reading would hide the data in that directory.
+          Given given = given(key).orElseThrow();
+          boolean isMeant = given.name().startsWith("--") || !new File(bare).exists();
+          return toPath(isMeant && new File(given.text()).exists() ? given.text() : bare);
+        });
   }
 
   /** Does not quote the text, which may be a private key in place of the name of its file. */
@@ -359,7 +391,8 @@ public final class Settings {
     if (text.contains("-----BEGIN")) {
       throw new IllegalArgumentException("expected the name of a file, not its content");
     }
-    if (text.matches("(?s)[A-Za-z]:[^/\\\\].*|.*\\p{Cc}.*")) {
+    boolean isNew = text.isEmpty() || !new File(text).exists();
+    if (isNew && text.matches("(?s)[A-Za-z]:[^/\\\\].*|.*\\p{Cc}.*")) {
       throw new IllegalArgumentException(
           "the path has lost a backslash; in a properties file, write / or \\\\");
     }
@@ -369,7 +402,7 @@ public final class Settings {
           "expected a path such as /volume, not a URL; if a directory of this very name holds data,"
               + " move it, or begin the path with ./");
     }
-    if (text.matches("(?s)|~.*|\\$[A-Z].*|%\\w+%.*|.* #.*")) {
+    if (isNew && text.matches("(?s)|~.*|\\$[A-Z].*|%\\w+%.*|.* #.*")) {
       throw new IllegalArgumentException(
           "write the path in full, without ~, variables or a comment after it");
     }
@@ -406,8 +439,12 @@ public final class Settings {
     String name = nameOf(text.isPresent() ? key : fileKey);
     try {
       Optional<Secret> secret =
-          Secret.from(
-              file.orElse(null), name, text.map(it -> Map.of(name, it.text())).orElse(Map.of()));
+          text.filter(Given::isLiteral).isPresent()
+              ? text.map(it -> Secret.of(it.text()))
+              : Secret.from(
+                  file.orElse(null),
+                  name,
+                  text.map(it -> Map.of(name, it.text())).orElse(Map.of()));
       if (!key.contains("key-store") && secret.filter(it -> it.reveal().isBlank()).isPresent()) {
         throw new IllegalArgumentException(
             name + ": the password is empty; give one, which in a file is the first line");

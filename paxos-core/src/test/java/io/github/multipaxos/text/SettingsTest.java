@@ -120,9 +120,10 @@ class SettingsTest {
           p.electon-timeout=1s         | 'p.electon-timeout'; the nearest known key is 'election-timeout'
           P_LOG_SEGMENT_BYTES=1m       | the nearest known key is 'segment-bytes'
           p.lease=1s                   | the nearest known key is 'lease-duration'
+          p.status.port=8081           | the nearest known key is 'status.listen'
           p.id=                        | p.id has no value
           p.id=1;P_ID=2                | p.id and P_ID give one setting two values
-          p.id=1;p.id=2                | two values
+          p.id=1;p.id=2                | p.id is given twice
           p.members=1=a:7001,;2=b:7001 | member 2 is on a line of its own
           p.members.1=a:1;p.members.1=b:1 | two values
           p.members[0]=1=a:1;p.members=2=b:1 | p.members and p.members[0] give one setting two values
@@ -223,6 +224,47 @@ class SettingsTest {
           .isThrownBy(() -> Settings.of(Map.of("PAXOS_" + name, "1"), "paxos"))
           .withMessageContaining("unknown setting");
     }
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"d ", "d\r", "d\u00A0e", "d #1"})
+  void aPathNamesTheDirectoryThatHasItsVeryName(String name) throws IOException {
+    Path directory = Files.createDirectory(scratch.resolve(name));
+    Settings flag = Settings.of(Map.of()).with("--data", "data", directory.toString());
+
+    assertThat(Settings.of(Map.of("data", directory)).path("data")).contains(directory);
+    Path clean = Files.createDirectory(scratch.resolve("d"));
+    assertThat(flag.path("data")).contains(directory);
+    assertThat(Settings.of(Map.of("data", clean + " ")).path("data")).contains(clean);
+  }
+
+  @Test
+  void takesAPasswordThatOnlyResemblesAPlaceholder() {
+    for (String text : List.of("x$(ab)9", "a8${kq0z")) {
+      assertThat(Settings.of(Map.of("password", text)).secret("password").map(Secret::reveal))
+          .contains(text);
+    }
+  }
+
+  @Test
+  void hidesAValueThatHasSlippedIntoItsKey() {
+    assertThatIllegalArgumentException()
+        .isThrownBy(() -> Settings.of(Map.of("status.password:hunter2", "=")))
+        .withMessageContaining("status.password")
+        .withMessageNotContaining("hunter2");
+  }
+
+  @Test
+  void passesOverWhatIsHarmless() {
+    Map<String, ?> values =
+        Map.of("PAXOS_BOOTSTRAP", "", "PAXOS_SERVERS", "", "paxos.cluster", 1.5);
+
+    assertThat(Settings.of(values, "paxos").givenKeys()).containsExactly("cluster");
+  }
+
+  @Test
+  void inventsNoIdForAListOfAddresses() {
+    assertThat(Settings.of(Map.of("members[0]", "a:1")).get("members", it -> it)).contains("a:1");
   }
 
   @Test

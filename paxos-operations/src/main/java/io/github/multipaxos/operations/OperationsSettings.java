@@ -1,5 +1,6 @@
 package io.github.multipaxos.operations;
 
+import io.github.multipaxos.logging.AsyncLogger;
 import io.github.multipaxos.text.Secret;
 import io.github.multipaxos.text.Settings;
 import io.github.multipaxos.text.Values;
@@ -39,9 +40,12 @@ public final class OperationsSettings {
       Settings settings, Optional<Supplier<SSLContext>> ofMembers) {
     Optional<InetSocketAddress> listen = settings.get("status.listen", OperationsSettings::address);
     if (listen.isEmpty()) {
-      settings.refuse(
+      settings.warn(
           key -> key.matches("status\\.(changes|tls)") && settings.isOn(key),
-          "needs " + settings.nameOf("status.listen") + ", which opens the status page");
+          "has no effect without "
+              + settings.nameOf("status.listen")
+              + ", which opens the status page",
+          AsyncLogger.of(OperationsSettings.class)::warn);
       return Optional.empty();
     }
     Optional<Supplier<SSLContext>> tls =

@@ -148,14 +148,14 @@ public record Flag(
   }
 
   /**
-   * Joins the words up to the next flag or setting, so that {@code 64 MiB} or a list needs no
-   * quotes.
+   * Joins the words up to the next flag, option file or setting, so that {@code 64 MiB} or a list
+   * needs no quotes.
    */
   static boolean joinWords(
       Stack<String> words, CommandSpec command, ArgSpec option, Map<String, Object> info) {
     while (words.size() > 1
         && !words.peek().startsWith("-")
-        && !words.get(words.size() - 2).matches("(?s)-.*|[A-Za-z][\\w.-]*=.*")) {
+        && !words.get(words.size() - 2).matches("(?s)[-@].*|[A-Za-z][\\w.-]*=.*")) {
       words.push(words.pop() + " " + words.pop());
     }
     return false;

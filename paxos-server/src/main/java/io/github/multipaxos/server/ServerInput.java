@@ -4,11 +4,15 @@ import io.github.multipaxos.text.Settings;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Stack;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import picocli.CommandLine.Model.ArgSpec;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
+import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.ParseResult;
 
 /** Turns the command line and the environment of a server into {@link Settings}. */
@@ -23,6 +27,11 @@ final class ServerInput {
   /** With these, the command {@code paxos} gets its credentials, or leave to use plain text. */
   private static final String OF_COMMAND =
       "PAXOS_(TLS_(CERT_FILE|KEY_FILE|CA_CERT_FILE|KEY_STORE)|TRUSTED_NETWORK|PASSWORD)";
+
+  /** Start scripts have these for any port, and obeying them could move or open one. */
+  private static final String OF_SCRIPTS = "PAXOS_(STATUS_)?(PORT|BIND)";
+
+  private static final Logger LOG = LoggerFactory.getLogger(ServerInput.class);
 
   private final List<Flag> flags;
   private final String prefix;
@@ -45,7 +54,7 @@ final class ServerInput {
             .type(List.class)
             .auxiliaryTypes(String.class)
             .paramLabel("KEY=VALUE")
-            .preprocessor(Flag::joinWords)
+            .preprocessor(this::checkAssignment)
             .description(
                 "Any setting of docs/use/configuration.md, such as election-timeout=2s or"
                     + " serve.max-connections=500. Default: its environment variable, such as"
@@ -81,43 +90,106 @@ final class ServerInput {
       }
     }
     for (String assignment : parsed.matchedOptionValue(SET, List.<String>of())) {
-      line = with(line, assignment);
+      String key = keyOf(assignment);
+      String ofPort = key.replaceFirst("(?i)^password", "serve.password");
+      line = line.with(SET + " " + key, ofPort, assignment.split("=", 2)[1]);
     }
     line.refuse(it -> it.matches("servers|client\\..*"), "is for clients, not for a server");
     return withVariables(line, variables).or(defaults);
   }
 
-  private static Settings with(Settings line, String assignment) {
-    String[] parts = assignment.split("=", 2);
-    if (parts.length < 2) {
-      throw new IllegalArgumentException(SET + " takes KEY=VALUE, such as election-timeout=2s");
-    }
-    String key = parts[0].strip().replaceFirst("(?i)^paxos[._]", "");
+  /** Refuses during the parsing, because picocli would quote a password that is left over. */
+  private boolean checkAssignment(
+      Stack<String> words, CommandSpec command, ArgSpec option, Map<String, Object> info) {
+    Flag.joinWords(words, command, option, info);
+    String text = words.isEmpty() ? "" : words.peek().strip();
+    String key = keyOf(text);
+    String refusal;
     if (key.matches("(?i).*password")) {
-      throw new IllegalArgumentException(
+      refusal =
           "a command line shows a password to every user of the machine; set %s-file, or the variable %s"
-              .formatted(key, variable(key)));
+              .formatted(
+                  key, key.equalsIgnoreCase("password") ? prefix + "_PASSWORD" : variable(key));
+    } else if (!text.matches("(?s)[\\w.\\[\\]-]+\\s*=.*")) {
+      refusal = SET + " takes KEY=VALUE, such as election-timeout=2s";
+    } else if (text.matches("(?s).*,\\s*[A-Za-z][\\w.-]*=.*")) {
+      refusal = "give each setting its own " + SET;
+    } else {
+      return false;
     }
-    return line.with(SET + " " + key, key, parts[1]);
+    throw new ParameterException(command.commandLine(), refusal);
+  }
+
+  private static String keyOf(String assignment) {
+    return assignment.strip().replaceAll("(?is)^paxos[._]|[^\\w.\\[\\]-].*", "");
+  }
+
+  /** Takes the password of clients from the first of its sources. */
+  private Settings withPassword(Settings line, Map<String, String> variables) {
+    if (line.has("serve.password-file")) {
+      variables
+          .keySet()
+          .removeIf(it -> it.matches("(PAXOS(_SERVE)?|" + prefix + ")_PASSWORD(_FILE)?"));
+    }
+    Settings settings = line;
+    String first = null;
+    for (String start : List.of(prefix, "PAXOS_SERVE", "PAXOS")) {
+      for (String key : List.of("password", "password-file")) {
+        String name = variable(key).replace("PAXOS", start);
+        // For a server with variables of its own, this one is the command's.
+        String value =
+            name.matches(OF_COMMAND) && line.has("id") && !prefix.equals("PAXOS")
+                ? null
+                : variables.remove(name);
+        if (value != null && first == null) {
+          first = name;
+          settings = line.with(name, "serve." + key, value);
+        } else if (value != null) {
+          LOG.warn("{} is ignored, because {} gives the password", name, first);
+        }
+      }
+    }
+    if (first == null && variables.containsKey("PAXOS_PASSWORD")) {
+      LOG.warn(
+          "clients need no password: this server reads {}_PASSWORD, not PAXOS_PASSWORD", prefix);
+    }
+    return settings;
+  }
+
+  /** Returns whether a variable is rather one of the script that has written the command line. */
+  private boolean isPassedOver(String name, String value) {
+    if (name.matches(OF_COMMAND)) {
+      // What a shell has set for the command must not open the ports of a server.
+      LOG.info("{} is left to the command paxos, because the command line has the id", name);
+      return true;
+    }
+    if (name.matches("PAXOS_(?!TLS_).*(PAS+W|SECRET).*|.*KEY_STORE_PASSWORD")) {
+      return false; // to lose one of these would open a port
+    }
+    try {
+      if (none.with(Map.of(name, value), "paxos").givenKeys().isEmpty()
+          || !name.matches(OF_SCRIPTS)) {
+        return false;
+      }
+      LOG.warn("{} is ignored, because the command line has the id; give it as a flag", name);
+    } catch (IllegalArgumentException e) {
+      if (String.valueOf(e.getMessage()).contains("unresolved placeholder")) {
+        throw e;
+      }
+      LOG.warn("a variable is ignored: {}", e.getMessage());
+    }
+    return true;
   }
 
   private Settings withVariables(Settings line, Map<String, String> variables) {
-    Settings settings = line;
-    for (String key : List.of("bootstrap", "password")) {
-      String name = prefix + "_" + key.toUpperCase(Locale.ROOT);
-      String value = variables.remove(name);
-      settings = value == null ? settings : settings.or(none.with(name, key, value));
+    Settings settings = withPassword(line, variables);
+    String bootstrap = variables.remove(prefix + "_BOOTSTRAP");
+    if (bootstrap != null) {
+      settings = settings.or(none.with(prefix + "_BOOTSTRAP", "bootstrap", bootstrap));
     }
     variables.keySet().removeIf(name -> !name.startsWith("PAXOS_") || name.matches(OF_CLIENTS));
     if (line.has("id")) {
-      // What a shell has set for the command must not open the ports of a server.
-      for (String name : List.copyOf(variables.keySet())) {
-        if (name.matches(OF_COMMAND)) {
-          variables.remove(name);
-          LoggerFactory.getLogger(ServerInput.class)
-              .info("{} is left to the command paxos, because the command line has the id", name);
-        }
-      }
+      variables.entrySet().removeIf(it -> isPassedOver(it.getKey(), it.getValue()));
     }
     // The command reads these two as well, so they apply only where they protect something.
     String ofPage = variables.remove(variable("status.password"));

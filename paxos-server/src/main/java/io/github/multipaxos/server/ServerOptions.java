@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import org.slf4j.LoggerFactory;
 
 /** The settings of a server, and what every server makes of them. */
 public final class ServerOptions {
@@ -71,14 +72,21 @@ public final class ServerOptions {
                                 settings.nameOf("id"), id, settings.nameOf("members"), members)));
     log = FileLog.from(withSegmentBytes());
     transport = NettyOptions.defaults().with(settings);
+    long largest = Math.max(1 << 20, Math.max(config.maxCommandBytes(), 4L * config.batchBytes()));
+    if (transport.maxFrameBytes() <= largest && transport.maxFrameBytes() < 9 << 20) {
+      throw new IllegalArgumentException(
+          settings.nameOf("max-frame-bytes")
+              + " must exceed 1MiB, max-command-bytes and four times batch-bytes; 9MiB is enough");
+    }
     status = OperationsSettings.from(settings);
   }
 
   private static Settings withStatusAddress(Settings settings) {
     if (!settings.has("status-port") && !settings.has("status.listen")) {
-      settings.refuse(
+      settings.warn(
           key -> key.matches("status-bind|status\\.password.*"),
-          "needs --status-port, which opens the status page");
+          "has no effect without --status-port, which opens the status page",
+          LoggerFactory.getLogger(ServerOptions.class)::warn);
       return settings;
     }
     InetSocketAddress address = address(settings, "status.listen", "status-", "127.0.0.1", 0);
@@ -184,7 +192,7 @@ public final class ServerOptions {
 
   /** Returns the password of clients. */
   public Optional<Secret> password() {
-    return settings.secret("serve.password").or(() -> settings.secret("password"));
+    return settings.secret("serve.password");
   }
 
   /** Returns whether clients on other machines may connect without TLS and a password. */

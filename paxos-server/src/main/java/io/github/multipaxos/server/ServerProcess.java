@@ -20,6 +20,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
 import picocli.CommandLine;
 import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.UnmatchedArgumentException;
 
 /**
  * Runs one node as a process: reads its command line, starts it with its status page, reports
@@ -67,7 +68,7 @@ public final class ServerProcess {
     input = new ServerInput(commandLine.getCommandSpec(), flags, prefix);
     commandLine
         .setParameterExceptionHandler(
-            (e, args) -> printError(Secret.removeFrom(String.valueOf(e.getMessage())), BAD_OPTIONS))
+            (e, args) -> printError(Secret.removeFrom(message(e)) + advice(e), BAD_OPTIONS))
         .setExecutionExceptionHandler((e, line, parsed) -> printError(message(e), CANNOT_START))
         .getCommandSpec()
         .preprocessor(
@@ -75,6 +76,15 @@ public final class ServerProcess {
               expandOptionFiles(stack);
               return false;
             });
+  }
+
+  private static String advice(ParameterException e) {
+    if (!(e instanceof UnmatchedArgumentException unmatched)) {
+      return "";
+    }
+    return unmatched.getUnmatched().stream().anyMatch(word -> word.startsWith("@"))
+        ? "; the option file does not exist or cannot be read"
+        : "; see --help. A setting without a flag takes --set KEY=VALUE";
   }
 
   /** Replaces the option files among the arguments, which picocli keeps in reverse order. */

@@ -288,6 +288,7 @@ class AutoConfigurationTest {
           paxos.heartbeat=often        | paxos.heartbeat: expected
           paxos.client.ttl=1ms         | paxos.client.ttl: ttl must be
           paxos.ssl-bundle=absent      | there is no SSL bundle 'absent'
+          paxos.maxWatches=9 | paxos.maxWatches is for the port of remote clients
           paxos.serve.listen=127.0.0.1 | needs a host and a port
           paxos.status.password=${NO}  | paxos.status.password has an unresolved placeholder
           PAXOS_BOOTSTRAP=false        | told to use an existing data directory
@@ -306,10 +307,10 @@ class AutoConfigurationTest {
   }
 
   @Test
-  void refusesASettingOfAPartThatABeanReplaces() {
+  void startsWithASettingOfAPartThatABeanReplaces() {
     member()
         .withBean(DurableLog.class, () -> FileLog.in(data))
-        .run(it -> assertThat(it).getFailure().hasMessageContaining("segment-bytes has no effect"));
+        .run(it -> assertThat(it).hasSingleBean(PaxosNode.class));
   }
 
   @Test

@@ -9,6 +9,7 @@ import io.github.multipaxos.client.logic.LinkedClient;
 import io.github.multipaxos.client.proto.Wire;
 import io.github.multipaxos.client.wire.Address;
 import io.github.multipaxos.client.wire.Protocol;
+import io.github.multipaxos.logging.AsyncLogger;
 import io.github.multipaxos.text.Secret;
 import io.github.multipaxos.text.Settings;
 import io.github.multipaxos.text.Values;
@@ -96,7 +97,14 @@ public final class RemoteClient {
       var unused = settings.get("servers", this::seeds);
       options = options.with(settings);
       isTrusted = settings.get("trusted-network", Values::bool).orElse(isTrusted);
-      ClientContexts.from(settings).ifPresent(this::tls);
+      ClientContexts.from(settings).ifPresent(this::tls); // also checks the certificate's usage
+      if (settings.has("tls.cert-file") || settings.has("tls.key-store")) {
+        tls(KeyFiles.from(settings, "tls").orElseThrow());
+      }
+      settings.warn(
+          "tls.reload"::equals,
+          "has no effect on a client, which looks for new files when it connects",
+          AsyncLogger.of(RemoteClient.class)::warn);
       Optional<Secret> secret =
           settings.secret("client.password").or(() -> settings.secret("password"));
       if (secret.isEmpty()) {

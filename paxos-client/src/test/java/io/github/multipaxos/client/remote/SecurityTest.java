@@ -17,14 +17,17 @@ import io.github.multipaxos.client.member.Authorizer;
 import io.github.multipaxos.client.member.ClientServer;
 import io.github.multipaxos.client.proto.Wire;
 import io.github.multipaxos.text.Secret;
+import io.github.multipaxos.text.Settings;
 import io.github.multipaxos.transport.netty.tls.ClientContexts;
 import io.github.multipaxos.transport.netty.tls.PemFiles;
+import io.github.multipaxos.transport.netty.tls.RotatingContext;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -74,6 +77,23 @@ class SecurityTest {
       }
       return prefix.equals("count");
     }
+  }
+
+  @Test
+  void followsTheKeyFilesThatSettingsName() throws Exception {
+    PemFiles files = new Authority(directory, "clients").client("alice");
+    Settings settings =
+        Settings.of(
+            Map.of(
+                "tls.cert-file",
+                files.certificateChain(),
+                "tls.key-file",
+                files.privateKey(),
+                "tls.ca-cert-file",
+                files.authorities()));
+
+    // The renewal itself waits for a real clock; RotatingCredentialsTest covers it.
+    assertThat(Site.to(1).settings(settings)).extracting("tls").isInstanceOf(RotatingContext.class);
   }
 
   @Test

@@ -18,7 +18,7 @@ public final class FoundingOptions {
       ", but this node was told to use an existing data directory. Check the path, and that the"
           + " volume is mounted. If the directory is lost, leave the node stopped and replace it by"
           + " a new member. Only for the first start of a new cluster or a new member, leave out"
-          + " existing() or --existing, and set PAXOS_BOOTSTRAP (for kv-server KV_BOOTSTRAP) to true";
+          + " existing(), --existing and the setting existing (PAXOS_EXISTING), and set PAXOS_BOOTSTRAP (for kv-server KV_BOOTSTRAP) to true";
 
   private FoundingOptions() {}
 

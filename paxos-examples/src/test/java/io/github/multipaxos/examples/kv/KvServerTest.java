@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.multipaxos.log.FileLogOptions;
 import io.github.multipaxos.server.ServerOptions;
+import io.github.multipaxos.text.Secret;
 import io.github.multipaxos.transport.netty.Loopback;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -84,6 +85,7 @@ class KvServerTest {
             + " --tls-ca-cert-file",
         "--set | maxWatches=9        | does not apply to the Redis protocol",
         "--data | file:/volume       | --data: expected a path such as /volume, not a URL",
+        "--set | password=word       | or the variable KV_PASSWORD",
         "--nonsense   | 1            | Unknown option"
       })
   void rejectsAnInvalidOptionWithOneLine(String option, String value, String message)
@@ -93,6 +95,26 @@ class KvServerTest {
     assertThat(exitCode).isEqualTo(2);
     assertThat(err.toString().lines()).singleElement().asString().contains(message);
     assertThat(out.toString()).isEmpty();
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "--set=password-file=, PAXOS_SERVE_PASSWORD, file",
+    "--password-file=,     KV_PASSWORD,          file",
+    "--data=,              KV_PASSWORD_FILE,     file",
+    "--data=,              KV_PASSWORD,          variable"
+  })
+  void takesThePasswordOfTheFirstSource(String flag, String variable, String password)
+      throws IOException {
+    Path file = Files.writeString(scratch.resolve("password"), "file");
+    String value = variable.endsWith("FILE") ? file.toString() : "variable";
+    CommandLine line = KvServer.commandLine();
+    line.parseArgs("--id=1", "--members=1=a:1", flag + file);
+
+    ServerOptions options =
+        line.<KvServer>getCommand().options(Map.of(variable, value, "PAXOS_DATA", "d"));
+
+    assertThat(options.password().map(Secret::reveal)).contains(password);
   }
 
   @Test

@@ -106,13 +106,12 @@ public final class CoordinationServer implements Callable<Integer> {
       return () -> RunningMember.start(node, clients);
     }
     // No refusal, because all nodes of a cluster may share one file of options.
-    options.settings().givenKeys().stream()
-        .filter(key -> key.matches("port|bind|serve\\..*"))
-        .map(options.settings()::nameOf)
-        .forEach(
-            name ->
-                LoggerFactory.getLogger(CoordinationServer.class)
-                    .warn("{} has no effect, because a witness serves no clients", name));
+    options
+        .settings()
+        .warn(
+            key -> key.matches("port|bind|serve\\..*"),
+            "has no effect, because a witness serves no clients",
+            LoggerFactory.getLogger(CoordinationServer.class)::warn);
     return () -> RunningMember.witness(node);
   }
 }

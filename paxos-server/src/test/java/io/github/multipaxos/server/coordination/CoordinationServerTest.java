@@ -290,7 +290,14 @@ class CoordinationServerTest {
         "--set=client.ttl=5s     | is for clients",
         "--set=password=secret-word | set password-file, or the variable PAXOS_PASSWORD",
         "--set=serve.listen=127.0.0.1:1 --port=2 | give one address",
-        "--status-changes        | --status-changes needs --status-port",
+        "--set status.password secret-word== | set status.password-file",
+        "--set status.password = secret-word== | set status.password-file",
+        "--set status.pasword:secret-word== | takes KEY=VALUE",
+        "--set status.pasword secret-word== | takes KEY=VALUE",
+        "--set tick=20ms,heartbeat=1s | its own --set",
+        "--set tick=20ms @absent | '@absent'; the option file does not exist",
+        "--election-timeout 2s   | --set KEY=VALUE",
+        "--set max-command-bytes=8m --set max-frame-bytes=2m | --set max-frame-bytes must exceed",
         "--bind=$(POD_IP)        | --bind has the unresolved placeholder '$(POD_IP)'",
         "--password-file=~/word  | write the path in full",
         "--password=secret-word  | the rest is not shown"
@@ -373,6 +380,34 @@ class CoordinationServerTest {
           .withMessageStartingWith(variable)
           .withMessageNotContaining("secret");
     }
+  }
+
+  @Test
+  void aWholeCommandLineStartsBesideTheVariablesOfItsScript() throws IOException {
+    Map<String, String> variables =
+        Map.of(
+            "PAXOS_SERVER_OPTS",
+            "-Xmx1g",
+            "PAXOS_TLS_DIR",
+            "/x",
+            "PAXOS_JOIN",
+            "",
+            "PAXOS_PORT",
+            "7001",
+            "PAXOS_STATUS_PORT",
+            "8081");
+
+    ServerOptions options = read(variables, words("--status-changes --status-bind=0.0.0.0"));
+
+    assertThat(options.settings().givenKeys()).doesNotContain("join", "port", "status.listen");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"PAXOS_SERVE_PASSWORD,''", "PAXOS_SERVE_PASWORD,word", "PAXOS_EXISTING,${UNSET}"})
+  void aWholeCommandLineDoesNotExcuseALostProtection(String variable, String value) {
+    assertThatIllegalArgumentException()
+        .isThrownBy(() -> read(Map.of(variable, value), words("")).password())
+        .withMessageContaining(variable);
   }
 
   @Test

@@ -3,6 +3,7 @@ package io.github.multipaxos.spring.boot;
 import io.github.multipaxos.PaxosConfig;
 import io.github.multipaxos.PaxosNode;
 import io.github.multipaxos.log.FileLog;
+import io.github.multipaxos.logging.AsyncLogger;
 import io.github.multipaxos.spi.DurableLog;
 import io.github.multipaxos.spi.Transport;
 import io.github.multipaxos.spring.NodeCustomizer;
@@ -35,8 +36,8 @@ final class NodeSetup implements Consumer<PaxosNode.Builder<?, ?>> {
           "paxos.id is missing; set paxos.id, paxos.members and paxos.data for a member, or"
               + " paxos.servers for a remote client");
     }
-    refuseBeside(DurableLog.class, "segment-bytes|block-bytes|durability|unwritten-bytes");
-    refuseBeside(
+    warnBeside(DurableLog.class, "segment-bytes|block-bytes|durability|unwritten-bytes");
+    warnBeside(
         Transport.class,
         "max-frame-bytes|outbound-bytes|(connect|handshake|silence)-timeout|m..-reconnect|keep-alive"
             + "|spin|listen"
@@ -48,13 +49,14 @@ final class NodeSetup implements Consumer<PaxosNode.Builder<?, ?>> {
     beans.getBeanProvider(NodeCustomizer.class).orderedStream().forEach(it -> it.customize(node));
   }
 
-  private void refuseBeside(Class<?> part, String keys) {
+  private void warnBeside(Class<?> part, String keys) {
     if (beans.getBeanProvider(part).getIfAvailable() != null) {
       properties
           .settings()
-          .refuse(
+          .warn(
               key -> key.matches(keys),
-              "has no effect on your own " + part.getSimpleName() + " bean; set it there");
+              "has no effect unless your own " + part.getSimpleName() + " bean reads it",
+              AsyncLogger.of(NodeSetup.class)::warn);
     }
   }
 

@@ -22,7 +22,7 @@ abstract class OnProperties extends SpringBootCondition {
   public ConditionOutcome getMatchOutcome(ConditionContext context, AnnotatedTypeMetadata unused) {
     boolean matches =
         context.getEnvironment() instanceof ConfigurableEnvironment environment
-            && test.test(PaxosProperties.of(environment));
+            && test.test(PaxosProperties.of(environment, warning -> {}));
     return new ConditionOutcome(matches, "needs " + description);
   }
 

@@ -4,6 +4,7 @@ import io.github.multipaxos.LeaderTask;
 import io.github.multipaxos.PaxosNode;
 import io.github.multipaxos.client.PaxosClient;
 import io.github.multipaxos.coordination.Coordination;
+import io.github.multipaxos.logging.AsyncLogger;
 import java.util.Optional;
 import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.beans.factory.ObjectProvider;
@@ -37,7 +38,7 @@ public final class PaxosBeans {
 
   @Bean
   PaxosProperties paxosProperties(ConfigurableEnvironment environment) {
-    return PaxosProperties.of(environment);
+    return PaxosProperties.of(environment, AsyncLogger.of(PaxosProperties.class)::warn);
   }
 
   @Bean

@@ -3,6 +3,7 @@ package io.github.multipaxos.spring.boot;
 import io.github.multipaxos.text.Settings;
 import io.github.multipaxos.text.Values;
 import java.util.List;
+import java.util.function.Consumer;
 import org.springframework.core.env.ConfigurableEnvironment;
 
 /** The properties {@code paxos.*}: the {@link Settings} of a node, and the keys of the starter. */
@@ -13,9 +14,6 @@ final class PaxosProperties {
       List.of("enabled", "readiness", "ssl-bundle", "client.ssl-bundle", "serve.ssl-bundle");
 
   private static final Settings NONE = Settings.forProgram(OWN_KEYS, key -> "paxos." + key);
-
-  /** An image or a shell sets these for every program, so alone they ask for nothing. */
-  private static final List<String> INHERITED = List.of("bootstrap", "password");
 
   private static final String OF_CLIENTS =
       "enabled|readiness|bootstrap|servers|trusted-network|password.*|client\\..*|tls\\.(?!reload).*";
@@ -34,10 +32,7 @@ final class PaxosProperties {
           key -> key.matches("client\\.(user|password.*|ssl-bundle)"),
           "needs paxos.servers; the port of a member has paxos.serve.*");
       settings.refuse(
-          key ->
-              key.startsWith("password")
-                  && !settings.has("serve")
-                  && !settings.nameOf(key).equals("PAXOS_PASSWORD"),
+          key -> key.startsWith("password") && !settings.has("serve"),
           "protects nothing without paxos.serve.listen or paxos.servers; remove it");
     }
   }
@@ -47,17 +42,18 @@ final class PaxosProperties {
    *
    * @throws IllegalArgumentException if a key is unknown, or keys contradict each other
    */
-  static PaxosProperties of(ConfigurableEnvironment environment) {
+  static PaxosProperties of(ConfigurableEnvironment environment, Consumer<String> warnings) {
     boolean isAllowed =
-        NONE.with(PropertyScan.of(environment, "enabled"::equals), "paxos")
+        NONE.with(PropertyScan.of(environment, "enabled"::equals, warnings), "paxos")
             .get("enabled", Values::bool)
             .orElse(true);
     return new PaxosProperties(
-        isAllowed ? NONE.with(PropertyScan.of(environment, key -> true), "paxos") : NONE);
+        isAllowed ? NONE.with(PropertyScan.of(environment, key -> true, warnings), "paxos") : NONE);
   }
 
   boolean isEnabled() {
-    return !INHERITED.containsAll(settings.givenKeys());
+    // An image sets bootstrap for every program, so alone it asks for nothing.
+    return settings.givenKeys().stream().anyMatch(key -> !key.equals("bootstrap"));
   }
 
   boolean isRemote() {

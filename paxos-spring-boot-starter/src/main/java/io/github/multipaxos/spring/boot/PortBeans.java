@@ -53,6 +53,11 @@ final class PortBeans {
 
   private static void configure(ClientServer.Builder<?> server, Settings settings, Bundles bundles)
       throws IOException {
+    if (!settings.has("serve.listen")) {
+      settings.refuse(
+          key -> key.startsWith("serve."),
+          "is for the port of remote clients; remove it, or open that port with paxos.serve.listen");
+    }
     InetSocketAddress listen =
         settings
             .get("serve.listen", Values::address)

@@ -1,5 +1,6 @@
 package io.github.multipaxos.spring.boot;
 
+import io.github.multipaxos.text.Secret;
 import io.github.multipaxos.text.Settings;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -7,6 +8,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -29,18 +31,24 @@ final class PropertyScan {
   private static final Pattern OWN = Pattern.compile("(?i)paxos[._].+");
   private static final Pattern LIST = Pattern.compile("(members|servers|serveaddresses)([0-9]*)");
 
+  private static final PropertyPlaceholderHelper STRICT =
+      new PropertyPlaceholderHelper("${", "}", ":", '\\', false);
+
   /** Leaves what it cannot resolve, which {@link Settings} refuses without showing a secret. */
-  private static final PropertyPlaceholderHelper PLACEHOLDERS =
+  private static final PropertyPlaceholderHelper LENIENT =
       new PropertyPlaceholderHelper("${", "}", ":", '\\', true);
 
   private final ConfigurableEnvironment environment;
   private final Predicate<String> isWanted;
-  private final Map<String, String> found = new LinkedHashMap<>();
+  private final Consumer<String> warnings;
+  private final Map<String, Object> found = new LinkedHashMap<>();
 
   /** The keys that a source of higher precedence has set. */
   private final Set<String> taken = new HashSet<>();
 
-  private PropertyScan(ConfigurableEnvironment environment, Predicate<String> isWanted) {
+  private PropertyScan(
+      ConfigurableEnvironment environment, Predicate<String> isWanted, Consumer<String> warnings) {
+    this.warnings = warnings;
     this.environment = environment;
     this.isWanted = isWanted;
   }
@@ -50,8 +58,9 @@ final class PropertyScan {
    *
    * @param isWanted tests the letters of a key, in lower case
    */
-  static Map<String, String> of(ConfigurableEnvironment environment, Predicate<String> isWanted) {
-    PropertyScan scan = new PropertyScan(environment, isWanted);
+  static Map<String, Object> of(
+      ConfigurableEnvironment environment, Predicate<String> isWanted, Consumer<String> warnings) {
+    PropertyScan scan = new PropertyScan(environment, isWanted, warnings);
     environment.getPropertySources().forEach(scan::add);
     return scan.found;
   }
@@ -62,12 +71,30 @@ final class PropertyScan {
     } else if (!ConfigurationPropertySources.isAttachedConfigurationPropertySource(source)) {
       Set<String> keys = new HashSet<>();
       for (String name : namesIn(source)) {
-        if (OWN.matcher(name).matches() && isWanted.test(keyOf(name))) {
+        if (OWN.matcher(name).matches()
+            && isWanted.test(keyOf(name))
+            && !isPassedOver(name, source)) {
           keys.add(add(name, source));
         }
       }
       taken.addAll(keys);
     }
+  }
+
+  /** Returns whether a variable is merely inherited, and so must not hide a property either. */
+  private boolean isPassedOver(String name, PropertySource<?> source) {
+    if (name.equals("PAXOS_PASSWORD")) {
+      warnings.accept(
+          name
+              + " is left to the command paxos; an application takes PAXOS_SERVE_PASSWORD or PAXOS_CLIENT_PASSWORD");
+      return true;
+    }
+    if (name.matches("PAXOS_(BOOTSTRAP|SERVERS)")
+        && String.valueOf(source.getProperty(name)).isBlank()) {
+      warnings.accept(name + " is ignored, because it is empty");
+      return true;
+    }
+    return false;
   }
 
   /** Asks a source that cannot list its names for each key. */
@@ -96,19 +123,24 @@ final class PropertyScan {
     if (taken.contains(whole) || taken.contains(key)) {
       return key;
     }
-    String value = resolved(name, source);
+    Object value = resolved(name, source);
     found.putIfAbsent(name, value);
     // As elsewhere in Spring, a list is replaced as a whole, and a map entry by entry.
-    return whole.equals("members") && !value.contains("=") ? key : whole;
+    return whole.equals("members") && !value.toString().contains("=") ? key : whole;
   }
 
-  private String resolved(String name, PropertySource<?> source) {
-    YamlScalars scalars = new YamlScalars(environment, name, Settings.isText(name));
+  private Object resolved(String name, PropertySource<?> source) {
+    YamlScalars scalars = new YamlScalars(environment, name, Settings.isText(name), warnings);
     String text = scalars.text(name, source.getProperty(name));
     try {
-      return PLACEHOLDERS.replacePlaceholders(text, scalars::lookUp);
+      if (keyOf(name).endsWith("password")) {
+        // What strict resolution leaves of a placeholder was escaped.
+        String password = STRICT.replacePlaceholders(text, scalars::lookUp);
+        return password.matches("(?s).*\\$\\{.*}.*") ? Secret.of(password) : password;
+      }
+      return LENIENT.replacePlaceholders(text, scalars::lookUp);
     } catch (PlaceholderResolutionException e) {
-      return text; // a circle of references; Spring's message would show the value
+      return text; // unresolved, or a circle of references; Spring's message would show the value
     }
   }
 }

@@ -10,6 +10,7 @@ import io.github.multipaxos.text.Settings;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -24,6 +25,8 @@ import org.springframework.core.io.ByteArrayResource;
 class PaxosPropertiesTest {
 
   private static final String LIST = "paxos:\n  members:\n    - 1=a:1\n    - 2=b:1\n    - 3=c:1";
+
+  private final List<String> warnings = new ArrayList<>();
 
   @Test
   void aVariableOverridesAnotherSpelling() throws IOException {
@@ -83,9 +86,7 @@ class PaxosPropertiesTest {
           paxos.password: secret        | paxos.password protects nothing
           paxos.data: ~                 | paxos.data has no value
           paxos.serve.password: 0123    | put it in quotes
-          paxos.cluster: no             | put it in quotes
-          paxos.id: 010                 | put it in quotes
-          {a: 1.10, paxos.cluster: "${a}"} | put a in quotes
+          {a: 1.10, paxos.serve.password: "${a}"} | put a in quotes
           paxos.enabled: perhaps        | paxos.enabled: expected true or false
           paxos: {servers: x, id: 1}    | paxos.id is for a member
           paxos.client.password: secret | paxos.client.password needs paxos.servers
@@ -104,6 +105,35 @@ class PaxosPropertiesTest {
         .containsExactly("2024", "true", "1000");
   }
 
+  @ParameterizedTest
+  @CsvSource({"cluster,2024.10,2024.1", "cluster,no,false", "data,010,8", "id,010,8"})
+  void keepsAValueThatYamlChangesAndWarns(String key, String written, String value)
+      throws IOException {
+    Settings settings = read("paxos." + key + ": " + written, Map.of()).settings();
+
+    assertThat(settings.get(key, it -> it)).contains(value);
+    assertThat(warnings).singleElement().asString().contains("paxos." + key, "'" + value + "'");
+  }
+
+  @Test
+  void passesOverThePasswordOfTheCommandAndAnEmptyBootstrap() throws IOException {
+    Settings settings =
+        read(
+                "paxos: {serve.listen: 'a:1', bootstrap: false}",
+                Map.of("PAXOS_PASSWORD", "other", "PAXOS_BOOTSTRAP", ""))
+            .settings();
+
+    assertThat(settings.givenKeys()).containsExactly("bootstrap", "serve.listen");
+    assertThat(warnings).hasSize(2);
+  }
+
+  @Test
+  void takesAnEscapedPlaceholderInAPassword() throws IOException {
+    Settings settings = read("paxos.serve.password: 'a\\${b}c'", Map.of()).settings();
+
+    assertThat(settings.secret("serve.password").orElseThrow().reveal()).isEqualTo("a${b}c");
+  }
+
   @Test
   void theMetadataForIdesHasEveryKey() throws IOException {
     Path file = Path.of("src/main/resources/META-INF/spring-configuration-metadata.json");
@@ -116,14 +146,12 @@ class PaxosPropertiesTest {
                 .toList());
   }
 
-  private static List<String> members(String yaml, Map<String, Object> variables)
-      throws IOException {
+  private List<String> members(String yaml, Map<String, Object> variables) throws IOException {
     Members members = read(yaml, variables).settings().get("members", Members::parse).orElseThrow();
     return members.all().stream().map(Member::address).toList();
   }
 
-  private static PaxosProperties read(String yaml, Map<String, Object> variables)
-      throws IOException {
+  private PaxosProperties read(String yaml, Map<String, Object> variables) throws IOException {
     StandardEnvironment environment = new StandardEnvironment();
     String name = StandardEnvironment.SYSTEM_ENVIRONMENT_PROPERTY_SOURCE_NAME;
     environment
@@ -132,6 +160,6 @@ class PaxosPropertiesTest {
     new YamlPropertySourceLoader()
         .load("yaml", new ByteArrayResource(yaml.getBytes(StandardCharsets.UTF_8)))
         .forEach(environment.getPropertySources()::addLast);
-    return PaxosProperties.of(environment);
+    return PaxosProperties.of(environment, warnings::add);
   }
 }
