@@ -6,6 +6,8 @@ import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelInitializer;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoopGroup;
+import io.netty.channel.group.ChannelGroup;
+import io.netty.channel.group.DefaultChannelGroup;
 import io.netty.channel.socket.nio.NioServerSocketChannel;
 import io.netty.util.concurrent.FastThreadLocalThread;
 import java.io.IOException;
@@ -35,6 +37,7 @@ final class HttpListener implements AutoCloseable {
   private static final long CLOSE_SECONDS = 5;
 
   private final EventLoopGroup loop = newLoop();
+  private final ChannelGroup channels = new DefaultChannelGroup(loop.next(), true);
   private final Channel socket;
   private volatile Consumer<Exchange> handler = Exchange::abort;
 
@@ -65,6 +68,7 @@ final class HttpListener implements AutoCloseable {
                 new ChannelInitializer<>() {
                   @Override
                   protected void initChannel(Channel channel) {
+                    channels.add(channel);
                     tls.ifPresent(it -> channel.pipeline().addLast(new TlsStart(it, threads)));
                     new HttpConnection(channel, idle, slow, threads, handler).install();
                   }
@@ -72,6 +76,7 @@ final class HttpListener implements AutoCloseable {
             .bind(address)
             .awaitUninterruptibly();
     socket = bound.channel();
+    channels.add(socket);
     if (!bound.isSuccess()) {
       close();
       throw new IOException(bound.cause().getMessage(), bound.cause());
@@ -98,6 +103,10 @@ final class HttpListener implements AutoCloseable {
   /** Stops listening and closes all connections. */
   @Override
   public void close() {
+    // A loop of Netty 4.2 that is told to end while it runs a task leaves its channels open.
+    if (!loop.isShuttingDown()) {
+      channels.close().awaitUninterruptibly(CLOSE_SECONDS, TimeUnit.SECONDS);
+    }
     loop.shutdownGracefully(0, CLOSE_SECONDS, TimeUnit.SECONDS)
         .awaitUninterruptibly(CLOSE_SECONDS, TimeUnit.SECONDS);
   }
