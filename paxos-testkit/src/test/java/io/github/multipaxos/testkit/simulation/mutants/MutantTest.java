@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -26,11 +27,16 @@ class MutantTest {
   @MethodSource("mutants")
   void changesLinesThatAreThere(Mutant mutant) throws IOException {
     List<String> source = null;
+    List<String> hunk = new ArrayList<>();
     for (String line : Files.readAllLines(mutant.patch())) {
       if (line.startsWith("--- a/")) {
         source = Files.readAllLines(ROOT.resolve(line.substring("--- a/".length())));
-      } else if (source != null && (line.startsWith("-") || line.startsWith(" "))) {
-        assertThat(source).as(mutant.name()).contains(line.substring(1));
+      } else if (line.startsWith("@@")) {
+        hunk.clear();
+      } else if (source != null
+          && (line.isEmpty() || line.startsWith("-") || line.startsWith(" "))) {
+        hunk.add(line.isEmpty() ? "" : line.substring(1));
+        assertThat(source).as(mutant.name()).containsSequence(hunk);
       }
     }
     assertThat(source).isNotNull();
