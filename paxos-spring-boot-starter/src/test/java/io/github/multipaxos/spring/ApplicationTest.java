@@ -206,7 +206,7 @@ class ApplicationTest {
       assertThat(response.headers().firstValue("Retry-After")).isEmpty();
     }
     assertThat(get(path + "against").body()).contains("\"code\":\"VOTED_AGAINST\"");
-    assertThat(get(path + "applied").body()).contains("has taken effect");
+    assertThat(get(path + "applied").body()).contains("was applied");
     assertThat(get(path + "invalid").body()).contains("no such seat");
   }
 
