@@ -239,7 +239,11 @@ public final class Settings {
       Optional<String> refusal =
           Placeholders.refusal(given.name(), given.text(), key.endsWith("password"));
       if (refusal.isPresent() && !given.isLiteral()) {
-        throw new IllegalArgumentException(refusal.get());
+        throw new IllegalArgumentException(
+            refusal.get()
+                + (key.equals("data")
+                    ? ". If a directory of this very name holds data, move it first"
+                    : ""));
       }
     }
     Given other = byKey.put(key, given);
@@ -364,7 +368,8 @@ public final class Settings {
               try {
                 return parser.apply(bare(given.text()));
               } catch (IllegalArgumentException e) {
-                throw key.endsWith("password")
+                // A line that is indented too far continues the value before it.
+                throw key.endsWith("password") || given.text().matches("(?is).*password[:=\\s].*")
                     ? new IllegalArgumentException(given.name() + " is not valid")
                     : new IllegalArgumentException(given.name() + ": " + e.getMessage(), e);
               }

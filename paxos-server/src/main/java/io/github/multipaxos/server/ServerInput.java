@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Stack;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import picocli.CommandLine.Model.ArgSpec;
@@ -30,6 +31,10 @@ final class ServerInput {
 
   /** Start scripts have these for any port, and obeying them could move or open one. */
   private static final String OF_SCRIPTS = "PAXOS_(STATUS_)?(PORT|BIND)";
+
+  /** What may be typed without quotes: numbers with their units, or a list of addresses. */
+  private static final String SEVERAL_WORDS =
+      "[^=]*=\\s*(([0-9.]++\\s*+[A-Za-z]*+\\s*+)++|(\\S+:[0-9]++[,\\s]*+)++)";
 
   private static final Logger LOG = LoggerFactory.getLogger(ServerInput.class);
 
@@ -101,19 +106,27 @@ final class ServerInput {
   /** Refuses during the parsing, because picocli would quote a password that is left over. */
   private boolean checkAssignment(
       Stack<String> words, CommandSpec command, ArgSpec option, Map<String, Object> info) {
+    int firstWord = words.isEmpty() ? 0 : words.peek().length();
     Flag.joinWords(words, command, option, info);
     String text = words.isEmpty() ? "" : words.peek().strip();
+    boolean isJoined = !words.isEmpty() && words.peek().length() > firstWord;
     String key = keyOf(text);
     String refusal;
     if (key.matches("(?i).*password")) {
+      boolean isOfClients = !key.matches("(?i)status.*|.*store.*");
       refusal =
           "a command line shows a password to every user of the machine; set %s-file, or the variable %s"
               .formatted(
-                  key, key.equalsIgnoreCase("password") ? prefix + "_PASSWORD" : variable(key));
+                  isOfClients ? "password" : key,
+                  isOfClients ? prefix + "_PASSWORD" : variable(key));
     } else if (!text.matches("(?s)[\\w.\\[\\]-]+\\s*=.*")) {
       refusal = SET + " takes KEY=VALUE, such as election-timeout=2s";
-    } else if (text.matches("(?s).*,\\s*[A-Za-z][\\w.-]*=.*")) {
+    } else if (text.matches("(?s).*[,\\s][A-Za-z][\\w.-]*=.*")) {
       refusal = "give each setting its own " + SET;
+    } else if (isJoined && (Settings.isText(key) || !text.matches(SEVERAL_WORDS))) {
+      refusal =
+          "%s %s is followed by a word that is no flag; put a value with spaces in quotes"
+              .formatted(SET, key);
     } else {
       return false;
     }
@@ -149,10 +162,6 @@ final class ServerInput {
         }
       }
     }
-    if (first == null && variables.containsKey("PAXOS_PASSWORD")) {
-      LOG.warn(
-          "clients need no password: this server reads {}_PASSWORD, not PAXOS_PASSWORD", prefix);
-    }
     return settings;
   }
 
@@ -182,6 +191,10 @@ final class ServerInput {
   }
 
   private Settings withVariables(Settings line, Map<String, String> variables) {
+    List<String> likePassword =
+        variables.keySet().stream()
+            .filter(it -> it.matches("(PAXOS|" + prefix + ")_(?!STATUS_|.*STORE_).*PAS+[WO].*"))
+            .toList();
     Settings settings = withPassword(line, variables);
     String bootstrap = variables.remove(prefix + "_BOOTSTRAP");
     if (bootstrap != null) {
@@ -192,8 +205,8 @@ final class ServerInput {
       variables.entrySet().removeIf(it -> isPassedOver(it.getKey(), it.getValue()));
     }
     // The command reads these two as well, so they apply only where they protect something.
-    String ofPage = variables.remove(variable("status.password"));
-    String ofStore = variables.remove(variable("tls.key-store-password"));
+    String ofPage = takePassword(variable("status.password"), variables);
+    String ofStore = takePassword(variable("tls.key-store-password"), variables);
     settings = settings.or(none.with(variables, "paxos"));
     if (ofPage != null && (settings.has("status.listen") || settings.has("status-port"))) {
       settings = settings.or(none.with(Map.of(variable("status.password"), ofPage), "paxos"));
@@ -202,6 +215,22 @@ final class ServerInput {
       settings =
           settings.or(none.with(Map.of(variable("tls.key-store-password"), ofStore), "paxos"));
     }
+    if (!likePassword.isEmpty()
+        && settings.givenKeys().stream().noneMatch(it -> it.matches("(serve\\.)?password.*"))) {
+      LOG.warn(
+          "clients need no password: this server reads {}_PASSWORD, not {}",
+          prefix,
+          String.join(" or ", likePassword));
+    }
     return settings;
+  }
+
+  /** Removes the variable of a password, which comes before the variable of its file. */
+  private static @Nullable String takePassword(String name, Map<String, String> variables) {
+    String password = variables.remove(name);
+    if (password != null && !password.isEmpty() && variables.remove(name + "_FILE") != null) {
+      LOG.warn("{}_FILE is ignored, because {} gives the password", name, name);
+    }
+    return password;
   }
 }

@@ -192,7 +192,7 @@ public final class ServerOptions {
 
   /** Returns the password of clients. */
   public Optional<Secret> password() {
-    return settings.secret("serve.password");
+    return settings.secret("serve.password").or(() -> settings.secret("password"));
   }
 
   /** Returns whether clients on other machines may connect without TLS and a password. */

@@ -1,6 +1,7 @@
 package io.github.multipaxos.examples.kv;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.github.multipaxos.log.FileLogOptions;
 import io.github.multipaxos.server.ServerOptions;
@@ -102,6 +103,7 @@ class KvServerTest {
     "--set=password-file=, PAXOS_SERVE_PASSWORD, file",
     "--password-file=,     KV_PASSWORD,          file",
     "--data=,              KV_PASSWORD_FILE,     file",
+    "--data=,              PAXOS_PASSWORDFILE,   file",
     "--data=,              KV_PASSWORD,          variable"
   })
   void takesThePasswordOfTheFirstSource(String flag, String variable, String password)
@@ -115,6 +117,55 @@ class KvServerTest {
         line.<KvServer>getCommand().options(Map.of(variable, value, "PAXOS_DATA", "d"));
 
     assertThat(options.password().map(Secret::reveal)).contains(password);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "data=d;prod.opts                           | is followed by a word",
+        "data=d existing=true                       | its own --set",
+        "election-timeout=2s;status.password;secret | is followed by a word",
+        "election-timeout=2s status.password=secret | its own --set",
+        "client.password=secret                     | the variable KV_PASSWORD"
+      })
+  void takesNoStrayWordIntoASetting(String words, String message) {
+    String[] arguments = ("--set;" + words).split(";", 0);
+
+    assertThatThrownBy(() -> KvServer.commandLine().parseArgs(arguments))
+        .hasMessageContaining(message)
+        .hasMessageNotContaining("secret");
+  }
+
+  @Test
+  void takesUnitsAndListsWithoutQuotes() throws IOException {
+    CommandLine line = KvServer.commandLine();
+    line.parseArgs(
+        "--id=1 --data=d --set members=1=a:1, 2=b:1 3=c:1 --set election-timeout=1.5 s --trusted-network"
+            .split(" ", 0));
+
+    ServerOptions options = line.<KvServer>getCommand().options(Map.of());
+
+    assertThat(options.members().ids()).hasSize(3);
+    assertThat(options.config().electionTimeout()).hasMillis(1500);
+  }
+
+  @Test
+  void prefersTheVariableOfTheStatusPasswordToThatOfItsFile() throws IOException {
+    CommandLine line = KvServer.commandLine();
+    line.parseArgs("--id=1", "--members=1=a:1", "--data=d", "--status-port=0");
+    Path file = Files.writeString(scratch.resolve("password"), "file");
+    Map<String, String> both =
+        Map.of(
+            "PAXOS_STATUS_PASSWORD",
+            "of the variable",
+            "PAXOS_STATUS_PASSWORD_FILE",
+            file.toString());
+
+    ServerOptions options = line.<KvServer>getCommand().options(both);
+
+    assertThat(options.settings().secret("status.password").map(Secret::reveal))
+        .contains("of the variable");
   }
 
   @Test
