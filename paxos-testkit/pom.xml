@@ -258,6 +258,7 @@
         <groups>spec</groups>
         <excludedGroups />
         <tests.timeout>10 m</tests.timeout>
+        <tests.forkSeconds>3600</tests.forkSeconds>
       </properties>
       <dependencies>
         <!-- The tests run it in a process of its own and compare its checksum first. -->
