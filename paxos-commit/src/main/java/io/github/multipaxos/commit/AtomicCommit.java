@@ -90,6 +90,10 @@ public final class AtomicCommit implements AutoCloseable {
     return coordinator.begin(timeout);
   }
 
+  Coordinator coordinator() {
+    return coordinator;
+  }
+
   /**
    * Stops resolving, and closes the connections. Transactions that are not decided yet can no
    * longer commit. It waits a few seconds at most for a cluster or a database that does not answer.
@@ -142,7 +146,7 @@ public final class AtomicCommit implements AutoCloseable {
       return add(name, () -> new PlainResource(name, supplier));
     }
 
-    private Builder add(String name, Supplier<Resource> resource) {
+    Builder add(String name, Supplier<Resource> resource) {
       if (!BranchId.isResourceName(Objects.requireNonNull(name, "name"))) {
         throw new IllegalArgumentException(
             "the name of a resource must have 1 to 40 ASCII letters, digits, dots, dashes or"

@@ -7,6 +7,7 @@ import io.github.multipaxos.coordination.Coordination;
 import io.github.multipaxos.coordination.NotHeldException;
 import io.github.multipaxos.coordination.Permit;
 import java.time.Duration;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -53,6 +54,10 @@ final class Coordinator {
 
   Verdicts verdicts() {
     return verdicts;
+  }
+
+  Collection<Resource> resources() {
+    return resources.values();
   }
 
   Resource resource(String name) {

@@ -103,7 +103,12 @@ public final class Transaction implements AutoCloseable {
   }
 
   private Branch branch(String name) throws SQLException, XAException {
-    Resource resource = coordinator.resource(name);
+    return branch(coordinator.resource(name));
+  }
+
+  /** Returns the branch of a resource's name, and starts it on that resource the first time. */
+  Branch branch(Resource resource) throws SQLException, XAException {
+    String name = resource.name();
     checkNotEnded();
     try {
       if (Threads.hasPassed(deadlineNanos)) {
