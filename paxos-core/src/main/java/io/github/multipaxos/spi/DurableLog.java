@@ -114,7 +114,8 @@ public interface DurableLog extends AutoCloseable {
    * for the disk for a short time. If no other write is in progress and the disk has been fast
    * recently, the log may make the records durable and run all due callbacks on the calling thread
    * before it returns. This saves two thread switches. If the disk becomes slow, the log must go
-   * back to writing on its own thread.
+   * back to writing on its own thread. The node calls it only in a cluster with one voter, because
+   * a write that hangs would stop its heartbeats.
    */
   default void appendNow(List<LogRecord> records, Runnable whenDurable) {
     append(records, whenDurable);
@@ -192,6 +193,17 @@ public interface DurableLog extends AutoCloseable {
    *     failed compaction loses no record that is still needed
    */
   void compact(long throughSlot) throws IOException;
+
+  /**
+   * Compacts as {@link #compact(long)} does, and tells a log that reuses freed space how much of it
+   * to keep. The node calls this method.
+   *
+   * @param expectedBytes by about how many bytes the log will grow before the next compaction; 0 if
+   *     that is not known
+   */
+  default void compact(long throughSlot, long expectedBytes) throws IOException {
+    compact(throughSlot);
+  }
 
   /** Returns the store of the snapshots that belong to this log. Called after {@link #open}. */
   SnapshotStore snapshots();

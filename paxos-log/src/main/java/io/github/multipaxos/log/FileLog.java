@@ -159,9 +159,14 @@ public final class FileLog implements DurableLog {
 
   @Override
   public void compact(long throughSlot) throws IOException {
+    compact(throughSlot, 0);
+  }
+
+  @Override
+  public void compact(long throughSlot, long expectedBytes) throws IOException {
     OpenLog log = opened();
     if (!closed) {
-      log.compact(throughSlot);
+      log.compact(throughSlot, expectedBytes);
     }
   }
 

@@ -66,6 +66,7 @@ final class SnapshotStart {
   /** Cancels a flush that has not begun, because the application is about to close the store. */
   void close() {
     isClosed = true;
+    schedule.hurry();
   }
 
   void proceed() {

@@ -44,6 +44,7 @@ import io.github.multipaxos.protocol.step.ProtocolConfig;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -136,11 +137,13 @@ public final class Group<C, R> {
     ReadablePrefix readable = new ReadablePrefix(recovered.chosenThrough());
     HistoryCheck history = new HistoryCheck(settings.self(), state::prefixes, host.failStop());
     sources = new StateSources(links.cluster(), history);
+    SplittableRandom random = new SplittableRandom(protocol.seed());
     schedule =
         new SnapshotSchedule(
             config.snapshotBytes(),
             host.log()::storedBytes,
             snapshots::expectedBytes,
+            () -> state.configuration().membership().all().size() > 1 ? random.nextDouble() : 0,
             state.slot());
     observers = new SlotObservers(settings.attachments(), state, host.ticks());
     try {
@@ -177,6 +180,7 @@ public final class Group<C, R> {
             history,
             readable,
             snapshots,
+            schedule,
             applier,
             inlineApply);
     terms = new LeaderTerms(applier::appliedThrough);

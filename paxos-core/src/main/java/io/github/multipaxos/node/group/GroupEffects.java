@@ -15,6 +15,7 @@ import io.github.multipaxos.node.storage.Compaction;
 import io.github.multipaxos.node.storage.DurablePosition;
 import io.github.multipaxos.node.storage.ReadBacks;
 import io.github.multipaxos.node.storage.ReadablePrefix;
+import io.github.multipaxos.node.storage.SnapshotSchedule;
 import io.github.multipaxos.node.storage.Snapshots;
 import io.github.multipaxos.protocol.EffectHandler;
 import io.github.multipaxos.protocol.LogWrite;
@@ -57,6 +58,7 @@ final class GroupEffects implements EffectHandler {
       HistoryCheck history,
       ReadablePrefix readable,
       Snapshots snapshots,
+      SnapshotSchedule schedule,
       Applier<?, ?> applier,
       InlineApply inlineApply) {
     this.core = core;
@@ -73,7 +75,11 @@ final class GroupEffects implements EffectHandler {
     this.applier = applier;
     this.inlineApply = inlineApply;
     this.compaction =
-        new Compaction(log, host.failStop(), host.scheduler().background(Scheduler.Lane.SNAPSHOTS));
+        new Compaction(
+            log,
+            schedule::expectedGrowth,
+            host.failStop(),
+            host.scheduler().background(Scheduler.Lane.SNAPSHOTS));
     this.readBacks =
         new ReadBacks(
             log,
@@ -104,12 +110,18 @@ final class GroupEffects implements EffectHandler {
     inbox.put(vow);
   }
 
+  /**
+   * Leaves the write to the log's thread, so that heartbeats and their answers go on while it
+   * hangs. Only a sole voter, whom nobody could replace, saves the two changes of thread, unless
+   * the next step would wait for a large write.
+   */
   @Override
   public void append(LogWrite write) {
-    if (!inbox.isEmpty() && inlineApply.isLarge(bytesOf(write))) {
-      log.append(write.records(), stopwatch.timed(write)); // the next step need not wait for it
-    } else {
+    boolean isAlone = core.configuration().membership().voters().size() == 1;
+    if (isAlone && (inbox.isEmpty() || !inlineApply.isLarge(bytesOf(write)))) {
       log.appendNow(write.records(), stopwatch.timed(write));
+    } else {
+      log.append(write.records(), stopwatch.timed(write));
     }
   }
 

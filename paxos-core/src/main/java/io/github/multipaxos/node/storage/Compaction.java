@@ -7,6 +7,7 @@ import io.github.multipaxos.spi.ShortageException;
 import java.io.IOException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 
 /** Compacts the log in the background by deleting entries that a snapshot covers (rule L8). */
@@ -15,11 +16,14 @@ public final class Compaction {
   private static final Logger LOG = AsyncLogger.of("io.github.multipaxos.node");
 
   private final DurableLog log;
+  private final LongSupplier expectedGrowth;
   private final FailStop failStop;
   private final Executor reader;
 
-  public Compaction(DurableLog log, FailStop failStop, Executor reader) {
+  public Compaction(
+      DurableLog log, LongSupplier expectedGrowth, FailStop failStop, Executor reader) {
     this.log = log;
+    this.expectedGrowth = expectedGrowth;
     this.failStop = failStop;
     this.reader = reader;
   }
@@ -34,7 +38,7 @@ public final class Compaction {
 
   private void compactNow(long throughSlot) {
     try {
-      log.compact(throughSlot);
+      log.compact(throughSlot, expectedGrowth.getAsLong());
     } catch (ShortageException e) {
       LOG.warn(
           "cannot delete old log files, the next compaction retries through_slot={} cause={}",

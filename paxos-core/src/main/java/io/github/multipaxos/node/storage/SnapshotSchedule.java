@@ -8,6 +8,7 @@ import io.github.multipaxos.node.base.FailStop;
 import io.github.multipaxos.node.state.ReplicatedState;
 import java.io.IOException;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.DoubleSupplier;
 import java.util.function.LongBinaryOperator;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
@@ -16,9 +17,10 @@ import org.slf4j.Logger;
 /**
  * Decides when to take a snapshot: when a caller requests one, or when the log has grown since the
  * last snapshot by {@code snapshotBytes} and by the size of that snapshot. The second condition
- * keeps a large state from being written again and again for a little log. At most one snapshot is
- * written at a time. Any thread may request a snapshot; everything else is done by the thread that
- * applies decrees.
+ * keeps a large state from being written again and again for a little log. Members that apply the
+ * same log would all reach that point in the same slot, so each takes its snapshots early by a
+ * random part of the interval. At most one snapshot is written at a time. Any thread may request a
+ * snapshot; everything else is done by the thread that applies decrees.
  */
 public final class SnapshotSchedule {
 
@@ -36,9 +38,16 @@ public final class SnapshotSchedule {
   /** A failed snapshot is retried after this fraction of the usual log growth. */
   private static final int RETRIES_PER_LIMIT = 4;
 
+  /** A snapshot comes early by at most this part of the interval. Late ones would need room. */
+  private static final double MAX_ADVANCE = 0.25;
+
   private final long everyBytes;
   private final LongBinaryOperator storedBytes;
   private final LongSupplier newestBytes;
+  private final DoubleSupplier stagger;
+  private double advance; // the part of the interval by which the next snapshot comes early
+  private volatile boolean isOverdue; // the next snapshot waits for the one being written
+  private volatile boolean isClosing;
   private volatile CompletableFuture<Long> writing = CompletableFuture.completedFuture(0L);
   private long lastSlot; // the slot of the last snapshot, which may still be in progress
   private long bytes; // the log space used since that slot
@@ -57,13 +66,20 @@ public final class SnapshotSchedule {
    * @param storedBytes returns the size of a range of slots in the log; see {@link
    *     io.github.multipaxos.spi.DurableLog#storedBytes}
    * @param newestBytes returns how many bytes of the newest snapshot the next one writes again
+   * @param stagger returns a number from 0 to 1 for each snapshot, which says how early it comes
    * @param lastSlot the slot of the last snapshot; 0 if there is none
    */
   public SnapshotSchedule(
-      long everyBytes, LongBinaryOperator storedBytes, LongSupplier newestBytes, long lastSlot) {
+      long everyBytes,
+      LongBinaryOperator storedBytes,
+      LongSupplier newestBytes,
+      DoubleSupplier stagger,
+      long lastSlot) {
     this.everyBytes = everyBytes;
     this.storedBytes = storedBytes;
     this.newestBytes = newestBytes;
+    this.stagger = stagger;
+    this.advance = MAX_ADVANCE * stagger.getAsDouble();
     this.lastSlot = lastSlot;
   }
 
@@ -101,6 +117,9 @@ public final class SnapshotSchedule {
       long stored = storedBytes.applyAsLong(lastSlot + 1, slot);
       bytes = stored > 0 ? stored : bytes;
     }
+    if (everyBytes > 0 && !writing.isDone()) {
+      isOverdue = bytes >= interval();
+    }
   }
 
   /**
@@ -114,6 +133,14 @@ public final class SnapshotSchedule {
     retryBytes = bytes + interval() / RETRIES_PER_LIMIT;
   }
 
+  /**
+   * Returns by how many bytes the log will grow before the next snapshot, at most; 0 if snapshots
+   * are taken only on request. Called by any thread.
+   */
+  public long expectedGrowth() {
+    return everyBytes > 0 ? interval() : 0;
+  }
+
   /** Returns the usual log growth between two snapshots. */
   private long interval() {
     return Math.max(everyBytes, newestBytes.getAsLong());
@@ -121,7 +148,8 @@ public final class SnapshotSchedule {
 
   /** Returns the log growth at which the next snapshot is due. */
   private long dueBytes() {
-    return Math.max(interval(), retryBytes);
+    long interval = interval();
+    return Math.max(interval - (long) (advance * interval), retryBytes);
   }
 
   private long sizeCheckInterval() {
@@ -155,6 +183,8 @@ public final class SnapshotSchedule {
     lastSlot = state.slot();
     bytes = 0;
     retryBytes = 0;
+    advance = MAX_ADVANCE * stagger.getAsDouble();
+    isOverdue = false;
     CompletableFuture<Long> written = take();
     writing = written;
     if (state.isWitness()) {
@@ -162,7 +192,7 @@ public final class SnapshotSchedule {
       return;
     }
     try {
-      snapshots.take(state, written);
+      snapshots.take(state, written, () -> isOverdue || isClosing);
     } catch (IOException | RuntimeException | Error e) { // the state is unchanged
       LOG.warn("cannot capture the state machine, the node continues slot={}", state.slot(), e);
       written.completeExceptionally(
@@ -184,6 +214,11 @@ public final class SnapshotSchedule {
     CompletableFuture<Long> waiting = requested;
     requested = null;
     return waiting == null ? new CompletableFuture<>() : waiting;
+  }
+
+  /** Has a running snapshot finish at full speed, because the node is closing and waits for it. */
+  public void hurry() {
+    isClosing = true;
   }
 
   /** Fails the pending snapshot requests and rejects new ones, because the node is closing. */

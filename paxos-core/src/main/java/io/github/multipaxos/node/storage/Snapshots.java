@@ -27,6 +27,7 @@ import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -37,8 +38,11 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 
@@ -62,6 +66,7 @@ public final class Snapshots {
   private final SnapshotDownload download;
   private final SnapshotUploads uploads;
   private final FlightRecording recording;
+  private final Ticks ticks;
   private final Executor reader;
   private final Executor writer;
   private final Consumer<Event> inbox;
@@ -96,6 +101,7 @@ public final class Snapshots {
     this.download = new SnapshotDownload(store, inbox);
     this.uploads = new SnapshotUploads(store, this::readable, transport, partBytes, ticks);
     this.recording = recording;
+    this.ticks = ticks;
     this.reader = reader;
     this.writer = writer;
     this.inbox = inbox;
@@ -201,8 +207,13 @@ public final class Snapshots {
   /**
    * Captures the state, writes it in the background, and then completes {@code written} with the
    * last slot that the snapshot covers. Called by the apply thread.
+   *
+   * @param isUrgent whether to write at full speed although commands are being applied
    */
-  void take(ReplicatedState<?, ?> state, CompletableFuture<Long> written) throws IOException {
+  void take(ReplicatedState<?, ?> state, CompletableFuture<Long> written, BooleanSupplier isUrgent)
+      throws IOException {
+    UnaryOperator<OutputStream> pace =
+        out -> new PacedStream(out, state::slot, isUrgent, ticks::nanos, LockSupport::parkNanos);
     SnapshotFiles work = SnapshotFiles.of(state, files);
     boolean isHandedOver = false;
     try {
@@ -212,7 +223,11 @@ public final class Snapshots {
       }
       Checkpoint checkpoint = state.capture();
       isHandedOver =
-          run(writer, () -> writeNow(checkpoint, work, written), "the node is closing", written);
+          run(
+              writer,
+              () -> writeNow(checkpoint, work, pace, written),
+              "the node is closing",
+              written);
     } finally {
       if (!isHandedOver) {
         work.close();
@@ -221,10 +236,13 @@ public final class Snapshots {
   }
 
   private void writeNow(
-      Checkpoint checkpoint, SnapshotFiles work, CompletableFuture<Long> written) {
+      Checkpoint checkpoint,
+      SnapshotFiles work,
+      UnaryOperator<OutputStream> pace,
+      CompletableFuture<Long> written) {
     FlightEvents.SnapshotWrite event = recording.snapshotWrite();
     try {
-      SnapshotId snapshot = store(checkpoint, work);
+      SnapshotId snapshot = store(checkpoint, work, pace);
       if (event != null) {
         event.end(snapshot);
       }
@@ -302,7 +320,9 @@ public final class Snapshots {
   }
 
   /** Without any file, a snapshot has the plain form, which a node without a store can restore. */
-  private SnapshotId store(Checkpoint checkpoint, SnapshotFiles work) throws IOException {
+  private SnapshotId store(
+      Checkpoint checkpoint, SnapshotFiles work, UnaryOperator<OutputStream> pace)
+      throws IOException {
     Path path = work.path();
     long slot = checkpoint.slot();
     try (work;
@@ -311,7 +331,7 @@ public final class Snapshots {
                 ? store.begin(slot)
                 : files.begin(slot, path)) {
       checkpoint.writeTo(
-          new DataOutputStream(new BufferedOutputStream(draft.stream(), BUFFER_BYTES)));
+          new DataOutputStream(new BufferedOutputStream(pace.apply(draft.stream()), BUFFER_BYTES)));
       return draft.finish();
     }
   }

@@ -17,7 +17,7 @@ class SnapshotScheduleTest {
   private long snapshotBytes = 0;
 
   private final SnapshotSchedule schedule =
-      new SnapshotSchedule(EVERY_BYTES, this::storedBytes, () -> snapshotBytes, 0);
+      new SnapshotSchedule(EVERY_BYTES, this::storedBytes, () -> snapshotBytes, () -> 0, 0);
 
   private long storedBytes(long first, long through) {
     questions++;
@@ -51,6 +51,17 @@ class SnapshotScheduleTest {
     long slot = applyUntilDue(100);
 
     assertThat(slot * BLOCK_BYTES).isBetween(EVERY_BYTES, EVERY_BYTES + 16 * BLOCK_BYTES);
+  }
+
+  @Test
+  void comesEarlyByUpToAQuarterSoThatMembersDiffer() {
+    SnapshotSchedule early = new SnapshotSchedule(EVERY_BYTES, (a, b) -> 0, () -> 0, () -> 1, 0);
+
+    early.onApplied(1, EVERY_BYTES * 3 / 4 - 1);
+    assertThat(early.isDue()).isFalse();
+    early.onApplied(2, 1);
+    assertThat(early.isDue()).isTrue();
+    assertThat(early.expectedGrowth()).isEqualTo(EVERY_BYTES);
   }
 
   @Test

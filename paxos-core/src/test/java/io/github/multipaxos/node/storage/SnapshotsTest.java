@@ -64,7 +64,7 @@ class SnapshotsTest {
   private final Map<Long, Long> storedBytes = new HashMap<>(); // by the first slot asked for
   private final SnapshotSchedule schedule =
       new SnapshotSchedule(
-          100, (first, through) -> storedBytes.getOrDefault(first, 0L), () -> 0, 0);
+          100, (first, through) -> storedBytes.getOrDefault(first, 0L), () -> 0, () -> 0, 0);
 
   /** A clock that moves only when the test says so. */
   private static final class HandClock implements TimeSource {
@@ -178,7 +178,7 @@ class SnapshotsTest {
   @Test
   void isNeverDueByItselfIfDisabled() {
     SnapshotSchedule never =
-        new SnapshotSchedule(0, (first, through) -> Long.MAX_VALUE, () -> 0, 0);
+        new SnapshotSchedule(0, (first, through) -> Long.MAX_VALUE, () -> 0, () -> 0, 0);
 
     never.onApplied(16, Long.MAX_VALUE);
 

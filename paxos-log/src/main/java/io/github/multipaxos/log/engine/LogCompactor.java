@@ -58,28 +58,28 @@ final class LogCompactor {
    * <p>Before any segment is removed, the number of the first retained segment is written to the
    * identity file. If the process crashes after the identity file is written, the remaining
    * obsolete segments are deleted when the log is next opened. Removed segments are kept for reuse,
-   * or deleted. If this compaction removes n segments, the pool of reusable files is capped at n +
-   * 1, so that the directory does not grow beyond the peak size of the log.
+   * or deleted; see {@link SegmentAllocator#reserveLimit}.
    *
    * @throws ShortageException if some files could not be deleted; the next compaction that removes
    *     a segment retries them
    */
-  void compact(long throughSlot) throws IOException {
+  void compact(long throughSlot, long expectedBytes) throws IOException {
     long first = index.firstNeeded(throughSlot);
     if (first > identity.firstSegment()) {
       compactedThrough = Math.max(compactedThrough, throughSlot);
       identity.setFirstSegment(first);
       index.removeBefore(first);
-      retireBefore(first);
+      retireBefore(first, expectedBytes);
       LOG.info("compacts log through_slot={} first_segment={}", throughSlot, first);
     }
   }
 
-  private void retireBefore(long firstSegment) throws ShortageException {
+  private void retireBefore(long firstSegment, long expectedBytes) throws ShortageException {
     try {
       List<Long> removed = before(firstSegment, directory);
+      int limit = allocator.reserveLimit(removed.size(), expectedBytes);
       for (long number : removed) {
-        allocator.recycle(number, removed.size() + 1);
+        allocator.recycle(number, limit);
       }
       directory.force();
     } catch (IOException e) {

@@ -178,9 +178,9 @@ public final class OpenLog implements Closeable {
    * Removes old segments, but keeps every segment that is needed for a slot above {@code
    * throughSlot}.
    */
-  public synchronized void compact(long throughSlot) throws IOException {
+  public synchronized void compact(long throughSlot, long expectedBytes) throws IOException {
     if (!isReleased) { // otherwise the directory may already belong to another process
-      compactor.compact(throughSlot);
+      compactor.compact(throughSlot, expectedBytes);
     }
   }
 

@@ -35,8 +35,8 @@ public final class SegmentAllocator {
 
   private static final Logger LOG = AsyncLogger.of(SegmentAllocator.class);
 
-  /** The maximum number of old segments kept for reuse. */
-  static final int MAX_RESERVES = 8;
+  /** The maximum number of spare files that are kept open, each with a file descriptor. */
+  static final int MAX_OPEN_RESERVES = 8;
 
   private final StorageDirectory directory;
   private final long segmentBytes;
@@ -47,6 +47,7 @@ public final class SegmentAllocator {
   private final ReentrantLock lock = new ReentrantLock();
   private final Condition allocated = lock.newCondition();
   private final Deque<Reserve> reserves = new ArrayDeque<>(); // guarded by lock
+  private final Deque<String> closedReserves = new ArrayDeque<>(); // guarded by lock
   private final Set<Long> damaged = new HashSet<>(); // guarded by lock
   private long awaitedBytes; // size of the segment the log is waiting for; guarded by lock
   private boolean isAllocating; // guarded by lock
@@ -97,7 +98,7 @@ public final class SegmentAllocator {
       while (!isDone) {
         long bytes = neededBytes();
         if (bytes > 0) {
-          add(fill(bytes));
+          add(prepare(bytes));
         }
         if (bytes == 0 || !backoff.isActive()) {
           backoff.onPrepared();
@@ -192,6 +193,31 @@ public final class SegmentAllocator {
     }
   }
 
+  /** Opens a spare file that was kept closed, or else creates one. */
+  private Reserve prepare(long bytes) throws ShortageException {
+    String name = bytes == segmentBytes ? pollClosed() : null;
+    if (name != null) {
+      try {
+        Reserve reserve = openOrDelete(name);
+        if (reserve != null) {
+          return reserve;
+        }
+      } catch (IOException e) { // the next start deletes it
+        LOG.debug("cannot delete a reserve file={}", directory.pathOf(name), e);
+      }
+    }
+    return fill(bytes);
+  }
+
+  private @Nullable String pollClosed() {
+    lock.lock();
+    try {
+      return closedReserves.poll();
+    } finally {
+      lock.unlock();
+    }
+  }
+
   /**
    * Creates a zero-filled spare file. Each spare file gets a unique temporary name, because the
    * previous spare file may not have been renamed to a segment yet.
@@ -235,6 +261,18 @@ public final class SegmentAllocator {
   }
 
   /**
+   * Returns how many spare files to keep: enough for the expected growth of the log, so that it
+   * writes no zeros before the next compaction, and a few if that growth is not known. Only removed
+   * segments are kept, so the directory does not grow beyond the peak size of the log.
+   *
+   * @param removed how many segments this compaction removes
+   */
+  public int reserveLimit(int removed, long expectedBytes) {
+    long expected = Math.min(expectedBytes / segmentBytes, Integer.MAX_VALUE - 1) + 1;
+    return Math.max((int) expected, Math.min(removed + 1, MAX_OPEN_RESERVES));
+  }
+
+  /**
    * Keeps the file of a compacted segment for reuse, without erasing its content. Deletes the file
    * instead if it is damaged, if its length is not the configured one, or if there are enough spare
    * files. Before this call, the identity file must state that the segment is not needed any more.
@@ -244,18 +282,38 @@ public final class SegmentAllocator {
    */
   public void recycle(long segment, int limit) throws IOException {
     String name = LogFormat.segmentName(segment);
-    if (!isReusable(segment, Math.min(limit, MAX_RESERVES)) || !hasUsualLength(name)) {
+    if (!isReusable(segment, limit) || !hasUsualLength(name)) {
       // outside the lock: a slow deletion must not block the allocation of a segment
       directory.delete(name);
       return;
     }
     String reserve = "reserve-" + segment + LogFormat.UNFINISHED;
     directory.rename(name, reserve);
+    Reserve opened = keepsClosed(reserve) ? null : openOrDelete(reserve);
+    if (opened != null) {
+      add(opened);
+    }
+  }
+
+  /**
+   * Keeps a spare file without opening it if enough others are open, and returns whether it did.
+   */
+  private boolean keepsClosed(String name) {
+    lock.lock();
     try {
-      add(new Reserve(reserve, directory.openFile(reserve), segmentBytes));
+      return reserves.size() >= MAX_OPEN_RESERVES && closedReserves.add(name);
+    } finally {
+      lock.unlock();
+    }
+  }
+
+  private @Nullable Reserve openOrDelete(String name) throws IOException {
+    try {
+      return new Reserve(name, directory.openFile(name), segmentBytes);
     } catch (IOException e) {
-      LOG.debug("keeps no reserve file={} cause={}", directory.pathOf(reserve), e.toString());
-      directory.delete(reserve);
+      LOG.debug("keeps no reserve file={} cause={}", directory.pathOf(name), e.toString());
+      directory.delete(name);
+      return null;
     }
   }
 
@@ -263,7 +321,7 @@ public final class SegmentAllocator {
     lock.lock();
     try {
       boolean isSound = !damaged.remove(segment);
-      return !closed && isSound && reserves.size() < limit;
+      return !closed && isSound && reserves.size() + closedReserves.size() < limit;
     } finally {
       lock.unlock();
     }
@@ -309,7 +367,7 @@ public final class SegmentAllocator {
     filler.setUrgent(true);
     try {
       Reserve taken = poll(bytes);
-      return taken != null ? taken : fill(bytes);
+      return taken != null ? taken : prepare(bytes);
     } catch (ShortageException e) {
       await(bytes);
       throw e;
@@ -371,6 +429,9 @@ public final class SegmentAllocator {
         Reserve reserve = reserves.remove();
         reserve.file().close();
         directory.delete(reserve.name());
+      }
+      while (!closedReserves.isEmpty()) {
+        directory.delete(closedReserves.remove());
       }
     } finally {
       lock.unlock();

@@ -74,6 +74,25 @@ class RetiredSegmentsTest {
   }
 
   @Test
+  void asManyAreKeptAsTheNextIntervalNeeds() throws IOException {
+    node.vote(1, 90);
+    node.compact(84, 15 * CheckedLog.SMALL.segmentBytes());
+    assertThat(reserves()).hasSize(16);
+    int before = directory.operations().size();
+
+    node.vote(91, 140);
+    node.threads().tasks();
+
+    assertThat(directory.operations().subList(before, directory.operations().size()))
+        .anyMatch(operation -> operation.startsWith("rename reserve-12.tmp segment-"))
+        .noneMatch(operation -> operation.startsWith("allocate"));
+    node.compact(136, 30 * CheckedLog.SMALL.segmentBytes());
+    assertThat(reserves()).hasSizeGreaterThan(8);
+    node.close();
+    assertThat(reserves()).isEmpty();
+  }
+
+  @Test
   void oneThatWasFoundDamagedIsDeleted() throws IOException {
     node.vote(1, 20);
     directory.killProcess();

@@ -167,8 +167,13 @@ final class WatchedLog implements DurableLog {
 
   @Override
   public void compact(long throughSlot) throws IOException {
+    compact(throughSlot, 0);
+  }
+
+  @Override
+  public void compact(long throughSlot, long expectedBytes) throws IOException {
     world.coverage().mark("log compacted");
-    log.compact(throughSlot);
+    log.compact(throughSlot, expectedBytes);
   }
 
   @Override

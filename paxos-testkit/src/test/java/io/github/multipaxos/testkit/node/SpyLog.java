@@ -106,8 +106,8 @@ final class SpyLog extends Decorator<DurableLog> {
     return decrees;
   }
 
-  public void compact(long throughSlot) throws IOException {
-    target.compact(throughSlot);
+  public void compact(long throughSlot, long expectedBytes) throws IOException {
+    target.compact(throughSlot, expectedBytes);
     compactions.add(throughSlot);
   }
 
