@@ -76,7 +76,9 @@ public final class OwningSessions<C, R>
 
   private SessionReply<R> apply(long key, SessionCommand<C> command, Moment at) {
     SessionId session = sessionOf(command);
-    if (session != null && !Long.valueOf(key).equals(keys.get(session))) {
+    if (session != null
+        && (!Long.valueOf(key).equals(keys.get(session))
+            || !(command instanceof SessionCommand.Close || machine.mayRenew(session, at)))) {
       return new SessionReply.Rejected<>(SessionReply.RejectionCause.EXPIRED);
     }
     SessionReply<R> reply =

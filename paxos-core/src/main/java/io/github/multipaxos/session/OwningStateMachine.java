@@ -29,6 +29,16 @@ public interface OwningStateMachine<C, R> extends StateMachine<C, R> {
   default void onSessionEnd(SessionId session, boolean hasExpired, Moment at) {}
 
   /**
+   * Returns whether a session may go on; asked before each of its commands and keep-alives. While
+   * the answer is no, its client is told that it has expired, and it is not renewed. It ends when
+   * its time to live is over, so what it owns passes on only after the client has stopped relying
+   * on it. Once the answer is no, it must stay so.
+   */
+  default boolean mayRenew(SessionId session, Moment at) {
+    return true;
+  }
+
+  /**
    * Called before every command, and when {@link #nextDeadlineMillis} is due on an idle cluster.
    * This is the place to poll {@link Timers}.
    */
