@@ -162,6 +162,32 @@ public final class Coordination implements AutoCloseable {
         reply -> reply.getStatus() == Reply.Status.OK);
   }
 
+  /**
+   * Takes a permit or a term of an election away from its holder. The token is invalid at once, and
+   * the holder is told that the permit is lost. The next waiter gets it when the holder's client
+   * has confirmed that, and the lock delay is over. A client that does not confirm it within five
+   * seconds loses its session, and the permit passes on when the session's time to live is over.
+   * Revoking a permit whose lock delay is running ends the delay.
+   *
+   * <p>The future fails with a {@code RefusedException} until all members support revocation.
+   *
+   * @return whether a permit had this token
+   */
+  public CompletableFuture<Boolean> revoke(long token) {
+    return revoke("", token);
+  }
+
+  /**
+   * Works like {@link #revoke(long)}, but only on a permit of this name, so that an {@code
+   * Authorizer} can decide by the name. The empty name stands for any.
+   */
+  public CompletableFuture<Boolean> revoke(String name, long token) {
+    Request request =
+        Calls.checked(Calls.request(name).setRevoke(Request.Revoke.newBuilder().setToken(token)));
+    return calls.handOver(
+        calls.client().exec(request), reply -> reply.getStatus() == Reply.Status.OK);
+  }
+
   /** Returns the locks, semaphores and elections that are held and whose names have a prefix. */
   public CompletableFuture<List<LockInfo>> locks(String prefix) {
     Request first =

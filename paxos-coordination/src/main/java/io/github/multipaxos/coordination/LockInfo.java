@@ -25,7 +25,7 @@ public final class LockInfo {
     return state.getPermits();
   }
 
-  /** Returns the holders, including those whose lock delay is running. */
+  /** Returns the holders, including revoked ones and those whose lock delay is running. */
   public List<Claimant> holders() {
     return state.getHoldersList().stream().map(Claimant::new).toList();
   }
@@ -80,7 +80,12 @@ public final class LockInfo {
           : Optional.empty();
     }
 
-    /** Returns the end of its lock delay, if its session has expired. */
+    /** Returns whether its permit was {@linkplain Coordination#revoke(long) revoked}. */
+    public boolean isRevoked() {
+      return claim.getReleaseByMillis() != 0;
+    }
+
+    /** Returns the end of its lock delay, if that has begun. */
     public Optional<Instant> closedUntil() {
       long millis = claim.getClosedUntilMillis();
       return millis == 0 ? Optional.empty() : Optional.of(Instant.ofEpochMilli(millis));

@@ -28,7 +28,14 @@ import java.util.function.Consumer;
  */
 public final class CoordinationMachine implements ServiceMachine<Request, Reply, Event> {
 
+  /** The command version that adds {@code Revoke} and {@code Put.finished}. */
+  static final int VERSION_2 = 2;
+
   private static final int FORMAT = 1;
+
+  /** Has revoked claims, which a release that reads only the first format would take for valid. */
+  private static final int FORMAT_WITH_REVOKED = 2;
+
   private static final long FEED_BYTES = 16 << 20;
   private static final Reply NO_COMMAND =
       Replies.of(Reply.Status.INVALID, "only a command of a session can change the state");
@@ -62,6 +69,7 @@ public final class CoordinationMachine implements ServiceMachine<Request, Reply,
               ? Replies.NOT_HELD
               : entries.delete(name, request.getDelete());
       case RESERVE_IDS -> reserveIds(request.getReserveIds().getCount(), at);
+      case REVOKE -> locks.revoke(name, request.getRevoke().getToken(), at);
       default -> Replies.of(Reply.Status.INVALID, "send this request as a query");
     };
   }
@@ -104,6 +112,16 @@ public final class CoordinationMachine implements ServiceMachine<Request, Reply,
   }
 
   @Override
+  public boolean mayRenew(SessionId session, Moment at) {
+    return !locks.isOverdue(session, at);
+  }
+
+  @Override
+  public int newestCommandVersion() {
+    return VERSION_2;
+  }
+
+  @Override
   public void onTime(Moment at) {
     entries.onTime(at);
     locks.onTime(at);
@@ -143,7 +161,8 @@ public final class CoordinationMachine implements ServiceMachine<Request, Reply,
     List<Entry> all = entries.all();
     return out -> {
       DataOutputStream data = new DataOutputStream(out);
-      data.writeInt(FORMAT);
+      boolean hasRevoked = claims.stream().anyMatch(it -> it.getReleaseByMillis() != 0);
+      data.writeInt(hasRevoked ? FORMAT_WITH_REVOKED : FORMAT);
       lastToken.writeTo(data);
       write(claims, data);
       write(all, data);
@@ -163,12 +182,14 @@ public final class CoordinationMachine implements ServiceMachine<Request, Reply,
   public void restore(InputStream in) throws IOException {
     DataInputStream data = new DataInputStream(in);
     int format = data.readInt();
-    if (format != FORMAT) {
+    if (format != FORMAT && format != FORMAT_WITH_REVOKED) {
       throw new IOException(
           "the snapshot of the coordination service has format "
               + format
               + ", but this release reads only "
               + FORMAT
+              + " and "
+              + FORMAT_WITH_REVOKED
               + "; start the application and the release that wrote it");
     }
     tokens.restore(data);

@@ -21,7 +21,8 @@ public final class CoordinationService {
   public static final Service<Request, Reply, Event> SERVICE =
       Service.of(
               "coordination", codec(Request.parser()), codec(Reply.parser()), codec(Event.parser()))
-          .withValidator(RequestCheck::check);
+          .withValidator(RequestCheck::check)
+          .withVersions(RequestCheck::version);
 
   /**
    * The limits for sessions: 50,000 of them, with 16 commands in flight each. The budget in bytes

@@ -35,6 +35,10 @@ final class Entries {
   }
 
   Reply put(String key, Request.Put put, String session, Moment at) {
+    for (long number : put.getFinishedList()) {
+      delete(
+          key.substring(0, key.lastIndexOf('-') + 1) + number, Request.Delete.getDefaultInstance());
+    }
     Entry old = entries.get(key);
     if ((put.hasIfVersion() && put.getIfVersion() != (old == null ? 0 : old.getVersion()))
         || (put.getRenews() != 0 && old != null && old.getRegistration() != put.getRenews())) {

@@ -14,10 +14,12 @@ final class Limits {
   static final int WAITERS_PER_NAME = 10_000;
   static final int CLAIMS_PER_SESSION = 10_000;
   static final int ABANDONED_SESSIONS = 8;
+  static final int FINISHED = 64;
   static final int SESSION_BYTES = 32;
   static final int IDS = 1_024;
   static final long TOKEN_LEAD_MILLIS = 1_000;
   static final long LOCK_DELAY_MILLIS = 60L * 60 * 1000;
+  static final long RELEASE_MILLIS = 5_000;
   static final long TTL_MILLIS = 3650L * 24 * 60 * 60 * 1000;
 
   /** Locks and entries have separate budgets, so that a full configuration stops no lock. */

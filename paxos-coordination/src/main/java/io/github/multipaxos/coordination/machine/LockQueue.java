@@ -16,10 +16,10 @@ record LockQueue(int permits, Map<Id, Claim> holders, Map<Id, Claim> waiters) {
 
   private static final int LISTED_WAITERS = 100;
 
-  /** Identifies a claim. */
-  record Id(String session, long acquisition) {
+  /** Identifies a claim. The token sets apart one in its lock delay whose acquisition is reused. */
+  record Id(String session, long acquisition, long token) {
     static Id of(Claim claim) {
-      return new Id(claim.getSession(), claim.getRequest().getAcquisition());
+      return new Id(claim.getSession(), claim.getRequest().getAcquisition(), claim.getToken());
     }
   }
 
@@ -31,10 +31,17 @@ record LockQueue(int permits, Map<Id, Claim> holders, Map<Id, Claim> waiters) {
     return holders.size() < permits;
   }
 
-  /** Returns the holder if it is a candidate whose session lives, and otherwise an empty claim. */
+  /** Returns whether a claim has a token that is neither revoked nor of an expired session. */
+  static boolean isValid(Claim claim) {
+    return claim.getToken() != 0
+        && claim.getClosedUntilMillis() == 0
+        && claim.getReleaseByMillis() == 0;
+  }
+
+  /** Returns the holder if it is a candidate with a valid token, and otherwise an empty claim. */
   Claim leader() {
     Claim first = holders.isEmpty() ? null : holders.values().iterator().next();
-    return first != null && first.getRequest().hasValue() && first.getClosedUntilMillis() == 0
+    return first != null && first.getRequest().hasValue() && isValid(first)
         ? first
         : Claim.getDefaultInstance();
   }

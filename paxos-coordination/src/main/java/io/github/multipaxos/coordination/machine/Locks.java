@@ -9,6 +9,7 @@ import io.github.multipaxos.coordination.proto.Granted;
 import io.github.multipaxos.coordination.proto.Reply;
 import io.github.multipaxos.coordination.proto.Request;
 import io.github.multipaxos.coordination.proto.Totals;
+import io.github.multipaxos.session.SessionId;
 import io.github.multipaxos.watch.Feed;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -32,6 +33,9 @@ final class Locks {
 
   /** The claims of each session that lives, by their acquisitions. */
   private final Map<String, SortedMap<Long, Claim>> bySession = new TreeMap<>();
+
+  /** The revoked claims of each session that lives, by their tokens. */
+  private final Map<String, SortedMap<Long, Claim>> revoked = new TreeMap<>();
 
   private final Timers<Long> delays = new Timers<>();
   private long waiting;
@@ -107,16 +111,48 @@ final class Locks {
     if (claim == null || !claim.getName().equals(name)) {
       return Replies.NOT_HELD;
     }
-    withdraw(claim);
+    withdraw(claim, false, at);
     handOver(name, at);
+    return claim.getReleaseByMillis() == 0 ? Replies.OK : Replies.NOT_HELD;
+  }
+
+  /** Removes a claim. A permit that its holder did not choose to give up begins its lock delay. */
+  private void withdraw(Claim claim, boolean hasExpired, Moment at) {
+    remove(claim);
+    if (LockQueue.isValid(claim)) {
+      publishLeader(claim, Claim.getDefaultInstance());
+    }
+    long delay = claim.getRequest().getLockDelayMillis();
+    if ((hasExpired || claim.getReleaseByMillis() != 0) && claim.getToken() != 0 && delay > 0) {
+      add(claim.toBuilder().setClosedUntilMillis(at.timeMillis() + delay).build());
+    }
+  }
+
+  /** The permit stays taken, since its holder takes it for valid until it hears otherwise. */
+  Reply revoke(String name, long token, Moment at) {
+    Claim claim = byToken.get(token);
+    if (claim == null || !(name.isEmpty() || name.equals(claim.getName()))) {
+      return Replies.NOT_HELD;
+    } else if (claim.getClosedUntilMillis() != 0) {
+      delays.cancel(token);
+      remove(claim);
+      handOver(claim.getName(), at);
+    } else if (claim.getReleaseByMillis() == 0) {
+      remove(claim);
+      add(claim.toBuilder().setReleaseByMillis(at.timeMillis() + Limits.RELEASE_MILLIS).build());
+      publishLeader(claim, Claim.getDefaultInstance());
+      feed.publish(
+          CoordinationService.sessionEvents(claim.getSession()),
+          Event.newBuilder().setRevoked(granted(claim)).build());
+    }
     return Replies.OK;
   }
 
-  private void withdraw(Claim claim) {
-    remove(claim);
-    if (claim.getToken() != 0) {
-      publishLeader(claim, Claim.getDefaultInstance());
-    }
+  /** Returns whether a session keeps a revoked permit for longer than it may. */
+  boolean isOverdue(SessionId session, Moment at) {
+    SortedMap<Long, Claim> own = revoked.isEmpty() ? null : revoked.get(session.toString());
+    return own != null
+        && own.values().stream().anyMatch(it -> it.getReleaseByMillis() <= at.timeMillis());
   }
 
   /** Gives the free permits of a name to its first waiters. */
@@ -145,12 +181,8 @@ final class Locks {
   void onSessionEnd(String session, boolean hasExpired, Moment at) {
     TreeSet<String> names = new TreeSet<>();
     for (Claim claim : List.copyOf(claimsOf(session).values())) {
-      withdraw(claim);
+      withdraw(claim, hasExpired, at);
       names.add(claim.getName());
-      long delay = claim.getRequest().getLockDelayMillis();
-      if (hasExpired && claim.getToken() != 0 && delay > 0) {
-        add(claim.toBuilder().setClosedUntilMillis(at.timeMillis() + delay).build());
-      }
     }
     names.forEach(name -> handOver(name, at));
   }
@@ -186,6 +218,11 @@ final class Locks {
       bySession
           .computeIfAbsent(claim.getSession(), session -> new TreeMap<>())
           .put(claim.getRequest().getAcquisition(), claim);
+      if (claim.getReleaseByMillis() != 0) {
+        revoked
+            .computeIfAbsent(claim.getSession(), session -> new TreeMap<>())
+            .put(claim.getToken(), claim);
+      }
     }
   }
 
@@ -200,10 +237,17 @@ final class Locks {
       queue.holders().remove(LockQueue.Id.of(claim));
       byToken.remove(claim.getToken());
     }
-    bySession.computeIfPresent(
-        claim.getSession(),
-        (session, own) -> {
-          own.remove(claim.getRequest().getAcquisition());
+    if (claim.getClosedUntilMillis() == 0) {
+      remove(bySession, claim.getSession(), claim.getRequest().getAcquisition());
+      remove(revoked, claim.getSession(), claim.getToken());
+    }
+  }
+
+  private static void remove(Map<String, SortedMap<Long, Claim>> index, String session, long key) {
+    index.computeIfPresent(
+        session,
+        (any, own) -> {
+          own.remove(key);
           return own.isEmpty() ? null : own;
         });
   }
@@ -218,14 +262,18 @@ final class Locks {
 
   boolean isHeld(long token) {
     Claim claim = byToken.get(token);
-    return claim != null && claim.getClosedUntilMillis() == 0;
+    return claim != null && LockQueue.isValid(claim);
   }
 
   Reply grantsOf(String session) {
     Reply.Builder reply = Reply.newBuilder();
-    claimsOf(session).values().stream()
-        .filter(it -> it.getToken() != 0)
-        .forEach(it -> reply.addGrants(granted(it)));
+    for (Claim claim : claimsOf(session).values()) {
+      if (LockQueue.isValid(claim)) {
+        reply.addGrants(granted(claim));
+      } else if (claim.getToken() != 0) {
+        reply.addRevoked(granted(claim));
+      }
+    }
     return reply.build();
   }
 

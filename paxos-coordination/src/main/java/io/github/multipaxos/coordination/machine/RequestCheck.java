@@ -21,18 +21,19 @@ final class RequestCheck {
           case DELETE -> named("a key", name, request.getDelete());
           case RESERVE_IDS -> {
             within("the number of ids", request.getReserveIds().getCount(), 1, Limits.IDS);
-            yield request.getReserveIds();
+            yield unnamed(name, request.getReserveIds());
           }
+          case REVOKE -> request.getRevoke();
           case GET -> named("a key", name, request.getGet());
           case LIST_ENTRIES -> request.getListEntries();
           case LIST_LOCKS -> request.getListLocks();
           case GET_LEADER -> named("the name of an election", name, request.getGetLeader());
-          case CHECK_TOKEN -> request.getCheckToken();
+          case CHECK_TOKEN -> unnamed(name, request.getCheckToken());
           case LIST_GRANTS -> {
             SessionId.parse(request.getListGrants().getSession());
-            yield request.getListGrants();
+            yield unnamed(name, request.getListGrants());
           }
-          case GET_TOTALS -> request.getGetTotals();
+          case GET_TOTALS -> unnamed(name, request.getGetTotals());
           case OPERATION_NOT_SET -> throw unknown();
         };
     line("a prefix", name, Limits.NAME_BYTES);
@@ -40,6 +41,22 @@ final class RequestCheck {
     if (hasUnknownFields(request) || hasUnknownFields(operation)) {
       throw unknown();
     }
+  }
+
+  /** Returns the command version that introduced a request. */
+  static int version(Request request) {
+    return request.hasRevoke() || request.getPut().getFinishedCount() > 0
+        ? CoordinationMachine.VERSION_2
+        : 1;
+  }
+
+  /** An authorizer would decide by a name that has no bearing on what the operation does. */
+  private static Message unnamed(String name, Message operation) {
+    if (!name.isEmpty()) {
+      throw new IllegalArgumentException(
+          operation.getDescriptorForType().getName() + " takes no name; leave it empty");
+    }
+    return operation;
   }
 
   private static boolean hasUnknownFields(Message message) {
@@ -72,6 +89,16 @@ final class RequestCheck {
         0,
         Limits.ABANDONED_SESSIONS);
     put.getAbandonedSessionsList().forEach(it -> line("a session", it, Limits.SESSION_BYTES));
+    if (put.getAbandonedSessionsCount() > 0 && !put.getIsRegistered()) {
+      throw new IllegalArgumentException(
+          "only a registration has abandoned sessions; set is_registered, or leave them out");
+    }
+    within("the number of finished entries", put.getFinishedCount(), 0, Limits.FINISHED);
+    if (put.getFinishedCount() > 0
+        && !(key.startsWith("xa/") && key.contains("-") && put.hasIfHeld())) {
+      throw new IllegalArgumentException(
+          "finished entries need if_held and a key like xa/NAME-NUMBER; delete others one by one");
+    }
     return named("a key", key, put);
   }
 

@@ -29,6 +29,10 @@ class RequestCheckTest {
         .build();
   }
 
+  private static Request.Builder named() {
+    return Request.newBuilder().setName("a");
+  }
+
   static List<Arguments> invalid() {
     UnknownFieldSet unknown =
         UnknownFieldSet.newBuilder()
@@ -46,6 +50,21 @@ class RequestCheckTest {
         arguments("size of a value", put("a", value(Limits.VALUE_BYTES + 1))),
         arguments("time to live", put("a", value(1).setTtlMillis(Long.MAX_VALUE))),
         arguments("size of a session", put("a", value(1).addAbandonedSessions("1".repeat(33)))),
+        arguments("only a registration", put("a", value(1).addAbandonedSessions("1-0"))),
+        arguments("finished entries need", put("a-1", value(1).setIfHeld(1).addFinished(2))),
+        arguments("finished entries need", put("xa/a", value(1).setIfHeld(1).addFinished(2))),
+        arguments("finished entries need", put("xa/a-1", value(1).addFinished(2))),
+        arguments("command version 2", put("xa/a-1", value(1).setIfHeld(1).addFinished(2))),
+        arguments("ReserveIds takes no name", ids(1).toBuilder().setName("a").build()),
+        arguments(
+            "CheckToken takes no name",
+            named().setCheckToken(Request.CheckToken.getDefaultInstance()).build()),
+        arguments(
+            "GetTotals takes no name",
+            named().setGetTotals(Request.GetTotals.getDefaultInstance()).build()),
+        arguments(
+            "ListGrants takes no name",
+            named().setListGrants(Request.ListGrants.newBuilder().setSession("1-0")).build()),
         arguments("1 to 1024, was 0", ids(0)),
         arguments("does not know", Request.getDefaultInstance()),
         arguments("does not know", put("a", value(1).setUnknownFields(unknown))),

@@ -43,10 +43,15 @@ final class LockTable {
   }
 
   private static String state(Claim claim) {
+    boolean isRevoked = claim.getReleaseByMillis() != 0;
     if (claim.getToken() == 0) {
       return "waits";
     } else if (claim.getClosedUntilMillis() != 0) {
-      return "expired, closed until " + time(claim.getClosedUntilMillis());
+      return (isRevoked ? "revoked" : "expired")
+          + ", closed until "
+          + time(claim.getClosedUntilMillis());
+    } else if (isRevoked) {
+      return "revoked";
     }
     return claim.getRequest().hasValue() ? "leads" : "holds";
   }
