@@ -87,6 +87,9 @@
     <spring-integration.oldest>6.5.10</spring-integration.oldest>
     <spring-boot.version>4.2.0</spring-boot.version>
     <shedlock.version>6.6.1</shedlock.version>
+    <!-- The module of 2.0.1 requires those of CDI. -->
+    <jakarta-transaction.version>2.0.0</jakarta-transaction.version>
+    <jakarta-jms.version>3.1.0</jakarta-jms.version>
     <jmh.version>1.37</jmh.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
     <rocksdb.version>11.8.1</rocksdb.version>
@@ -214,6 +217,16 @@
         <groupId>org.slf4j</groupId>
         <artifactId>slf4j-api</artifactId>
         <version>${slf4j.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>jakarta.transaction</groupId>
+        <artifactId>jakarta.transaction-api</artifactId>
+        <version>${jakarta-transaction.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>jakarta.jms</groupId>
+        <artifactId>jakarta.jms-api</artifactId>
+        <version>${jakarta-jms.version}</version>
       </dependency>
       <dependency>
         <groupId>org.jspecify</groupId>

@@ -24,6 +24,17 @@
       <groupId>io.github.multipaxos</groupId>
       <artifactId>paxos-coordination</artifactId>
     </dependency>
+    <!-- These two only for JakartaTransactions and what enlists in it. -->
+    <dependency>
+      <groupId>jakarta.transaction</groupId>
+      <artifactId>jakarta.transaction-api</artifactId>
+      <optional>true</optional>
+    </dependency>
+    <dependency>
+      <groupId>jakarta.jms</groupId>
+      <artifactId>jakarta.jms-api</artifactId>
+      <optional>true</optional>
+    </dependency>
     <dependency>
       <groupId>io.github.multipaxos</groupId>
       <artifactId>paxos-testkit</artifactId>

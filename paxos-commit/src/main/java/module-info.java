@@ -4,6 +4,9 @@ module io.github.multipaxos.commit {
   requires transitive java.sql;
   requires transitive java.transaction.xa;
   requires org.slf4j;
+  requires static jakarta.messaging;
+  requires static jakarta.transaction;
+  requires static java.rmi; // an exception of jakarta.transaction extends one of its
   requires static org.jspecify;
 
   exports io.github.multipaxos.commit;

@@ -82,12 +82,16 @@ public final class AtomicCommit implements AutoCloseable {
    * @throws RefusedException if the client may not take locks or write entries
    */
   public Transaction begin(Duration timeout) {
+    return coordinator.begin(checked(timeout));
+  }
+
+  static Duration checked(Duration timeout) {
     Objects.requireNonNull(timeout, "timeout");
     if (timeout.isNegative() || timeout.isZero() || timeout.compareTo(MAX_TIMEOUT) > 0) {
       throw new IllegalArgumentException(
           "the timeout of a transaction must be positive and at most a day, was " + timeout);
     }
-    return coordinator.begin(timeout);
+    return timeout;
   }
 
   Coordinator coordinator() {
