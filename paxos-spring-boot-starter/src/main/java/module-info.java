@@ -1,10 +1,13 @@
 /** A starter for Spring Boot 3 and 4, and locks for ShedLock and Spring Integration. */
 module io.github.multipaxos.spring {
   requires transitive io.github.multipaxos.coordination;
+  requires io.github.multipaxos.commit;
   requires io.github.multipaxos.log;
   requires io.github.multipaxos.operations;
   requires io.github.multipaxos.transport.netty;
   requires org.slf4j;
+  requires static jakarta.messaging;
+  requires static jakarta.transaction;
   requires static micrometer.core;
   requires static net.javacrumbs.shedlock.core;
   requires static org.jspecify;
@@ -16,6 +19,7 @@ module io.github.multipaxos.spring {
   requires static spring.context;
   requires static spring.core;
   requires static spring.integration.core;
+  requires static spring.tx;
   requires static spring.web;
 
   exports io.github.multipaxos.spring;

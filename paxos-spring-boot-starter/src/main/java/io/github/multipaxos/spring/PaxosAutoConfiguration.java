@@ -10,7 +10,17 @@ import org.springframework.context.annotation.Import;
  * this class; name it only to exclude it, or to order another auto-configuration after it.
  * docs/use/spring.md lists the properties and the beans.
  */
-@AutoConfiguration(before = ApplicationAvailabilityAutoConfiguration.class)
+@AutoConfiguration(
+    before = ApplicationAvailabilityAutoConfiguration.class,
+    // In Boot 3 and 4. They must see the transaction manager and the beans that enlist.
+    beforeName = {
+      "org.springframework.boot.autoconfigure.jdbc.DataSourceAutoConfiguration",
+      "org.springframework.boot.autoconfigure.jms.JmsAutoConfiguration",
+      "org.springframework.boot.autoconfigure.transaction.jta.JtaAutoConfiguration",
+      "org.springframework.boot.jdbc.autoconfigure.DataSourceAutoConfiguration",
+      "org.springframework.boot.jms.autoconfigure.JmsAutoConfiguration",
+      "org.springframework.boot.transaction.jta.autoconfigure.JtaAutoConfiguration"
+    })
 @Import(PaxosBeans.class)
 public final class PaxosAutoConfiguration {
 

@@ -35,6 +35,7 @@ import org.springframework.context.annotation.Import;
 import org.springframework.http.HttpStatus;
 import org.springframework.http.ResponseEntity;
 import org.springframework.integration.support.locks.LockRegistry;
+import org.springframework.transaction.TransactionSystemException;
 import org.springframework.web.bind.annotation.ExceptionHandler;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
@@ -111,6 +112,11 @@ class ApplicationTest {
       return CompletableFuture.failedFuture(FAILURES.get(name));
     }
 
+    @GetMapping("/transactional")
+    void transactional() {
+      throw new TransactionSystemException("host-a", FAILURES.get("unknown"));
+    }
+
     @GetMapping("/locks")
     String locks() {
       Lock lock = registry.obtain("a");
@@ -160,6 +166,7 @@ class ApplicationTest {
       assertThat(get("/locks").body()).isEqualTo("true true false");
       assertAnswers("/joined/");
       assertAnswers("/later/");
+      assertThat(get("/transactional").statusCode()).isEqualTo(504);
 
       context.getBean(PaxosNode.class).close();
 

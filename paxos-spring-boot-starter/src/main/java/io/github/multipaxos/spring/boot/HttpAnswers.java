@@ -33,7 +33,7 @@ final class HttpAnswers {
   @ExceptionHandler({PaxosException.class, RefusedException.class, NotHeldException.class})
   ResponseEntity<ProblemDetail> answer(Exception thrown) throws Exception {
     Throwable failure = thrown;
-    while (failure instanceof CompletionException || failure instanceof ExecutionException) {
+    while (failure != null && isEnvelope(failure)) {
       failure = failure.getCause();
     }
     if (failure instanceof RejectedException rejected
@@ -55,6 +55,15 @@ final class HttpAnswers {
           .build();
     }
     throw thrown; // a bug, or wrapped by the application, whose exception decides
+  }
+
+  /** By name, because the libraries of transactions are optional. */
+  private static boolean isEnvelope(Throwable failure) {
+    String origin = failure.getClass().getPackageName();
+    return failure instanceof CompletionException
+        || failure instanceof ExecutionException
+        || origin.equals("org.springframework.transaction")
+        || origin.equals("jakarta.transaction");
   }
 
   private static ResponseEntity<ProblemDetail> rejected(RejectedException rejected) {

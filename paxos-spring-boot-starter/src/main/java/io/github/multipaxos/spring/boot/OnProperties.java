@@ -44,6 +44,12 @@ abstract class OnProperties extends SpringBootCondition {
     }
   }
 
+  static final class Transactions extends OnProperties {
+    Transactions() {
+      super("paxos.transactions.enabled", it -> it.settings().isOn("transactions.enabled"));
+    }
+  }
+
   static final class StatusPort extends OnProperties {
     StatusPort() {
       super("paxos.status.*", it -> it.settings().has("status"));

@@ -25,7 +25,8 @@ import org.springframework.core.env.Environment;
   ClientBeans.class,
   PortBeans.class,
   HealthBeans.class,
-  AdapterBeans.class
+  AdapterBeans.class,
+  TransactionBeans.class
 })
 public final class PaxosBeans {
 

@@ -11,17 +11,29 @@ final class PaxosProperties {
 
   /** The keys that {@link Settings} does not have. */
   static final List<String> OWN_KEYS =
-      List.of("enabled", "readiness", "ssl-bundle", "client.ssl-bundle", "serve.ssl-bundle");
+      List.of(
+          "enabled",
+          "readiness",
+          "ssl-bundle",
+          "client.ssl-bundle",
+          "serve.ssl-bundle",
+          "transactions.enabled",
+          "transactions.max-connections",
+          "transactions.connection-timeout");
 
   private static final Settings NONE = Settings.forProgram(OWN_KEYS, key -> "paxos." + key);
 
   private static final String OF_CLIENTS =
-      "enabled|readiness|bootstrap|servers|trusted-network|password.*|client\\..*|tls\\.(?!reload).*";
+      "enabled|readiness|bootstrap|servers|trusted-network|password.*|client\\..*|tls\\.(?!reload).*"
+          + "|transactions\\..*";
 
   private final Settings settings;
 
   private PaxosProperties(Settings settings) {
     this.settings = settings;
+    settings.refuse(
+        key -> key.startsWith("transactions.") && !settings.has("transactions.enabled"),
+        "has no effect without paxos.transactions.enabled; set that, or remove it");
     if (isRemote()) {
       settings.refuse(
           key -> !key.matches(OF_CLIENTS),

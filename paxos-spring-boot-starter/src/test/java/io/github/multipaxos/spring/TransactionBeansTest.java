@@ -1,0 +1,144 @@
+package io.github.multipaxos.spring;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.github.multipaxos.commit.AtomicCommit;
+import io.github.multipaxos.commit.EnlistingDataSource;
+import io.github.multipaxos.transport.netty.Loopback;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.concurrent.atomic.AtomicBoolean;
+import javax.sql.DataSource;
+import javax.sql.XADataSource;
+import org.h2.jdbcx.JdbcDataSource;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.springframework.beans.factory.annotation.Qualifier;
+import org.springframework.boot.autoconfigure.AutoConfigurations;
+import org.springframework.boot.context.properties.ConfigurationProperties;
+import org.springframework.boot.context.properties.EnableConfigurationProperties;
+import org.springframework.boot.test.context.FilteredClassLoader;
+import org.springframework.boot.test.context.runner.ApplicationContextRunner;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.Primary;
+import org.springframework.transaction.PlatformTransactionManager;
+import org.springframework.transaction.support.TransactionTemplate;
+
+/** The wiring. paxos-frameworks runs whole applications with JPA and JMS. */
+class TransactionBeansTest {
+
+  @TempDir Path data;
+
+  private ApplicationContextRunner member(String... properties) {
+    return new ApplicationContextRunner()
+        .withConfiguration(AutoConfigurations.of(PaxosAutoConfiguration.class))
+        .withPropertyValues(
+            "paxos.id=1",
+            "paxos.members=1=127.0.0.1:" + Loopback.freePort(),
+            "paxos.data=" + data,
+            "paxos.segment-bytes=1m",
+            "paxos.election-timeout=300ms",
+            "paxos.client.ttl=1m",
+            "paxos.client.timeout=1m",
+            "orders.url=jdbc:h2:mem:orders",
+            "stock.url=jdbc:h2:mem:stock")
+        .withPropertyValues(properties);
+  }
+
+  record Shop(DataSource usual, DataSource stock, AtomicBoolean hasWorkedAtTheEnd)
+      implements AutoCloseable {
+    @Override
+    public void close() throws SQLException {
+      try (Connection connection = stock.getConnection()) {
+        hasWorkedAtTheEnd.set(connection.isValid(0));
+      }
+    }
+  }
+
+  @Configuration
+  @EnableConfigurationProperties
+  static class Databases {
+    @Bean
+    Shop shop(DataSource usual, @Qualifier("warehouse") DataSource qualified) {
+      return new Shop(usual, qualified, new AtomicBoolean());
+    }
+
+    @Bean
+    @Primary
+    @ConfigurationProperties("orders")
+    XADataSource orders() {
+      return new JdbcDataSource();
+    }
+
+    @Bean
+    @Qualifier("warehouse")
+    @ConfigurationProperties("stock")
+    JdbcDataSource stock() {
+      return new JdbcDataSource();
+    }
+  }
+
+  @Test
+  void putsAPoolThatEnlistsInThePlaceOfEachXaDataSource() {
+    Shop[] shop = new Shop[1];
+
+    member(
+            "paxos.transactions.enabled=true",
+            "paxos.transactions.maxConnections=1",
+            "paxos.transactions.connection-timeout=0")
+        .withClassLoader(new FilteredClassLoader("jakarta.jms"))
+        .withUserConfiguration(Databases.class)
+        .run(
+            context -> {
+              shop[0] = context.getBean(Shop.class);
+              assertThat(shop[0].usual()).isSameAs(context.getBean("orders"));
+              assertThat(shop[0].stock()).isInstanceOf(EnlistingDataSource.class);
+              assertThat(describe(shop[0].stock())).isEqualTo("STOCK, auto-commit true");
+              String inside =
+                  new TransactionTemplate(context.getBean(PlatformTransactionManager.class))
+                      .execute(status -> describe(shop[0].usual()));
+              assertThat(inside).isEqualTo("ORDERS, auto-commit false");
+              try (Connection only = shop[0].usual().getConnection()) {
+                assertThat(only.isClosed()).isFalse();
+                assertThat(describe(shop[0].usual())).startsWith("all 1 connections");
+              }
+            });
+
+    assertThat(shop[0].hasWorkedAtTheEnd()).isTrue();
+  }
+
+  private static String describe(DataSource source) {
+    try (Connection connection = source.getConnection()) {
+      return connection.getCatalog() + ", auto-commit " + connection.getAutoCommit();
+    } catch (SQLException e) {
+      return e.getMessage();
+    }
+  }
+
+  @Test
+  void leavesTheBeansAloneUnlessItIsAsked() {
+    member()
+        .withBean("stock", JdbcDataSource.class)
+        .run(
+            context -> {
+              assertThat(context).doesNotHaveBean(AtomicCommit.class);
+              assertThat(context.getBean("stock")).isInstanceOf(JdbcDataSource.class);
+            });
+  }
+
+  @Test
+  void namesWhatIsMissing() {
+    assertFails(member("paxos.transactions.max-connections=5"), "paxos.transactions.enabled");
+    assertFails(member("paxos.transactions.enabled=true"), "a bean of type XADataSource");
+    assertFails(
+        member("paxos.transactions.enabled=true")
+            .withClassLoader(new FilteredClassLoader("jakarta.transaction")),
+        "needs jakarta.transaction-api");
+  }
+
+  private static void assertFails(ApplicationContextRunner runner, String text) {
+    runner.run(context -> assertThat(context).getFailure().hasStackTraceContaining(text));
+  }
+}
