@@ -45,8 +45,10 @@ public interface DiskState {
    * StateMachine#restore}. The store may be in any state, also that of an interrupted call, after
    * which {@link #open} must not return the mark of content that is partly gone.
    *
-   * <p>The files are hard links into a snapshot: link those that the store never changes, and copy
-   * the others. The directory is deleted when this method returns.
+   * <p>The files may be hard links into a snapshot: link those that the store never changes, and
+   * copy the others. Their contents are durable, also after {@link #linkOrCopy}. A store that has
+   * marks must sync its own copies and the new names before a mark can become durable. The
+   * directory is deleted when this method returns.
    *
    * @throws IOException if the store cannot be replaced. The node stops
    */
@@ -91,7 +93,8 @@ public interface DiskState {
 
   /**
    * Creates a hard link to a file that never changes again. Copies the file if no link is possible,
-   * as between two file systems.
+   * as between two file systems, and syncs the copy's content, except in {@link #linkInto}, after
+   * which the node does. The new name is durable when its directory is synced.
    *
    * @param file the existing file
    * @param link the new name, which must not exist

@@ -5,11 +5,14 @@ import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.channels.FileChannel;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.nio.file.ProviderMismatchException;
+import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -17,6 +20,9 @@ import java.util.stream.Stream;
 
 /** Operations on the directories through which a store and the node exchange files. */
 public final class FileTrees {
+
+  /** The directory of {@link #fillWithoutSyncs}, whose filler calls a static method to copy. */
+  private static final ThreadLocal<Path> UNSYNCED = new ThreadLocal<>();
 
   private FileTrees() {}
 
@@ -46,14 +52,43 @@ public final class FileTrees {
     return path;
   }
 
-  /** Creates a hard link, or a copy where that is impossible. */
+  /** Creates a hard link. Where that is impossible, creates a copy and syncs its content. */
   public static void linkOrCopy(Path file, Path link) throws IOException {
     try {
       Files.createLink(link, file);
     } catch (FileAlreadyExistsException | NoSuchFileException e) {
       throw e;
-    } catch (FileSystemException | UnsupportedOperationException e) {
+    } catch (FileSystemException | UnsupportedOperationException | ProviderMismatchException e) {
       Files.copy(file, link);
+      Path unsynced = UNSYNCED.get();
+      if (unsynced == null || !link.startsWith(unsynced)) {
+        sync(link);
+      }
+    }
+  }
+
+  /** Puts files into a directory. */
+  public interface Filler {
+    void fill(Path directory) throws IOException;
+  }
+
+  /** Runs a filler whose copies the caller syncs later, when no commands wait for that. */
+  public static void fillWithoutSyncs(Path directory, Filler filler) throws IOException {
+    UNSYNCED.set(directory);
+    try {
+      filler.fill(directory);
+    } finally {
+      UNSYNCED.remove();
+    }
+  }
+
+  /** Makes the content of a file durable, but not its name. */
+  public static void sync(Path file) throws IOException {
+    // Windows syncs only a file that is open for writing.
+    try (FileChannel channel =
+        FileChannel.open(
+            file, Files.isWritable(file) ? StandardOpenOption.WRITE : StandardOpenOption.READ)) {
+      channel.force(true);
     }
   }
 

@@ -67,7 +67,7 @@ public final class OpenedSnapshot {
     return in;
   }
 
-  /** Creates the files that the stream contains in a directory, and returns the rest. */
+  /** Creates the files that the stream contains in a directory, synced, and returns the rest. */
   public InputStream extractFiles(Path directory) throws IOException {
     if (manifest != null && isWhole) {
       for (FileEntry file : manifest.files()) {
@@ -75,6 +75,7 @@ public final class OpenedSnapshot {
         try (OutputStream out = Files.newOutputStream(path, StandardOpenOption.CREATE_NEW)) {
           copy(file.bytes(), out);
         }
+        FileTrees.sync(path);
       }
     }
     return in;

@@ -3,6 +3,7 @@ package io.github.multipaxos.node.state;
 import io.github.multipaxos.DiskState;
 import io.github.multipaxos.Snapshot;
 import io.github.multipaxos.StateMachine;
+import io.github.multipaxos.files.FileTrees;
 import io.github.multipaxos.logging.AsyncLogger;
 import io.github.multipaxos.model.CommandRun;
 import io.github.multipaxos.model.Identity;
@@ -187,7 +188,7 @@ public final class AttachedStore {
 
   /** Has the store put its files into a directory. */
   public void linkInto(Path files) throws IOException {
-    watched(() -> store.linkInto(files));
+    watched(() -> FileTrees.fillWithoutSyncs(files, store::linkInto));
   }
 
   /** Has the store prepare for {@link #linkInto}. Called by a background thread. */

@@ -13,10 +13,8 @@ import io.github.multipaxos.logging.AsyncLogger;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
-import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -154,11 +152,8 @@ final class FileExchange {
       copyIn(file, entry);
       return;
     }
-    // Windows syncs only a file that is open for writing.
-    try (FileChannel channel =
-        FileChannel.open(
-            file, Files.isWritable(file) ? StandardOpenOption.WRITE : StandardOpenOption.READ)) {
-      channel.force(true);
+    try {
+      FileTrees.sync(file);
     } catch (IOException e) {
       failedSyncs.add(entry.hash());
       throw e;
@@ -190,6 +185,7 @@ final class FileExchange {
         try (InputStream in = new SnapshotInputStream(from::read, file.bytes(), from)) {
           Files.copy(in, link);
         }
+        FileTrees.sync(link);
       }
     }
   }
