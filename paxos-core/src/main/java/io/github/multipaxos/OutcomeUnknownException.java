@@ -18,12 +18,15 @@ public final class OutcomeUnknownException extends PaxosException {
 
   /** Creates an exception with a message that says what happened. */
   public OutcomeUnknownException(UnknownOutcomeReason reason, String message) {
-    this(reason, message, null);
+    this(reason, message, null, null);
   }
 
   private OutcomeUnknownException(
-      UnknownOutcomeReason reason, @Nullable String message, @Nullable String code) {
-    super(message, code, reason);
+      UnknownOutcomeReason reason,
+      @Nullable String message,
+      @Nullable String code,
+      @Nullable Throwable cause) {
+    super(message, code, reason, cause);
     this.reason = reason;
   }
 
@@ -43,7 +46,12 @@ public final class OutcomeUnknownException extends PaxosException {
    * @throws IllegalArgumentException if the code lacks the {@linkplain Coded#FORM form}
    */
   public OutcomeUnknownException withCode(String code) {
-    return new OutcomeUnknownException(reason, getMessage(), code);
+    return new OutcomeUnknownException(reason, getMessage(), code, getCause());
+  }
+
+  /** Returns a copy whose {@link #getCause} is the failure that led to this one, if any. */
+  public OutcomeUnknownException withCause(@Nullable Throwable cause) {
+    return new OutcomeUnknownException(reason, getMessage(), code(), cause);
   }
 
   /**

@@ -20,8 +20,9 @@ public abstract sealed class PaxosException extends RuntimeException implements 
   /**
    * Creates an exception without a stack trace, because thousands of operations may fail at once.
    */
-  PaxosException(@Nullable String message, @Nullable String code, Enum<?> reason) {
-    super(message, null, false, false);
+  PaxosException(
+      @Nullable String message, @Nullable String code, Enum<?> reason, @Nullable Throwable cause) {
+    super(message, cause, false, false);
     this.ownCode = code == null || code.equals(reason.name()) ? null : Coded.checked(code);
   }
 

@@ -23,15 +23,16 @@ public final class RejectedException extends PaxosException {
 
   /** Creates an exception that also says when to retry. */
   public RejectedException(RejectionReason reason, String message, @Nullable Duration retryAfter) {
-    this(reason, message, retryAfter, null);
+    this(reason, message, retryAfter, null, null);
   }
 
   private RejectedException(
       RejectionReason reason,
       @Nullable String message,
       @Nullable Duration retryAfter,
-      @Nullable String code) {
-    super(message, code, reason);
+      @Nullable String code,
+      @Nullable Throwable cause) {
+    super(message, code, reason, cause);
     this.reason = reason;
     this.retryAfter = retryAfter;
   }
@@ -60,7 +61,12 @@ public final class RejectedException extends PaxosException {
    * @throws IllegalArgumentException if the code lacks the {@linkplain Coded#FORM form}
    */
   public RejectedException withCode(String code) {
-    return new RejectedException(reason, getMessage(), retryAfter, code);
+    return new RejectedException(reason, getMessage(), retryAfter, code, getCause());
+  }
+
+  /** Returns a copy whose {@link #getCause} is the failure that led to this one, if any. */
+  public RejectedException withCause(@Nullable Throwable cause) {
+    return new RejectedException(reason, getMessage(), retryAfter, code(), cause);
   }
 
   /**
