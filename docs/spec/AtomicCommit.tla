@@ -5,7 +5,7 @@
 (* (Verdicts). The cluster is linearizable, so each read or write is one   *)
 (* step. Nobody has to take a step: a process that dies or is frozen just  *)
 (* stops, for ever or for a while, and the lock may end at any time.       *)
-(* Not modelled: restores, read-only votes, one-phase commits, heuristics. *)
+(* Not modelled: read-only votes, one-phase commits and heuristics.        *)
 (***************************************************************************)
 EXTENDS TLC
 
@@ -19,6 +19,7 @@ VARIABLES
   isHeld,    \* the coordinator's lock
   entry,     \* the decision, "none", "commit" or "abort", and what is known of each branch
   isKept,    \* whether the copy of a deleted commit exists
+  isRestored,  \* whether the cluster is a restored one, which has another History
   write,     \* the coordinator's commit: "unsent", "sent", "recorded" or "refused"
   phase,     \* of the coordinator
   answer,    \* of each database to the coordinator's commit: "none", "done" or "missing"
@@ -27,14 +28,14 @@ VARIABLES
 
 store == <<isHeld, entry, isKept>>
 coordinator == <<write, phase, answer, told>>
-vars == <<branch, store, coordinator, resolver>>
+vars == <<branch, store, isRestored, coordinator, resolver>>
 
 Entry(decision) == [decision |-> decision, part |-> [d \in Databases |-> "pending"]]
 Idle == [next |-> "begin", db |-> None, listed |-> None, sawLock |-> TRUE]
 
 Init ==
   /\ branch = [d \in Databases |-> "working"]
-  /\ isHeld = TRUE /\ entry = Entry("none") /\ isKept = FALSE
+  /\ isHeld = TRUE /\ entry = Entry("none") /\ isKept = FALSE /\ isRestored = FALSE
   /\ write = "unsent" /\ phase = "voting" /\ told = "nothing"
   /\ answer = [d \in Databases |-> "none"]
   /\ resolver = [r \in Resolvers |-> Idle]
@@ -61,6 +62,12 @@ LockEnds == isHeld' = FALSE /\ UNCHANGED <<branch, entry, isKept, coordinator, r
 
 CopyExpires == isKept' = FALSE /\ UNCHANGED <<branch, isHeld, entry, coordinator, resolver>>
 
+\* From a backup in which the lock is held. The client ends its session when it meets that cluster.
+Restore ==
+  /\ ~isRestored /\ isRestored' = TRUE /\ isHeld' = TRUE /\ isKept' = FALSE
+  /\ entry' \in {Entry("none"), Entry(IF write = "recorded" THEN "commit" ELSE entry.decision)}
+  /\ UNCHANGED <<branch, coordinator, resolver>>
+
 -----------------------------------------------------------------------------
 \* The coordinator.
 
@@ -72,9 +79,10 @@ SendCommit ==
   /\ phase = "voting" /\ \A d \in Databases : branch[d] \notin {"working", "refused"}
   /\ write' = "sent" /\ Enter("deciding", told) /\ UNCHANGED store
 
-\* It applies at most once, but possibly after the coordinator has given up on it.
+\* It applies at most once, but possibly after the coordinator has given up on it. It is sent
+\* in the session that took the lock, so it never reaches a restored cluster.
 CommitArrives ==
-  /\ write = "sent"
+  /\ write = "sent" /\ (~isRestored \/ Bug("session"))
   /\ IF CanDecide THEN write' = "recorded" /\ entry' = Entry("commit")
                   ELSE write' = "refused" /\ UNCHANGED entry
   /\ UNCHANGED <<branch, isHeld, isKept, phase, answer, told>>
@@ -90,15 +98,17 @@ HearReply ==
 \* Without a reply, it races its own write with an abort, and else reads the winner.
 Settle ==
   \/ /\ phase = "settling" /\ CanDecide /\ entry' = Entry("abort")
-     /\ Enter("rollingBack", "rolledBack") /\ UNCHANGED <<isHeld, isKept, write>>
+     /\ Enter("readingHistory", told) /\ UNCHANGED <<isHeld, isKept, write>>
   \/ /\ phase = "settling"
      /\ CASE entry.decision = "commit" -> Only("committing", "committed")
-          [] entry.decision = "abort" -> Only("rollingBack", "rolledBack")
+          [] entry.decision = "abort" -> Only("readingHistory", told)
           [] OTHER -> Only("readingCopy", told)
   \/ /\ phase = "readingCopy"
      /\ IF isKept THEN Only("committing", "committed")
         ELSE IF Bug("absent") THEN Only("rollingBack", "rolledBack")
         ELSE Only("gone", "unknown")
+  \/ /\ phase = "readingHistory"
+     /\ IF isRestored THEN Only("gone", "unknown") ELSE Only("rollingBack", "rolledBack")
 
 \* An abort of the coordinator whose reply is lost or not awaited may arrive at any later time.
 AbortArrives ==
@@ -118,7 +128,7 @@ Hint(d) ==
 
 \* A missing branch that no resolver has marked was ended by somebody else.
 Wonder(d) ==
-  /\ phase = "committing" /\ answer[d] = "missing"
+  /\ phase = "committing" /\ answer[d] = "missing" /\ ~isRestored
   /\ entry.decision # "none" /\ entry.part[d] = "pending"
   /\ Only("gone", "heuristic")
 
@@ -155,14 +165,18 @@ ReadLock(r) ==
 ReadEntry(r) ==
   /\ At(r, "readEntry")
   /\ CASE entry.decision = "commit" -> Go(r, "mark")
-       [] entry.decision = "abort" -> Go(r, "rollBack")
+       [] entry.decision = "abort" -> Go(r, "readHistory")
        [] OTHER -> Become(r, [resolver[r] EXCEPT !.next = "readCopy"])
 
 ReadCopy(r) ==
   /\ At(r, "readCopy")
   /\ LET hasEnded == IF Bug("order") THEN ~isHeld ELSE ~resolver[r].sawLock
      IN  IF isKept THEN Go(r, "mark")
-         ELSE IF hasEnded \/ Bug("overdue") THEN Go(r, "rollBack") ELSE Go(r, "abort")
+         ELSE IF hasEnded \/ Bug("overdue") THEN Go(r, "readHistory") ELSE Go(r, "abort")
+
+\* A restored cluster may have lost a commit, so the last read before a rollback is this one.
+ReadHistory(r) ==
+  At(r, "readHistory") /\ (~isRestored \/ Bug("history")) /\ Go(r, "rollBack")
 
 Scan(r) ==
   /\ At(r, "scan")
@@ -178,14 +192,14 @@ ScanEarly(r, d) ==
 
 Read(r) ==
   /\ \/ \E d \in Databases : List(r, d) \/ Find(r, d) \/ ScanEarly(r, d)
-     \/ ReadLock(r) \/ ReadEntry(r) \/ ReadCopy(r) \/ Scan(r)
+     \/ ReadLock(r) \/ ReadEntry(r) \/ ReadCopy(r) \/ ReadHistory(r) \/ Scan(r)
      \/ Become(r, Idle)  \* it fails, or has nothing to do
   /\ UNCHANGED <<branch, entry, isKept>>
 
 \* It may call a branch overdue at any time.
 Abort(r) ==
   /\ At(r, "abort") /\ CanDecide /\ entry' = Entry("abort")
-  /\ Go(r, "rollBack") /\ UNCHANGED <<branch, isKept>>
+  /\ Go(r, "readHistory") /\ UNCHANGED <<branch, isKept>>
 
 Mark(r) ==
   /\ At(r, "mark") /\ entry' = IF Bug("mark") THEN entry ELSE Noted(resolver[r].db, "resolving")
@@ -214,9 +228,11 @@ Resolve(r) ==
   /\ UNCHANGED <<isHeld, coordinator>>
 
 Next ==
-  \/ LockEnds \/ CopyExpires \/ Coordinate
-  \/ \E d \in Databases : Vote(d)
-  \/ \E r \in Resolvers : Resolve(r)
+  \/ Restore
+  \/ /\ \/ LockEnds \/ CopyExpires \/ Coordinate
+        \/ \E d \in Databases : Vote(d)
+        \/ \E r \in Resolvers : Resolve(r)
+     /\ UNCHANGED isRestored
 
 Spec == Init /\ [][Next]_vars
 
@@ -236,5 +252,6 @@ NoFalseAlarm == told # "heuristic"
 
 \* This must be violated: resolvers alone can commit everything and delete the entry.
 ResolversNeverFinish ==
-  ~(phase = "deciding" /\ entry.decision = "none" /\ \A d \in Databases : branch[d] = "committed")
+  \/ isRestored \/ phase # "deciding" \/ entry.decision # "none"
+  \/ \E d \in Databases : branch[d] # "committed"
 =============================================================================

@@ -34,6 +34,8 @@ class CommitModelTest {
     "held, Agreement",
     "scan, Agreement",
     "early, Agreement",
+    "session, Agreement",
+    "history, Agreement",
     "absent, RolledBackIsTrue",
     "mark, NoFalseAlarm",
   })
