@@ -87,6 +87,7 @@ public final class OwningSessions<C, R>
             at,
             sessionMillis,
             (exec, moment) -> machine.apply(exec.command(), exec.session(), moment));
+    sessions.evictResultsTo(Math.max(0, machine.maxCachedResultBytes(at)));
     if (reply instanceof SessionReply.Opened<R> opened) {
       keys.put(opened.session(), key);
     } else if (session != null && reply instanceof SessionReply.Closed) {

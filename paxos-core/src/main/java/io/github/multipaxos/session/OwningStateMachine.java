@@ -39,6 +39,14 @@ public interface OwningStateMachine<C, R> extends StateMachine<C, R> {
   }
 
   /**
+   * Returns a limit below {@link SessionLimits#maxCachedBytes} for the results of all sessions.
+   * Unlike that one, it may change with the {@linkplain Moment#commandVersion command version}.
+   */
+  default long maxCachedResultBytes(Moment at) {
+    return Long.MAX_VALUE;
+  }
+
+  /**
    * Called before every command, and when {@link #nextDeadlineMillis} is due on an idle cluster.
    * This is the place to poll {@link Timers}.
    */

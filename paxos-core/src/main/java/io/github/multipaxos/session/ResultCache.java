@@ -1,7 +1,8 @@
 package io.github.multipaxos.session;
 
-import io.github.multipaxos.model.Bytes;
+import java.util.Map;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Caches the results of all sessions up to a size limit, and evicts the oldest results first,
@@ -11,12 +12,15 @@ import java.util.TreeMap;
 final class ResultCache {
 
   private final SessionLimits limits;
-  private final TreeMap<Long, CacheEntry> entries = new TreeMap<>();
+
+  /**
+   * The sessions, each under the number of a result of its own that is no later than its oldest.
+   * Only an eviction brings that up to date, so a command costs nothing here.
+   */
+  private final TreeMap<Long, SessionState> byAge = new TreeMap<>();
+
   private long lastNumber;
   private long bytes;
-
-  /** The session, sequence number and size of a cached result. */
-  private record CacheEntry(SessionState session, long sequence, int bytes) {}
 
   ResultCache(SessionLimits limits, long lastNumber) {
     this.limits = limits;
@@ -28,35 +32,57 @@ final class ResultCache {
    * cache is full. If the result exceeds {@link SessionLimits#maxResultBytes}, the session records
    * only that the command was applied.
    */
-  void put(SessionState session, long sequence, Bytes result) {
-    if (result.size() > limits.maxResultBytes()) {
-      session.put(sequence, CachedResult.DROPPED);
-      return;
+  void put(SessionState session, long sequence, byte[] result) {
+    if (result.length > limits.maxResultBytes()) {
+      restore(session, sequence, 0, null);
+    } else {
+      restore(session, sequence, ++lastNumber, result);
+      evictTo(limits.maxCachedBytes());
     }
-    restore(session, sequence, CachedResult.of(++lastNumber, result));
-    while (bytes > limits.maxCachedBytes()) {
-      CacheEntry oldest = entries.pollFirstEntry().getValue();
-      bytes -= oldest.bytes();
-      oldest.session().put(oldest.sequence(), CachedResult.DROPPED);
+  }
+
+  /** Evicts the oldest results until the others have at most this size. */
+  void evictTo(long maxBytes) {
+    while (bytes > maxBytes) {
+      Map.Entry<Long, SessionState> listed = byAge.firstEntry();
+      SessionResults results = listed.getValue().results();
+      int oldest = results.oldest();
+      if (oldest >= 0 && results.number(oldest) == listed.getKey()) {
+        bytes -= results.evict(oldest);
+        oldest = results.oldest();
+      }
+      list(listed.getValue(), oldest < 0 ? 0 : results.number(oldest));
     }
   }
 
   /** Restores a cached result from a snapshot. */
-  void restore(SessionState session, long sequence, CachedResult result) {
-    session.put(sequence, result);
-    Bytes kept = result.bytes();
-    if (kept != null) {
-      entries.put(result.number(), new CacheEntry(session, sequence, kept.size()));
-      bytes += kept.size();
+  void restore(SessionState session, long sequence, long number, byte @Nullable [] result) {
+    session.results().add(sequence, number, result);
+    if (result != null) {
+      bytes += result.length;
+      if (session.listedNumber() == 0 || number < session.listedNumber()) {
+        list(session, number);
+      }
     }
   }
 
-  /** Removes a result that its session no longer needs. */
-  void remove(CachedResult result) {
-    CacheEntry entry = entries.remove(result.number());
-    if (entry != null) {
-      bytes -= entry.bytes();
+  private void list(SessionState session, long number) {
+    byAge.remove(session.listedNumber());
+    session.setListedNumber(number);
+    if (number != 0) {
+      byAge.put(number, session);
     }
+  }
+
+  /** Removes the results that a session has acknowledged. */
+  void removeAcknowledged(SessionState session) {
+    bytes -= session.results().removeThrough(session.acknowledgedThrough());
+  }
+
+  /** Removes the results of a session that has ended. */
+  void remove(SessionState session) {
+    bytes -= session.results().removeThrough(Long.MAX_VALUE);
+    list(session, 0);
   }
 
   long lastNumber() {

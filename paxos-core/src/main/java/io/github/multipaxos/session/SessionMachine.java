@@ -17,6 +17,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.util.List;
 import java.util.function.BiFunction;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Wraps the state machine of an application and applies each command of a session exactly once, no
@@ -71,6 +72,11 @@ public final class SessionMachine<C, R>
     return table.expire(nowMillis);
   }
 
+  /** Drops the oldest results until the others have at most this size. */
+  void evictResultsTo(long maxBytes) {
+    table.evictResultsTo(maxBytes);
+  }
+
   /** Returns when the next session expires, by their clock; {@link Long#MAX_VALUE} if none does. */
   long nextExpiryMillis() {
     return table.nextExpiryMillis();
@@ -118,23 +124,22 @@ public final class SessionMachine<C, R>
     if (sequence <= session.acknowledgedThrough()) {
       return refused(RejectionCause.ALREADY_ACKNOWLEDGED);
     }
-    CachedResult earlier = session.result(sequence);
-    if (earlier != null) {
-      return repeated(earlier);
+    int earlier = session.results().indexOf(sequence);
+    if (earlier >= 0) {
+      return repeated(session.results().bytes(earlier));
     }
     if (sequence - session.acknowledgedThrough() > limits.maxInFlightCommands()) {
       return refused(RejectionCause.TOO_MANY_IN_FLIGHT);
     }
     R result = application.apply(exec, at);
-    table.putResult(session, sequence, Bytes.wrap(resultCodec.encode(result)));
+    table.putResult(session, sequence, resultCodec.encode(result));
     return new SessionReply.Applied<>(result);
   }
 
-  private SessionReply<R> repeated(CachedResult earlier) {
-    Bytes bytes = earlier.bytes();
+  private SessionReply<R> repeated(byte @Nullable [] bytes) {
     return bytes == null
         ? new SessionReply.ResultDropped<>()
-        : new SessionReply.Applied<>(resultCodec.decode(bytes.buffer()));
+        : new SessionReply.Applied<>(resultCodec.decode(Bytes.wrap(bytes).buffer()));
   }
 
   private SessionReply<R> keepAlive(KeepAlive<C> keepAlive, long nowMillis) {
@@ -171,9 +176,9 @@ public final class SessionMachine<C, R>
 
   @Override
   public void restore(InputStream in) throws IOException {
-    SessionTable restored = SessionSnapshot.read(new DataInputStream(in), limits);
+    table = new SessionTable(limits); // so that the heap need not hold two
+    table = SessionSnapshot.read(new DataInputStream(in), limits);
     machine.restore(in);
-    table = restored;
   }
 
   /**

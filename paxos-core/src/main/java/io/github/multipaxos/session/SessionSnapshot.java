@@ -1,12 +1,10 @@
 package io.github.multipaxos.session;
 
-import io.github.multipaxos.model.Bytes;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.EOFException;
 import java.io.IOException;
 import java.util.List;
-import java.util.Map;
 
 /**
  * The snapshot of all sessions. Replicas that have applied the same commands write the same bytes.
@@ -46,13 +44,14 @@ record SessionSnapshot(
     out.writeLong(session.ttlMillis());
     out.writeLong(session.deadlineMillis());
     out.writeLong(session.acknowledgedThrough());
-    out.writeInt(session.results().size());
-    for (Map.Entry<Long, CachedResult> entry : session.results().entrySet()) {
-      out.writeLong(entry.getKey());
-      out.writeLong(entry.getValue().number());
-      Bytes bytes = entry.getValue().bytes();
-      out.writeInt(bytes == null ? NO_BYTES : bytes.size());
-      out.write(bytes == null ? new byte[0] : bytes.toArray());
+    SessionResults results = session.results();
+    out.writeInt(results.size());
+    for (int index = 0; index < results.size(); index++) {
+      out.writeLong(results.sequence(index));
+      out.writeLong(results.number(index));
+      byte[] bytes = results.bytes(index);
+      out.writeInt(bytes == null ? NO_BYTES : bytes.length);
+      out.write(bytes == null ? new byte[0] : bytes);
     }
   }
 
@@ -100,11 +99,7 @@ record SessionSnapshot(
       long sequence = in.readLong();
       long number = in.readLong();
       int size = in.readInt();
-      CachedResult answer =
-          size == NO_BYTES
-              ? CachedResult.DROPPED
-              : CachedResult.of(number, Bytes.wrap(readBytes(in, size)));
-      table.add(session, sequence, answer);
+      table.add(session, sequence, number, size == NO_BYTES ? null : readBytes(in, size));
     }
   }
 

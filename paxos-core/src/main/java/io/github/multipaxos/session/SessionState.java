@@ -1,18 +1,16 @@
 package io.github.multipaxos.session;
 
-import java.util.Map;
-import java.util.SortedMap;
-import java.util.TreeMap;
-import org.jspecify.annotations.Nullable;
+import java.util.zip.CRC32C;
 
 /** The replicated state of one session. */
 final class SessionState {
 
   private final SessionId id;
   private final long ttlMillis;
-  private final TreeMap<Long, CachedResult> results = new TreeMap<>();
+  private SessionResults results = new SessionResults();
   private long deadlineMillis;
   private long acknowledgedThrough;
+  private long listedNumber;
 
   SessionState(SessionId id, long ttlMillis, long deadlineMillis, long acknowledgedThrough) {
     this.id = id;
@@ -57,36 +55,29 @@ final class SessionState {
     return acknowledgedThrough;
   }
 
-  /**
-   * Advances the acknowledged sequence number to {@code throughSequence}; never lowers it. Returns
-   * the results that are no longer needed, as a live view that the caller must clear.
-   */
-  SortedMap<Long, CachedResult> acknowledge(long throughSequence) {
+  /** Advances the acknowledged sequence number to {@code throughSequence}; never lowers it. */
+  void acknowledge(long throughSequence) {
     acknowledgedThrough = Math.max(acknowledgedThrough, throughSequence);
-    return results.headMap(acknowledgedThrough, true);
   }
 
-  /**
-   * Returns the cache entry (possibly {@link CachedResult#DROPPED}) for a sequence number, or null
-   * if that command has not been applied or has already been acknowledged.
-   */
-  @Nullable CachedResult result(long sequence) {
-    return results.get(sequence);
-  }
-
-  void put(long sequence, CachedResult result) {
-    results.put(sequence, result);
-  }
-
-  /** Returns the unacknowledged results, by sequence number. */
-  SortedMap<Long, CachedResult> results() {
+  /** Returns the unacknowledged results. */
+  SessionResults results() {
     return results;
   }
 
-  /** Returns an independent copy, which shares the immutable results. */
+  /** Returns the number under which the {@link ResultCache} lists this session; 0 for none. */
+  long listedNumber() {
+    return listedNumber;
+  }
+
+  void setListedNumber(long number) {
+    listedNumber = number;
+  }
+
+  /** Returns an independent copy. */
   SessionState copy() {
     SessionState copy = new SessionState(id, ttlMillis, deadlineMillis, acknowledgedThrough);
-    copy.results.putAll(results);
+    copy.results = results.copy();
     return copy;
   }
 
@@ -94,9 +85,13 @@ final class SessionState {
   long digest() {
     HashMixer mix = new HashMixer().add(id.slot()).add(id.index()).add(ttlMillis);
     mix.add(deadlineMillis).add(acknowledgedThrough);
-    for (Map.Entry<Long, CachedResult> entry : results.entrySet()) {
-      CachedResult result = entry.getValue();
-      mix.add(entry.getKey()).add(result.number()).add(result.checksum());
+    for (int index = 0; index < results.size(); index++) {
+      CRC32C checksum = new CRC32C();
+      byte[] bytes = results.bytes(index);
+      if (bytes != null) {
+        checksum.update(bytes);
+      }
+      mix.add(results.sequence(index)).add(results.number(index)).add(checksum.getValue());
     }
     return mix.value();
   }

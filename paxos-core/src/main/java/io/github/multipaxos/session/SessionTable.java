@@ -1,9 +1,7 @@
 package io.github.multipaxos.session;
 
-import io.github.multipaxos.model.Bytes;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
@@ -93,14 +91,14 @@ final class SessionTable {
   }
 
   /** Restores a cached result from a snapshot. */
-  void add(SessionState session, long sequence, CachedResult result) {
-    cache.restore(session, sequence, result);
+  void add(SessionState session, long sequence, long number, byte @Nullable [] result) {
+    cache.restore(session, sequence, number, result);
   }
 
   void close(SessionState session) {
     sessions.remove(session.id());
     deadlines.remove(deadline(session));
-    session.results().values().forEach(cache::remove);
+    cache.remove(session);
   }
 
   /** Returns a session, or null if it does not exist. */
@@ -116,13 +114,16 @@ final class SessionTable {
 
   /** Marks the commands up to {@code throughSequence} as acknowledged and removes their results. */
   void acknowledge(SessionState session, long throughSequence) {
-    SortedMap<Long, CachedResult> acknowledged = session.acknowledge(throughSequence);
-    acknowledged.values().forEach(cache::remove);
-    acknowledged.clear();
+    session.acknowledge(throughSequence);
+    cache.removeAcknowledged(session);
   }
 
-  void putResult(SessionState session, long sequence, Bytes result) {
+  void putResult(SessionState session, long sequence, byte[] result) {
     cache.put(session, sequence, result);
+  }
+
+  void evictResultsTo(long maxBytes) {
+    cache.evictTo(maxBytes);
   }
 
   private static SessionDeadline deadline(SessionState session) {
