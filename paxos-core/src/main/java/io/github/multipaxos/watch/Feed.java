@@ -85,8 +85,24 @@ public final class Feed<E> {
    * @throws IllegalStateException if no node has been started with this feed
    */
   public Flow.Publisher<Update<E>> watch(String prefix, long afterSlot, Executor executor) {
-    Objects.requireNonNull(prefix, "prefix");
     Objects.requireNonNull(executor, "executor");
+    check(prefix, afterSlot);
+    return subscriber -> new Watch<>(ring, prefix, afterSlot, subscriber, executor).start();
+  }
+
+  /**
+   * Works like {@link #watch}, for a server that passes events on to clients that may be slow.
+   *
+   * @param onNews called when a poll may find something, by the thread that applies the commands.
+   *     It must neither block nor throw
+   */
+  public FeedReader<E> reader(String prefix, long afterSlot, Runnable onNews) {
+    check(prefix, afterSlot);
+    return new FeedReader<>(ring, prefix, afterSlot, Objects.requireNonNull(onNews, "onNews"));
+  }
+
+  private void check(String prefix, long afterSlot) {
+    Objects.requireNonNull(prefix, "prefix");
     if (afterSlot < 0) {
       throw new IllegalArgumentException("afterSlot must be at least 0, was " + afterSlot);
     }
@@ -94,7 +110,6 @@ public final class Feed<E> {
       throw new IllegalStateException(
           "this feed has no node; pass it to feed(…) of the node's builder, and start the node");
     }
-    return subscriber -> new Watch<>(ring, prefix, afterSlot, subscriber, executor).start();
   }
 
   /** Returns the number of subscriptions that have not ended. */

@@ -1,7 +1,9 @@
 package io.github.multipaxos.watch;
 
 import io.github.multipaxos.Moment;
+import java.lang.ref.WeakReference;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -20,6 +22,8 @@ final class Ring<E> {
   /** How often watches without events are told the slot, by the replicated clock. */
   private static final long PROGRESS_MILLIS = 10_000;
 
+  private static final int SHARED_EVENTS = 64;
+
   private final long maxBytes;
   private final TreeMap<Long, Slot<E>> slots = new TreeMap<>();
   private final Set<Cursor> cursors = new LinkedHashSet<>();
@@ -37,7 +41,69 @@ final class Ring<E> {
   sealed interface Found<E> {}
 
   /** All events of a slot, whatever their keys. */
-  record Slot<E>(long slot, List<Keyed<E>> events, long bytes) implements Found<E> {}
+  static final class Slot<E> implements Found<E> {
+    private final long slot;
+    private final List<Keyed<E>> events;
+    private final long bytes;
+    private @Nullable Map<Selection, WeakReference<List<E>>> shared;
+
+    /**
+     * Of two prefixes of one key, one selects all that the other does. So this identifies a list.
+     */
+    private record Selection(int first, int count) {}
+
+    Slot(long slot, List<Keyed<E>> events, long bytes) {
+      this.slot = slot;
+      this.events = events;
+      this.bytes = bytes;
+    }
+
+    long slot() {
+      return slot;
+    }
+
+    List<Keyed<E>> events() {
+      return events;
+    }
+
+    long bytes() {
+      return bytes;
+    }
+
+    /** Returns the first index from one on whose key has a prefix, or the number of events. */
+    int find(String prefix, int from) {
+      int index = from;
+      while (index < events.size() && !events.get(index).key().startsWith(prefix)) {
+        index++;
+      }
+      return index;
+    }
+
+    /** Returns the events with a prefix. All who hold the same long list hold one copy of it. */
+    List<E> matching(String prefix) {
+      List<E> found = new ArrayList<>();
+      int first = find(prefix, 0);
+      for (int index = first; index < events.size(); index = find(prefix, index + 1)) {
+        found.add(events.get(index).event());
+      }
+      return found.size() < SHARED_EVENTS
+          ? found
+          : share(new Selection(first, found.size()), found);
+    }
+
+    private synchronized List<E> share(Selection selection, List<E> found) {
+      if (shared == null) {
+        shared = new HashMap<>();
+      }
+      WeakReference<List<E>> earlier = shared.get(selection);
+      List<E> list = earlier == null ? null : earlier.get();
+      if (list == null) {
+        list = List.copyOf(found); // which an update does not copy again
+        shared.put(selection, new WeakReference<>(list));
+      }
+      return list;
+    }
+  }
 
   /** A progress or a gap. */
   record Notice<E>(Update<E> update) implements Found<E> {}
@@ -152,6 +218,12 @@ final class Ring<E> {
 
   synchronized int watches() {
     return cursors.size();
+  }
+
+  /** Returns a slot again, or a gap if it has been dropped. */
+  synchronized Found<E> again(long slot) {
+    Slot<E> kept = slots.get(slot);
+    return kept != null ? kept : new Notice<>(new Update.Gap<>(applied));
   }
 
   /** Moves a cursor on. Returns null if there is nothing; the cursor is woken when there is. */

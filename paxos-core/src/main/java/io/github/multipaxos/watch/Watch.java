@@ -2,7 +2,6 @@ package io.github.multipaxos.watch;
 
 import io.github.multipaxos.RejectedException;
 import io.github.multipaxos.RejectionReason;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.Executor;
@@ -133,12 +132,7 @@ final class Watch<E> implements Flow.Subscription {
     }
     Ring.Found<E> found = isOver || demand.get() == 0 ? null : ring.next(cursor);
     if (found instanceof Ring.Slot<E> slot) {
-      List<E> matching = new ArrayList<>();
-      for (Ring.Keyed<E> keyed : slot.events()) {
-        if (keyed.key().startsWith(prefix)) {
-          matching.add(keyed.event());
-        }
-      }
+      List<E> matching = slot.matching(prefix);
       if (!matching.isEmpty()) {
         deliver(new Update.Events<>(slot.slot(), matching));
       }

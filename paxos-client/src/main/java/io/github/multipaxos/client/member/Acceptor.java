@@ -243,6 +243,7 @@ final class Acceptor<C, R, E> {
 
   private void tick(EventLoop loop, int port) {
     long now = System.nanoTime();
+    load.writes.expire(now);
     forAll(connection -> connection.onTick(now));
     pulse.probe(
         port,

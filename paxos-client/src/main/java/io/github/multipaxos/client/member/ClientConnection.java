@@ -45,10 +45,10 @@ final class ClientConnection<C, R, E> extends FramedConnection<Wire.ToServer> {
       Wire.ToClient.newBuilder().setPing(Protocol.EMPTY).build();
   private static final long QUORUM_WAIT_NANOS = 500_000_000;
   private static final int SMALL_FRAME_BYTES = 2048;
-  private static final long MAX_UNSENT_BYTES = 4 << 20;
 
   private final Acceptor<C, R, E> server;
   private final Acceptor<C, R, E>.Lane lane;
+  private final Output output;
 
   /** When the connection was accepted, and later when its last frame arrived. */
   private long sinceNanos = System.nanoTime();
@@ -58,7 +58,6 @@ final class ClientConnection<C, R, E> extends FramedConnection<Wire.ToServer> {
   private long pingEveryNanos;
   private long pingedNanos;
   private long arrivingBytes;
-  private long unsentBytes;
   private @Nullable String principal;
   private @Nullable Served<C, R, E> served;
   private Wire.Cluster cluster = Wire.Cluster.getDefaultInstance();
@@ -69,6 +68,7 @@ final class ClientConnection<C, R, E> extends FramedConnection<Wire.ToServer> {
     super(channel, PARSER);
     this.server = server;
     this.lane = lane;
+    this.output = new Output(this, channel, server.load, this::dismiss);
   }
 
   boolean usesTls() {
@@ -131,9 +131,6 @@ final class ClientConnection<C, R, E> extends FramedConnection<Wire.ToServer> {
         case DEMAND -> open.watches().demand(frame.getDemand());
         case CANCEL -> open.watches().cancel(frame.getCancel().getId());
         case HELLO, PONG, KIND_NOT_SET -> {}
-      }
-      if (!channel.isWritable() && !isEnded()) {
-        chargeUnsent();
       }
     }
   }
@@ -211,11 +208,11 @@ final class ClientConnection<C, R, E> extends FramedConnection<Wire.ToServer> {
       pingedNanos = beat.nanos();
     } else {
       if (!beat.cluster().equals(cluster)) {
-        send(Wire.ToClient.newBuilder().setCluster(beat.cluster()).build());
+        output.send(Wire.ToClient.newBuilder().setCluster(beat.cluster()).build());
       }
       if (beat.nanos() - pingedNanos >= pingEveryNanos) {
         pingedNanos = beat.nanos();
-        send(PING);
+        output.send(PING);
       }
     }
     cluster = beat.cluster();
@@ -227,9 +224,9 @@ final class ClientConnection<C, R, E> extends FramedConnection<Wire.ToServer> {
     served =
         new Served<>(
             new Requests<>(
-                this, channel.eventLoop(), server.gate, limits, server.load, known, rate),
+                output, channel.eventLoop(), server.gate, limits, server.load, known, rate),
             new Watches<>(
-                this, channel.eventLoop(), server.gate, limits, server.load, known, rate));
+                output, channel.eventLoop(), server.gate, limits, server.load, known, rate));
     send(
         Wire.ToClient.newBuilder()
             .setWelcome(
@@ -277,24 +274,13 @@ final class ClientConnection<C, R, E> extends FramedConnection<Wire.ToServer> {
           RefusedException.denied(
               "the certificate of the client has expired; connect with a new one"));
     } else {
-      chargeUnsent();
+      output.onTick(nowNanos);
+      served.watches().resume();
     }
   }
 
   private static RejectedException late(String message, Duration limit) {
     return new RejectedException(RejectionReason.DEADLINE, message + limit.toSeconds() + " s");
-  }
-
-  private void chargeUnsent() {
-    long now = channel.bytesBeforeWritable();
-    if (now == unsentBytes) {
-      return;
-    }
-    if (now <= MAX_UNSENT_BYTES && server.load.unsentBytes.take(now - unsentBytes)) {
-      unsentBytes = now;
-    } else {
-      dismiss(Load.overload("the client does not read what it has asked for"));
-    }
   }
 
   @Override
@@ -306,7 +292,7 @@ final class ClientConnection<C, R, E> extends FramedConnection<Wire.ToServer> {
       Loops.execute(
           channel.eventLoop(),
           () -> {
-            open.requests().resume();
+            output.resume();
             open.watches().resume();
           });
     }
@@ -356,7 +342,7 @@ final class ClientConnection<C, R, E> extends FramedConnection<Wire.ToServer> {
     if (end()) {
       lane.remove(this);
       server.load.arrivingBytes.give(arrivingBytes);
-      server.load.unsentBytes.give(unsentBytes);
+      output.close();
       if (principal != null) {
         server.load.connections.give(1);
       }

@@ -74,7 +74,7 @@ public final class ClientServer implements AutoCloseable {
 
   /** Returns the number of open watches. */
   public int watches() {
-    return (int) load.watches.used();
+    return (int) (load.watches.used() + load.essentialWatches.sum());
   }
 
   /** Returns the number of requests that wait for the node, without keep-alives. */
@@ -296,7 +296,11 @@ public final class ClientServer implements AutoCloseable {
       return this;
     }
 
-    /** Sets the number of watches; the defaults are 1,024 and 65,536. */
+    /**
+     * Sets the number of watches; the defaults are 1,024 and 65,536. All prefixes together may have
+     * 128 characters for each watch of the total. {@linkplain ServiceMachine#isEssentialWatch
+     * Essential} watches do not count.
+     */
     public Builder<C> maxWatches(int perConnection, int total) {
       check("maxWatches in total", total, 1, Integer.MAX_VALUE);
       check("maxWatches per connection", perConnection, 1, total);

@@ -1,6 +1,7 @@
 package io.github.multipaxos.client.member;
 
 import io.github.multipaxos.Consistency;
+import io.github.multipaxos.Moment;
 import io.github.multipaxos.PaxosNode;
 import io.github.multipaxos.client.Answer;
 import io.github.multipaxos.client.ClientOptions;
@@ -18,6 +19,8 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Supplier;
 
 /**
  * A member that runs a service: its node, with sessions, timers and the feed connected.
@@ -123,26 +126,40 @@ public final class Endpoint<C, R, E> implements AutoCloseable {
     } catch (RefusedException e) {
       return CompletableFuture.failedFuture(e);
     }
+    return proposeChecked(request, timeout);
+  }
+
+  CompletableFuture<SessionResponse<R>> proposeChecked(
+      SessionRequest<C> request, Duration timeout) {
     return node.propose(request, timeout);
   }
 
-  /** Checks a query of a client, and runs it. */
-  CompletableFuture<Answer<R>> query(Consistency level, C query, Duration timeout) {
+  /**
+   * Checks a query of a client, and runs it.
+   *
+   * @param runner is given the query when its time has come, on the thread that may run it
+   */
+  <T> CompletableFuture<Answer<T>> query(
+      Consistency level, C query, Duration timeout, Function<Supplier<R>, T> runner) {
     try {
       service.check(query, node.commandVersion());
     } catch (RefusedException e) {
       return CompletableFuture.failedFuture(e);
     }
     return node.read(
-        level,
-        at -> {
-          try {
-            return new Answer<>(machine.query(query, at), at.slot());
-          } catch (RuntimeException | StackOverflowError e) {
-            throw RefusedException.causedBy(e);
-          }
-        },
-        timeout);
+        level, at -> new Answer<>(runner.apply(() -> run(query, at)), at.slot()), timeout);
+  }
+
+  private R run(C query, Moment at) {
+    try {
+      return machine.query(query, at);
+    } catch (RuntimeException | StackOverflowError e) {
+      throw RefusedException.causedBy(e);
+    }
+  }
+
+  boolean isEssentialWatch(String prefix) {
+    return machine.isEssentialWatch(prefix);
   }
 
   Feed<E> feed() {

@@ -13,15 +13,13 @@ import io.github.multipaxos.client.wire.Protocol;
 import io.github.multipaxos.logging.AsyncLogger;
 import io.github.multipaxos.session.SessionCommand;
 import io.github.multipaxos.session.SessionRequest;
-import io.github.multipaxos.session.SessionResponse;
-import io.github.multipaxos.watch.Update;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executor;
-import java.util.concurrent.Flow;
 import java.util.function.BooleanSupplier;
+import java.util.function.Function;
 import java.util.function.IntConsumer;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 
 /**
@@ -50,12 +48,11 @@ final class Gate<C, R, E> {
   }
 
   /**
-   * Proposes a request of a session. Throws if it is not proposed.
+   * Returns a request of a session as it may be proposed. Throws if it may not.
    *
    * @param onSize is told the size that a command will have in the log, and may throw
    */
-  CompletableFuture<SessionResponse<R>> propose(
-      String principal, long key, Wire.Request request, IntConsumer onSize) {
+  SessionRequest<C> admit(String principal, long key, Wire.Request request, IntConsumer onSize) {
     SessionCommand<C> command =
         switch (request.getKindCase()) {
           case OPEN -> new SessionCommand.Open<>(request.getOpen().getTtlMillis());
@@ -67,7 +64,7 @@ final class Gate<C, R, E> {
               throw RefusedException.invalid(
                   "the server does not know this kind of request; upgrade the members first");
         };
-    return endpoint.propose(SessionRequest.of(key, command), timeout(request));
+    return SessionRequest.of(key, command);
   }
 
   /**
@@ -82,8 +79,9 @@ final class Gate<C, R, E> {
     boolean isCanonical = logged.equals(exec.getCommand());
     C applied = isCanonical ? sent : decode(logged);
     require(() -> authorizer.mayExec(principal, applied), principal, "send this command");
+    endpoint.service().check(applied, endpoint.node().commandVersion());
     if (!isCanonical) {
-      endpoint.service().check(applied, endpoint.node().commandVersion());
+      endpoint.service().check(sent, endpoint.node().commandVersion());
     }
     return new SessionCommand.Exec<>(
         Messages.fromWire(exec.getSession()),
@@ -93,7 +91,8 @@ final class Gate<C, R, E> {
   }
 
   /** Runs a query. Throws if it is not run. */
-  CompletableFuture<Answer<R>> query(String principal, Wire.Request request) {
+  <T> CompletableFuture<Answer<T>> query(
+      String principal, Wire.Request request, Function<Supplier<R>, T> runner) {
     Wire.Query query = request.getQuery();
     Consistency level =
         switch (query.getLevel()) {
@@ -107,18 +106,17 @@ final class Gate<C, R, E> {
         };
     C decoded = decode(query.getQuery());
     require(() -> authorizer.mayQuery(principal, decoded), principal, "run this query");
-    return endpoint.query(level, decoded, timeout(request));
+    return endpoint.query(level, decoded, timeout(request), runner);
   }
 
-  /** Returns the events of a watch. Throws if it is refused. */
-  Flow.Publisher<Update<E>> watch(String principal, Wire.Watch watch, Executor executor) {
+  /** Throws if a watch is refused. */
+  void admit(String principal, Wire.Watch watch) {
     RefusedException tooLong = Protocol.refusalOf(watch.getPrefix());
     if (tooLong != null) {
       throw tooLong;
     }
     require(
         () -> authorizer.mayWatch(principal, watch.getPrefix()), principal, "watch this prefix");
-    return endpoint.feed().watch(watch.getPrefix(), watch.getAfterSlot(), executor);
   }
 
   private C decode(ByteString payload) {
@@ -134,7 +132,7 @@ final class Gate<C, R, E> {
     }
   }
 
-  private static Duration timeout(Wire.Request request) {
+  static Duration timeout(Wire.Request request) {
     if (request.getTimeoutMillis() < 1) {
       throw RefusedException.invalid(
           "timeout_millis must be at least 1, was " + request.getTimeoutMillis());

@@ -13,18 +13,22 @@ import java.util.concurrent.atomic.LongAdder;
 /** What all connections of a server use together, and what it has counted. Thread-safe. */
 final class Load {
 
-  private static final long MAX_UNSENT_BYTES = 64 << 20;
-  private static final Duration PAUSE = Duration.ofMillis(50);
+  static final long MAX_UNSENT_BYTES = 64 << 20;
+  static final int MEAN_PREFIX_CHARS = 128;
+  static final Duration PAUSE = Duration.ofMillis(50);
 
   final Budget connections;
   final Budget requests;
   final Budget bytes;
   final Budget watches;
+  final Budget prefixChars;
+  final LongAdder essentialWatches = new LongAdder();
+  final WriteWindow writes = new WriteWindow();
 
   /** Large frames of which only a part has arrived. */
   final Budget arrivingBytes;
 
-  /** What waits for clients that do not keep up. */
+  /** What is encoded for clients, and not yet taken by their sockets. */
   final Budget unsentBytes = new Budget(MAX_UNSENT_BYTES);
 
   final LongAdder arrived = new LongAdder();
@@ -48,6 +52,10 @@ final class Load {
       used.addAndGet(-amount);
     }
 
+    long limit() {
+      return limit;
+    }
+
     long used() {
       return used.get();
     }
@@ -58,6 +66,9 @@ final class Load {
     requests = new Budget(limits.requests());
     bytes = new Budget(limits.bytes());
     watches = new Budget(limits.watches());
+    prefixChars =
+        new Budget(
+            (long) Math.max(limits.watches(), Protocol.MAX_PREFIX_CHARS) * MEAN_PREFIX_CHARS);
     arrivingBytes = new Budget(2 * limits.bytes() + Protocol.ENVELOPE_BYTES);
   }
 

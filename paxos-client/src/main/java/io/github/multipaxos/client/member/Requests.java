@@ -4,23 +4,23 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.UnsafeByteOperations;
 import io.github.multipaxos.RejectedException;
 import io.github.multipaxos.RejectionReason;
-import io.github.multipaxos.client.Answer;
 import io.github.multipaxos.client.RefusedException;
 import io.github.multipaxos.client.logic.Futures;
 import io.github.multipaxos.client.proto.Wire;
-import io.github.multipaxos.client.wire.FramedConnection;
 import io.github.multipaxos.client.wire.Loops;
 import io.github.multipaxos.client.wire.Messages;
 import io.github.multipaxos.client.wire.Protocol;
 import io.github.multipaxos.retry.SessionAttempt;
 import io.github.multipaxos.session.SessionReply;
+import io.github.multipaxos.session.SessionRequest;
 import io.github.multipaxos.session.SessionResponse;
 import io.netty.channel.EventLoop;
-import java.util.ArrayDeque;
-import java.util.Queue;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The requests of one connection: keeps them within the limits, and answers them. Used only by its
@@ -33,10 +33,10 @@ final class Requests<C, R> {
 
   private static final int RESERVED_PER_SECOND = 20;
 
-  /** A query can be run again, so few of their results are kept for a client that is behind. */
-  private static final int MAX_HELD_ANSWERS = 8;
+  /** An answer up to this size is bounded by the number of requests, and needs no budget. */
+  private static final int SMALL_ANSWER_BYTES = 1024;
 
-  private final FramedConnection<?> connection;
+  private final Output output;
   private final Executor loop;
   private final Gate<C, R, ?> gate;
   private final Limits limits;
@@ -46,22 +46,22 @@ final class Requests<C, R> {
   private final Rate rate;
   private final Rate reservedRate = new Rate(RESERVED_PER_SECOND, System.nanoTime());
 
-  /** Replies that wait, not yet encoded, until the client has read earlier ones. */
-  private final Queue<Supplier<Wire.Reply.Builder>> held = new ArrayDeque<>(1);
+  /** No query runs before this time, because the answer to one was made in vain. */
+  private volatile long pausedUntilNanos = System.nanoTime();
 
   private int inFlight;
   private int reserved;
   private long bytes;
 
   Requests(
-      FramedConnection<?> connection,
+      Output output,
       EventLoop loop,
       Gate<C, R, ?> gate,
       Limits limits,
       Load load,
       String principal,
       Rate rate) {
-    this.connection = connection;
+    this.output = output;
     this.loop = task -> Loops.execute(loop, task);
     this.gate = gate;
     this.limits = limits;
@@ -84,16 +84,21 @@ final class Requests<C, R> {
       room.take(request, nowNanos);
       if (request.hasQuery()) {
         Futures.when(
-            gate.query(principal, request),
+            gate.query(principal, request, room::answer),
             loop,
             answer -> {
               room.release();
-              onAnswer(id, answer);
+              hold(reply(id, answer.slot()).setResult(answer.value()));
             },
             onFailure);
       } else {
+        SessionRequest<C> admitted =
+            gate.admit(principal, keys.of(cluster, request), request, room::growTo);
+        Duration timeout = Gate.timeout(request);
         Futures.when(
-            gate.propose(principal, keys.of(cluster, request), request, room::growTo),
+            request.hasExec()
+                ? room.write(admitted, timeout)
+                : gate.endpoint().proposeChecked(admitted, timeout),
             loop,
             response -> {
               room.release();
@@ -111,6 +116,9 @@ final class Requests<C, R> {
     private boolean isReserved;
     private boolean isCounted;
     private int size;
+    private WriteWindow.@Nullable Write<?> write;
+    private long answerBytes; // guarded by this
+    private boolean isReleased; // guarded by this
 
     void take(Wire.Request request, long nowNanos) {
       if ((request.hasKeepAlive() || request.hasClose())
@@ -121,7 +129,7 @@ final class Requests<C, R> {
         return;
       }
       growTo(request.getExec().getCommand().size() + request.getQuery().getQuery().size());
-      if (inFlight + held.size() >= limits.requestsEach()) {
+      if (inFlight + output.heldReplies() >= limits.requestsEach()) {
         throw busy("connection", limits.requestsEach() + " requests in flight");
       } else if (!rate.take(nowNanos)) {
         throw busy("connection", limits.perSecond() + " requests a second");
@@ -151,7 +159,47 @@ final class Requests<C, R> {
       bytes += more;
     }
 
+    CompletableFuture<SessionResponse<R>> write(SessionRequest<C> request, Duration timeout) {
+      WriteWindow.Write<SessionResponse<R>> entered =
+          load.writes.enter(size, timeout, left -> gate.endpoint().proposeChecked(request, left));
+      write = entered;
+      return entered.outcome();
+    }
+
+    /**
+     * Runs a query on the thread of the state machine, and encodes the answer there, since only
+     * then is its size known. A query can be repeated, so none runs for a client that is behind.
+     */
+    ByteString answer(Supplier<R> query) {
+      if (output.isBehind()) {
+        throw Load.overload("the client has not read earlier replies yet; retry after a pause");
+      } else if (System.nanoTime() - pausedUntilNanos >= 0) {
+        ByteString answer = encode(query.get());
+        if (answer.size() <= SMALL_ANSWER_BYTES || reserve(answer.size())) {
+          return answer;
+        }
+        pausedUntilNanos = System.nanoTime() + Load.PAUSE.toNanos();
+      }
+      throw busy("server", Load.MAX_UNSENT_BYTES + " bytes that clients have not read");
+    }
+
+    /** A query may run after its timeout, or twice. */
+    private synchronized boolean reserve(int amount) {
+      boolean isTaken = !isReleased && output.reserve(amount);
+      answerBytes += isTaken ? amount : 0;
+      return isTaken;
+    }
+
     void release() {
+      synchronized (this) {
+        isReleased = true;
+        if (answerBytes > 0) {
+          output.release(answerBytes);
+        }
+      }
+      if (write != null) {
+        load.writes.leave(write);
+      }
       if (isReserved) {
         reserved--;
       } else if (isCounted) {
@@ -167,36 +215,16 @@ final class Requests<C, R> {
     return Load.overload("the " + what + " is at its limit of " + limit + "; retry after a pause");
   }
 
-  private void onAnswer(long id, Answer<R> answer) {
-    if (held.size() >= MAX_HELD_ANSWERS) {
-      send(
-          failed(
-              id,
-              Load.overload("the client has not read earlier replies yet; retry after a pause")));
-      return;
-    }
-    hold(
-        () -> {
-          try {
-            return reply(id, answer.slot()).setResult(encode(answer.value()));
-          } catch (RejectedException | RefusedException e) {
-            return failed(id, e);
-          }
-        });
-  }
-
   private void onResponse(long id, SessionResponse<R> response) {
     Wire.Reply.Builder out = reply(id, response.slot());
     SessionReply<R> reply = response.reply();
     if (reply instanceof SessionReply.Applied<R> applied) {
-      hold(
-          () -> {
-            try {
-              return out.setResult(encode(applied.result()));
-            } catch (RejectedException | RefusedException e) {
-              return out.setResultDropped(Protocol.EMPTY);
-            }
-          });
+      try {
+        out.setResult(encode(applied.result()));
+      } catch (RejectedException | RefusedException e) {
+        out.setResultDropped(Protocol.EMPTY);
+      }
+      hold(out);
     } else if (reply instanceof SessionReply.Opened<R> opened) {
       send(
           out.setOpened(
@@ -235,17 +263,8 @@ final class Requests<C, R> {
     return encoded;
   }
 
-  private void hold(Supplier<Wire.Reply.Builder> reply) {
-    if (!connection.isEnded()) {
-      held.add(reply);
-      resume();
-    }
-  }
-
-  void resume() {
-    while (!held.isEmpty() && connection.isWritable()) {
-      send(held.remove().get());
-    }
+  private void hold(Wire.Reply.Builder reply) {
+    output.sendInTurn(Wire.ToClient.newBuilder().setReply(reply).build());
   }
 
   private static Wire.Reply.Builder reply(long id, long slot) {
@@ -257,6 +276,6 @@ final class Requests<C, R> {
   }
 
   private void send(Wire.Reply.Builder reply) {
-    connection.send(Wire.ToClient.newBuilder().setReply(reply).build());
+    output.send(Wire.ToClient.newBuilder().setReply(reply).build());
   }
 }

@@ -24,4 +24,13 @@ public interface ServiceMachine<C, R, E> extends OwningStateMachine<C, R> {
 
   /** Returns the feed to which {@code apply} publishes; the same one at every call. */
   Feed<E> feed();
+
+  /**
+   * Returns whether clients need a watch of this prefix for their own work, as they need the one by
+   * which locks are granted. Two such watches of a connection count against no limit, and are
+   * served before its others. Called by any thread, so it must not read the state.
+   */
+  default boolean isEssentialWatch(String prefix) {
+    return false;
+  }
 }

@@ -1,26 +1,28 @@
 package io.github.multipaxos.client.member;
 
 import com.google.protobuf.UnsafeByteOperations;
+import io.github.multipaxos.RejectedException;
 import io.github.multipaxos.client.ClientCodes;
 import io.github.multipaxos.client.RefusedException;
 import io.github.multipaxos.client.proto.Wire;
-import io.github.multipaxos.client.wire.FramedConnection;
+import io.github.multipaxos.client.wire.Loops;
 import io.github.multipaxos.client.wire.Protocol;
+import io.github.multipaxos.watch.FeedReader;
 import io.github.multipaxos.watch.Update;
+import io.netty.channel.EventLoop;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.Executor;
-import java.util.concurrent.Flow;
-import java.util.concurrent.RejectedExecutionException;
-import org.jspecify.annotations.Nullable;
+import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
- * The watches of one connection. Each takes one update at a time from the feed, and only while the
- * client asks for more and reads it. So a slow client is a position in the feed, not a queue. Used
- * only by the event loop.
+ * The watches of one connection. Each takes one part of a slot at a time from the feed, and only
+ * while the client asks for more and reads it. So a slow client is a position in the feed, and
+ * holds no event. Used only by the event loop.
  *
  * @param <E> the event type
  */
@@ -29,7 +31,13 @@ final class Watches<E> {
   /** A slot is sent in parts of about this size, between which replies and pings pass. */
   private static final int PART_BYTES = 16 << 10;
 
-  private final FramedConnection<?> connection;
+  /** After this time, the watches of a connection make way for the other tasks of the loop. */
+  private static final long TURN_NANOS = 1_000_000;
+
+  /** That of a session, and that of the next one. */
+  private static final int ESSENTIAL_WATCHES = 2;
+
+  private final Output output;
   private final Executor loop;
   private final Gate<?, ?, E> gate;
   private final Limits limits;
@@ -37,20 +45,23 @@ final class Watches<E> {
   private final String principal;
   private final Rate rate;
   private final Map<Long, Served> open = new HashMap<>();
+  private final List<Served> essential = new ArrayList<>(0);
 
-  /** The watches that wait for the client to read, in turn. */
-  private final Set<Served> blocked = new LinkedHashSet<>();
+  /** The other watches that may have something to send, in turn. */
+  private final Set<Served> ready = new LinkedHashSet<>();
+
+  private boolean isTurnDue;
 
   Watches(
-      FramedConnection<?> connection,
-      Executor loop,
+      Output output,
+      EventLoop loop,
       Gate<?, ?, E> gate,
       Limits limits,
       Load load,
       String principal,
       Rate rate) {
-    this.connection = connection;
-    this.loop = loop;
+    this.output = output;
+    this.loop = task -> Loops.execute(loop, task);
     this.gate = gate;
     this.limits = limits;
     this.load = load;
@@ -69,28 +80,42 @@ final class Watches<E> {
                 + limits.perSecond()
                 + " requests a second; retry after a pause");
       }
-      Flow.Publisher<Update<E>> updates = gate.watch(principal, watch, loop);
-      // Refused, because a client resumes a rejected watch for ever, and would never tell its user.
-      if (open.size() >= limits.watchesEach()) {
-        throw tooMany("connection", limits.watchesEach());
-      } else if (!load.watches.take(1)) {
-        throw tooMany("server", limits.watches());
+      gate.admit(principal, watch);
+      Served served = new Served(watch);
+      try {
+        charge(served, watch.getPrefix());
+      } catch (RuntimeException e) {
+        served.reader.close();
+        throw e;
       }
-      Served served = new Served(id);
       open.put(id, served);
-      updates.subscribe(served);
     } catch (RuntimeException e) {
       fail(id, Gate.refusal(e));
     }
   }
 
-  private static RefusedException tooMany(String what, int limit) {
+  /** Refuses, because a client resumes a rejected watch for ever, and would never tell its user. */
+  private void charge(Served served, String prefix) {
+    if (essential.size() < ESSENTIAL_WATCHES && gate.endpoint().isEssentialWatch(prefix)) {
+      essential.add(served);
+      load.essentialWatches.increment();
+    } else if (open.size() - essential.size() >= limits.watchesEach()) {
+      throw tooMany("connection", limits.watchesEach() + " watches");
+    } else if (!load.watches.take(1)) {
+      throw tooMany("server", limits.watches() + " watches");
+    } else if (!load.prefixChars.take(served.prefixChars)) {
+      load.watches.give(1);
+      throw tooMany("server", load.prefixChars.limit() + " characters in prefixes of watches");
+    }
+  }
+
+  private static RefusedException tooMany(String what, String limit) {
     return RefusedException.invalid(
             "the "
                 + what
                 + " has its limit of "
                 + limit
-                + " watches; cancel some, watch a shorter prefix in place of many, or raise"
+                + "; cancel some, watch a shorter prefix in place of many, or raise"
                 + " maxWatchesPerConnection and maxWatches")
         .withCode(ClientCodes.TOO_MANY_WATCHES);
   }
@@ -104,16 +129,21 @@ final class Watches<E> {
     } else if (served != null) {
       long sum = served.demand + demand.getCount();
       served.demand = sum < 0 ? Long.MAX_VALUE : sum;
-      served.advance();
+      onReady(served);
     }
   }
 
   void cancel(long id) {
     Served served = open.remove(id);
     if (served != null) {
-      blocked.remove(served);
-      load.watches.give(1);
-      served.stop();
+      served.reader.close();
+      if (essential.remove(served)) {
+        load.essentialWatches.decrement();
+      } else {
+        ready.remove(served);
+        load.watches.give(1);
+        load.prefixChars.give(served.prefixChars);
+      }
     }
   }
 
@@ -122,11 +152,46 @@ final class Watches<E> {
     send(Wire.Update.newBuilder().setId(id).setFailure(load.report(why)));
   }
 
+  private void onReady(Served served) {
+    if (served.isOpen()) {
+      if (!essential.contains(served)) {
+        ready.add(served);
+      }
+      takeTurnLater();
+    }
+  }
+
+  private void takeTurnLater() {
+    if (!isTurnDue) {
+      isTurnDue = true;
+      loop.execute(
+          () -> {
+            isTurnDue = false;
+            resume();
+          });
+    }
+  }
+
+  /** Sends what is due, as far as the client reads it and the server has room. */
   void resume() {
-    while (!blocked.isEmpty() && connection.isWritable()) {
-      Served next = blocked.iterator().next();
-      blocked.remove(next);
-      next.advance();
+    long began = System.nanoTime();
+    for (boolean hasMore = true; hasMore && output.isWritable(); ) {
+      hasMore = false;
+      for (Served served : List.copyOf(essential)) {
+        hasMore |= served.sendNext();
+      }
+      if (!ready.isEmpty() && output.hasRoom()) {
+        Served next = ready.iterator().next();
+        ready.remove(next);
+        if (next.sendNext()) {
+          ready.add(next);
+        }
+        hasMore = true;
+      }
+      if (hasMore && System.nanoTime() - began > TURN_NANOS) {
+        takeTurnLater();
+        return;
+      }
     }
   }
 
@@ -135,110 +200,87 @@ final class Watches<E> {
   }
 
   private void send(Wire.Update.Builder update) {
-    connection.send(Wire.ToClient.newBuilder().setUpdate(update).build());
+    output.send(Wire.ToClient.newBuilder().setUpdate(update).build());
   }
 
-  private final class Served implements Flow.Subscriber<Update<E>> {
+  private final class Served {
     private final long id;
-    private Flow.@Nullable Subscription subscription;
+    private final int prefixChars;
+    private final AtomicBoolean isWoken = new AtomicBoolean();
+    private final FeedReader<E> reader;
     private long demand;
-    private boolean hasAsked;
-    private @Nullable Update<E> unsent;
-    private int sentEvents;
-    private long sentBytes;
 
-    Served(long id) {
-      this.id = id;
+    /** What has been encoded of the present slot. */
+    private long slotBytes;
+
+    Served(Wire.Watch watch) {
+      this.id = watch.getId();
+      this.prefixChars = watch.getPrefix().length();
+      this.reader =
+          gate.endpoint().feed().reader(watch.getPrefix(), watch.getAfterSlot(), this::wake);
     }
 
-    @Override
-    public void onSubscribe(Flow.Subscription granted) {
-      subscription = granted;
-    }
-
-    @Override
-    public void onNext(Update<E> update) {
-      hasAsked = false;
-      demand--;
-      unsent = update;
-      sentEvents = 0;
-      sentBytes = 0;
-      advance();
-    }
-
-    void advance() {
-      while (subscription != null && (unsent != null || (demand > 0 && !hasAsked))) {
-        if (!connection.isWritable()) {
-          if (subscription != null) { // the attempt to flush may have closed the connection
-            blocked.add(this);
-          }
-          return;
-        } else if (unsent != null) {
-          sendPart(unsent);
-        } else {
-          hasAsked = true;
-          subscription.request(1);
-        }
+    private void wake() {
+      if (isWoken.compareAndSet(false, true)) {
+        loop.execute(
+            () -> {
+              isWoken.set(false);
+              onReady(this);
+            });
       }
     }
 
-    private void sendPart(Update<E> update) {
-      Wire.Update.Builder out = Wire.Update.newBuilder().setId(id).setSlot(update.slot());
-      Wire.Events part;
-      try {
-        part = update instanceof Update.Events<E> events ? nextPart(events.events()) : null;
-      } catch (Throwable e) {
-        fail(
-            id,
-            RefusedException.invalid(
-                "the server cannot encode an event; correct the codec of events (" + e + ")"));
-        return;
-      }
-      if (part != null) {
-        unsent = part.getHasMore() ? update : null;
-        send(out.setEvents(part));
-      } else if (update instanceof Update.Progress) {
-        unsent = null;
-        send(out.setProgress(Protocol.EMPTY));
-      } else {
-        cancel(id);
-        send(out.setGap(Protocol.EMPTY));
-      }
+    boolean isOpen() {
+      return equals(open.get(id));
     }
 
-    /** Returns null if the slot is too large. */
-    private Wire.@Nullable Events nextPart(List<E> events) {
+    /** Sends an update or a part of one. Returns whether there may be more. */
+    boolean sendNext() {
+      if (demand == 0 || !isOpen()) {
+        return false;
+      }
       Wire.Events.Builder part = Wire.Events.newBuilder();
-      long end = sentBytes + PART_BYTES;
-      while (sentEvents < events.size() && sentBytes < end) {
-        byte[] event = gate.endpoint().service().events().encode(events.get(sentEvents++));
-        sentBytes += event.length + Protocol.EVENT_BYTES;
-        if (event.length > Protocol.MAX_RESULT_BYTES || sentBytes > Protocol.MAX_SLOT_BYTES) {
-          return null;
-        }
-        part.addEvents(UnsafeByteOperations.unsafeWrap(event));
+      long end = slotBytes + PART_BYTES;
+      Update<E> update;
+      try {
+        update = reader.poll(event -> add(event, part) && slotBytes < end);
+      } catch (RejectedException | RefusedException e) {
+        fail(id, e);
+        return false;
       }
-      return part.setHasMore(sentEvents < events.size()).build();
+      if (update == null) {
+        return false;
+      }
+      Wire.Update.Builder out = Wire.Update.newBuilder().setId(id).setSlot(update.slot());
+      if (update instanceof Update.Gap || slotBytes > Protocol.MAX_SLOT_BYTES) {
+        cancel(id);
+        out.setGap(Protocol.EMPTY);
+      } else if (update instanceof Update.Progress) {
+        out.setProgress(Protocol.EMPTY);
+      } else {
+        out.setEvents(part.setHasMore(reader.isWithinSlot()));
+      }
+      if (!reader.isWithinSlot()) {
+        demand--;
+        slotBytes = 0;
+      }
+      send(out);
+      return isOpen();
     }
 
-    /** Another thread calls only when the loop has shut down, and the connection with it. */
-    @Override
-    public void onError(Throwable failure) {
-      if (!(failure instanceof RejectedExecutionException) && subscription != null) {
-        fail(id, failure);
+    /** Returns false if the event is too large, which makes its slot count as too large. */
+    private boolean add(E event, Wire.Events.Builder part) {
+      byte[] bytes;
+      try {
+        bytes = gate.endpoint().service().events().encode(event);
+        part.addEvents(UnsafeByteOperations.unsafeWrap(bytes));
+      } catch (Throwable e) {
+        throw RefusedException.invalid(
+            "the server cannot encode an event; correct the codec of events (" + e + ")");
       }
-    }
-
-    /** Follows only a gap, which ends the watch when it is sent. */
-    @Override
-    public void onComplete() {}
-
-    void stop() {
-      if (subscription != null) {
-        subscription.cancel();
-      }
-      subscription = null;
-      unsent = null;
+      boolean fits = bytes.length <= Protocol.MAX_RESULT_BYTES;
+      slotBytes += Protocol.EVENT_BYTES + (fits ? bytes.length : Protocol.MAX_SLOT_BYTES);
+      return fits;
     }
   }
 }

@@ -7,6 +7,7 @@ import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.netty.channel.ChannelPromise;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -91,20 +92,25 @@ public abstract class FramedConnection<I> extends ChannelInboundHandlerAdapter {
 
   /** Sends a frame, after the tasks that the event loop has at the moment. */
   public final void send(MessageLite frame) {
+    send(frame, channel.voidPromise());
+  }
+
+  /** Sends a frame, and completes a promise when the socket has taken it, unless this has ended. */
+  public final void send(MessageLite frame, ChannelPromise promise) {
     if (isEnded) {
       return;
     }
     byte[] bytes = frame.toByteArray();
     ByteBuf buffer = channel.alloc().ioBuffer(Integer.BYTES + bytes.length);
-    var unused =
-        channel.write(buffer.writeInt(bytes.length).writeBytes(bytes), channel.voidPromise());
+    var unused = channel.write(buffer.writeInt(bytes.length).writeBytes(bytes), promise);
     if (!isFlushDue) {
       isFlushDue = true;
       Loops.execute(channel.eventLoop(), this::flush);
     }
   }
 
-  private void flush() {
+  /** Gives the socket what it takes of the frames that were sent. */
+  public final void flush() {
     if (isFlushDue) {
       isFlushDue = false;
       channel.flush();

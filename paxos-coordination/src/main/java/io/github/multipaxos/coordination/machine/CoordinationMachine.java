@@ -20,6 +20,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.regex.Pattern;
 
 /**
  * The state machine of the coordination service: queues of permits, and entries. A lock is a name
@@ -28,7 +29,7 @@ import java.util.function.Consumer;
  */
 public final class CoordinationMachine implements ServiceMachine<Request, Reply, Event> {
 
-  /** The command version that adds {@code Revoke} and {@code Put.finished}. */
+  /** The command version that adds {@code Revoke}, {@code Put.finished} and a limit for results. */
   static final int VERSION_2 = 2;
 
   private static final int FORMAT = 1;
@@ -37,16 +38,26 @@ public final class CoordinationMachine implements ServiceMachine<Request, Reply,
   private static final int FORMAT_WITH_REVOKED = 2;
 
   private static final long FEED_BYTES = 16 << 20;
+
+  /** About what the entry or claim in an event takes of the heap besides its encoding. */
+  private static final int CONTENT_BYTES = 256;
+
+  private static final Pattern SESSION_EVENTS =
+      Pattern.compile(CoordinationService.sessionEvents("[0-9]{1,18}-[0-9]{1,9}"));
   private static final Reply NO_COMMAND =
       Replies.of(Reply.Status.INVALID, "only a command of a session can change the state");
 
-  private final Feed<Event> feed = Feed.retaining(FEED_BYTES, Event::getSerializedSize);
+  private final Feed<Event> feed = Feed.retaining(FEED_BYTES, CoordinationMachine::bytesOf);
   private final Tokens tokens = new Tokens();
   private Locks locks = new Locks(tokens, feed);
   private Entries entries = new Entries(tokens, feed);
 
   /** Creates a state machine without locks and entries. */
   public CoordinationMachine() {}
+
+  private static int bytesOf(Event event) {
+    return event.getSerializedSize() + (event.hasPut() || event.hasLeader() ? CONTENT_BYTES : 0);
+  }
 
   @Override
   public Reply apply(Request request, Moment at) {
@@ -114,6 +125,16 @@ public final class CoordinationMachine implements ServiceMachine<Request, Reply,
   @Override
   public boolean mayRenew(SessionId session, Moment at) {
     return !locks.isOverdue(session, at);
+  }
+
+  @Override
+  public long maxCachedResultBytes(Moment at) {
+    return at.commandVersion() >= VERSION_2 ? Limits.RESULT_BYTES : Long.MAX_VALUE;
+  }
+
+  @Override
+  public boolean isEssentialWatch(String prefix) {
+    return SESSION_EVENTS.matcher(prefix).matches();
   }
 
   @Override

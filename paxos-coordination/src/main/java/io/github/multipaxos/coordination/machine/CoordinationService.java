@@ -20,13 +20,16 @@ public final class CoordinationService {
   /** The service, for {@code RemoteClient.builder}. */
   public static final Service<Request, Reply, Event> SERVICE =
       Service.of(
-              "coordination", codec(Request.parser()), codec(Reply.parser()), codec(Event.parser()))
+              "coordination",
+              codec(Request.parser(), Limits.REQUEST_BYTES),
+              codec(Reply.parser(), Integer.MAX_VALUE),
+              codec(Event.parser(), Integer.MAX_VALUE))
           .withValidator(RequestCheck::check)
           .withVersions(RequestCheck::version);
 
   /**
    * The limits for sessions: 50,000 of them, with 16 commands in flight each. The budget in bytes
-   * is far more than they take, because the results of commands are a few bytes long.
+   * only sets that number: from command version 2, the service keeps at most 16 MiB of results.
    */
   public static final SessionLimits SESSION_LIMITS =
       new SessionLimits(384_000_000, 1024, 16, 60L * 60 * 1000);
@@ -62,10 +65,18 @@ public final class CoordinationService {
     return "session/" + session + "/";
   }
 
-  private static <T extends MessageLite> Codec<T> codec(Parser<T> parser) {
+  /** Checks the size first, because unknown fields take many times their size of the heap. */
+  private static <T extends MessageLite> Codec<T> codec(Parser<T> parser, int maxBytes) {
     return Codec.of(
         MessageLite::toByteArray,
         bytes -> {
+          if (bytes.remaining() > maxBytes) {
+            throw new IllegalArgumentException(
+                "the request has "
+                    + bytes.remaining()
+                    + " bytes, and the size of a value in bytes must be 0 to "
+                    + Limits.VALUE_BYTES);
+          }
           byte[] copy = new byte[bytes.remaining()];
           bytes.get(copy);
           try {

@@ -27,6 +27,12 @@ final class Limits {
 
   static final long ENTRY_BYTES = 64L << 20;
 
+  /** From command version 2. Enough for a token in every result that all sessions can have. */
+  static final long RESULT_BYTES = 16L << 20;
+
+  /** The largest value with all that may describe it. */
+  static final int REQUEST_BYTES = VALUE_BYTES + (8 << 10);
+
   /** A page ends when it has reached this size, so that no reply exceeds a mebibyte. */
   static final int PAGE_BYTES = 512 << 10;
 
