@@ -105,7 +105,7 @@ public final class AtomicCommit implements AutoCloseable {
   @Override
   public void close() {
     threads.stop();
-    resolvers.forEach(Resolver::resign);
+    resolvers.forEach(Resolver::close);
     coordinator.close();
     resources.forEach(it -> threads.execute(it::close));
     threads.awaitEnd();
@@ -142,8 +142,8 @@ public final class AtomicCommit implements AutoCloseable {
 
     /**
      * Adds a resource for {@link Transaction#enlist}. The supplier is called for each branch, by
-     * the thread that enlists it, and by other threads for each recovery scan. What it returns is
-     * never closed.
+     * the thread that enlists it, and by another thread for the recovery scans, which keep the
+     * result until one fails. What it returns is never closed.
      */
     public Builder resource(String name, Supplier<? extends XAResource> supplier) {
       Objects.requireNonNull(supplier, "supplier");

@@ -4,10 +4,12 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.SQLTimeoutException;
 import java.time.Duration;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import javax.transaction.xa.XAException;
 import javax.transaction.xa.XAResource;
@@ -37,20 +39,27 @@ final class Branch {
   private static final Duration CANCEL = Duration.ofMillis(500);
 
   private final BranchId id;
+  private final Resource resource;
   private final Link link;
   private final Executor threads;
+  private final long deadlineNanos;
   private final @Nullable Handle handle;
-  private CompletableFuture<Void> last = CompletableFuture.completedFuture(null);
-  private boolean isAssociated = true;
+  private final AtomicReference<CompletableFuture<Void>> last =
+      new AtomicReference<>(CompletableFuture.completedFuture(null));
+  private final AtomicReference<@Nullable Thread> volunteer = new AtomicReference<>();
+  private final AtomicBoolean isAssociated = new AtomicBoolean(true);
   private boolean isReleased;
   private volatile Stage stage = Stage.ACTIVE;
   private volatile Verdict.State state = Verdict.State.PREPARED;
+  private volatile @Nullable Receipt receipt;
   private volatile @Nullable Exception failure;
 
-  private Branch(BranchId id, Link link, Executor threads) {
+  private Branch(BranchId id, Resource resource, Link link, Executor threads, long deadlineNanos) {
     this.id = id;
+    this.resource = resource;
     this.link = link;
     this.threads = threads;
+    this.deadlineNanos = deadlineNanos;
     this.handle = link instanceof JdbcLink jdbc ? new Handle(jdbc) : null;
   }
 
@@ -67,20 +76,20 @@ final class Branch {
       AtomicReference<@Nullable Link> starting)
       throws SQLException, XAException {
     for (boolean isFirst = true; ; isFirst = false) {
-      Link link = resource.take();
+      Link link = resource.takeForBranch();
       starting.set(link);
       try {
         if (!Threads.hasPassed(deadlineNanos)) {
-          link.xa().start(id, XAResource.TMNOFLAGS);
+          link.start(id, deadlineNanos);
           if (starting.compareAndSet(link, null)) {
-            return new Branch(id, link, threads);
+            return new Branch(id, resource, link, threads, deadlineNanos);
           }
         }
-        link.release(false);
         throw new SQLTimeoutException("the time of the transaction is up");
-      } catch (XAException | RuntimeException e) {
+      } catch (SQLException | XAException | RuntimeException | Error e) {
+        boolean isGivenUp = !starting.compareAndSet(link, null) || Threads.hasPassed(deadlineNanos);
         link.release(false);
-        if (!isFirst || !(link instanceof JdbcLink) || Threads.hasPassed(deadlineNanos)) {
+        if (!isFirst || !(link instanceof JdbcLink) || isGivenUp || e instanceof Error) {
           throw e;
         }
         resource.closeIdle(Duration.ZERO); // a restart of the database has broken them all
@@ -109,6 +118,10 @@ final class Branch {
     return failure != null;
   }
 
+  @Nullable Exception failure() {
+    return failure;
+  }
+
   boolean hasVotedAgainst() {
     Exception known = failure;
     return known != null && XaErrors.isVoteAgainst(known);
@@ -116,6 +129,12 @@ final class Branch {
 
   Verdict.Part part() {
     return new Verdict.Part(id.resource(), link.identity(), state);
+  }
+
+  /** Returns what a decision records: the {@link #part}, and the receipt if there is one. */
+  List<Verdict.Part> parts() {
+    Receipt known = receipt;
+    return known == null ? List.of(part()) : List.of(part(), known.asPart(id.resource()));
   }
 
   String problem() {
@@ -126,39 +145,81 @@ final class Branch {
         + (known == null ? "did not answer in time" : "failed: " + XaErrors.describe(known));
   }
 
-  /** Ends the application's work. XA wants that from the thread that started it. */
+  /**
+   * Ends the application's work. XA wants that from the thread that started it. JDBC drivers do not
+   * care, so they are told in the next step, where a call that hangs holds up nobody.
+   */
   void end(boolean isSuccess) {
     if (handle != null) {
       handle.end();
+      return;
     }
-    if (isAssociated) {
-      isAssociated = false;
-      try {
-        link.xa().end(id, isSuccess ? XAResource.TMSUCCESS : XAResource.TMFAIL);
-      } catch (XAException | RuntimeException e) {
-        failure = e;
-      }
+    try {
+      dissociate(isSuccess);
+    } catch (XAException | RuntimeException | Error e) {
+      fail(e);
     }
   }
 
+  private void dissociate(boolean isSuccess) throws XAException {
+    if (isAssociated.getAndSet(false)) {
+      link.xa().end(id, isSuccess ? XAResource.TMSUCCESS : XAResource.TMFAIL);
+    }
+  }
+
+  private void fail(Throwable cause) {
+    if (failure == null) {
+      failure = cause instanceof Exception it ? it : new IllegalStateException(cause);
+    }
+  }
+
+  /** Returns whether {@link #abort} ends a call that hangs without help from the server. */
+  boolean canRunHere() {
+    return link instanceof PostgresLink;
+  }
+
+  /** Has the next step that this thread asks for run on this thread, unless another still runs. */
+  void runNextHere() {
+    volunteer.set(Thread.currentThread());
+  }
+
+  /** Whatever a step throws, the next one runs. */
   private CompletableFuture<Void> then(Runnable step) {
-    last = last.thenRunAsync(step, threads);
-    return last;
+    CompletableFuture<Void> done = new CompletableFuture<>();
+    CompletableFuture<Void> before = last.getAndSet(done);
+    Runnable task =
+        () -> {
+          try {
+            step.run();
+          } catch (RuntimeException | Error e) {
+            fail(e);
+          } finally {
+            done.complete(null);
+          }
+        };
+    if (volunteer.compareAndSet(Thread.currentThread(), null) && before.isDone()) {
+      task.run();
+    } else {
+      var unused = before.thenRunAsync(task, threads);
+    }
+    return done;
   }
 
-  private void checkCommittable() throws SQLException {
+  private void endWork() throws SQLException, XAException {
     if (handle != null) {
       handle.closeStatements();
-      handle.checkWorkIsThere();
+      handle.guard().check();
+      link.limitWaits(deadlineNanos);
+      dissociate(true);
     }
-    link.checkCommittable();
   }
 
   CompletableFuture<Void> prepare() {
     return then(
         () -> {
           try {
-            checkCommittable();
+            endWork();
+            receipt = link.beforePrepare().orElse(null);
             stage = Stage.UNSURE;
             boolean isReadOnly = link.xa().prepare(id) == XAResource.XA_RDONLY;
             // pgjdbc votes read-only by a flag of the connection, and prepares all the same.
@@ -171,7 +232,7 @@ final class Branch {
               throw new XAException(XAException.XA_RBROLLBACK);
             }
           } catch (XAException | SQLException | RuntimeException e) {
-            failure = e;
+            fail(e);
             if (XaErrors.isRolledBack(e)) {
               stage = Stage.REFUSED;
             }
@@ -183,20 +244,22 @@ final class Branch {
     return then(
         () -> {
           try {
-            checkCommittable();
+            endWork();
+            link.checkCommittable();
             stage = Stage.UNSURE;
             link.xa().commit(id, true);
             stage = Stage.DONE;
           } catch (XAException | SQLException | RuntimeException e) {
-            if (XaErrors.isRolledBack(e)) {
-              failure = e;
+            fail(e);
+            if (stage == Stage.UNSURE && XaErrors.isRolledBack(e)) {
               stage = Stage.REFUSED;
-            } else {
+            } else if (stage == Stage.UNSURE) {
               onFailedEnd(e, true);
             }
-          }
-          if (stage != Stage.ACTIVE) {
-            release();
+          } finally {
+            if (stage != Stage.ACTIVE) {
+              release(failure == null && stage == Stage.DONE);
+            }
           }
         });
   }
@@ -205,16 +268,46 @@ final class Branch {
     return then(
         () -> {
           try {
-            link.xa().commit(id, false);
+            link.commit(id);
             stage = Stage.DONE;
-          } catch (XAException | RuntimeException e) {
-            if (XaErrors.isMissing(e)) {
-              stage = Stage.MISSING;
+            Receipt known = receipt;
+            if (known != null) {
+              resource.onCommitted(id, known);
             }
+          } catch (XAException | RuntimeException e) {
             onFailedEnd(e, true);
+            if (stage == Stage.PREPARED && XaErrors.mayBeGone(e)) {
+              findOutIfGone(XaErrors.isMissing(e));
+            }
+          } finally {
+            release(failure == null && stage == Stage.DONE);
           }
-          release();
         });
+  }
+
+  /** Follows a commit that has failed. A branch that is still there is left to the resolvers. */
+  private void findOutIfGone(boolean wasMissing) {
+    Receipt known = receipt;
+    try {
+      if (link.scan().contains(id)) {
+        return;
+      }
+      Fate fate = known == null ? Fate.UNRECORDED : link.fateOf(known);
+      if (fate == Fate.UNRECORDED && wasMissing) {
+        stage = Stage.MISSING;
+      } else if (fate == Fate.COMMITTED) {
+        stage = Stage.DONE;
+      } else if (fate != Fate.OPEN) {
+        damage(fate == Fate.UNRECORDED ? Verdict.State.HEURISTIC_HAZARD : fate.ofCommit());
+      }
+    } catch (XAException | SQLException | RuntimeException e) {
+      Threads.LOG.debug("resolvers must find out what became of a branch id={}", id, e);
+    }
+  }
+
+  private void damage(Verdict.State how) {
+    state = how;
+    stage = Stage.HEURISTIC; // a resolver has it forgotten, once it is recorded
   }
 
   CompletableFuture<Void> rollback() {
@@ -223,19 +316,42 @@ final class Branch {
           if (isReleased()) {
             return;
           }
-          if (handle != null) {
-            handle.closeStatements();
-          }
+          boolean hasEnded = false;
           try {
-            link.xa().rollback(id);
+            if (handle != null) {
+              giveUpWork(handle);
+            }
+            link.rollBack(id);
+            hasEnded = true;
             if (stage == Stage.PREPARED) {
               stage = Stage.DONE;
             }
           } catch (XAException | RuntimeException e) {
             onFailedEnd(e, false);
+          } finally {
+            if (handle != null) {
+              handle.guard().damage().ifPresent(this::damage);
+            }
+            release(failure == null && hasEnded);
           }
-          release();
         });
+  }
+
+  private void giveUpWork(Handle handle) {
+    handle.end();
+    handle.closeStatements();
+    try {
+      if (isAssociated.get()) {
+        handle.guard().check(); // "rolled back" is wrong if the application has committed
+      }
+    } catch (SQLException | RuntimeException e) {
+      fail(e);
+    }
+    try {
+      dissociate(false);
+    } catch (XAException | RuntimeException e) {
+      fail(e);
+    }
   }
 
   /** Leaves a prepared branch to the resolvers. */
@@ -244,13 +360,10 @@ final class Branch {
   }
 
   private void onFailedEnd(Exception e, boolean isCommit) {
-    if (failure == null) {
-      failure = e;
-    }
+    fail(e);
     Optional<Verdict.State> end = XaErrors.endOf(e, isCommit);
     if (end.isPresent() && end.get().isHeuristic()) {
-      state = end.get();
-      stage = Stage.HEURISTIC; // a resolver has it forgotten, once it is recorded
+      damage(end.get());
     } else if (end.isPresent()) {
       stage = Stage.DONE;
       if (XaErrors.isHeuristic(e)) {
@@ -297,6 +410,9 @@ final class Branch {
 
   private void release(boolean isSound) {
     synchronized (this) {
+      if (isReleased) {
+        return;
+      }
       isReleased = true;
     }
     link.release(isSound);

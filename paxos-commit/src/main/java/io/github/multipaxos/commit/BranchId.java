@@ -28,12 +28,17 @@ record BranchId(TransactionId transaction, String resource, long timeoutSeconds)
 
   /** Returns the id of a branch of this library; empty for any other. */
   static Optional<BranchId> of(Xid xid) {
-    if (xid.getFormatId() != FORMAT) {
-      return Optional.empty();
-    }
-    Matcher parts = QUALIFIER.matcher(new String(xid.getBranchQualifier(), US_ASCII));
+    return xid.getFormatId() == FORMAT
+        ? of(
+            new String(xid.getGlobalTransactionId(), US_ASCII),
+            new String(xid.getBranchQualifier(), US_ASCII))
+        : Optional.empty();
+  }
+
+  static Optional<BranchId> of(String global, String qualifier) {
+    Matcher parts = QUALIFIER.matcher(qualifier);
     return parts.matches()
-        ? TransactionId.parse(new String(xid.getGlobalTransactionId(), US_ASCII))
+        ? TransactionId.parse(global)
             .map(id -> new BranchId(id, parts.group(1), Long.parseLong(parts.group(2))))
         : Optional.empty();
   }

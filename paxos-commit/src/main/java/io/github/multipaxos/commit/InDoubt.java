@@ -2,8 +2,9 @@ package io.github.multipaxos.commit;
 
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
-import java.util.HashSet;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -53,13 +54,16 @@ public final class InDoubt {
    */
   public static List<InDoubt> parse(Map<String, String> entries, Instant now) {
     Map<String, Draft> drafts = new TreeMap<>();
-    Set<String> unreachable = new HashSet<>();
+    Map<String, Long> unreachable = new HashMap<>();
+    Map<String, Long> scanned = new HashMap<>();
     entries.forEach(
         (key, value) -> {
           if (key.startsWith(Sighting.PREFIX)) {
             for (Sighting seen : Sighting.parse(value)) {
               if (seen.kind() == Sighting.Kind.UNREACHABLE) {
-                unreachable.add(seen.resource());
+                unreachable.merge(seen.resource(), seen.sinceMillis(), Math::min);
+              } else if (seen.kind() == Sighting.Kind.SCANNED) {
+                scanned.merge(seen.resource(), seen.sinceMillis(), Math::max);
               } else {
                 drafts.computeIfAbsent(seen.transaction(), id -> new Draft(now)).add(seen);
               }
@@ -74,19 +78,50 @@ public final class InDoubt {
             Verdict.parse(value).ifPresentOrElse(draft::add, draft::addUnreadable);
           }
         });
+    Map<String, Long> unscanned = unscanned(unreachable, scanned, now.toEpochMilli());
     List<InDoubt> all = new ArrayList<>();
     drafts.forEach(
         (id, draft) -> {
           boolean isOld = now.toEpochMilli() - draft.sinceMillis >= NORMAL_MILLIS;
           if (draft.needsOperator || (isOld && !draft.resources.isEmpty())) {
             draft.resources.stream()
-                .filter(unreachable::contains)
-                .forEach(it -> draft.notes.add("unreachable: a resolver cannot scan " + it));
+                .filter(it -> unreachable.containsKey(it) || unscanned.containsKey(it))
+                .forEach(it -> draft.notes.add(whyUnscanned(it, unreachable)));
             all.add(new InDoubt(id, draft));
           }
         });
+    all.forEach(it -> it.resources.forEach(unscanned::remove));
+    if (!unscanned.isEmpty()) {
+      Draft unseen = new Draft(now);
+      unseen.resources.addAll(unscanned.keySet());
+      unseen.sinceMillis = Collections.min(unscanned.values());
+      unscanned.keySet().forEach(it -> unseen.notes.add(whyUnscanned(it, unreachable)));
+      all.add(new InDoubt("-", unseen));
+    }
     all.sort(Comparator.comparing(InDoubt::since));
     return List.copyOf(all);
+  }
+
+  /** Returns the resources in which branches may be prepared unseen, and since when. */
+  private static Map<String, Long> unscanned(
+      Map<String, Long> unreachable, Map<String, Long> scanned, long nowMillis) {
+    Map<String, Long> all = new HashMap<>(scanned);
+    all.values().removeIf(last -> nowMillis - last < Heartbeat.OVERDUE.toMillis());
+    unreachable.forEach(
+        (resource, since) -> {
+          // Another resolver, which is well, would have written again since the failure.
+          long last = Math.max(since, scanned.getOrDefault(resource, since));
+          if (nowMillis - last >= Heartbeat.REFRESH.toMillis() + NORMAL_MILLIS) {
+            all.put(resource, last);
+          }
+        });
+    return all;
+  }
+
+  private static String whyUnscanned(String resource, Map<String, Long> unreachable) {
+    return unreachable.containsKey(resource)
+        ? "unreachable: a resolver cannot scan " + resource + ", repair what its log names"
+        : "unreachable: no resolver scans " + resource + ", start a process that has it";
   }
 
   private static final class Draft {
@@ -103,11 +138,29 @@ public final class InDoubt {
     void add(Sighting seen) {
       resources.add(seen.resource());
       sinceMillis = Math.min(sinceMillis, seen.sinceMillis());
-      if (seen.kind() == Sighting.Kind.FOREIGN) {
-        alarm("foreign: begun on another cluster, or before a restore");
-      } else if (seen.kind() != Sighting.Kind.UNDECIDED) {
-        decision = seen.kind() == Sighting.Kind.COMMITTING ? Decision.COMMIT : Decision.ABORT;
-        notes.add("failing: " + seen.resource() + " does not finish the branch");
+      String where = seen.resource();
+      switch (seen.kind()) {
+        case FOREIGN -> alarm("foreign: begun on another cluster, or before a restore");
+        case FAILOVER ->
+            alarm(
+                "failover: the former server of "
+                    + where
+                    + " may have committed the branch, end it by hand as the others ended");
+        case COMMITTING, ABORTING -> {
+          decision = seen.kind() == Sighting.Kind.COMMITTING ? Decision.COMMIT : Decision.ABORT;
+          notes.add("failing: " + where + " does not finish the branch");
+        }
+        case ATTACHED ->
+            notes.add(
+                "failing: the coordinator's connection to "
+                    + where
+                    + " holds the branch, end that process or KILL the connection");
+        case FORBIDDEN ->
+            notes.add(
+                "failing: another role owns the branch in "
+                    + where
+                    + ", grant that role to the resolver's user");
+        case UNDECIDED, UNREACHABLE, SCANNED -> {}
       }
     }
 
@@ -134,7 +187,10 @@ public final class InDoubt {
     }
   }
 
-  /** Returns the {@linkplain Transaction#id id of the transaction}. */
+  /**
+   * Returns the {@linkplain Transaction#id id of the transaction}, or {@code -} for whatever may be
+   * prepared in resources that nobody scans.
+   */
   public String id() {
     return id;
   }
@@ -156,14 +212,17 @@ public final class InDoubt {
 
   /**
    * Returns what is wrong, as one line for people; empty if nothing is known. Each of its parts
-   * begins with {@code heuristic}, {@code foreign}, {@code unreachable}, {@code failing} or {@code
-   * unreadable}.
+   * begins with {@code heuristic}, {@code foreign}, {@code failover}, {@code unreachable}, {@code
+   * failing} or {@code unreadable}.
    */
   public String note() {
     return note;
   }
 
-  /** Returns whether no resolver will finish it: it is heuristic, foreign or unreadable. */
+  /**
+   * Returns whether no resolver will finish it: it is heuristic, foreign or unreadable, or has no
+   * decision after a failover.
+   */
   public boolean needsOperator() {
     return needsOperator;
   }

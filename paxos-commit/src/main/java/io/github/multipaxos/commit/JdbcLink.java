@@ -1,70 +1,64 @@
 package io.github.multipaxos.commit;
 
-import java.lang.reflect.InvocationTargetException;
-import java.lang.reflect.Method;
 import java.sql.Connection;
 import java.sql.DatabaseMetaData;
+import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.sql.Statement;
-import java.util.concurrent.Callable;
 import java.util.function.Consumer;
 import javax.sql.XAConnection;
 import javax.sql.XADataSource;
-import javax.transaction.xa.XAException;
 import javax.transaction.xa.XAResource;
 import org.jspecify.annotations.Nullable;
 
-/** A physical connection, and what must be known of its driver beyond the XA specification. */
-final class JdbcLink implements Link {
-
-  /** A scan lists the branches of one database, and only those that the role may finish. */
-  private static final String POSTGRES_IDENTITY =
-      "SELECT system_identifier || ' ' || d.oid || ' ' || current_user"
-          + " FROM pg_control_system(), pg_database d WHERE datname = current_database()";
-
-  private static final String H2_IS_ADMIN =
-      "SELECT IS_ADMIN FROM INFORMATION_SCHEMA.USERS WHERE USER_NAME = CURRENT_USER";
+/**
+ * A physical connection. A subclass has what must be known of a database and its drivers beyond the
+ * XA specification.
+ */
+class JdbcLink implements Link {
 
   private final XAConnection physical;
   private final XAResource xa;
   private final Connection connection;
   private final Consumer<JdbcLink> pool;
-  private final String product;
   private final String identity;
-  private final @Nullable Callable<Object> postgresState;
   private volatile boolean isSpoiled;
 
-  private JdbcLink(XAConnection physical, Consumer<JdbcLink> pool) throws SQLException {
-    this.physical = physical;
-    this.pool = pool;
-    // One handle for good: drivers roll back when a handle is closed or replaced.
-    this.connection = physical.getConnection();
+  /** What every kind of link is made of. */
+  record Opened(XAConnection physical, Connection connection, Consumer<JdbcLink> pool) {}
+
+  JdbcLink(Opened opened, String description) throws SQLException {
+    this.physical = opened.physical();
+    this.connection = opened.connection();
+    this.pool = opened.pool();
     this.xa = physical.getXAResource();
-    this.product = connection.getMetaData().getDatabaseProductName();
-    boolean isPostgres = product.equals("PostgreSQL");
-    this.identity =
-        Link.identityOf(isPostgres ? describePostgres(connection) : describe(connection));
-    this.postgresState = isPostgres ? stateOf(connection) : null;
-    if (product.equals("H2")
-        && connection.getMetaData().getDatabaseMajorVersion() > 1
-        && !Boolean.parseBoolean(ask(connection, H2_IS_ADMIN))) {
-      throw new SQLException(
-          "H2 shows prepared branches only to administrators; connect as one", "28000");
-    }
+    this.identity = Link.identityOf(description);
   }
 
   static JdbcLink open(XADataSource source, Consumer<JdbcLink> pool) throws SQLException {
     XAConnection physical = source.getXAConnection();
+    Connection connection = null;
     try {
-      return new JdbcLink(physical, pool);
-    } catch (SQLException | RuntimeException e) {
+      // One handle for good: drivers roll back when a handle is closed or replaced.
+      connection = physical.getConnection();
+      setAutoCommit(connection, true);
+      Opened opened = new Opened(physical, connection, pool);
+      return switch (connection.getMetaData().getDatabaseProductName()) {
+        case "PostgreSQL" -> new PostgresLink(opened);
+        case "MariaDB", "MySQL" -> new MariaDbLink(opened);
+        case "H2" -> new H2Link(opened);
+        default -> new JdbcLink(opened, describe(connection));
+      };
+    } catch (SQLException | RuntimeException | Error e) {
+      if (connection != null) {
+        MariaDbLink.closeClient(connection);
+      }
       close(physical);
       throw e;
     }
   }
 
-  private static String describe(Connection connection) throws SQLException {
+  static String describe(Connection connection) throws SQLException {
     DatabaseMetaData database = connection.getMetaData();
     return String.valueOf(database.getURL()).replaceFirst("\\?.*", "")
         + " "
@@ -73,120 +67,96 @@ final class JdbcLink implements Link {
         + database.getUserName();
   }
 
-  private static String describePostgres(Connection connection) throws SQLException {
-    // A standby has the identifier of its primary, but may not have its branches yet.
-    if (ask(connection, "SELECT pg_is_in_recovery()::text").equals("true")) {
-      throw new SQLException("the server is a standby; connect to the primary", "25006");
-    }
-    try {
-      return ask(connection, POSTGRES_IDENTITY);
-    } catch (SQLException e) {
-      if (String.valueOf(e.getSQLState()).startsWith("42")) { // not allowed, or not there
-        return describe(connection);
+  /** Returns the first value that a query selects; empty if there is none, or it is null. */
+  static String ask(Connection connection, String query, String... parameters) throws SQLException {
+    try (PreparedStatement statement = connection.prepareStatement(query)) {
+      for (int i = 0; i < parameters.length; i++) {
+        statement.setString(i + 1, parameters[i]);
       }
-      throw e;
+      try (ResultSet row = statement.executeQuery()) {
+        String value = row.next() ? row.getString(1) : null;
+        return value == null ? "" : value;
+      }
     }
   }
 
-  private static String ask(Connection connection, String query) throws SQLException {
-    try (Statement statement = connection.createStatement();
-        ResultSet row = statement.executeQuery(query)) {
-      return row.next() ? row.getString(1) : "";
+  static void setAutoCommit(Connection connection, boolean isOn) throws SQLException {
+    if (connection.getAutoCommit() != isOn) { // some drivers would ask the server anyway
+      connection.setAutoCommit(isOn);
     }
   }
 
-  /** Finds pgjdbc's own record of the transaction's state, which saves a round trip. */
-  private static @Nullable Callable<Object> stateOf(Connection connection) {
-    try {
-      Class<?> type =
-          Class.forName(
-              "org.postgresql.core.BaseConnection",
-              false,
-              connection.getMetaData().getClass().getClassLoader());
-      Object driver = connection.unwrap(type);
-      Method state = type.getMethod("getTransactionState");
-      state.invoke(driver);
-      return () -> state.invoke(driver);
-    } catch (ReflectiveOperationException | SQLException | RuntimeException e) {
-      return null;
-    }
+  /** Calls a method of the driver's own connection, whose class this module cannot name. */
+  static Object ofDriver(Connection connection, String getter)
+      throws SQLException, ReflectiveOperationException {
+    Connection driver = connection.unwrap(Connection.class);
+    return driver.getClass().getMethod(getter).invoke(driver);
   }
 
-  Connection connection() {
+  final Connection connection() {
     return connection;
   }
 
   /** Keeps the connection from being used again, because a setting of it has changed. */
-  void spoil() {
+  final void spoil() {
     isSpoiled = true;
   }
 
   @Override
-  public XAResource xa() {
+  public final XAResource xa() {
     return xa;
   }
 
   @Override
-  public String identity() {
+  public final String identity() {
     return identity;
   }
 
+  /** Readies a pooled connection for work outside a branch. */
+  void leaveBranches() throws SQLException {
+    setAutoCommit(connection, true);
+  }
+
+  /** Returns whether the driver knows that the database's transaction has ended. Asks no server. */
+  boolean hasEnded() throws SQLException {
+    return false;
+  }
+
+  /** Returns whether the driver has replaced the connection by another. Asks no server. */
+  boolean hasReconnected() {
+    return false;
+  }
+
+  /** Returns whether the database may let a statement end its transaction. */
+  boolean mayEnd(String sql) {
+    return false;
+  }
+
   /**
-   * After a failed statement PostgreSQL takes PREPARE and COMMIT for ROLLBACK, without an error.
+   * Returns the id of the database's transaction: empty if it has none that is worth one, and null
+   * if that cannot be told.
    */
-  @Override
-  public void checkCommittable() throws SQLException {
-    if (product.equals("PostgreSQL") && !isKnown("OPEN")) {
-      ask(connection, "SELECT 1");
-    }
+  @Nullable String transactionId() throws SQLException {
+    return null;
   }
 
-  /** Returns whether the server is known to have no transaction on this connection. */
-  boolean isKnownIdle() {
-    return isKnown("IDLE");
-  }
-
-  private boolean isKnown(String state) {
-    try {
-      return postgresState != null && postgresState.call().toString().equals(state);
-    } catch (Exception e) {
-      return false;
-    }
-  }
-
-  /** H2 does nothing, and reports success, unless a scan comes directly before. */
-  @Override
-  public void rollBackListed(BranchId branch) throws XAException {
-    if (!product.equals("H2") || scan().contains(branch)) {
-      xa.rollback(branch);
-    }
+  /** Returns how a transaction of this connection has ended. */
+  Fate fateOfOwn(String transactionId) throws SQLException {
+    return Fate.UNRECORDED;
   }
 
   @Override
   public void release(boolean isSound) {
     if (isSound && !isSpoiled) {
       pool.accept(this);
-      return;
-    }
-    if (!product.equals("H2") || closeH2Session()) {
-      close(physical);
+    } else {
+      close();
     }
   }
 
-  /** H2's driver rolls back even a prepared branch when it closes; its session does not. */
-  private boolean closeH2Session() {
-    try {
-      Connection driver = connection.unwrap(Connection.class);
-      Object session = driver.getClass().getMethod("getSession").invoke(driver);
-      ((AutoCloseable) session).close();
-      return true;
-    } catch (InvocationTargetException | SQLException | RuntimeException e) {
-      Threads.LOG.debug("could not close a session of H2", e);
-      return false;
-    } catch (Exception e) {
-      Threads.LOG.warn("a connection to H2 stays open, because closing it may roll back", e);
-      return false;
-    }
+  /** Closes the connection, and leaves a prepared branch as it is. */
+  void close() {
+    close(physical);
   }
 
   private static void close(XAConnection physical) {
@@ -200,9 +170,6 @@ final class JdbcLink implements Link {
   @Override
   public void abort() {
     spoil();
-    if (product.equals("H2")) {
-      closeH2Session(); // its abort does nothing
-    }
     try {
       connection.abort(Runnable::run);
     } catch (SQLException | RuntimeException e) {

@@ -5,7 +5,10 @@ import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import javax.sql.XADataSource;
 
 /** A database, with a pool of its connections. It opens as many as there are transactions. */
@@ -14,6 +17,7 @@ final class JdbcResource implements Resource {
   private final String name;
   private final XADataSource source;
   private final Deque<Idle> idle = new ArrayDeque<>();
+  private final Map<String, Map.Entry<BranchId, Receipt>> lastCommits = new ConcurrentHashMap<>();
   private boolean isClosed;
 
   private record Idle(JdbcLink link, long sinceNanos) {}
@@ -28,14 +32,46 @@ final class JdbcResource implements Resource {
     return name;
   }
 
+  /** Returns a connection in autocommit, without which MariaDB ends no branch of another. */
   @Override
   public JdbcLink take() throws SQLException {
+    JdbcLink link = takeForBranch();
+    try {
+      link.leaveBranches();
+      return link;
+    } catch (SQLException | RuntimeException stale) {
+      link.release(false);
+      return JdbcLink.open(source, this::put);
+    }
+  }
+
+  @Override
+  public JdbcLink takeForBranch() throws SQLException {
     synchronized (this) {
       if (!idle.isEmpty()) {
         return idle.removeLast().link();
       }
     }
     return JdbcLink.open(source, this::put);
+  }
+
+  @Override
+  public void onCommitted(BranchId branch, Receipt receipt) {
+    lastCommits.put(receipt.timeline(), Map.entry(branch, receipt));
+  }
+
+  @Override
+  public Map<BranchId, Receipt> lastCommitsBefore(String database, String timeline) {
+    Map<BranchId, Receipt> found = new HashMap<>();
+    lastCommits.forEach(
+        (then, last) -> {
+          if (!then.equals(timeline)
+              && last.getValue().database().equals(database)
+              && lastCommits.remove(then, last)) {
+            found.put(last.getKey(), last.getValue());
+          }
+        });
+    return found;
   }
 
   private void put(JdbcLink link) {

@@ -6,6 +6,7 @@ import java.sql.SQLException;
 import java.util.Arrays;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
+import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import javax.transaction.xa.XAException;
@@ -24,17 +25,63 @@ interface Link {
    */
   String identity();
 
-  /** Throws if the resource would answer a prepare or a commit with success, but roll back. */
+  /** Returns whether a decision means this resource by an identity. */
+  default boolean isKnownAs(String identity) {
+    return identity.equals(identity());
+  }
+
+  /** Returns the like of {@link #identity}, but the same for all users and all addresses. */
+  default String database() {
+    return identity();
+  }
+
+  /** Returns digits that change when another server takes over; empty if there are none. */
+  default String timeline() throws SQLException {
+    return "";
+  }
+
+  default void start(BranchId branch, long deadlineNanos) throws SQLException, XAException {
+    xa().start(branch, XAResource.TMNOFLAGS);
+  }
+
+  /** Makes calls fail soon after a deadline, where {@link #abort} may not do that. */
+  default void limitWaits(long deadlineNanos) throws SQLException {}
+
+  /** Throws if the resource would answer a commit in one phase with success, but roll back. */
   default void checkCommittable() throws SQLException {}
+
+  /** Throws if the resource would answer a prepare with success, but roll back. */
+  default Optional<Receipt> beforePrepare() throws SQLException {
+    return Optional.empty();
+  }
+
+  /** Returns what became of a prepared branch that a scan does not list. */
+  default Fate fateOf(Receipt receipt) throws SQLException {
+    return Fate.UNRECORDED;
+  }
 
   /** Returns whether this kind of resource can vote for a branch that it has not prepared. */
   default boolean needsProofOfPrepare() {
     return false;
   }
 
+  /** Commits a prepared branch. */
+  default void commit(BranchId branch) throws XAException {
+    xa().commit(branch, false);
+  }
+
+  default void rollBack(BranchId branch) throws XAException {
+    xa().rollback(branch);
+  }
+
   /** Rolls back a branch that a scan has listed. */
   default void rollBackListed(BranchId branch) throws XAException {
-    xa().rollback(branch);
+    rollBack(branch);
+  }
+
+  /** Returns why a listed branch could not be ended, if people can do something about it. */
+  default Optional<Sighting.Kind> obstacle(Exception failure) {
+    return Optional.empty();
   }
 
   /** Ends the use; a link that has seen an error is not used again. A prepared branch survives. */

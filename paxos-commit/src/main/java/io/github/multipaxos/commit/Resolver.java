@@ -24,6 +24,7 @@ final class Resolver {
 
   private static final int MAX_HANGING = 4;
   private static final Duration IDLE = Duration.ofMinutes(1);
+  private static final Duration WITHDRAW = Duration.ofSeconds(1);
   private static final Duration FOREVER = Duration.ofDays(365);
 
   private final Coordination coordination;
@@ -33,6 +34,7 @@ final class Resolver {
   private final Pace pace;
   private final Recovery recovery;
   private final Report health;
+  private final Heartbeat heartbeat;
   private final AtomicInteger running = new AtomicInteger();
   private @Nullable CompletableFuture<Optional<Permit>> candidacy;
   private @Nullable Report report;
@@ -54,7 +56,8 @@ final class Resolver {
     this.resource = resource;
     this.threads = threads;
     this.pace = pace;
-    this.recovery = new Recovery(coordination, resource.name(), threads, pace);
+    this.recovery = new Recovery(coordination, ofTransactions, threads, pace);
+    this.heartbeat = new Heartbeat(coordination, resource.name());
     this.health = new Report(coordination, resource.name());
   }
 
@@ -80,7 +83,7 @@ final class Resolver {
     }
   }
 
-  private record Scanned(String identity, List<Sighting> left) {}
+  private record Scanned(String identity, String database, List<Sighting> left) {}
 
   private final class Attempt implements Runnable {
     private final CompletableFuture<Scanned> result = new CompletableFuture<>();
@@ -91,14 +94,14 @@ final class Resolver {
       try {
         resource.closeIdle(IDLE);
         ofTransactions.closeIdle(IDLE);
-        Link taken = resource.take();
+        Link taken = resource.takeForScan();
         use(taken);
         boolean isSound = false;
         Scanned scanned;
         try {
           Recovery.Result pass = recovery.run(taken);
           isSound = pass.isLinkSound();
-          scanned = new Scanned(taken.identity(), pass.left());
+          scanned = new Scanned(taken.identity(), taken.database(), pass.left());
         } finally {
           use(null);
           taken.release(isSound);
@@ -108,7 +111,7 @@ final class Resolver {
         resource.closeIdle(Duration.ZERO);
         ofTransactions.closeIdle(Duration.ZERO);
         result.completeExceptionally(e);
-      } catch (RuntimeException e) {
+      } catch (RuntimeException | Error e) {
         result.completeExceptionally(e);
       } finally {
         running.decrementAndGet();
@@ -146,6 +149,9 @@ final class Resolver {
       failingSinceMillis = 0;
     }
     health.publish(List.of());
+    if (!threads.isStopped()) {
+      heartbeat.onScanned(scanned.database(), scanned.left().isEmpty());
+    }
     standbyNanos = Threads.after(pace.standby());
     if (!scanned.identity().equals(identity)) {
       resign();
@@ -171,13 +177,21 @@ final class Resolver {
           XaErrors.describe(failure));
     }
     if (!(failure instanceof PaxosException)) {
+      heartbeat.onFailure();
       health.publish(
           List.of(
               new Sighting(Sighting.Kind.UNREACHABLE, "-", resource.name(), failingSinceMillis)));
     }
   }
 
-  synchronized void resign() {
+  /** Follows {@link Threads#stop}. */
+  synchronized void close() {
+    resign();
+    CompletableFuture<?> withdrawal = heartbeat.stop();
+    threads.execute(() -> Threads.await(withdrawal, Threads.after(WITHDRAW)));
+  }
+
+  private synchronized void resign() {
     if (candidacy != null) {
       candidacy.cancel(false);
       var unused = candidacy.thenAccept(it -> it.ifPresent(Permit::close));

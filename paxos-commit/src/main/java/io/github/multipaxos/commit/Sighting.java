@@ -22,7 +22,13 @@ record Sighting(Kind kind, String transaction, String resource, long sinceMillis
     FOREIGN,
     COMMITTING,
     ABORTING,
-    UNREACHABLE
+    UNREACHABLE,
+    /** When the resource was last scanned. */
+    SCANNED,
+    // The rest explain another line about the same branch, which older releases can read.
+    FAILOVER,
+    ATTACHED,
+    FORBIDDEN
   }
 
   /** Returns the lines that this release can read. */

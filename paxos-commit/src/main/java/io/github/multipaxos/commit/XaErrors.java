@@ -21,7 +21,7 @@ final class XaErrors {
     return failure instanceof XAException xa ? xa.errorCode : 0;
   }
 
-  private static String sqlStateOf(Exception failure) {
+  static String sqlStateOf(Exception failure) {
     Throwable sql = failure instanceof SQLException ? failure : failure.getCause();
     return sql instanceof SQLException it && it.getSQLState() != null ? it.getSQLState() : "";
   }
@@ -47,9 +47,24 @@ final class XaErrors {
         || sqlStateOf(failure).matches("(?!25006|25P0[34]|40003)(0A|2[2357D]|4[0245]|P0)...");
   }
 
-  /** pgjdbc reports XAER_RMERR for a missing branch that was prepared on the same connection. */
+  /**
+   * Returns whether the resource says that it does not know the branch. pgjdbc may use XAER_RMERR
+   * for that, and H2 no code at all. MariaDB also says it of a branch of another connection.
+   */
   static boolean isMissing(Exception failure) {
-    return codeOf(failure) == XAException.XAER_NOTA || sqlStateOf(failure).equals("42704");
+    return codeOf(failure) == XAException.XAER_NOTA
+        || Set.of("42704", "90129").contains(sqlStateOf(failure));
+  }
+
+  /** Returns whether a failed commit or rollback may have left no branch. A scan tells. */
+  static boolean mayBeGone(Exception failure) {
+    return isMissing(failure) || codeOf(failure) == XAException.XAER_RMERR;
+  }
+
+  static XAException failure(SQLException cause) {
+    XAException failure = new XAException(XAException.XAER_RMFAIL);
+    failure.initCause(cause);
+    return failure;
   }
 
   /** Returns whether the resource remembers the branch until it is told to forget it. */
@@ -77,7 +92,7 @@ final class XaErrors {
     return Optional.empty();
   }
 
-  /** Returns one line, because the library's exceptions have no cause. */
+  /** Returns one line, for a message or the log. */
   static String describe(Exception failure) {
     Throwable cause = failure.getCause() == null ? failure : failure.getCause();
     String state = sqlStateOf(failure);

@@ -1,0 +1,50 @@
+package io.github.multipaxos.commit;
+
+import java.util.regex.Pattern;
+
+/**
+ * Guesses from its text whether a statement is worth asking the database about. A semicolon or a
+ * word in a literal can only cause a needless question.
+ */
+final class SqlText {
+
+  private static final String GAP = "(?:\\s++|--[^\\n\\r]*+|/\\*.*?\\*/)*+";
+  private static final Pattern SEVERAL = pattern(";" + GAP + "[^;]");
+  private static final Pattern WORK =
+      pattern(GAP + "(?:\\(|(?:select|insert|update|delete|merge|with|values)\\b)");
+  private static final String END = GAP + "(?:commit|rollback|abort|end|prepare)\\b";
+  private static final Pattern FIRST_END = pattern(END);
+  private static final Pattern LATER_END = pattern(";" + END);
+  private static final Pattern ROLLBACK = pattern(GAP + "(?:rollback|abort)\\b");
+  private static final Pattern TO_SAVEPOINT =
+      pattern(GAP + "rollback\\b" + GAP + "(?:work|transaction)?" + GAP + "to\\b");
+
+  private SqlText() {}
+
+  private static Pattern pattern(String regex) {
+    return Pattern.compile(regex, Pattern.CASE_INSENSITIVE | Pattern.DOTALL);
+  }
+
+  static boolean isSingle(String sql) {
+    return sql.indexOf(';') < 0 || !SEVERAL.matcher(sql).find();
+  }
+
+  /** Returns whether it is one query, or one change of rows. */
+  static boolean isPlainWork(String sql) {
+    return WORK.matcher(sql).lookingAt() && isSingle(sql);
+  }
+
+  /** Returns whether one of its statements begins like an end of the transaction. */
+  static boolean hasEnd(String sql) {
+    return FIRST_END.matcher(sql).lookingAt()
+        || (sql.indexOf(';') >= 0 && LATER_END.matcher(sql).find());
+  }
+
+  static boolean isRollback(String sql) {
+    return ROLLBACK.matcher(sql).lookingAt() && !isRollbackToSavepoint(sql) && isSingle(sql);
+  }
+
+  static boolean isRollbackToSavepoint(String sql) {
+    return TO_SAVEPOINT.matcher(sql).lookingAt();
+  }
+}
