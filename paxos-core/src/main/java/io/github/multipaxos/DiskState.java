@@ -12,10 +12,12 @@ import java.util.Optional;
  *
  * <p>A snapshot then consists of the store's files and of what {@link StateMachine#snapshot}
  * writes. The files belong to the node: at a start it replaces them with those of its newest
- * snapshot, or with nothing, and applies the log since. The store need not sync anything.
+ * snapshot, or with nothing, and applies the log since. It does so only when that snapshot and the
+ * log are complete. Implement {@link #directory}, or the first start erases any existing files.
  *
  * <p>A store that also implements {@link #open} and {@link #endSlot} keeps its files at a start,
- * and receives only the commands that it lacks.
+ * and receives only the commands that it lacks; {@link StateMachine#restore} is then not called. A
+ * mark must never be durable before its data. A store without marks need not sync anything.
  *
  * <p>All methods but {@link #flush} are called one at a time, and never during {@code apply} or a
  * query. The application closes the store, after it has closed the node. Closing the node waits
@@ -56,8 +58,8 @@ public interface DiskState {
 
   /**
    * Opens the store, and returns the mark of the last {@link #endSlot} whose effects it holds.
-   * Called once, before all other methods. Return nothing if the store is new or damaged: {@link
-   * #restoreFrom} follows then.
+   * Called once, before all other methods but {@link #directory}. Return nothing if the store is
+   * new or damaged: {@link #restoreFrom} follows then.
    *
    * <p>The node skips the commands up to the mark only if the store holds the whole state: {@link
    * StateMachine#snapshot} returns {@link Snapshot#NONE}, and the state machine is not wrapped, for
@@ -90,6 +92,20 @@ public interface DiskState {
    * #restoreFrom}. A failure is only logged.
    */
   default void flush() throws IOException {}
+
+  /**
+   * Returns the directory whose content {@link #restoreFrom} erases, which need not exist yet. May
+   * be called before {@link #open}; a store that returns one creates nothing there before that.
+   *
+   * <p>A node then refuses to start if it finds files there that it has never restored. It also
+   * repairs a damaged snapshot from them if the store has no mark, and warns if they are on another
+   * file system than its log.
+   *
+   * @since 0.1.0
+   */
+  default Optional<Path> directory() {
+    return Optional.empty();
+  }
 
   /**
    * Creates a hard link to a file that never changes again. Copies the file if no link is possible,

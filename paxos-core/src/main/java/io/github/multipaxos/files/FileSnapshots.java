@@ -5,6 +5,7 @@ import io.github.multipaxos.spi.SnapshotStore;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Path;
+import java.util.Collection;
 import java.util.Optional;
 
 /**
@@ -31,10 +32,31 @@ public interface FileSnapshots {
 
   /**
    * Like {@link #openAnyForm}, and links the files that the stream lacks into a work directory.
+   * First verifies those that the store on disk does not share, because it is about to be erased.
    *
-   * @throws java.io.UncheckedIOException if linking fails, which says nothing about the snapshot
+   * @throws io.github.multipaxos.spi.ShortageException if linking fails, which says nothing about
+   *     the snapshot
    */
   Optional<InputStream> openLinking(SnapshotId snapshot, Path files) throws IOException;
+
+  /**
+   * Replaces the missing and damaged files of a snapshot with copies of those candidates that have
+   * the right content. Returns whether that has made the snapshot complete.
+   */
+  default boolean repair(SnapshotId snapshot, Collection<Path> candidates) throws IOException {
+    return false;
+  }
+
+  /** Has the next start read all linked files, because the store on disk has failed. */
+  default void suspectFiles() {}
+
+  /** Returns whether a store on disk has belonged to this log; empty if that is not recorded. */
+  default Optional<Boolean> hasHadStore() {
+    return Optional.empty();
+  }
+
+  /** Records durably that a store on disk belongs to this log. */
+  default void recordStore() throws IOException {}
 
   /** Returns how many bytes of a snapshot the next one has to write again. */
   long unsharedBytes(SnapshotId snapshot);

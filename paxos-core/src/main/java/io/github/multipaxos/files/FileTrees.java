@@ -14,6 +14,7 @@ import java.nio.file.Path;
 import java.nio.file.ProviderMismatchException;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
@@ -90,6 +91,39 @@ public final class FileTrees {
             file, Files.isWritable(file) ? StandardOpenOption.WRITE : StandardOpenOption.READ)) {
       channel.force(true);
     }
+  }
+
+  /** Returns whether a file is known to have, or not to have, another hard link. */
+  public static Optional<Boolean> isShared(Path file) throws IOException {
+    try {
+      return Optional.of(((Number) Files.getAttribute(file, "unix:nlink")).intValue() > 1);
+    } catch (UnsupportedOperationException | IllegalArgumentException e) {
+      return Optional.empty();
+    }
+  }
+
+  /** Returns a file with content below a directory. Leaves out what a new volume may have. */
+  public static Optional<Path> anyDataIn(Path directory) throws IOException {
+    if (!Files.isDirectory(directory)) {
+      return Optional.empty();
+    }
+    List<Path> entries;
+    try (Stream<Path> paths = Files.list(directory)) {
+      entries = paths.sorted().toList();
+    }
+    for (Path entry : entries) {
+      String name = entry.getFileName().toString();
+      if (!name.startsWith(".") && !name.equals("lost+found")) {
+        Optional<Path> data =
+            Files.isRegularFile(entry) && Files.size(entry) > 0
+                ? Optional.of(entry)
+                : anyDataIn(entry);
+        if (data.isPresent()) {
+          return data;
+        }
+      }
+    }
+    return Optional.empty();
   }
 
   /** Deletes a directory with its content, if it exists. Follows no symbolic link. */

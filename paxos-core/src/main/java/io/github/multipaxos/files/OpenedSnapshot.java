@@ -1,5 +1,6 @@
 package io.github.multipaxos.files;
 
+import io.github.multipaxos.spi.ShortageException;
 import java.io.DataInputStream;
 import java.io.EOFException;
 import java.io.IOException;
@@ -67,18 +68,30 @@ public final class OpenedSnapshot {
     return in;
   }
 
-  /** Creates the files that the stream contains in a directory, synced, and returns the rest. */
-  public InputStream extractFiles(Path directory) throws IOException {
+  /**
+   * Creates the files that the stream contains in a directory, synced, and returns the rest.
+   *
+   * @throws ShortageException if that fails. The stream has been verified, so the disk may be full
+   */
+  public InputStream extractFiles(Path directory) throws ShortageException {
     if (manifest != null && isWhole) {
-      for (FileEntry file : manifest.files()) {
-        Path path = FileTrees.place(directory, file.name());
-        try (OutputStream out = Files.newOutputStream(path, StandardOpenOption.CREATE_NEW)) {
-          copy(file.bytes(), out);
+      try {
+        for (FileEntry file : manifest.files()) {
+          extract(file.bytes(), FileTrees.place(directory, file.name()));
         }
-        FileTrees.sync(path);
+      } catch (IOException e) {
+        throw new ShortageException(
+            "cannot write the " + manifest.contentBytes() + " bytes of the store's files: " + e, e);
       }
     }
     return in;
+  }
+
+  private void extract(long bytes, Path path) throws IOException {
+    try (OutputStream out = Files.newOutputStream(path, StandardOpenOption.CREATE_NEW)) {
+      copy(bytes, out);
+    }
+    FileTrees.sync(path);
   }
 
   private void copy(long bytes, OutputStream out) throws IOException {

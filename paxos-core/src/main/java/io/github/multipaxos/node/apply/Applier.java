@@ -32,6 +32,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.stream.LongStream;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 
 /**
@@ -51,6 +52,7 @@ public final class Applier<C, R> implements ReplicatedState.Outcomes<R> {
 
   private static final Logger LOG = AsyncLogger.of("io.github.multipaxos.node");
   private static final long READ_BACK_BYTES = 1L << 20;
+  private static final long RESTORE_RETRY_NANOS = 1_000_000_000L;
 
   private final ReplicatedState<C, R> state;
   private final HistoryCheck history;
@@ -68,10 +70,12 @@ public final class Applier<C, R> implements ReplicatedState.Outcomes<R> {
   private final SnapshotStart snapshotStart;
   private final ApplyQueue queue;
   private final Scheduler scheduler;
+  private final Ticks ticks;
   private volatile SnapshotId toInstall = SnapshotId.NONE;
   private volatile long chosenThrough;
   private volatile boolean isClosed;
   private String shortage = "";
+  private @Nullable Long failedRestoreNanos;
 
   /** Creates an applier that first replays the committed entries that {@code state} lacks. */
   public Applier(
@@ -90,6 +94,7 @@ public final class Applier<C, R> implements ReplicatedState.Outcomes<R> {
       Scheduler scheduler,
       Ticks ticks) {
     this.scheduler = scheduler;
+    this.ticks = ticks;
     this.snapshotStart = new SnapshotStart(state, snapshots, schedule, scheduler, ticks::nanos);
     this.inbox = inbox;
     this.state = state;
@@ -132,6 +137,7 @@ public final class Applier<C, R> implements ReplicatedState.Outcomes<R> {
   boolean isNextInMemory() {
     ApplyQueue.Item next = queue.peek();
     return next != null
+        && !state.isSpared()
         && state.slot() >= next.afterSlot()
         && toInstall.slot() <= state.slot()
         && !schedule.isDue();
@@ -181,7 +187,10 @@ public final class Applier<C, R> implements ReplicatedState.Outcomes<R> {
 
   /** Returns whether all chosen decrees are applied, no read is queued and no snapshot is due. */
   public boolean isUpToDate() {
-    return queue.isEmpty() && state.slot() >= chosenThrough && !snapshotStart.isDue();
+    return queue.isEmpty()
+        && state.slot() >= chosenThrough
+        && !snapshotStart.isDue()
+        && (isClosed || !state.isSpared());
   }
 
   public long appliedThrough() {
@@ -201,6 +210,9 @@ public final class Applier<C, R> implements ReplicatedState.Outcomes<R> {
       boolean isDone = doNext();
       shortage = isDone ? "" : shortage;
       return isDone;
+    } catch (StateMachineFailure e) {
+      snapshots.onStateMachineFailure();
+      throw e;
     } catch (ShortageException e) {
       if (!shortage.equals(e.getMessage())) {
         shortage = String.valueOf(e.getMessage());
@@ -212,10 +224,14 @@ public final class Applier<C, R> implements ReplicatedState.Outcomes<R> {
 
   private boolean doNext() throws IOException, StateMachineFailure {
     if (toInstall.slot() > state.slot()) {
-      install();
-      return true;
+      return restorePaced(this::install);
     }
     snapshotStart.proceed();
+    if (state.isSpared()) {
+      return readable.throughSlot() >= state.sparedUntil()
+          ? !isClosed && restorePaced(this::restoreSpared)
+          : preview();
+    }
     ApplyQueue.Item next = queue.peek();
     if (next == null) {
       return applyFromLog(chosenThrough);
@@ -228,6 +244,53 @@ public final class Applier<C, R> implements ReplicatedState.Outcomes<R> {
     queue.remove();
     process(next);
     return true;
+  }
+
+  private interface Restore {
+    void run() throws IOException, StateMachineFailure;
+  }
+
+  /** Waits after a shortage, because an attempt may read and write the whole state. */
+  private boolean restorePaced(Restore restore) throws IOException, StateMachineFailure {
+    if (failedRestoreNanos != null && ticks.nanos() - failedRestoreNanos < RESTORE_RETRY_NANOS) {
+      return false;
+    }
+    try {
+      restore.run();
+      failedRestoreNanos = null;
+      return true;
+    } catch (ShortageException e) {
+      if (state.store().isEmpty()) {
+        throw e;
+      }
+      if (failedRestoreNanos == null) {
+        LOG.warn("cannot restore the store on disk, retries cause={}", e.getMessage());
+      }
+      failedRestoreNanos = ticks.nanos();
+      return false;
+    }
+  }
+
+  private void restoreSpared() throws IOException, StateMachineFailure {
+    snapshots.restoreSpared(state);
+    observers.onRestore();
+  }
+
+  /** Hashes the next decrees of the log while the store on disk is spared. */
+  private boolean preview() throws IOException {
+    long first = state.previewedThrough() + 1;
+    if (isClosed || readable.throughSlot() < first) {
+      return false;
+    }
+    List<Decree> decrees = read(first, readable.throughSlot());
+    if (toInstall.slot() >= first) {
+      return true; // as in applyFromLog
+    }
+    for (Decree decree : decrees) {
+      state.preview(decree);
+      history.onApplied(state.previewedThrough());
+    }
+    return !decrees.isEmpty();
   }
 
   private void process(ApplyQueue.Item item) throws StateMachineFailure {

@@ -55,7 +55,7 @@ public final class SlotObservers {
     for (int i = 0; i < wakeUps.size(); i++) {
       long due;
       try {
-        due = wakeUps.get(i).deadlineMillis().getAsLong();
+        due = state.isSpared() ? Timers.NONE : wakeUps.get(i).deadlineMillis().getAsLong();
       } catch (RuntimeException e) {
         throw new StateMachineFailure(
             "the function passed to wakeUp(…) threw after slot "

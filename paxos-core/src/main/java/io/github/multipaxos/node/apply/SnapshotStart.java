@@ -74,6 +74,8 @@ final class SnapshotStart {
       isObstructed = false;
     } else if (store == null) {
       schedule.begin(state, snapshots);
+    } else if (state.isSpared()) {
+      postpone("the store on disk is not restored yet; try again when the node has caught up");
     } else if (state.isBehindStore()) {
       postpone("the store on disk is ahead of the log; try again when the node has caught up");
     } else if (!state.configuration().versions().hasFileSnapshots()) {

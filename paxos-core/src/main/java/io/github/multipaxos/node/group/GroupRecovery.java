@@ -32,8 +32,9 @@ final class GroupRecovery {
     ReplicatedState<C, R> state;
     try {
       state = firstState(settings, host, recovered);
-      snapshots.restoreAtStart(state);
+      snapshots.restoreAtStart(state, recovered);
     } catch (StateMachineFailure e) {
+      snapshots.onStateMachineFailure();
       throw new IOException(e.getMessage(), e);
     }
     recovered.restored(state.slot(), state.configuration());

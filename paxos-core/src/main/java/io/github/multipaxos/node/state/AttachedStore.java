@@ -3,6 +3,7 @@ package io.github.multipaxos.node.state;
 import io.github.multipaxos.DiskState;
 import io.github.multipaxos.Snapshot;
 import io.github.multipaxos.StateMachine;
+import io.github.multipaxos.files.FileSnapshots;
 import io.github.multipaxos.files.FileTrees;
 import io.github.multipaxos.logging.AsyncLogger;
 import io.github.multipaxos.model.CommandRun;
@@ -35,8 +36,19 @@ public final class AttachedStore {
   /** What the store held at the start, until the log has reached it or the store is restored. */
   private volatile @Nullable SlotMark found;
 
+  private boolean isWrapped;
   private boolean holdsAll;
   private boolean isDistrusted;
+  private @Nullable Path directory;
+
+  /** A file that the store's directory had before the store was opened. */
+  private @Nullable Path earlierFile;
+
+  /** A snapshot below this slot cannot replace the store, because the log lacks what follows. */
+  private long replaceableFrom;
+
+  private volatile long sparedUntil;
+  private volatile boolean isSpared;
 
   private interface Call {
     void run() throws IOException;
@@ -60,10 +72,14 @@ public final class AttachedStore {
   }
 
   private void readMark(StateMachine<?, ?> machine) throws IOException {
+    isWrapped = machine.innermost() != machine;
+    Path home = store.directory().orElse(null);
+    directory = home;
+    earlierFile = home == null ? null : FileTrees.anyDataIn(home).orElse(null);
     Optional<byte[]> bytes = store.open();
     found = bytes.flatMap(SlotMark::decode).orElse(null);
     if (found != null) {
-      holdsAll = machine.innermost() == machine && machine.snapshot() == Snapshot.NONE;
+      holdsAll = !isWrapped && machine.snapshot() == Snapshot.NONE;
     } else if (bytes.isPresent()) {
       LOG.warn("restores the store on disk: open() has returned bytes that endSlot() did not get");
     }
@@ -73,6 +89,79 @@ public final class AttachedStore {
   long heldThrough() {
     SlotMark mark = found;
     return mark == null ? 0 : mark.slot();
+  }
+
+  /** Returns whether the state machine is inside another one, such as that of sessions. */
+  boolean isWrapped() {
+    return isWrapped;
+  }
+
+  /** Returns the store's own directory, if it has named one. */
+  public Optional<Path> directory() {
+    return Optional.ofNullable(directory);
+  }
+
+  /** Returns whether the store has opened with a mark, and was not restored since. */
+  public boolean hasMark() {
+    return found != null;
+  }
+
+  /**
+   * Makes the store's files the node's, unless they are somebody else's.
+   *
+   * @param isLogUsed decides for a log that does not record whether it has had a store
+   */
+  public void claim(FileSnapshots log, boolean isLogUsed) throws StateMachineFailure {
+    if (earlierFile != null && found == null && !log.hasHadStore().orElse(isLogUsed)) {
+      throw new StateMachineFailure(
+          "the store on disk has files that this node has not written, such as "
+              + earlierFile
+              + ". They were not changed. Check the path; or move the store's files away, and load"
+              + " their data with commands",
+          null);
+    }
+    try {
+      log.recordStore();
+    } catch (IOException e) { // a full disk must not prevent the start
+      LOG.warn("cannot record that the node has a store on disk cause={}", e.toString());
+    }
+  }
+
+  /**
+   * Has a restore from a snapshot below {@code slot} leave the store untouched (rule L16).
+   *
+   * @param untilSlot the slot through which the log must be complete before the store is replaced
+   */
+  public void spareBelow(long slot, long untilSlot) {
+    replaceableFrom = slot;
+    sparedUntil = untilSlot;
+  }
+
+  /** Returns whether the store, which is not kept, stays untouched until it can be replaced. */
+  boolean spareOver(long slot) {
+    if (slot >= replaceableFrom) {
+      return false;
+    }
+    isSpared = true;
+    LOG.warn(
+        "leaves the store on disk untouched, and serves no reads, until it can be restored"
+            + " snapshot_slot={} needs_through={}",
+        slot,
+        sparedUntil);
+    return true;
+  }
+
+  boolean isSpared() {
+    return isSpared;
+  }
+
+  long sparedUntil() {
+    return sparedUntil;
+  }
+
+  /** Returns false if a snapshot of this slot is certain to replace the store. */
+  public boolean mayStayOver(long slot) {
+    return slot < replaceableFrom || (heldThrough() > slot && holdsAll && !isDistrusted);
   }
 
   /** Gives up the store's content, because it may share a file with a damaged snapshot. */
@@ -148,6 +237,7 @@ public final class AttachedStore {
           null);
     }
     found = null;
+    isSpared = false;
   }
 
   /** Checks commands whose effects the store is believed to have. */

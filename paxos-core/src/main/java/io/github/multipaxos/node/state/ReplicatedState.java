@@ -17,6 +17,7 @@ import io.github.multipaxos.node.base.FailStop;
 import io.github.multipaxos.node.base.NodeSettings;
 import io.github.multipaxos.node.base.StateMachineFailure;
 import io.github.multipaxos.node.base.UserCode;
+import io.github.multipaxos.spi.ShortageException;
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -38,17 +39,20 @@ public final class ReplicatedState<C, R> {
 
   private final StateMachine<C, R> machine;
   private final boolean isWitness;
+  private final boolean isWrapped;
   private final NodeId self;
   private final Versions supported;
   private final Codec<C> codec;
   private final RollingHash hash = new RollingHash();
   private final AppliedResults results;
   private final @Nullable AttachedStore store;
+  private final ClusterConfiguration first;
   private AppliedCommands applied = new AppliedCommands();
   private ClusterConfiguration configuration;
   private volatile PrefixHashes prefixes = new PrefixHashes();
   private long timeMillis;
   private volatile long slot;
+  private long previewedThrough;
 
   /**
    * Creates the initial state. Calls into application code are tracked by {@code userCode}.
@@ -70,11 +74,13 @@ public final class ReplicatedState<C, R> {
       @Nullable AttachedStore store) {
     this.store = store;
     this.isWitness = settings.isWitness();
+    this.isWrapped = store != null && store.isWrapped();
     this.self = settings.self();
     this.supported = settings.supported();
     this.machine = new WatchedMachine<>(settings.machine(), userCode);
     this.codec = settings.codec();
     this.results = new AppliedResults(ResultHash.VERSION, machine.digestVersion());
+    this.first = first;
     this.configuration = first;
   }
 
@@ -112,7 +118,41 @@ public final class ReplicatedState<C, R> {
 
   /** Returns the slot that must be applied before the state machine may be read (rule L16). */
   public long readableFrom() {
-    return store == null ? 0 : store.heldThrough();
+    if (store == null) {
+      return 0;
+    }
+    return store.isSpared() ? Math.max(slot + 1, store.sparedUntil()) : store.heldThrough();
+  }
+
+  /**
+   * Returns whether the store on disk has not been restored to this state yet. Nothing is applied
+   * until it is, and the state machine is not called.
+   */
+  public boolean isSpared() {
+    return store != null && store.isSpared();
+  }
+
+  /** Returns the slot through which the log must be complete before a spared store is restored. */
+  public long sparedUntil() {
+    return store == null ? 0 : store.sparedUntil();
+  }
+
+  /** Returns the last slot that was applied or {@linkplain #preview previewed}. */
+  public long previewedThrough() {
+    return Math.max(slot, previewedThrough);
+  }
+
+  /**
+   * Hashes the next decree while the store is spared: the node fetches a snapshot only after it has
+   * compared its history with the peer's. The restore undoes this.
+   */
+  public void preview(Decree decree) {
+    previewedThrough = previewedThrough() + 1;
+    if (decree instanceof Decree.StopSign sign) {
+      configuration = sign.next();
+    }
+    hash.add(previewedThrough, decree, configuration.versions());
+    prefixes.add(previewedThrough, hash.value());
   }
 
   /** Returns whether the store on disk has the effects of the next slot already. */
@@ -315,6 +355,22 @@ public final class ReplicatedState<C, R> {
     }
   }
 
+  /**
+   * Stops a changeover from the heap to a store on disk that would drop the old state: the next
+   * snapshots would take the place of the only ones that have it.
+   */
+  private void requireHeapRead(boolean hasRead, PushbackInputStream rest)
+      throws IOException, StateMachineFailure {
+    if ((isWrapped || !hasRead)
+        && hasMore(rest)
+        && machine.innermost().snapshot() == Snapshot.NONE) {
+      throw new StateMachineFailure(
+          "the snapshot has state from before the store on disk, which restore() has not read."
+              + " Make restore() load that stream into the store, then restart the node",
+          null);
+    }
+  }
+
   private static boolean hasMore(PushbackInputStream in) throws IOException {
     int next = in.read();
     if (next >= 0) {
@@ -335,11 +391,21 @@ public final class ReplicatedState<C, R> {
     }
   }
 
-  /** Clears the store on disk, unless it is kept, because there is no snapshot to start from. */
-  public void restoreNothing(Path empty) throws StateMachineFailure {
-    if (store != null && !store.isKeptOver(0, false)) {
+  /**
+   * Clears the store on disk, unless it is kept or spared, because there is no snapshot to start
+   * from. Returns false if that takes an empty directory, and none is given.
+   */
+  public boolean restoreNothing(@Nullable Path empty) throws StateMachineFailure {
+    if (store != null && !store.isKeptOver(0, false) && !store.spareOver(0)) {
+      if (empty == null) {
+        return false;
+      }
       store.restoreFrom(empty);
+      configuration = first;
+      hash.reset(0);
+      prefixes = new PrefixHashes();
     }
+    return true;
   }
 
   /** Has the next restore replace the store on disk, which shares files with a damaged snapshot. */
@@ -353,22 +419,31 @@ public final class ReplicatedState<C, R> {
    * Replaces the state of a node without a store on disk; see {@link #restore(InputStream, Path)}.
    */
   public void restore(InputStream in) throws StateMachineFailure {
-    restore(in, null);
+    try {
+      restore(in, null);
+    } catch (ShortageException e) {
+      throw new AssertionError("no files are written", e);
+    }
   }
 
   /**
    * Replaces the state with that of a snapshot whose checksum has been verified.
    *
-   * @param files a directory with the snapshot's files that the stream lacks; null without a store
-   *     on disk
+   * @param files a directory with the snapshot's files that the stream lacks; null if none are
+   *     expected to be needed
+   * @return false if they are needed after all. Nothing has changed then
+   * @throws ShortageException if the files cannot be written. Nothing has changed then
    */
-  public void restore(InputStream in, @Nullable Path files) throws StateMachineFailure {
+  public boolean restore(InputStream in, @Nullable Path files)
+      throws StateMachineFailure, ShortageException {
+    boolean isTouched = false;
     try (in) {
       OpenedSnapshot snapshot = OpenedSnapshot.of(in);
       requireStore(snapshot);
-      PushbackInputStream rest =
-          new PushbackInputStream(
-              files == null ? snapshot.skipFiles() : snapshot.extractFiles(files));
+      CountingInput counted =
+          new CountingInput(files == null ? snapshot.skipFiles() : snapshot.extractFiles(files));
+      PushbackInputStream rest = new PushbackInputStream(counted);
+      isTouched = true;
       DataInputStream data = new DataInputStream(rest);
       Checkpoint from = readCheckpoint(data);
       requireSameMembers(from.configuration());
@@ -377,11 +452,18 @@ public final class ReplicatedState<C, R> {
         store.requireNothingBeyond(from);
       }
       StartedMachines.touch(machine);
-      if (store == null || files == null) {
+      if (store == null) {
         machine.restore(data);
-      } else if (!store.isKeptOver(from.slot(), hasMore(rest))) {
+      } else if (!store.isKeptOver(from.slot(), hasMore(rest)) && !store.spareOver(from.slot())) {
+        if (files == null) {
+          return false;
+        }
         store.restoreFrom(files);
+        long before = counted.bytes();
         machine.restore(data);
+        if (snapshot.manifest().isEmpty()) {
+          requireHeapRead(counted.bytes() > before, rest);
+        }
       }
       configuration = from.configuration();
       applied = from.applied();
@@ -389,13 +471,17 @@ public final class ReplicatedState<C, R> {
       hash.reset(from.hash());
       prefixes = from.prefixes();
       results.reset(from.results());
-      if (store != null) {
+      if (store != null && !store.isSpared()) {
         store.endSlot(from.slot(), hash.value(), results);
       }
       slot = from.slot();
+      return true;
     } catch (StateMachineFailure e) {
       throw e; // nothing was changed
     } catch (Throwable e) {
+      if (e instanceof ShortageException shortage && !isTouched) {
+        throw shortage;
+      }
       throw new StateMachineFailure(
           "a snapshot could not be restored, and the state machine's state is unknown; fix the"
               + " cause, then restart the node: "

@@ -17,9 +17,9 @@ import io.github.multipaxos.node.observe.FlightRecording;
 import io.github.multipaxos.node.state.Checkpoint;
 import io.github.multipaxos.node.state.HistoryCheck;
 import io.github.multipaxos.node.state.ReplicatedState;
+import io.github.multipaxos.protocol.slots.RecoveredState;
 import io.github.multipaxos.protocol.step.Event;
 import io.github.multipaxos.protocol.step.StorageTask;
-import io.github.multipaxos.spi.ShortageException;
 import io.github.multipaxos.spi.SnapshotStore;
 import io.github.multipaxos.spi.Transport;
 import java.io.BufferedOutputStream;
@@ -28,11 +28,8 @@ import java.io.DataOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
-import java.io.UncheckedIOException;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -63,6 +60,7 @@ public final class Snapshots {
 
   private final SnapshotStore store;
   private final FileSnapshots files;
+  private final SnapshotRestore restore;
   private final SnapshotDownload download;
   private final SnapshotUploads uploads;
   private final FlightRecording recording;
@@ -98,6 +96,7 @@ public final class Snapshots {
       Consumer<Event> inbox) {
     this.store = store;
     this.files = FileSnapshots.of(store);
+    this.restore = new SnapshotRestore(store, files, unreadable);
     this.download = new SnapshotDownload(store, inbox);
     this.uploads = new SnapshotUploads(store, this::readable, transport, partBytes, ticks);
     this.recording = recording;
@@ -122,78 +121,34 @@ public final class Snapshots {
     return store.list().stream().filter(it -> !unreadable.contains(it)).toList();
   }
 
-  /**
-   * Restores the newest intact snapshot that is newer than {@code state}. Deletes damaged
-   * snapshots: only two snapshots are kept, and a damaged one would take the place of an intact
-   * one. Keeps a snapshot that fails with an I/O error, because a failing disk would otherwise
-   * cause all snapshots to be deleted.
-   */
+  /** Restores the newest intact snapshot that is newer than {@code state}. */
   public void restoreNewest(ReplicatedState<?, ?> state) throws IOException, StateMachineFailure {
-    restoreNewest(state, false);
+    onRestored(restore.newest(state, false));
   }
 
   /** Restores the state with which a node starts: that of its newest snapshot, or the empty one. */
-  public void restoreAtStart(ReplicatedState<?, ?> state) throws IOException, StateMachineFailure {
-    restoreNewest(state, true);
-  }
-
-  private void restoreNewest(ReplicatedState<?, ?> state, boolean isStart)
+  public void restoreAtStart(ReplicatedState<?, ?> state, RecoveredState log)
       throws IOException, StateMachineFailure {
-    List<SnapshotId> damaged = new ArrayList<>();
-    for (SnapshotId snapshot : readable()) {
-      if (snapshot.slot() <= state.slot() || restore(snapshot, state, damaged)) {
-        break;
-      }
-      state.onDamagedSnapshot();
-    }
-    if (isStart && newest.isNone()) {
-      restoreNothing(state);
-    }
-    // Only now: after an interrupted restore, the next start must not keep the store (rule L16).
-    for (SnapshotId snapshot : damaged) {
-      LOG.warn("deletes a damaged snapshot slot={} bytes={}", snapshot.slot(), snapshot.bytes());
-      store.remove(snapshot);
-    }
+    onRestored(restore.atStart(state, log));
   }
 
-  private boolean restore(
-      SnapshotId snapshot, ReplicatedState<?, ?> state, List<SnapshotId> damaged)
-      throws IOException, StateMachineFailure {
-    try (SnapshotFiles work = SnapshotFiles.of(state, files)) {
-      Path path = work.path();
-      Optional<InputStream> in;
-      try {
-        in = path == null ? files.openAnyForm(snapshot) : files.openLinking(snapshot, path);
-      } catch (ShortageException e) {
-        throw e; // it may be intact, and can be opened later
-      } catch (UncheckedIOException e) {
-        throw new StateMachineFailure(
-            "the store on disk cannot get its files; fix the cause, then restart the node: "
-                + e.getMessage(),
-            e);
-      } catch (IOException e) {
-        LOG.warn("cannot read a snapshot, tries an older one slot={}", snapshot.slot(), e);
-        unreadable.add(snapshot);
-        return false;
-      }
-      if (in.isEmpty()) {
-        damaged.add(snapshot);
-        return false;
-      }
-      LOG.info("restores snapshot slot={} bytes={}", snapshot.slot(), snapshot.bytes());
-      state.restore(in.get(), path);
-    }
-    newest = snapshot;
-    fetched.complete(snapshot.slot());
-    return true;
+  /** Restores a store on disk that the start has {@linkplain ReplicatedState#isSpared spared}. */
+  public void restoreSpared(ReplicatedState<?, ?> state) throws IOException, StateMachineFailure {
+    restore.spared(newest, state);
   }
 
-  private void restoreNothing(ReplicatedState<?, ?> state) throws IOException, StateMachineFailure {
-    try (SnapshotFiles work = SnapshotFiles.of(state, files)) {
-      Path empty = work.path();
-      if (empty != null) {
-        state.restoreNothing(empty);
-      }
+  /**
+   * Has the next start read all linked files. If a damaged one has made the store fail, each start
+   * would otherwise hand it over again, and fail before the verification in the background.
+   */
+  public void onStateMachineFailure() {
+    files.suspectFiles();
+  }
+
+  private void onRestored(SnapshotId snapshot) {
+    if (!snapshot.isNone()) {
+      newest = snapshot;
+      fetched.complete(snapshot.slot());
     }
   }
 

@@ -63,7 +63,9 @@ class AttachedStoreTest {
     }
 
     @Override
-    public void restore(InputStream in) {}
+    public void restore(InputStream in) throws IOException {
+      in.readAllBytes();
+    }
 
     @Override
     public void linkInto(Path directory) {}

@@ -14,7 +14,12 @@ import java.util.regex.Pattern;
 public final class DataDirectoryFiles {
 
   private static final Set<String> FIXED =
-      Set.of(LogFormat.LOCK, LogFormat.IDENTITY, LogFormat.PEERS);
+      Set.of(
+          LogFormat.LOCK,
+          LogFormat.IDENTITY,
+          LogFormat.PEERS,
+          LogFormat.HAS_STORE,
+          LogFormat.SUSPECT);
 
   private static final Pattern UNFINISHED =
       Pattern.compile("(identity|peers|next-[0-9]+|reserve-[0-9]+|snapshot-[0-9]{19}\\.bin)\\.tmp");

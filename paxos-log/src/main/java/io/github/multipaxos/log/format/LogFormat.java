@@ -24,6 +24,12 @@ public final class LogFormat {
   /** The name of the peers file, which records the identity of each known peer's data directory. */
   public static final String PEERS = "peers";
 
+  /** The name of an empty file which says that a store on disk belongs to this log. */
+  public static final String HAS_STORE = "has-store";
+
+  /** The name of an empty file which has the next start read all files of its snapshot. */
+  public static final String SUSPECT = "suspect-files";
+
   /** The subdirectory in which a tool writes a new log before it moves the files into place. */
   public static final String STAGED = "paxos.unfinished";
 

@@ -1,6 +1,7 @@
 package io.github.multipaxos.log.snapshot;
 
 import static java.nio.file.StandardCopyOption.ATOMIC_MOVE;
+import static java.util.stream.Collectors.toSet;
 
 import io.github.multipaxos.files.FileEntry;
 import io.github.multipaxos.files.FileTrees;
@@ -16,6 +17,8 @@ import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -172,6 +175,28 @@ final class FileExchange {
       to.force(true);
     }
     pool.finishPartial(entry);
+  }
+
+  /** Returns whether a file of the pool is known to be a file of the store too. */
+  boolean isShared(FileEntry file) throws IOException {
+    return disk != null && FileTrees.isShared(disk.resolve(FilePool.nameOf(file))).orElse(false);
+  }
+
+  /** Copies those candidates into the pool that have the content of a file that it lacks. */
+  void repair(Manifest manifest, Collection<Path> candidates) throws IOException {
+    Map<String, FileEntry> lacking = new HashMap<>();
+    manifest.files().stream().filter(it -> !pool.has(it)).forEach(it -> lacking.put(it.hash(), it));
+    Set<Long> lengths = lacking.values().stream().map(FileEntry::bytes).collect(toSet());
+    for (Path candidate : candidates) {
+      if (!lacking.isEmpty() && lengths.contains(Files.size(candidate))) {
+        FileEntry file = lacking.remove(FileEntry.of("", candidate).hash());
+        if (file != null) {
+          copyIn(candidate, file);
+          LOG.warn("repairs a file of a snapshot from the store on disk name={}", file.name());
+        }
+      }
+    }
+    directory.force();
   }
 
   /** Gives the files of a manifest their own names in a work directory. */

@@ -17,11 +17,11 @@ import io.github.multipaxos.spi.ShortageException;
 import io.github.multipaxos.spi.SnapshotStore;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -56,6 +56,8 @@ public final class LinkingSnapshotStore implements SnapshotStore, FileSnapshots 
 
   private @Nullable IncomingFiles incoming;
   private volatile boolean isDamaged;
+  private volatile boolean isStoreRecorded;
+  private volatile boolean isSuspect;
 
   private LinkingSnapshotStore(
       StorageDirectory directory, FileSnapshotStore plain, List<String> names) {
@@ -64,6 +66,8 @@ public final class LinkingSnapshotStore implements SnapshotStore, FileSnapshots 
     this.pool = new FilePool(directory, names);
     this.exchange = new FileExchange(directory, pool);
     this.scrubber = new FileScrubber(directory);
+    this.isStoreRecorded = names.contains(LogFormat.HAS_STORE);
+    this.isSuspect = names.contains(LogFormat.SUSPECT);
   }
 
   /** Opens the store, and reads the manifests of its snapshots. */
@@ -294,35 +298,95 @@ public final class LinkingSnapshotStore implements SnapshotStore, FileSnapshots 
   @Override
   public Optional<InputStream> openAnyForm(SnapshotId snapshot) throws IOException {
     LinkedSnapshot found = find(snapshot);
-    if (found == null) {
-      return plain.open(snapshot);
-    }
-    for (FileEntry file : found.manifest().files()) {
-      long bytes = exchange.mayHaveChanged(file, found) ? Long.MAX_VALUE : 0;
-      Optional<String> problem = new FileCheck(directory, file).proceed(bytes);
+    return found == null ? plain.open(snapshot) : openChecked(found, false);
+  }
+
+  /** Sets all files aside that are found damaged, so that one repair or transfer replaces them. */
+  private Optional<InputStream> openChecked(LinkedSnapshot snapshot, boolean readsUnshared)
+      throws IOException {
+    String first = null;
+    for (FileEntry file : snapshot.manifest().files()) {
+      boolean isRead =
+          isSuspect
+              || exchange.mayHaveChanged(file, snapshot)
+              || (readsUnshared && !exchange.isShared(file));
+      Optional<String> problem =
+          new FileCheck(directory, file).proceed(isRead ? Long.MAX_VALUE : 0);
       if (problem.isPresent()) {
         pool.setAside(file);
-        // Not "damaged": the node would delete the snapshot, and with it the intact files.
-        throw new IOException(problem.get());
+        first = first == null ? problem.get() : first;
       }
     }
-    return plain.open(found.stored());
+    if (first != null) {
+      // Not "damaged": the node would delete the snapshot, and with it the intact files.
+      throw new IOException(first);
+    }
+    if (isSuspect) {
+      isSuspect = false;
+      directory.delete(LogFormat.SUSPECT);
+    }
+    return plain.open(snapshot.stored());
+  }
+
+  @Override
+  public void suspectFiles() {
+    try {
+      if (hasLinkedFiles() && !directory.list().contains(LogFormat.SUSPECT)) {
+        directory.createFile(LogFormat.SUSPECT).close();
+        directory.force();
+      }
+    } catch (IOException e) {
+      LOG.warn("cannot have the next start verify the files cause={}", e.toString());
+    }
   }
 
   @Override
   public Optional<InputStream> openLinking(SnapshotId snapshot, Path files) throws IOException {
     LinkedSnapshot found = find(snapshot);
-    Optional<InputStream> stream = openAnyForm(snapshot);
-    if (found != null && stream.isPresent()) {
+    if (found == null) {
+      return plain.open(snapshot);
+    }
+    Optional<InputStream> stream = openChecked(found, true);
+    if (stream.isPresent()) {
       try {
         exchange.linkInto(files, found.manifest());
       } catch (IOException e) {
         stream.get().close();
-        throw new UncheckedIOException(
+        throw new ShortageException(
             "cannot link the files of a snapshot into " + files + ": " + e, e);
       }
     }
     return stream;
+  }
+
+  @Override
+  public boolean repair(SnapshotId snapshot, Collection<Path> candidates) throws IOException {
+    LinkedSnapshot found = find(snapshot);
+    if (found == null || pool.hasAll(found.manifest())) {
+      return false;
+    }
+    try (InputStream rest = openChecked(found, true).orElse(null)) {
+      return rest != null;
+    } catch (ShortageException e) {
+      throw e;
+    } catch (IOException expected) { // all damaged files are known now
+      exchange.repair(found.manifest(), candidates);
+      return pool.hasAll(found.manifest());
+    }
+  }
+
+  @Override
+  public Optional<Boolean> hasHadStore() {
+    return Optional.of(isStoreRecorded || hasLinkedFiles()); // an older release records nothing
+  }
+
+  @Override
+  public void recordStore() throws IOException {
+    if (!isStoreRecorded) {
+      directory.createFile(LogFormat.HAS_STORE).close();
+      directory.force();
+      isStoreRecorded = true;
+    }
   }
 
   @Override

@@ -1,0 +1,180 @@
+package io.github.multipaxos.node.storage;
+
+import io.github.multipaxos.files.FileSnapshots;
+import io.github.multipaxos.files.FileTrees;
+import io.github.multipaxos.logging.AsyncLogger;
+import io.github.multipaxos.model.Ballot;
+import io.github.multipaxos.model.SnapshotId;
+import io.github.multipaxos.node.base.StateMachineFailure;
+import io.github.multipaxos.node.state.AttachedStore;
+import io.github.multipaxos.node.state.ReplicatedState;
+import io.github.multipaxos.protocol.slots.RecoveredState;
+import io.github.multipaxos.spi.ShortageException;
+import io.github.multipaxos.spi.SnapshotStore;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.slf4j.Logger;
+
+/**
+ * Restores the state from the snapshots of a node. Deletes damaged snapshots: only two are kept,
+ * and a damaged one would take the place of an intact one. Keeps a snapshot that fails with an I/O
+ * error, because a failing disk would otherwise cause all snapshots to be deleted.
+ *
+ * @param unreadable receives the snapshots that fail with an I/O error
+ */
+record SnapshotRestore(SnapshotStore store, FileSnapshots files, Set<SnapshotId> unreadable) {
+
+  private static final Logger LOG = AsyncLogger.of("io.github.multipaxos.node");
+
+  /** Restores the state with which a node starts, and returns its snapshot, which may be none. */
+  SnapshotId atStart(ReplicatedState<?, ?> state, RecoveredState log)
+      throws IOException, StateMachineFailure {
+    AttachedStore attached = state.store().orElse(null);
+    if (attached == null) {
+      return newest(state, true);
+    }
+    attached.claim(files, log.isUsed() || !log.promised().equals(Ballot.NONE));
+    long lacksThrough = Math.max(log.firstRetained() - 1, log.lacksThrough());
+    attached.spareBelow(lacksThrough, log.settledThrough());
+    try {
+      return newest(state, true);
+    } catch (ShortageException e) {
+      LOG.warn("starts before it can restore the store on disk cause={}", e.getMessage());
+      attached.spareBelow(Long.MAX_VALUE, log.settledThrough());
+      return newest(state, true);
+    } finally {
+      attached.spareBelow(0, log.settledThrough());
+    }
+  }
+
+  /** Restores the newest intact snapshot that is newer than the state, and returns it, or none. */
+  SnapshotId newest(ReplicatedState<?, ?> state, boolean isStart)
+      throws IOException, StateMachineFailure {
+    SnapshotId restored = SnapshotId.NONE;
+    List<SnapshotId> damaged = new ArrayList<>();
+    for (SnapshotId snapshot : store.list()) {
+      if (snapshot.slot() <= state.slot() || unreadable.contains(snapshot)) {
+        continue;
+      }
+      try {
+        if (isStart ? restoreOrRepair(snapshot, state) : restore(snapshot, state)) {
+          restored = snapshot;
+          break;
+        }
+        damaged.add(snapshot);
+      } catch (ShortageException e) {
+        throw e; // it may be intact, and can be opened later
+      } catch (IOException e) {
+        LOG.warn("cannot read a snapshot, tries an older one slot={}", snapshot.slot(), e);
+        unreadable.add(snapshot);
+      }
+      state.onDamagedSnapshot();
+    }
+    if (isStart && restored.isNone()) {
+      restoreNothing(state);
+    }
+    // Only now: after an interrupted restore, the next start must not keep the store (rule L16).
+    for (SnapshotId snapshot : damaged) {
+      LOG.warn("deletes a damaged snapshot slot={} bytes={}", snapshot.slot(), snapshot.bytes());
+      store.remove(snapshot);
+    }
+    return restored;
+  }
+
+  /** Replaces a store that the start has spared, from the snapshot that the start has chosen. */
+  void spared(SnapshotId snapshot, ReplicatedState<?, ?> state)
+      throws IOException, StateMachineFailure {
+    if (snapshot.isNone()) {
+      restoreNothing(state);
+    } else if (!restore(snapshot, state)) {
+      throw new IOException(
+          "the snapshot of slot " + snapshot.slot() + " is damaged; restart the node");
+    }
+  }
+
+  private boolean restoreOrRepair(SnapshotId snapshot, ReplicatedState<?, ?> state)
+      throws IOException, StateMachineFailure {
+    try {
+      return restore(snapshot, state);
+    } catch (ShortageException e) {
+      throw e;
+    } catch (IOException e) {
+      if (state.store().isEmpty() || !repair(snapshot, state.store().get())) {
+        throw e;
+      }
+      state.onDamagedSnapshot(); // the store may have the damaged file too, under another name
+      return restore(snapshot, state);
+    }
+  }
+
+  /** Returns whether the store has had all the files that a snapshot has lost. */
+  private boolean repair(SnapshotId snapshot, AttachedStore attached) {
+    try {
+      Optional<Path> directory = attached.directory();
+      if (directory.isPresent()) {
+        return files.repair(snapshot, FileTrees.filesIn(directory.get()).values());
+      } else if (!attached.hasMark()) {
+        return false; // such a store may expect restoreFrom() before any other call
+      }
+      Path path = files.newWorkDirectory();
+      SnapshotFiles work = new SnapshotFiles(path);
+      try (work) {
+        attached.linkInto(path);
+        return files.repair(snapshot, FileTrees.filesIn(path).values());
+      }
+    } catch (IOException | RuntimeException e) {
+      LOG.warn(
+          "cannot repair a snapshot from the store on disk slot={} cause={}",
+          snapshot.slot(),
+          e.toString());
+      return false;
+    }
+  }
+
+  /** Returns false if the snapshot is damaged. Takes no room on the disk if the store stays. */
+  private boolean restore(SnapshotId snapshot, ReplicatedState<?, ?> state)
+      throws IOException, StateMachineFailure {
+    boolean mayNeedNoFiles = state.store().map(it -> it.mayStayOver(snapshot.slot())).orElse(true);
+    if (mayNeedNoFiles) {
+      Optional<InputStream> in = announce(snapshot, files.openAnyForm(snapshot));
+      if (in.isEmpty() || state.restore(in.get(), null)) {
+        return in.isPresent();
+      }
+    }
+    Path path = newWorkDirectory();
+    SnapshotFiles work = new SnapshotFiles(path);
+    try (work) {
+      Optional<InputStream> in = announce(snapshot, files.openLinking(snapshot, path));
+      return in.isPresent() && state.restore(in.get(), path);
+    }
+  }
+
+  private static Optional<InputStream> announce(SnapshotId snapshot, Optional<InputStream> in) {
+    if (in.isPresent()) {
+      LOG.info("restores snapshot slot={} bytes={}", snapshot.slot(), snapshot.bytes());
+    }
+    return in;
+  }
+
+  private void restoreNothing(ReplicatedState<?, ?> state) throws IOException, StateMachineFailure {
+    boolean mayNeedNoFiles = state.store().map(it -> it.mayStayOver(0)).orElse(true);
+    if (!mayNeedNoFiles || !state.restoreNothing(null)) {
+      try (SnapshotFiles work = new SnapshotFiles(newWorkDirectory())) {
+        state.restoreNothing(work.path());
+      }
+    }
+  }
+
+  private Path newWorkDirectory() throws ShortageException {
+    try {
+      return files.newWorkDirectory();
+    } catch (IOException e) {
+      throw new ShortageException("cannot create a directory for the store's files: " + e, e);
+    }
+  }
+}

@@ -1,0 +1,259 @@
+package io.github.multipaxos.testkit.node;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.github.multipaxos.Codec;
+import io.github.multipaxos.Consistency;
+import io.github.multipaxos.DiskState;
+import io.github.multipaxos.Moment;
+import io.github.multipaxos.PaxosConfig;
+import io.github.multipaxos.PaxosNode;
+import io.github.multipaxos.Snapshot;
+import io.github.multipaxos.StateMachine;
+import io.github.multipaxos.log.FileLog;
+import io.github.multipaxos.log.FileLogOptions;
+import io.github.multipaxos.log.format.LogFormat;
+import io.github.multipaxos.testkit.memory.MemoryNetwork;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
+import org.awaitility.Awaitility;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Rule L16 on real files: nothing is erased before its replacement is there. */
+@Tag("full")
+class StoreOnDiskTest {
+
+  @TempDir Path root;
+
+  private final MemoryNetwork network = MemoryNetwork.threaded();
+  private final List<PaxosNode<String, String>> nodes = new ArrayList<>();
+
+  @AfterEach
+  void closeNodes() {
+    nodes.forEach(PaxosNode::close);
+  }
+
+  private Path log(int id) {
+    return root.resolve("log-" + id);
+  }
+
+  private WordFiles store(int id, boolean hasMarks) throws IOException {
+    return new WordFiles(root.resolve("store-" + id), hasMarks);
+  }
+
+  /** Node 1 founds the cluster alone. */
+  private PaxosNode<String, String> start(int id, StateMachine<String, String> machine)
+      throws IOException {
+    PaxosNode.Builder<String, String> builder = PaxosNode.builder(machine, Codec.strings());
+    if (machine instanceof DiskState store) {
+      builder.diskState(store);
+    }
+    PaxosNode<String, String> node =
+        (id == 1 ? builder.self(1).members("1=memory:1") : builder.joinsAs(id, "memory:" + id))
+            .log(FileLog.in(log(id), FileLogOptions.DEFAULT.withSegmentBytes(64 << 10)))
+            .transport(network.newTransport())
+            .config(
+                PaxosConfig.builder()
+                    .tick(Duration.ofMillis(5))
+                    .heartbeat(Duration.ofMillis(10))
+                    .retransmit(Duration.ofMillis(20))
+                    .electionTimeout(Duration.ofMillis(100))
+                    .operationTimeout(Duration.ofMinutes(1))
+                    .upgradeDelay(Duration.ofMillis(20))
+                    .build())
+            .start();
+    nodes.add(node);
+    return node;
+  }
+
+  private static void await(Callable<Boolean> condition) {
+    Awaitility.await()
+        .pollInterval(Duration.ofMillis(5))
+        .atMost(Duration.ofMinutes(1))
+        .until(condition);
+  }
+
+  private static void write(PaxosNode<String, String> node, String... words) {
+    for (String word : words) {
+      node.propose(word).join();
+    }
+  }
+
+  private static List<String> read(PaxosNode<String, String> node, WordFiles store)
+      throws IOException {
+    node.read(Consistency.LINEARIZABLE, () -> true).join();
+    return store.words();
+  }
+
+  /** Writes "a" and "b", takes snapshots until the log of them is gone, and writes "c". */
+  private PaxosNode<String, String> fill(boolean hasMarks) throws IOException {
+    PaxosNode<String, String> node = start(1, store(1, hasMarks));
+    write(node, "a", "b");
+    compact(node, node, 1);
+    write(node, "c");
+    return node;
+  }
+
+  /** Writes to the leader and takes snapshots on a node, until its first segment is deleted. */
+  private void compact(PaxosNode<String, String> leader, PaxosNode<String, String> node, int id)
+      throws IOException {
+    Path segment =
+        WordFiles.filesIn(log(id)).stream()
+            .filter(it -> LogFormat.segmentOf(it.getFileName().toString()).isPresent())
+            .findFirst()
+            .orElseThrow();
+    await(
+        () -> {
+          write(leader, " ".repeat(40_000));
+          node.read(Consistency.LINEARIZABLE, () -> true).join();
+          node.snapshot().join();
+          return !Files.exists(segment);
+        });
+  }
+
+  /** Changes the snapshots' file of a word as a disk would, and the store's only if it shares. */
+  private void damage(int id, String word, boolean isShared) throws IOException {
+    for (Path file : WordFiles.filesIn(log(id))) {
+      if (file.getFileName().toString().startsWith("file-")
+          && Arrays.equals(Files.readAllBytes(file), word.getBytes(StandardCharsets.UTF_8))) {
+        FileTime modified = Files.getLastModifiedTime(file);
+        if (!isShared) {
+          Files.delete(file);
+        }
+        Files.setLastModifiedTime(Files.writeString(file, "?"), modified);
+        return;
+      }
+    }
+    throw new AssertionError("no snapshot has " + word);
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aSnapshotIsRepairedFromTheStore(boolean hasMarks) throws IOException {
+    fill(hasMarks).close();
+    damage(1, "a", false);
+    if (hasMarks) { // the store is kept, until the verification finds the damage
+      PaxosNode<String, String> first = start(1, store(1, true));
+      await(() -> first.status().failure().isPresent());
+      first.close();
+    }
+
+    WordFiles store = store(1, hasMarks);
+
+    assertThat(read(start(1, store), store)).containsExactly("a", "b", "c");
+  }
+
+  @Test
+  void aStoreThatNothingCanReplaceIsNeitherErasedNorRead() throws IOException {
+    fill(false).close();
+    damage(1, "a", false);
+    WordFiles store = store(1, false);
+    Files.delete(store.home.resolve("a"));
+
+    PaxosNode<String, String> node = start(1, store);
+    CompletableFuture<Boolean> read = node.read(Consistency.LOCAL, () -> true);
+    node.close();
+
+    assertThat(store.words()).containsExactly("b", "c");
+    assertThat(read).isCompletedExceptionally();
+  }
+
+  @Test
+  void aSparedStoreIsReplacedFromThePeersLog() throws IOException {
+    PaxosNode<String, String> first = start(1, store(1, false));
+    PaxosNode<String, String> second = start(2, store(2, false));
+    first.changeMembers(to -> to.addLearner(2, "memory:2")).join();
+    write(first, "a", "b");
+    compact(first, second, 2);
+    second.close();
+    damage(2, "a", false);
+    WordFiles store = store(2, false);
+    Files.delete(store.home.resolve("a"));
+
+    assertThat(read(start(2, store), store)).containsExactly("a", "b");
+    assertThat(store.restores).isOne();
+  }
+
+  @Test
+  void aDamagedFileThatFailsTheStoreFailsOnlyOneStart() throws IOException {
+    PaxosNode<String, String> node = start(1, store(1, false));
+    write(node, "a");
+    node.snapshot().join();
+    node.close();
+    damage(1, "a", true);
+
+    assertThatThrownBy(() -> start(1, store(1, false))).hasMessageContaining("a is damaged");
+
+    WordFiles store = store(1, false);
+    assertThat(read(start(1, store), store)).containsExactly("a");
+  }
+
+  @Test
+  void filesFromBeforeTheFirstStartAreRefusedEachTime() throws IOException {
+    Path own = Files.writeString(store(1, false).home.resolve("mine"), "mine");
+
+    for (int start = 0; start < 2; start++) {
+      assertThatThrownBy(() -> start(1, store(1, false)))
+          .hasMessageContaining("files that this node has not written, such as " + own);
+    }
+
+    Files.delete(own);
+    PaxosNode<String, String> node = start(1, store(1, false));
+    write(node, "a");
+    node.close();
+    WordFiles store = store(1, false);
+    assertThat(read(start(1, store), store)).containsExactly("a");
+  }
+
+  private static final class InHeap implements StateMachine<String, String> {
+    @Override
+    public String apply(String word, Moment at) {
+      return word;
+    }
+
+    @Override
+    public Snapshot snapshot() {
+      return out -> out.write('a');
+    }
+
+    @Override
+    public void restore(InputStream in) {}
+  }
+
+  @Test
+  void aChangeoverMustReadTheOldSnapshot() throws IOException {
+    PaxosNode<String, String> old = start(1, new InHeap());
+    write(old, "a");
+    old.snapshot().join();
+    old.close();
+
+    assertThatThrownBy(() -> start(1, store(1, true)))
+        .hasMessageContaining("restore() has not read");
+
+    WordFiles store =
+        new WordFiles(store(1, true).home, true) {
+          @Override
+          public void restore(InputStream in) throws IOException {
+            String word = Character.toString(in.read());
+            Files.writeString(home.resolve(word), word);
+          }
+        };
+    assertThat(read(start(1, store), store)).containsExactly("a");
+  }
+}
