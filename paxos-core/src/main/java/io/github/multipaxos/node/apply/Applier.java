@@ -193,6 +193,11 @@ public final class Applier<C, R> implements ReplicatedState.Outcomes<R> {
         && (isClosed || !state.isSpared());
   }
 
+  /** Returns the slot for which reads wait because of the store on disk. Called by any thread. */
+  public long readableFrom() {
+    return state.readableFrom();
+  }
+
   public long appliedThrough() {
     return state.slot();
   }

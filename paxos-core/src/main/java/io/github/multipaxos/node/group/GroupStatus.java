@@ -48,9 +48,13 @@ record GroupStatus(
   NodeDetails details() {
     StatusView.View view = statusView.view();
     RelayTransport relays = host.links().relays();
-    long known = Math.max(statusView.progress().knownThrough(), view.chosenThrough());
+    long readableFrom = applier.readableFrom(); // the store has only chosen slots (rule L16)
+    long known =
+        Math.max(
+            Math.max(statusView.progress().knownThrough(), view.chosenThrough()), readableFrom);
     long applied = Math.min(applier.appliedThrough(), view.chosenThrough());
-    Duration lag = tick.multipliedBy(statusView.lagTicks());
+    Duration lag =
+        tick.multipliedBy(Math.max(statusView.lagTicks(), applied < readableFrom ? 1 : 0));
     Duration stall = tick.multipliedBy(statusView.stalledTicks());
     Optional<String> shortage = limiter.shortage();
     Optional<String> download = snapshots.download().failure(view.chosenThrough());

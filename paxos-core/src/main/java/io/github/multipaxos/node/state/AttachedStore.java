@@ -47,6 +47,7 @@ public final class AttachedStore {
   /** A snapshot below this slot cannot replace the store, because the log lacks what follows. */
   private long replaceableFrom;
 
+  private long fetchedThrough;
   private volatile long sparedUntil;
   private volatile boolean isSpared;
 
@@ -137,6 +138,14 @@ public final class AttachedStore {
     sparedUntil = untilSlot;
   }
 
+  /**
+   * Notes the highest slot of which this node may have fetched a snapshot. Until the store has
+   * written a mark of its own after that, it has the mark of the peer.
+   */
+  public void expectPeerMarkThrough(long slot) {
+    fetchedThrough = slot;
+  }
+
   /** Returns whether the store, which is not kept, stays untouched until it can be replaced. */
   boolean spareOver(long slot) {
     if (slot >= replaceableFrom) {
@@ -183,6 +192,9 @@ public final class AttachedStore {
       return false;
     }
     if (mark.incarnation() != self.incarnation()) {
+      if (mark.slot() <= fetchedThrough) {
+        return false;
+      }
       throw otherDirectory(mark);
     }
     boolean isKept = holdsAll && !hasOtherState && !isDistrusted;
@@ -207,6 +219,7 @@ public final class AttachedStore {
         snapshot.slot() > 1 && snapshot.prefixes().after(snapshot.slot() - 1) == 0;
     if (mark != null
         && isRestoredBackup
+        && mark.slot() <= snapshot.slot()
         && mark.incarnation() != self.incarnation()
         && mark.hash() != snapshot.hash()) {
       throw otherDirectory(mark);

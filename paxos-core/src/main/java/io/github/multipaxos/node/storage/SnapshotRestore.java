@@ -40,6 +40,8 @@ record SnapshotRestore(SnapshotStore store, FileSnapshots files, Set<SnapshotId>
     }
     attached.claim(files, log.isUsed() || !log.promised().equals(Ballot.NONE));
     long lacksThrough = Math.max(log.firstRetained() - 1, log.lacksThrough());
+    attached.expectPeerMarkThrough(
+        store.list().stream().mapToLong(SnapshotId::slot).reduce(lacksThrough, Math::max));
     attached.spareBelow(lacksThrough, log.settledThrough());
     try {
       return newest(state, true);

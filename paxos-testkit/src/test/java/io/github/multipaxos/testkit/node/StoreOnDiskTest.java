@@ -17,16 +17,19 @@ import io.github.multipaxos.log.format.LogFormat;
 import io.github.multipaxos.testkit.memory.MemoryNetwork;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
+import java.util.zip.CRC32C;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -188,6 +191,46 @@ class StoreOnDiskTest {
 
     assertThat(read(start(2, store), store)).containsExactly("a", "b");
     assertThat(store.restores).isOne();
+  }
+
+  @Test
+  void aStoreWithThePeersMarkIsFetchedAgainAfterDamage() throws IOException {
+    PaxosNode<String, String> first = fill(true);
+    WordFiles losingWrites =
+        new WordFiles(store(2, true).home, true) {
+          @Override
+          public void endSlot(long slot, byte[] mark) {}
+        };
+    PaxosNode<String, String> second = start(2, losingWrites);
+    first.changeMembers(to -> to.addLearner(2, "memory:2")).join();
+    read(second, losingWrites);
+    second.close();
+    damage(2, "a", true);
+    Files.setLastModifiedTime(
+        losingWrites.home.resolve("a"), FileTime.from(Instant.now().plusSeconds(9)));
+
+    WordFiles store = store(2, true);
+
+    assertThat(read(start(2, store), store)).containsExactly("a", "b", "c");
+  }
+
+  @Test
+  void aNodeIsNotReadyWhileItsStoreIsAhead() throws IOException {
+    PaxosNode<String, String> before = start(1, store(1, true));
+    write(before, "a");
+    before.close();
+    Path file = store(1, true).home.resolve(WordFiles.MARK);
+    ByteBuffer mark = ByteBuffer.wrap(Files.readAllBytes(file)).putLong(9, 1000);
+    CRC32C checksum = new CRC32C();
+    checksum.update(mark.array(), 0, 42);
+    Files.write(file, mark.putInt(42, (int) checksum.getValue()).array());
+
+    PaxosNode<String, String> node = start(1, store(1, true));
+    await(() -> node.status().leader().isPresent() && node.status().appliedSlot() > 0);
+
+    assertThat(node.status().knownSlot()).isEqualTo(1000);
+    assertThat(node.status().health().isReady()).isFalse();
+    assertThat(node.details().health().isReady()).isFalse();
   }
 
   @Test
