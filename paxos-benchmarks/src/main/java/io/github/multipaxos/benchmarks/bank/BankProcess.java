@@ -1,5 +1,6 @@
 package io.github.multipaxos.benchmarks.bank;
 
+import io.github.multipaxos.PaxosConfig;
 import io.github.multipaxos.benchmarks.line.Line;
 import io.github.multipaxos.client.ClientOptions;
 import io.github.multipaxos.client.member.ClientServer;
@@ -38,6 +39,12 @@ import org.jspecify.annotations.Nullable;
 final class BankProcess {
 
   private static final String HOST = "127.0.0.1";
+
+  /**
+   * A new cluster would use the first command version for minutes, which a running one does not.
+   */
+  private static final PaxosConfig UPGRADED =
+      PaxosConfig.builder().upgradeDelay(Duration.ofMillis(1)).build();
 
   private final Path directory;
   private final Pauses pauses = new Pauses();
@@ -135,6 +142,7 @@ final class BankProcess {
             node ->
                 node.cluster(request.text("name"))
                     .self(id)
+                    .config(UPGRADED)
                     .members(Members.parse(request.text("members")))
                     .log(FileLog.in(directory.resolve("member-" + id)))
                     .transport(NettyTransport.create()));
