@@ -3,23 +3,28 @@ package io.github.multipaxos.commit;
 import io.github.multipaxos.PaxosException;
 import io.github.multipaxos.RejectedException;
 import io.github.multipaxos.RejectionReason;
+import io.github.multipaxos.client.ClientSession;
+import io.github.multipaxos.client.PaxosClient;
+import io.github.multipaxos.client.RefusedException;
 import io.github.multipaxos.coordination.Coordination;
 import io.github.multipaxos.coordination.NotHeldException;
 import io.github.multipaxos.coordination.Permit;
+import io.github.multipaxos.coordination.proto.Event;
+import io.github.multipaxos.coordination.proto.Reply;
+import io.github.multipaxos.coordination.proto.Request;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Queue;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** Begins transactions under a lock, ends those whose time is up, and deletes their decisions. */
+/** Begins transactions under a lock, records their decisions, and ends those whose time is up. */
 final class Coordinator {
 
   static final String LOCKS = "xa/coordinator/";
@@ -27,6 +32,8 @@ final class Coordinator {
   private static final Duration RETRY = Duration.ofMillis(100);
   private static final Duration CLOSE = Duration.ofSeconds(2);
   private static final Duration CHECK_HISTORY = Duration.ofSeconds(5);
+  private static final Duration RIDE_AGAIN = Duration.ofMinutes(1);
+  private static final Duration ABORT = Duration.ofSeconds(2);
 
   private final Coordination coordination;
   private final Map<String, Resource> resources;
@@ -34,18 +41,17 @@ final class Coordinator {
   private final Verdicts verdicts;
   private final Set<Transaction> open = ConcurrentHashMap.newKeySet();
   private final Set<Term> terms = ConcurrentHashMap.newKeySet();
-  private final Queue<Finished> finished = new ConcurrentLinkedQueue<>();
-  private final Map<TransactionId, CompletableFuture<?>> deletions = new ConcurrentHashMap<>();
+  private final Deletions deletions;
   private @Nullable CompletableFuture<Term> current;
   private long checkNanos = Threads.after(CHECK_HISTORY);
-
-  private record Finished(Term term, TransactionId id) {}
+  private volatile long rideNanos = System.nanoTime();
 
   Coordinator(Coordination coordination, Map<String, Resource> resources, Threads threads) {
     this.coordination = coordination;
     this.resources = resources;
     this.threads = threads;
     this.verdicts = new Verdicts(coordination);
+    this.deletions = new Deletions(verdicts);
   }
 
   Threads threads() {
@@ -117,13 +123,19 @@ final class Coordinator {
   }
 
   private Term openTerm() {
+    // Its replies only wake the thread that waits, which needs no executor in between.
+    PaxosClient<Request, Reply, Event> client = coordination.client().on(Runnable::run);
+    ClientSession<Request, Reply> session = client.session();
     Permit permit =
         Threads.join(coordination.lock(LOCKS + UUID.randomUUID()).acquire(Duration.ZERO))
             .orElseThrow(
                 () ->
                     new RejectedException(RejectionReason.DEADLINE, "the cluster did not answer"));
     try {
-      Term term = new Term(permit, History.of(coordination));
+      Term term = new Term(permit, session, History.of(coordination));
+      if (!session.equals(client.session())) { // the lock, or the history, may be of a later one
+        throw new RejectedException(RejectionReason.NO_SESSION, "the session has ended");
+      }
       terms.add(term);
       if (threads.isStopped()) {
         permit.close();
@@ -140,6 +152,29 @@ final class Coordinator {
     term.leave();
   }
 
+  /** Works like {@link Verdicts#commit}, and takes along the deletions that wait. */
+  boolean commit(Term term, TransactionId id, Verdict verdict) {
+    List<TransactionId> riding = Threads.hasPassed(rideNanos) ? deletions.take(term) : List.of();
+    boolean isRecorded = false;
+    try {
+      isRecorded = verdicts.commit(term, id, verdict, riding);
+      return isRecorded;
+    } catch (RefusedException e) {
+      if (riding.isEmpty()) {
+        throw e;
+      }
+      rideNanos = Threads.after(RIDE_AGAIN); // the members may be upgraded by then
+      return verdicts.commit(term, id, verdict, List.of());
+    } finally {
+      deletions.onDecided(term, riding, isRecorded);
+    }
+  }
+
+  /** Returns whether the cluster is still the one in which a transaction began. */
+  boolean hasHistoryOf(TransactionId id) {
+    return History.of(coordination).equals(id.history());
+  }
+
   /** Returns whether a decision of unknown outcome is to commit; empty if that stays unknown. */
   Optional<Boolean> settle(TransactionId id) {
     try {
@@ -152,21 +187,29 @@ final class Coordinator {
       Optional<Boolean> isCommit =
           isAborted ? Optional.of(false) : verdicts.find(id).map(Verdict::isCommit);
       // A restored cluster may have lost a commit that a resolver has followed.
-      return isCommit.filter(it -> it || History.of(coordination).equals(id.history()));
+      return isCommit.filter(it -> it || hasHistoryOf(id));
     } catch (RuntimeException e) {
       return Optional.empty();
     }
   }
 
   void deleteLater(Term term, TransactionId id) {
-    term.stay();
-    finished.add(new Finished(term, id));
+    deletions.add(term, id);
   }
 
-  /** Lets resolvers roll back without waiting for the other transactions of the term. */
-  void abortLater(TransactionId id, List<Branch> left) {
-    List<Verdict.Part> parts = left.stream().map(Branch::part).toList();
-    tryLater(() -> verdicts.decide(id, Verdict.now(false, parts)));
+  /** Retires the term. Lets resolvers roll back without waiting for its other transactions. */
+  void abortLater(Term term, TransactionId id, List<Branch> left) {
+    List<Verdict.Part> parts = left.stream().flatMap(it -> it.parts().stream()).toList();
+    term.stayUntil(Threads.after(ABORT));
+    term.retire();
+    tryLater(
+        () -> {
+          try {
+            verdicts.decide(id, Verdict.now(false, parts));
+          } finally {
+            term.leave();
+          }
+        });
   }
 
   /** Spares resolvers the scan for branches that are committed. */
@@ -195,8 +238,8 @@ final class Coordinator {
 
   /** Never blocks. One thread calls it. */
   void tick() {
-    open.stream().filter(it -> Threads.hasPassed(it.deadlineNanos())).forEach(Transaction::expire);
-    deleteFinished();
+    open.forEach(Transaction::checkTime);
+    deletions.tick();
     for (Term term : List.copyOf(terms)) {
       if (term.isOver() && terms.remove(term)) {
         var unused = term.release();
@@ -213,29 +256,20 @@ final class Coordinator {
     }
   }
 
-  private synchronized void deleteFinished() {
-    for (Finished next; (next = finished.poll()) != null; ) {
-      Term term = next.term();
-      TransactionId id = next.id();
-      CompletableFuture<Boolean> deletion = verdicts.delete(id);
-      deletions.put(id, deletion);
-      var unused =
-          deletion.whenComplete(
-              (existed, failure) -> {
-                if (failure != null) {
-                  term.retire();
-                }
-                term.leave();
-                deletions.remove(id);
-              });
+  /** Takes over from {@link #tick}, because a caller may still hang in a driver. */
+  private void checkTimeAfterClose() {
+    open.forEach(Transaction::checkTime);
+    if (open.stream().anyMatch(Transaction::isEnding)) {
+      CompletableFuture.delayedExecutor(RETRY.toMillis(), TimeUnit.MILLISECONDS, threads)
+          .execute(this::checkTimeAfterClose);
     }
   }
 
   void close() {
     long deadlineNanos = Threads.after(CLOSE);
     open.forEach(Transaction::expire);
-    deleteFinished();
-    deletions.values().forEach(it -> Threads.await(it, deadlineNanos));
+    checkTimeAfterClose();
+    deletions.flush(deadlineNanos);
     terms.stream().map(Term::release).toList().forEach(it -> Threads.await(it, deadlineNanos));
   }
 }

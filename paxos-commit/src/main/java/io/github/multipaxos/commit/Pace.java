@@ -5,7 +5,8 @@ import java.time.Duration;
 /**
  * The periods of the background work. Safety depends on none of them.
  *
- * @param cleanUp between two bursts of deletions, whose commands share a slot and a sync
+ * @param cleanUp between two checks of the timeouts, and two bursts of the deletions that no
+ *     decision has taken along
  * @param scan between two scans of the elected resolver
  * @param standby between two scans of a resolver that is not elected
  * @param patience how long a prepared branch is left to a coordinator that lives

@@ -1,6 +1,9 @@
 package io.github.multipaxos.commit;
 
+import io.github.multipaxos.client.ClientSession;
 import io.github.multipaxos.coordination.Permit;
+import io.github.multipaxos.coordination.proto.Reply;
+import io.github.multipaxos.coordination.proto.Request;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
 
@@ -12,15 +15,22 @@ import java.util.concurrent.atomic.AtomicLong;
 final class Term {
 
   private final Permit permit;
+  private final ClientSession<Request, Reply> session;
   private final String history;
   private final AtomicLong numbers = new AtomicLong();
   private int users;
   private long lastDeadlineNanos = System.nanoTime();
   private boolean isRetired;
 
-  Term(Permit permit, String history) {
+  Term(Permit permit, ClientSession<Request, Reply> session, String history) {
     this.permit = permit;
+    this.session = session;
     this.history = history;
+  }
+
+  /** Returns the session that holds the lock. */
+  ClientSession<Request, Reply> session() {
+    return session;
   }
 
   String history() {
@@ -37,11 +47,16 @@ final class Term {
     if (isRetired) {
       return false;
     }
+    stayUntil(deadlineNanos);
+    return true;
+  }
+
+  /** Works like {@link #stay}, also if the time of all transactions is up before the deadline. */
+  synchronized void stayUntil(long deadlineNanos) {
     users++;
     if (deadlineNanos - lastDeadlineNanos > 0) {
       lastDeadlineNanos = deadlineNanos;
     }
-    return true;
   }
 
   /** Keeps the lock for one more {@link #leave}. */

@@ -46,7 +46,7 @@ final class Threads implements Executor {
           do {
             try {
               task.run();
-            } catch (RuntimeException e) {
+            } catch (RuntimeException | Error e) { // timeouts depend on the next run
               LOG.error("background work failed, and is tried again", e);
             }
           } while (!await(stopped, after(pause)));
@@ -75,6 +75,11 @@ final class Threads implements Executor {
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }
+  }
+
+  /** Returns whether an interrupt would close the socket that this thread waits for. */
+  static boolean isVirtual() {
+    return Thread.currentThread().getClass().getName().endsWith("VirtualThread");
   }
 
   /** Returns the value of {@link System#nanoTime} after some time. */

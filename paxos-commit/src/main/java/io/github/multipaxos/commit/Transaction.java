@@ -1,6 +1,7 @@
 package io.github.multipaxos.commit;
 
 import io.github.multipaxos.OutcomeUnknownException;
+import io.github.multipaxos.PaxosException;
 import io.github.multipaxos.RejectedException;
 import io.github.multipaxos.RejectionReason;
 import io.github.multipaxos.UnknownOutcomeReason;
@@ -47,8 +48,15 @@ public final class Transaction implements AutoCloseable {
   private final List<Branch> branches = new CopyOnWriteArrayList<>();
   private final AtomicReference<Phase> phase = new AtomicReference<>(Phase.OPEN);
   private final AtomicReference<@Nullable Link> starting = new AtomicReference<>();
+  private final AtomicReference<@Nullable Alarm> alarm = new AtomicReference<>();
   private boolean isRolledBack;
+  private boolean mayBeCommitted;
   private @Nullable String failedStart;
+  private @Nullable Throwable startFailure;
+  private @Nullable Branch overdue;
+
+  /** What the timer does if a call on the caller's thread has not returned by a deadline. */
+  private record Alarm(long deadlineNanos, Runnable action) {}
 
   Transaction(Coordinator coordinator, Term term, Duration timeout, long deadlineNanos) {
     this.coordinator = coordinator;
@@ -95,10 +103,12 @@ public final class Transaction implements AutoCloseable {
       return branch(resource).id();
     } catch (SQLException | XAException e) {
       String why = Objects.requireNonNull(failedStart);
-      throw Threads.hasPassed(deadlineNanos)
-          ? new RejectedException(RejectionReason.DEADLINE, why)
-          : new RejectedException(RejectionReason.OVERLOADED, why)
-              .withCode(CommitCodes.RESOURCE_FAILED);
+      RejectedException rejected =
+          Threads.hasPassed(deadlineNanos)
+              ? new RejectedException(RejectionReason.DEADLINE, why)
+              : new RejectedException(RejectionReason.OVERLOADED, why)
+                  .withCode(CommitCodes.RESOURCE_FAILED);
+      throw rejected.withCause(causeOf(e));
     }
   }
 
@@ -132,10 +142,22 @@ public final class Transaction implements AutoCloseable {
         branch.abort();
       }
       return branch;
-    } catch (SQLException | XAException | RuntimeException e) {
-      failedStart = "could not start a branch in '" + name + "': " + XaErrors.describe(e);
+    } catch (SQLException | XAException | RuntimeException | Error e) {
+      failedStart =
+          "could not start a branch in '"
+              + name
+              + "': "
+              + (e instanceof Exception it ? XaErrors.describe(it) : e.toString());
+      startFailure = e;
       throw e;
     }
+  }
+
+  /** Drivers wrap what the database said, and applications look for it. */
+  private static @Nullable Throwable causeOf(@Nullable Throwable failure) {
+    return failure instanceof XAException && failure.getCause() instanceof SQLException sql
+        ? sql
+        : failure;
   }
 
   private void checkNotEnded() {
@@ -155,7 +177,8 @@ public final class Transaction implements AutoCloseable {
    * @throws RejectedException if the transaction is rolled back everywhere. The code is {@link
    *     CommitCodes#VOTED_AGAINST} or {@link CommitCodes#RESOURCE_FAILED} if a resource is the
    *     cause, {@code DEADLINE} if its time was up, {@code NO_SESSION} if the session ended, or
-   *     else why the cluster rejected the decision
+   *     else why the cluster rejected the decision. Its cause is the {@link SQLException} of the
+   *     database, if there is one, and else what the resource or the cluster threw
    * @throws OutcomeUnknownException if the cluster did not confirm the decision; resolvers then end
    *     all branches alike. Also if the only branch did not answer, and if a resource ended its
    *     branch against the decision, which has the code {@link CommitCodes#HEURISTIC}
@@ -170,23 +193,50 @@ public final class Transaction implements AutoCloseable {
       } else if (isLate || Threads.hasPassed(deadlineNanos)) {
         throw rollBack(RejectionReason.DEADLINE, late());
       } else if (failedStart != null) {
-        throw rollBackForFailure(failedStart);
+        throw rollBackForFailure(failedStart).withCause(causeOf(startFailure));
       }
-      branches.forEach(it -> it.end(true));
+      endAll(true, deadlineNanos);
       checkVotes(Branch::hasFailed);
+      checkInTime();
       if (branches.size() == 1 && branches.get(0).canCommitAlone()) {
         commitAlone(branches.get(0));
       } else {
         commitInTwoPhases();
       }
+    } catch (PaxosException e) {
+      throw e;
+    } catch (RuntimeException | Error e) { // such as a lack of memory or of threads
+      giveUp(e);
+      throw e;
     } finally {
       leave();
     }
   }
 
+  /** Leaves no branch locked after a failure that nothing has expected. */
+  private void giveUp(Throwable failure) {
+    term.retire();
+    try {
+      if (mayBeCommitted) {
+        inStage(Branch.Stage.PREPARED).forEach(Branch::abandon);
+      } else {
+        rollBackBranches();
+      }
+    } catch (RuntimeException e) {
+      failure.addSuppressed(e);
+    }
+  }
+
+  private void checkInTime() {
+    if (Threads.hasPassed(deadlineNanos)) {
+      throw rollBack(RejectionReason.DEADLINE, late());
+    }
+  }
+
   /** A single resource decides by itself. */
   private void commitAlone(Branch only) {
-    boolean hasAnswered = run(List.of(only), Branch::commitAlone, lastDeadline());
+    mayBeCommitted = true;
+    boolean hasAnswered = runOneHere(List.of(only), Branch::commitAlone, lastDeadline());
     Branch.Stage stage = only.stage();
     if (stage == Branch.Stage.DONE) {
       return;
@@ -194,23 +244,22 @@ public final class Transaction implements AutoCloseable {
       throw rollBackFor(only);
     }
     reportDamage(true, List.of());
-    OutcomeUnknownException unknown = unknown(UnknownOutcomeReason.DEADLINE, only.problem());
+    OutcomeUnknownException unknown =
+        unknown(UnknownOutcomeReason.DEADLINE, problemOf(only)).withCause(causeOf(only.failure()));
     throw hasAnswered ? unknown.withCode(CommitCodes.RESOURCE_FAILED) : unknown;
   }
 
   private void commitInTwoPhases() {
-    run(branches, Branch::prepare, deadlineNanos);
+    runOneHere(branches, Branch::prepare, deadlineNanos);
     checkVotes(Branch::hasFailed);
     checkVotes(it -> it.stage() != Branch.Stage.PREPARED && it.stage() != Branch.Stage.DONE);
-    if (Threads.hasPassed(deadlineNanos)) {
-      throw rollBack(RejectionReason.DEADLINE, late());
-    }
+    checkInTime();
     List<Branch> prepared = inStage(Branch.Stage.PREPARED);
     if (prepared.isEmpty()) {
       return;
     }
     decide(prepared);
-    run(prepared, Branch::commit, lastDeadline());
+    runOneHere(prepared, Branch::commit, lastDeadline());
     if (prepared.stream().allMatch(it -> it.stage() == Branch.Stage.DONE)) {
       coordinator.deleteLater(term, id);
       return;
@@ -222,7 +271,7 @@ public final class Transaction implements AutoCloseable {
         .forEach(
             it ->
                 Threads.LOG.warn(
-                    "a resolver will commit a branch id={} cause={}", id, it.problem()));
+                    "a resolver will commit a branch id={} cause={}", id, problemOf(it)));
     coordinator.noteLater(id, inStage(Branch.Stage.DONE));
   }
 
@@ -234,29 +283,41 @@ public final class Transaction implements AutoCloseable {
     for (Branch branch : branches) {
       if (isAgainst.test(branch)) {
         boolean isLate = !branch.hasFailed() || Threads.hasPassed(deadlineNanos);
-        throw isLate ? rollBack(RejectionReason.DEADLINE, branch.problem()) : rollBackFor(branch);
+        Throwable cause = causeOf(branch.failure());
+        throw isLate
+            ? rollBack(RejectionReason.DEADLINE, problemOf(branch)).withCause(cause)
+            : rollBackFor(branch);
       }
     }
   }
 
+  /** The failure of an overdue call tells only that the timer has broken its connection. */
+  private String problemOf(Branch branch) {
+    return branch.equals(overdue)
+        ? "'" + branch.id().resource() + "' did not answer in time"
+        : branch.problem();
+  }
+
   /** Returns only if the decision to commit is recorded. */
   private void decide(List<Branch> prepared) {
+    Verdict verdict =
+        Verdict.now(true, prepared.stream().flatMap(it -> it.parts().stream()).toList());
     boolean isRecorded;
+    mayBeCommitted = true;
     try {
-      isRecorded =
-          coordinator
-              .verdicts()
-              .decide(id, Verdict.now(true, prepared.stream().map(Branch::part).toList()));
+      isRecorded = coordinator.commit(term, id, verdict);
     } catch (NotHeldException e) {
       term.retire();
-      throw rollBack(RejectionReason.NO_SESSION, "the lock of its coordinator has ended");
+      throw rollBack(RejectionReason.NO_SESSION, "the lock of its coordinator has ended")
+          .withCause(e);
     } catch (RejectedException | RefusedException e) {
       throw rollBack(
               e instanceof RejectedException rejected
                   ? rejected.reason()
                   : RejectionReason.MEMBERS_UNCHANGED,
               "the decision was not recorded: " + e.getMessage())
-          .withCodeOf(e);
+          .withCodeOf(e)
+          .withCause(e);
     } catch (RuntimeException e) {
       settle(prepared, e);
       return;
@@ -281,9 +342,11 @@ public final class Transaction implements AutoCloseable {
                   : UnknownOutcomeReason.DEADLINE,
               "the cluster did not confirm the decision, so resolvers will end all branches alike: "
                   + doubt.getMessage())
-          .withCode(CommitCodes.COMMIT_UNCONFIRMED);
+          .withCode(CommitCodes.COMMIT_UNCONFIRMED)
+          .withCause(doubt);
     } else if (!isCommit.get()) {
-      throw rollBack(RejectionReason.DEADLINE, "the decision was not recorded in time");
+      throw rollBack(RejectionReason.DEADLINE, "the decision was not recorded in time")
+          .withCause(doubt);
     }
   }
 
@@ -296,13 +359,17 @@ public final class Transaction implements AutoCloseable {
     Optional<Verdict> verdict;
     try {
       verdict = coordinator.verdicts().find(id);
+      if (!coordinator.hasHistoryOf(id)) {
+        throw new IllegalStateException("the cluster was restored, and may have lost that");
+      }
     } catch (RuntimeException e) {
       throw unknown(
               UnknownOutcomeReason.DEADLINE,
               "it is decided to commit, but "
                   + missing.get(0).problem()
                   + ", and the cluster does not tell whether a resolver has committed that branch")
-          .withCode(CommitCodes.COMMIT_UNCONFIRMED);
+          .withCode(CommitCodes.COMMIT_UNCONFIRMED)
+          .withCause(e);
     }
     return missing.stream()
         .map(Branch::part)
@@ -356,10 +423,12 @@ public final class Transaction implements AutoCloseable {
   }
 
   private RejectedException rollBackFor(Branch failed) {
-    return failed.hasVotedAgainst()
-        ? rollBack(RejectionReason.MEMBERS_UNCHANGED, failed.problem())
-            .withCode(CommitCodes.VOTED_AGAINST)
-        : rollBackForFailure(failed.problem());
+    RejectedException rejected =
+        failed.hasVotedAgainst()
+            ? rollBack(RejectionReason.MEMBERS_UNCHANGED, failed.problem())
+                .withCode(CommitCodes.VOTED_AGAINST)
+            : rollBackForFailure(failed.problem());
+    return rejected.withCause(causeOf(failed.failure()));
   }
 
   private RejectedException rollBackForFailure(String why) {
@@ -367,15 +436,15 @@ public final class Transaction implements AutoCloseable {
   }
 
   private void rollBackBranches() {
-    branches.forEach(it -> it.end(false));
+    mayBeCommitted = false;
+    endAll(false, Threads.after(LAST_WAIT));
     boolean hasAnswered = run(branches, Branch::rollback, Threads.after(LAST_WAIT));
     List<Branch> left =
         branches.stream()
             .filter(it -> it.stage() == Branch.Stage.UNSURE || it.stage() == Branch.Stage.PREPARED)
             .toList();
     if (!left.isEmpty() || !hasAnswered) {
-      term.retire();
-      coordinator.abortLater(id, left);
+      coordinator.abortLater(term, id, left);
     }
     reportDamage(false, List.of());
     isRolledBack = true;
@@ -386,10 +455,77 @@ public final class Transaction implements AutoCloseable {
     return least - deadlineNanos > 0 ? least : deadlineNanos;
   }
 
+  /** Ends the application's work. A plain resource is called on this thread for that. */
+  private void endAll(boolean isSuccess, long deadlineNanos) {
+    for (Branch branch : branches) {
+      callHere(branch, () -> branch.end(isSuccess), deadlineNanos);
+    }
+  }
+
+  /**
+   * Makes a call on this thread, and returns whether it has returned in time. Otherwise the timer
+   * has broken its connection and, if nothing can be committed yet, rolls the other branches back.
+   */
+  private boolean callHere(Branch branch, Runnable call, long deadlineNanos) {
+    boolean isUndecided = !mayBeCommitted;
+    alarm.set(
+        new Alarm(
+            deadlineNanos,
+            () -> {
+              branch.abort();
+              if (isUndecided) {
+                branches.stream().filter(it -> !it.equals(branch)).forEach(this::rollBackLater);
+              }
+            }));
+    try {
+      call.run();
+    } finally {
+      if (alarm.getAndSet(null) == null) {
+        overdue = branch;
+      }
+    }
+    return !branch.equals(overdue);
+  }
+
+  private void rollBackLater(Branch branch) {
+    coordinator
+        .threads()
+        .execute(
+            () -> {
+              branch.end(false);
+              var unused = branch.rollback();
+            });
+  }
+
+  /** Works like {@link #run}, and saves two changes of thread if the timer can end a hang. */
+  private boolean runOneHere(
+      List<Branch> all, Function<Branch, CompletableFuture<Void>> step, long deadlineNanos) {
+    Branch own = all.stream().filter(Branch::canRunHere).findFirst().orElse(null);
+    if (own == null || Threads.isVirtual()) {
+      return run(all, step, deadlineNanos);
+    }
+    List<Branch> others = all.stream().filter(it -> !it.equals(own)).toList();
+    List<CompletableFuture<Void>> steps = others.stream().map(step).toList();
+    boolean isInterrupted = Thread.interrupted();
+    try {
+      own.runNextHere();
+      boolean hasAnswered = callHere(own, () -> step.apply(own).join(), deadlineNanos);
+      return await(others, steps, deadlineNanos) && hasAnswered;
+    } finally {
+      if (isInterrupted) {
+        Thread.currentThread().interrupt();
+      }
+    }
+  }
+
   /** Runs a step in all branches at once, and returns whether all have answered by a deadline. */
   private static boolean run(
       List<Branch> branches, Function<Branch, CompletableFuture<Void>> step, long deadlineNanos) {
-    List<CompletableFuture<Void>> steps = branches.stream().map(step).toList();
+    return await(branches, branches.stream().map(step).toList(), deadlineNanos);
+  }
+
+  private static boolean await(
+      List<Branch> branches, List<CompletableFuture<Void>> steps, long deadlineNanos) {
     boolean hasAnswered = true;
     for (int i = 0; i < steps.size(); i++) {
       if (!Threads.await(steps.get(i), deadlineNanos)) {
@@ -429,6 +565,22 @@ public final class Transaction implements AutoCloseable {
       term.retire(); // a resolver may have recorded an abort, which lasts as long as the lock
     }
     coordinator.leave(this, term);
+  }
+
+  /** Does what is due if the caller takes too long. Never blocks. */
+  void checkTime() {
+    if (Threads.hasPassed(deadlineNanos)) {
+      expire();
+    }
+    Alarm set = alarm.get();
+    if (set != null && Threads.hasPassed(set.deadlineNanos()) && alarm.compareAndSet(set, null)) {
+      set.action().run();
+    }
+  }
+
+  /** Returns whether a commit or a rollback has begun. */
+  boolean isEnding() {
+    return phase.get() == Phase.ENDED;
   }
 
   /**

@@ -1,10 +1,17 @@
 package io.github.multipaxos.commit;
 
+import com.google.protobuf.ByteString;
 import io.github.multipaxos.Codec;
+import io.github.multipaxos.RejectedException;
+import io.github.multipaxos.RejectionReason;
+import io.github.multipaxos.client.RefusedException;
 import io.github.multipaxos.coordination.Config;
 import io.github.multipaxos.coordination.Coordination;
+import io.github.multipaxos.coordination.CoordinationCodes;
 import io.github.multipaxos.coordination.NotHeldException;
 import io.github.multipaxos.coordination.Versioned;
+import io.github.multipaxos.coordination.proto.Reply;
+import io.github.multipaxos.coordination.proto.Request;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -21,19 +28,49 @@ final class Verdicts {
   private static final Duration KEPT_FOR = Duration.ofDays(30);
 
   private final Config<String> config;
+  private final Duration timeout;
 
   Verdicts(Coordination coordination) {
     this.config = coordination.config(Codec.strings());
+    this.timeout = coordination.client().options().timeout();
   }
 
   /**
-   * Records a decision, and returns false if there is one already.
+   * Records an abort from any session, and returns false if there is a decision already.
    *
    * @throws NotHeldException if the lock of the transaction's coordinator has ended
    */
   boolean decide(TransactionId id, Verdict verdict) {
     return Threads.join(config.ifHeld(id.token()).compareAndSet(OPEN + id, 0, verdict.text()))
         .isPresent();
+  }
+
+  /**
+   * Records a commit, like {@link #decide} but in the session that holds the lock. A restore can
+   * revive a lock after resolvers have rolled back; the client ends that session when it meets the
+   * restored cluster.
+   *
+   * @param finished earlier decisions of the term, which the same command deletes
+   * @throws RefusedException also if there are such decisions, and a member is too old for that
+   */
+  boolean commit(Term term, TransactionId id, Verdict verdict, List<TransactionId> finished) {
+    Request.Put.Builder put =
+        Request.Put.newBuilder()
+            .setValue(ByteString.copyFromUtf8(verdict.text()))
+            .setIfVersion(0)
+            .setIfHeld(id.token());
+    finished.forEach(it -> put.addFinished(it.number()));
+    Request request = Request.newBuilder().setName(OPEN + id).setPut(put).build();
+    Reply reply = Threads.join(term.session().exec(request, timeout)).value();
+    return switch (reply.getStatus()) {
+      case OK -> true;
+      case CONFLICT -> false;
+      case NOT_HELD -> throw new NotHeldException("no lock is held with token " + id.token());
+      case FULL ->
+          throw new RejectedException(RejectionReason.MEMBERS_UNCHANGED, reply.getMessage())
+              .withCode(CoordinationCodes.STORE_FULL);
+      default -> throw RefusedException.invalid(reply.getMessage());
+    };
   }
 
   Optional<Versioned<Verdict>> get(TransactionId id) {

@@ -141,6 +141,9 @@ final class LockCluster implements AutoCloseable {
   /** Replaces the members by a single one, number 4, that is restored from a backup. */
   void restore(Path backup, Path data) {
     close();
+    if (mode == Mode.REMOTE) {
+      ports.put(4, ports.get(1)); // where the clients of member 1 look for it
+    }
     CommandLine paxos =
         FileCommands.addTo(
             new CommandLine(CommandLine.Model.CommandSpec.create()), String::valueOf);

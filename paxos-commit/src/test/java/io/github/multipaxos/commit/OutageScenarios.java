@@ -6,10 +6,14 @@ import static io.github.multipaxos.commit.Application.Told.UNKNOWN;
 import static io.github.multipaxos.commit.LockCluster.LONG;
 import static io.github.multipaxos.commit.LockCluster.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.github.multipaxos.Codec;
+import io.github.multipaxos.RejectedException;
 import io.github.multipaxos.coordination.Coordination;
 import java.nio.file.Path;
+import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -141,6 +145,38 @@ abstract class OutageScenarios extends TwoDatabases {
     assertThat(told.join()).isEqualTo(ROLLED_BACK);
     other.close();
     coordinator.commit.close();
+    check(row, ROLLED_BACK);
+  }
+
+  /**
+   * PostgreSQL checks a deferred key in the prepare, and waits there for the key's other writer.
+   */
+  @Test
+  void aPrepareThatHangsOnTheCallersThreadEndsWithTheTimeout() throws SQLException {
+    assumeTrue(databases.arePostgres());
+    databases.first().execute("CREATE TABLE late (id INT UNIQUE DEFERRABLE INITIALLY DEFERRED)");
+    Application coordinator = coordinator();
+    AtomicReference<Thread> preparing = new AtomicReference<>();
+    coordinator.faults.at("first.prepare.before", () -> preparing.set(Thread.currentThread()));
+    int row = newRow();
+    try (Transaction other = coordinator.commit.begin(LONG)) {
+      Application.execute(other, "first", "INSERT INTO late VALUES (1)");
+      while (preparing.get() == null) { // on a slow machine the time may be up before that
+        assertThatThrownBy(
+                () -> {
+                  try (Transaction transaction = coordinator.insert(row, SECOND)) {
+                    Application.execute(transaction, "first", "INSERT INTO late VALUES (1)");
+                    transaction.commit();
+                  }
+                })
+            .isInstanceOfAny(RejectedException.class, SQLException.class);
+      }
+
+      assertThat(preparing.get()).isSameAs(Thread.currentThread());
+      eventually().until(() -> databases.second().prepared() == 0);
+      other.commit();
+    }
+    resolver();
     check(row, ROLLED_BACK);
   }
 

@@ -162,7 +162,8 @@ class ClusterTransferTest {
       west.add(tx.enlist("west"), new Change("bob", 71));
       assertThatThrownBy(tx::commit)
           .isInstanceOf(RejectedException.class)
-          .hasMessageContaining("insufficient funds");
+          .hasMessageContaining("insufficient funds")
+          .hasRootCauseMessage("insufficient funds");
     }
     awaitNothingPrepared();
     assertThat(eastBank.balance("ann")).isEqualTo(70);
