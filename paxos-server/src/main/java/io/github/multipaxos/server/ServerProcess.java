@@ -3,6 +3,7 @@ package io.github.multipaxos.server;
 import ch.qos.logback.classic.LoggerContext;
 import io.github.multipaxos.PaxosConfig;
 import io.github.multipaxos.operations.OperationsOptions;
+import io.github.multipaxos.operations.jvm.NameCache;
 import io.github.multipaxos.text.OptionFiles;
 import io.github.multipaxos.text.Secret;
 import io.github.multipaxos.text.Settings;

@@ -1,4 +1,4 @@
-package io.github.multipaxos.server;
+package io.github.multipaxos.operations.jvm;
 
 import java.io.IOException;
 import java.io.InputStream;
@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * Turns off the JVM's cache of host names, which would hide a peer's new address for 30 seconds and
  * a new name for 10. A node looks a name up only while it has no connection to that peer.
  */
-final class NameCache {
+public final class NameCache {
 
   private static final String FOUND = "networkaddress.cache.ttl";
   private static final String MISSING = "networkaddress.cache.negative.ttl";
@@ -27,7 +27,7 @@ final class NameCache {
   private NameCache() {}
 
   /** Keeps what the operator has set. Has no effect after the JVM's first lookup. */
-  static void disable() {
+  public static void disable() {
     settings(Security::getProperty, System.getProperties()).forEach(Security::setProperty);
   }
 

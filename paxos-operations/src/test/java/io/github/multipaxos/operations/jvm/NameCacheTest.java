@@ -1,4 +1,4 @@
-package io.github.multipaxos.server;
+package io.github.multipaxos.operations.jvm;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
