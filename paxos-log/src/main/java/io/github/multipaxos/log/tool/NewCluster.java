@@ -40,14 +40,28 @@ record NewCluster(ClusterId cluster, NodeId node, Path target) {
   /** The name of the file that records where the new cluster's data was copied from. */
   static final String ORIGIN = "origin.txt";
 
+  /** A holder learns of the end of its cluster only by its own clock. */
+  static final String OLD_CLIENTS =
+      "stop the old members. Then stop their clients, or wait for the longest time to live of their"
+          + " sessions plus the lock delay. Until then, a client may use a lock that the new cluster"
+          + " grants to another";
+
   /** Makes {@code target} absolute. */
   NewCluster {
     target = target.toAbsolutePath().normalize();
   }
 
-  /** Returns the new directory, cluster name and node id for JSON output. */
+  /** Returns the new directory, cluster name, node id and precaution for JSON output. */
   Map<String, Object> data() {
-    return Map.of("directory", target.toString(), "cluster", cluster.name(), "node", node.value());
+    return Map.of(
+        "directory",
+        target.toString(),
+        "cluster",
+        cluster.name(),
+        "node",
+        node.value(),
+        "beforeStart",
+        OLD_CLIENTS);
   }
 
   /** Returns how to start the first member, with options that never found another cluster. */

@@ -95,8 +95,8 @@ final class RestoreCommand implements Callable<Integer> {
 
   private String nextSteps(NewCluster created) {
     return String.format(
-        "wrote %s, with this description in %s%nnext: %s%n",
-        target, NewCluster.ORIGIN, created.howToStart());
+        "wrote %s, with this description in %s%nfirst: %s%nnext: %s%n",
+        target, NewCluster.ORIGIN, NewCluster.OLD_CLIENTS, created.howToStart());
   }
 
   private ClusterId newName(String wanted, ClusterId old) {

@@ -149,8 +149,8 @@ abstract class SurvivorsCommand implements Callable<Integer> {
   private String nextSteps(NewCluster created) {
     return String.format(
         "wrote %s, with this report in %s%n"
-            + "next: %s. Never start the old members again: together"
+            + "first: %s%nnext: %s. Never start the old members again: together"
             + " they could serve as the old cluster%n",
-        target, NewCluster.ORIGIN, created.howToStart());
+        target, NewCluster.ORIGIN, NewCluster.OLD_CLIENTS, created.howToStart());
   }
 }

@@ -104,7 +104,9 @@ class RestoreTest {
     assertThat(terminal.run("restore", file, "--to", target, "--cluster", "shop-2"))
         .as(terminal.err())
         .isZero();
-    assertThat(terminal.out()).contains("next: start node 2 of cluster shop-2");
+    assertThat(terminal.out())
+        .contains("stop their clients, or wait for the longest time to live")
+        .contains("next: start node 2 of cluster shop-2");
     MemoryNetwork network = MemoryNetwork.threaded();
     Adder restored = start(network, "shop-2", 2, "2=a:2", false);
 
