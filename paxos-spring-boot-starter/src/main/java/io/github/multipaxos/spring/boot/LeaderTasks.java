@@ -5,6 +5,7 @@ import io.github.multipaxos.Registration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import org.springframework.context.SmartLifecycle;
 
 /**
@@ -16,14 +17,14 @@ final class LeaderTasks implements SmartLifecycle {
 
   /**
    * Below the phases of the web server, so that tasks go on while it drains. The client and the
-   * node close later still, when the beans that depend on them have been destroyed.
+   * node close later still; see {@link ClosingOrder}.
    */
   private static final int PHASE = SmartLifecycle.DEFAULT_PHASE - 4096;
 
   private final Connection connection;
   private final Map<String, LeaderTask> tasks;
   private final String application;
-  private final List<Registration> registrations = new ArrayList<>();
+  private final List<Candidate> candidates = new ArrayList<>();
   private volatile boolean isRunning;
 
   LeaderTasks(Connection connection, Map<String, LeaderTask> tasks, String application) {
@@ -42,7 +43,7 @@ final class LeaderTasks implements SmartLifecycle {
   @Override
   public synchronized void start() {
     isRunning = true;
-    tasks.forEach((name, task) -> registrations.add(register(name, task)));
+    tasks.forEach((name, task) -> candidates.add(new Candidate(name, task)));
   }
 
   private Registration register(String name, LeaderTask task) {
@@ -53,10 +54,23 @@ final class LeaderTasks implements SmartLifecycle {
   }
 
   @Override
-  public synchronized void stop() {
-    registrations.forEach(Registration::close);
-    registrations.clear();
+  public void stop() {
+    takeCandidates().forEach(it -> it.registration.close());
+  }
+
+  /** Spring waits for the callback, for at most its timeout for a phase of the shutdown. */
+  @Override
+  public void stop(Runnable callback) {
+    CompletableFuture<?>[] stopped =
+        takeCandidates().stream().map(Candidate::stop).toArray(CompletableFuture<?>[]::new);
+    var unused = CompletableFuture.allOf(stopped).whenComplete((none, failure) -> callback.run());
+  }
+
+  private synchronized List<Candidate> takeCandidates() {
+    List<Candidate> all = List.copyOf(candidates);
+    candidates.clear();
     isRunning = false;
+    return all;
   }
 
   @Override
@@ -67,5 +81,38 @@ final class LeaderTasks implements SmartLifecycle {
   @Override
   public int getPhase() {
     return PHASE;
+  }
+
+  /** A registered task. Closing the registration waits for it only a few seconds. */
+  private final class Candidate {
+    private final Registration registration;
+    private volatile CompletableFuture<Void> returned = CompletableFuture.completedFuture(null);
+
+    Candidate(String name, LeaderTask task) {
+      registration =
+          register(
+              name,
+              grant -> {
+                CompletableFuture<Void> term = new CompletableFuture<>();
+                returned = term;
+                try {
+                  task.run(grant);
+                } finally {
+                  term.complete(null);
+                }
+              });
+    }
+
+    /** On a thread of its own, so that all tasks are interrupted at once. */
+    CompletableFuture<Void> stop() {
+      return CompletableFuture.runAsync(
+              registration::close,
+              closing -> {
+                Thread thread = new Thread(closing, "paxos-task-stop");
+                thread.setDaemon(true);
+                thread.start();
+              })
+          .thenCompose(closed -> returned);
+    }
   }
 }

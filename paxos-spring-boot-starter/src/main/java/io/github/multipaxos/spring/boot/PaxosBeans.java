@@ -8,11 +8,14 @@ import io.github.multipaxos.logging.AsyncLogger;
 import java.util.Optional;
 import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.ssl.SslBundles;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Conditional;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.DependsOn;
 import org.springframework.context.annotation.Import;
+import org.springframework.context.annotation.Lazy;
 import org.springframework.core.env.ConfigurableEnvironment;
 import org.springframework.core.env.Environment;
 
@@ -55,6 +58,13 @@ public final class PaxosBeans {
     Connection connection = Connection.of(node, client, coordination);
     connection.health(); // a remote client opens its session now, and not in the first probe
     return connection;
+  }
+
+  @Bean
+  @Lazy(false)
+  @DependsOn("paxosConnection")
+  ClosingOrder paxosClosingOrder(ConfigurableListableBeanFactory beans) {
+    return new ClosingOrder(beans);
   }
 
   @Bean
