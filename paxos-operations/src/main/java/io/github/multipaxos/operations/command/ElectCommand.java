@@ -8,6 +8,7 @@ import io.github.multipaxos.coordination.Leader;
 import io.github.multipaxos.coordination.LockInfo;
 import io.github.multipaxos.log.tool.FileCommands.Failure;
 import io.github.multipaxos.operations.json.Json;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -85,9 +86,10 @@ final class ElectCommand extends ServiceCommand {
       throw new IllegalArgumentException("give either --value or --watch");
     }
     Election election = cluster.election(name).withLockDelay(holder.lockDelay());
-    Optional<Leader> leader = servers.await(election.leader(), termination);
+    Duration patience = value != null || isWatching ? Servers.FOREVER : Duration.ZERO;
+    Optional<Leader> leader = servers.insist(election::leader, patience, termination, this::say);
     if (value != null) {
-      requireOnePermit(servers.await(cluster.locks(name), termination));
+      requireOnePermit(servers.insist(() -> cluster.locks(name), patience, termination, this::say));
       leader.ifPresent(it -> say("'" + name + "' is led by " + it.value() + "; waiting"));
       return stand(election, value, termination);
     } else if (isWatching) {

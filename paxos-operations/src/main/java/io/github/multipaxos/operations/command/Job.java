@@ -1,14 +1,18 @@
 package io.github.multipaxos.operations.command;
 
+import static java.util.concurrent.TimeUnit.MILLISECONDS;
+
 import io.github.multipaxos.Grant;
 import io.github.multipaxos.log.tool.FileCommands.Failure;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.OptionalInt;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
@@ -30,6 +34,8 @@ final class Job {
   private final long cleanUpNanos;
   private final Termination termination;
   private final PrintWriter err;
+  private InstantSource wallClock = InstantSource.system();
+  private Runnable afterStart = () -> {};
 
   /**
    * Prepares the command.
@@ -42,11 +48,22 @@ final class Job {
       Duration lockDelay,
       Termination termination,
       PrintWriter err) {
-    this.command = new ProcessBuilder(words).inheritIO();
+    this.command = new ProcessBuilder(Shell.withAllSignals(words)).inheritIO();
     this.command.environment().putAll(variables);
     this.cleanUpNanos = TO_CLEAN_UP.plus(lockDelay.dividedBy(2)).toNanos();
     this.termination = termination;
     this.err = err;
+  }
+
+  Job withWallClock(InstantSource clock) {
+    wallClock = clock;
+    return this;
+  }
+
+  /** Sets what is done when the command has inherited the streams. */
+  Job afterStart(Runnable action) {
+    afterStart = action;
+    return this;
   }
 
   /**
@@ -58,18 +75,24 @@ final class Job {
   OptionalInt run(Grant grant, Future<?> doubt) throws Failure {
     BooleanSupplier isHeld = () -> grant.isValid() && !doubt.isDone();
     command.environment().put("PAXOS_LOCK_TOKEN", Long.toString(grant.token()));
-    try (Watchdog watchdog = new Watchdog()) {
+    ProcessTree tree = new ProcessTree();
+    tree.mark(command.environment());
+    try (Watchdog watchdog = new Watchdog(tree);
+        Relay relay = new Relay(tree, isHeld, termination)) {
+      Run run = new Run(tree, watchdog, relay, isHeld);
       if (termination.isRequested()) {
         return OptionalInt.of(Termination.SIGNALLED);
       } else if (!isHeld.getAsBoolean()) {
         return OptionalInt.empty();
       }
       Process process = start();
-      ProcessTree tree = new ProcessTree(process.toHandle());
-      if (supervise(process, tree, watchdog, isHeld)) {
+      afterStart.run();
+      if (run.supervise(process)) {
+        watchdog.dismiss();
         return OptionalInt.of(process.exitValue());
       }
-      end(tree, watchdog);
+      run.end();
+      watchdog.dismiss();
       return OptionalInt.empty();
     }
   }
@@ -91,56 +114,118 @@ final class Job {
     }
   }
 
-  /**
-   * Waits for the end of the command, and returns false as soon as the grant is in doubt. After a
-   * signal it waits for the descendants too: a shell that is terminated leaves its children behind.
-   */
-  private boolean supervise(
-      Process process, ProcessTree tree, Watchdog watchdog, BooleanSupplier isHeld) {
-    List<ProcessHandle> running = List.of(process.toHandle());
-    watchdog.watch(running);
-    long searched = System.nanoTime() - SEARCH_NANOS * 9 / 10; // scripts start children at once
-    boolean isTerminated = false;
-    while (true) {
-      // In this order, because a command that has ended may have done so after a doubt.
-      boolean hasEnded =
-          !process.isAlive() && (!isTerminated || running.stream().noneMatch(ProcessTree::runs));
-      if (!isHeld.getAsBoolean()) {
+  /** One run of the command. */
+  private final class Run {
+    private final ProcessTree tree;
+    private final Watchdog watchdog;
+    private final Relay relay;
+    private final BooleanSupplier isHeld;
+    private List<ProcessHandle> running = List.of();
+    private long searched = System.nanoTime() - SEARCH_NANOS * 9 / 10; // scripts fork at once
+    private Moment lastHeld = new Moment();
+
+    Run(ProcessTree tree, Watchdog watchdog, Relay relay, BooleanSupplier isHeld) {
+      this.tree = tree;
+      this.watchdog = watchdog;
+      this.relay = relay;
+      this.isHeld = isHeld;
+    }
+
+    /**
+     * Waits for the end of the command, and returns false as soon as the grant is in doubt. After a
+     * signal it waits for the descendants too: a shell that is terminated leaves its children.
+     */
+    boolean supervise(Process process) {
+      tree.add(process.toHandle());
+      watch(List.of(process.toHandle()));
+      relay.begin(process);
+      if (!holdUntil(() -> !process.isAlive())) {
         return false;
+      } else if (isOver()) {
+        return isHeld.getAsBoolean();
       }
-      if (!isTerminated && termination.isRequested()) {
-        isTerminated = true;
-        running = tree.running();
-        running.forEach(ProcessHandle::destroy);
-        err.println(
-            "paxos: waits for process " + process.pid() + " to end, and holds the lock until then");
-        err.flush();
-      } else if (hasEnded) {
+      CompletableFuture<Boolean> isSignalled = relay.endSurvivors(process.exitValue());
+      if (!holdUntil(isSignalled::isDone)) {
+        return false;
+      } else if (!isSignalled.join()) {
         return true;
-      } else if (System.nanoTime() - searched > SEARCH_NANOS) {
-        running = tree.running();
-        searched = System.nanoTime();
+      } else if (!isOver()) {
+        say("holds the lock until process " + running.get(0).pid() + " and any others have ended");
       }
-      watchdog.watch(running);
-      pause();
+      return holdUntil(() -> running.stream().noneMatch(ProcessTree::runs) && isOver());
+    }
+
+    private boolean isOver() {
+      watch(tree.search());
+      return running.isEmpty();
+    }
+
+    private boolean holdUntil(BooleanSupplier condition) {
+      while (true) {
+        // In this order, because a command that has ended may have done so after a doubt.
+        boolean isMet = condition.getAsBoolean();
+        Moment now = new Moment();
+        if (!isHeld.getAsBoolean()) {
+          return false;
+        }
+        lastHeld = now;
+        if (isMet) {
+          return true;
+        }
+        relay.noticeShutdown();
+        if (System.nanoTime() - searched > SEARCH_NANOS) {
+          watch(tree.running());
+          searched = System.nanoTime();
+        }
+        pause();
+      }
+    }
+
+    private void watch(List<ProcessHandle> processes) {
+      running = processes;
+      watchdog.watch(processes);
+    }
+
+    /** The lock delay also passes while this process is stopped, or its machine sleeps. */
+    void end() {
+      relay.end();
+      Moment began = new Moment();
+      List<ProcessHandle> first = tree.running();
+      first.forEach(ProcessHandle::destroy);
+      watch(tree.search());
+      running.stream().filter(it -> !first.contains(it)).forEach(ProcessHandle::destroy);
+      while (!running.isEmpty()
+          && (began.elapsedNanos() < TO_CLEAN_UP.toNanos()
+              || lastHeld.elapsedNanos() < cleanUpNanos)) {
+        pause();
+        List<ProcessHandle> known = tree.running();
+        watch(known.isEmpty() ? tree.search() : known);
+      }
+      long killed = System.nanoTime();
+      while (!running.isEmpty() && System.nanoTime() - killed < DYING_NANOS) {
+        running.forEach(ProcessHandle::destroyForcibly);
+        pause();
+        watch(tree.search());
+      }
+      for (ProcessHandle left : running) {
+        say("cannot end process " + left.pid() + ", which runs without the lock");
+      }
     }
   }
 
-  private void end(ProcessTree tree, Watchdog watchdog) {
-    long killAt = System.nanoTime() + cleanUpNanos;
-    List<ProcessHandle> running = tree.running();
-    running.forEach(ProcessHandle::destroy);
-    while (!running.isEmpty() && System.nanoTime() - killAt < DYING_NANOS) {
-      watchdog.watch(running);
-      pause();
-      running = tree.running();
-      if (System.nanoTime() - killAt >= 0) {
-        running.forEach(ProcessHandle::destroyForcibly);
-      }
+  /** A time on both clocks, because the monotonic one stands still while the machine sleeps. */
+  private final class Moment {
+    private final long nanos = System.nanoTime();
+    private final long millis = wallClock.millis();
+
+    long elapsedNanos() {
+      return Math.max(System.nanoTime() - nanos, MILLISECONDS.toNanos(wallClock.millis() - millis));
     }
-    for (ProcessHandle left : tree.running()) {
-      err.println("paxos: cannot end process " + left.pid() + ", which runs without the lock");
-    }
+  }
+
+  private void say(String message) {
+    err.println("paxos: " + message);
+    err.flush();
   }
 
   /** An election interrupts its task, which the grant tells too; the processes must still end. */

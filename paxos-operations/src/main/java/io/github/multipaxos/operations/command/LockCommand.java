@@ -1,20 +1,19 @@
 package io.github.multipaxos.operations.command;
 
-import io.github.multipaxos.OutcomeUnknownException;
-import io.github.multipaxos.RejectedException;
-import io.github.multipaxos.RejectionReason;
 import io.github.multipaxos.client.ClientOptions;
 import io.github.multipaxos.coordination.Coordination;
 import io.github.multipaxos.coordination.DistributedSemaphore;
 import io.github.multipaxos.coordination.LockInfo;
 import io.github.multipaxos.coordination.Permit;
 import io.github.multipaxos.log.tool.FileCommands.Failure;
+import io.github.multipaxos.operations.jvm.Signals;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalInt;
-import java.util.concurrent.CompletionException;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -32,7 +31,7 @@ import picocli.CommandLine.Parameters;
       "",
       "The command gets the fencing token in PAXOS_LOCK_TOKEN. If the lock may be lost, the command"
           + " and its descendants get SIGTERM, then SIGKILL. That cannot help while this process is"
-          + " frozen: only a resource that checks the token is safe.",
+          + " frozen: only a resource that checks the token is safe. Signals are passed on to the command.",
       ""
     },
     footer = {
@@ -47,15 +46,13 @@ import picocli.CommandLine.Parameters;
       "64:wrong arguments",
       "69:no server with a quorum answers; the command did not run",
       "73:somebody else still holds the lock after --wait",
-      "74:the lock may be lost, and the command was ended",
+      "74:the lock is revoked or may be lost, and the command was ended",
       "75:a limit of the servers is reached",
       "77:the password or the certificate is refused",
       "126:the command cannot be executed",
       "127:the command does not exist"
     })
 final class LockCommand extends ServiceCommand {
-
-  private static final Duration FOREVER = Duration.ofDays(36_500);
 
   @Parameters(index = "0", paramLabel = "NAME", description = "The name of the lock.")
   private String name = "";
@@ -71,8 +68,10 @@ final class LockCommand extends ServiceCommand {
       names = "--wait",
       paramLabel = "TIME",
       converter = Time.class,
-      description = "How long to wait for the lock; 0 asks once. Default: for ever.")
-  private Duration patience = FOREVER;
+      description =
+          "How long to wait for the servers and the lock; 0 asks once. Default: for ever, if"
+              + " the servers answer within --timeout at first.")
+  private @Nullable Duration patience;
 
   @Option(
       names = "--permits",
@@ -101,14 +100,17 @@ final class LockCommand extends ServiceCommand {
     DistributedSemaphore lock = cluster.semaphore(name, permits).withLockDelay(holder.lockDelay());
     Permit permit = acquire(cluster, owner == null ? lock : lock.withOwner(owner), termination);
     OptionalInt exitCode =
-        holder.job(name, command, this, termination).run(permit, permit.suspended());
+        holder
+            .job(name, command, this, termination)
+            .afterStart(Signals::discardThreadDumps)
+            .run(permit, permit.suspended());
     if (exitCode.isEmpty()) {
       throw new Failure(
           LOST,
           "the lock '"
               + name
-              + "' may be lost, because its session was not renewed in time; the command was ended."
-              + " Check the servers and this machine, or raise --ttl");
+              + "' may be lost, because it was revoked or its session was not renewed in time; the"
+              + " command was ended. Unless it was revoked, check the servers and this machine, or raise --ttl");
     }
     return exitCode.getAsInt();
   }
@@ -117,30 +119,44 @@ final class LockCommand extends ServiceCommand {
   private Permit acquire(Coordination cluster, DistributedSemaphore lock, Termination termination)
       throws Failure {
     long began = System.nanoTime();
-    servers.reach(cluster, termination);
-    Optional<Permit> permit = servers.await(lock.acquire(Duration.ZERO), termination);
+    Supplier<Duration> left =
+        () ->
+            Objects.requireNonNullElse(patience, Servers.FOREVER)
+                .minusNanos(System.nanoTime() - began);
+    // Without --wait, a wrong address must not hang a script.
+    Duration toConnect = patience == null ? Duration.ZERO : patience;
+    servers.insist(() -> cluster.isHeld(0), toConnect, termination, this::say);
+    Optional<Permit> permit = ask(lock, Duration.ZERO, termination);
     while (permit.isEmpty()) {
-      String holders = holders(servers.await(cluster.locks(name), termination));
-      Duration left = patience.minusNanos(System.nanoTime() - began);
-      if (left.toMillis() <= 0) {
+      String holders =
+          holders(servers.insist(() -> cluster.locks(name), left.get(), termination, this::say));
+      Duration rest = left.get();
+      if (rest.toMillis() <= 0) {
         throw new Failure(CONFLICT, holders + "; the command did not run");
       }
       say(holders + "; waiting");
-      permit = servers.await(lock.acquire(left).exceptionally(this::queueAgain), termination);
+      permit = ask(lock, rest, termination);
       permit.ifPresent(it -> say("got the lock '" + name + "' with token " + it.token()));
     }
     return permit.get();
   }
 
-  /** A waiter whose session has ended loses only its place. */
-  private Optional<Permit> queueAgain(Throwable failure) {
-    Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
-    if (cause instanceof OutcomeUnknownException
-        || (cause instanceof RejectedException it && it.reason() == RejectionReason.NO_SESSION)) {
-      say("lost the place in the queue: " + cause.getMessage());
+  /** A waiter whose session has ended, or whose servers are away, loses only its place. */
+  private Optional<Permit> ask(DistributedSemaphore lock, Duration wait, Termination termination)
+      throws Failure {
+    try {
+      return servers.await(lock.acquire(wait), termination);
+    } catch (Failure e) {
+      boolean mayWait = patience == null || !patience.isZero();
+      if (!mayWait || !(Servers.isOutage(e) || e.exitCode() == Endpoint.UNKNOWN)) {
+        throw e;
+      }
+      say(
+          "lost the place in the queue: "
+              + Objects.requireNonNullElse(e.getCause(), e).getMessage());
+      servers.pause(termination);
       return Optional.empty();
     }
-    throw new CompletionException(cause);
   }
 
   private String holders(List<LockInfo> locks) {

@@ -55,8 +55,8 @@ final class LocksCommand extends ServiceCommand {
     for (Claimant it : lock.holders()) {
       String state =
           it.closedUntil()
-              .map(end -> "expired, closed until " + time(end))
-              .orElse(it.value().isPresent() ? "leads" : "holds");
+              .map(end -> (it.isRevoked() ? "revoked" : "expired") + ", closed until " + time(end))
+              .orElse(it.isRevoked() ? "revoked" : it.value().isPresent() ? "leads" : "holds");
       rows.add(List.of(lock.name(), state, it.owner(), "" + it.token(), time(it.since())));
     }
     for (Claimant it : lock.waiters()) {
@@ -89,6 +89,9 @@ final class LocksCommand extends ServiceCommand {
     json.put("since", claimant.since().toString());
     if (claimant.token() != 0) {
       json.put("token", claimant.token());
+    }
+    if (claimant.isRevoked()) {
+      json.put("revoked", true);
     }
     claimant.value().ifPresent(it -> json.put("value", it));
     claimant.closedUntil().ifPresent(it -> json.put("closedUntil", it.toString()));

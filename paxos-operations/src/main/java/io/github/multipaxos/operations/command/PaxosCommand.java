@@ -5,6 +5,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.github.multipaxos.log.tool.FileCommands;
 import io.github.multipaxos.operations.json.Json;
+import io.github.multipaxos.operations.jvm.NameCache;
+import io.github.multipaxos.operations.jvm.Signals;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
 import java.io.OutputStreamWriter;
@@ -43,7 +45,7 @@ import picocli.CommandLine.Spec;
     exitCodeListHeading = "%nExit codes:%n",
     exitCodeList = {
       "0:done; of 'status': the node is ready",
-      "1:'status': the node is not ready; 'log': the log is damaged; 'config', 'elect': there is none",
+      "1:'status': the node is not ready; 'log': the log is damaged; 'config', 'elect', 'revoke': there is none",
       "64:wrong arguments",
       "65:written by another release, in a format that a node of this one cannot open; 'migrate': there is nothing to migrate",
       "66:a file or directory does not exist, or cannot be read or written",
@@ -57,6 +59,9 @@ import picocli.CommandLine.Spec;
     })
 public final class PaxosCommand implements Callable<Integer> {
 
+  /** The first words after which a command of the user may follow. */
+  private static final String WITH_COMMAND = "lock|elect|@.+";
+
   @Spec private CommandSpec spec;
 
   private PaxosCommand() {}
@@ -64,6 +69,10 @@ public final class PaxosCommand implements Callable<Integer> {
   /** Runs the command and exits the process with its exit code. */
   public static void main(String[] arguments) {
     System.setProperty("slf4j.internal.verbosity", "ERROR"); // the jar contains no logger
+    NameCache.disable();
+    if (arguments.length > 0 && arguments[0].matches(WITH_COMMAND)) {
+      Signals.take(Termination::onSignal);
+    }
     FileOutputStream out = new FileOutputStream(FileDescriptor.out);
     // Without a locale, the default would print question marks for names and values.
     Charset charset = Charset.defaultCharset().equals(US_ASCII) ? UTF_8 : Charset.defaultCharset();
@@ -80,7 +89,7 @@ public final class PaxosCommand implements Callable<Integer> {
     String[] words = arguments.clone();
     boolean isConfig = words.length > 0 && words[0].equals("config");
     int last = isConfig ? 0 : List.of(words).indexOf("--");
-    if (isConfig || (last > 0 && words[0].matches("lock|elect|@.+"))) {
+    if (isConfig || (last > 0 && words[0].matches(WITH_COMMAND))) {
       for (int i = last + 1; i < words.length; i++) {
         words[i] = words[i].startsWith("@") ? "@" + words[i] : words[i];
       }
@@ -99,6 +108,7 @@ public final class PaxosCommand implements Callable<Integer> {
             .addSubcommand(new BackupCommand())
             .addSubcommand(new LockCommand())
             .addSubcommand(new LocksCommand())
+            .addSubcommand(new RevokeCommand())
             .addSubcommand(new ElectCommand())
             .addSubcommand(new ConfigCommand())
             .addSubcommand(new InDoubtCommand())

@@ -20,6 +20,9 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -28,7 +31,9 @@ import picocli.CommandLine.Option;
 final class Servers {
 
   static final String VARIABLE = "PAXOS_SERVERS";
+  static final Duration FOREVER = Duration.ofDays(36_500);
   private static final String PASSWORD = "PAXOS_PASSWORD";
+  private static final Duration BETWEEN_ATTEMPTS = Duration.ofMillis(200);
 
   @Option(
       names = "--servers",
@@ -106,6 +111,57 @@ final class Servers {
     await(cluster.isHeld(0), termination);
   }
 
+  /**
+   * Asks until a server with a quorum answers. Fails when the patience is used up, but gives the
+   * first attempt its whole timeout.
+   *
+   * @param onOutage is told why the first attempt failed
+   */
+  <T> T insist(
+      Supplier<CompletableFuture<T>> query,
+      Duration patience,
+      Termination termination,
+      Consumer<String> onOutage)
+      throws Failure {
+    CompletableFuture<Boolean> isLate = after(patience);
+    try {
+      CompletableFuture<T> answer = query.get();
+      for (boolean isFirst = true; ; isFirst = false) {
+        try {
+          return await(answer, termination);
+        } catch (Failure e) {
+          if (!isOutage(e) || isLate.isDone()) {
+            throw e;
+          } else if (isFirst) {
+            onOutage.accept(e.getMessage() + "; waiting");
+          }
+          pause(termination);
+          answer = query.get();
+          if (termination.await(CompletableFuture.anyOf(answer, isLate)) && !answer.isDone()) {
+            throw e;
+          }
+        }
+      }
+    } finally {
+      isLate.cancel(false);
+    }
+  }
+
+  /** Returns whether waiting may help. */
+  static boolean isOutage(Failure failure) {
+    return failure.exitCode() == Endpoint.UNREACHABLE;
+  }
+
+  /** Keeps attempts that fail at once from spinning. */
+  void pause(Termination termination) throws Failure {
+    await(after(BETWEEN_ATTEMPTS), termination);
+  }
+
+  private static CompletableFuture<Boolean> after(Duration time) {
+    return new CompletableFuture<Boolean>()
+        .completeOnTimeout(true, TimeUnit.MILLISECONDS.convert(time), TimeUnit.MILLISECONDS);
+  }
+
   /** Waits for an answer, or for a signal. */
   <T> T await(CompletableFuture<T> answer, Termination termination) throws Failure {
     if (!termination.await(answer)) {
@@ -139,6 +195,9 @@ final class Servers {
             .replace(
                 "call tls(…), or onTrustedNetwork()",
                 "add --tls-ca-cert-file, or --trusted-network")
+            .replace(
+                "upgrade all members first",
+                "upgrade all members, then run 'paxos members upgrade'")
             .replace("give the client TLS", "add --tls-ca-cert-file");
     if (cause instanceof NotHeldException) {
       return new Failure(ServiceCommand.LOST, message);

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Turns off the JVM's cache of host names, which would hide a peer's new address for 30 seconds and
- * a new name for 10. A node looks a name up only while it has no connection to that peer.
+ * a new name for 10. Nodes and clients look a name up only to connect.
  */
 public final class NameCache {
 

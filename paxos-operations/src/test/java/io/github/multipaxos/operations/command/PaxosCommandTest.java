@@ -266,6 +266,7 @@ class PaxosCommandTest {
         "backup",
         "restore",
         "recover",
+        "revoke",
         "log",
         "log verify",
         "generate-completion"

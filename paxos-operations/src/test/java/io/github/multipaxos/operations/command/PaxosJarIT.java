@@ -1,6 +1,7 @@
 package io.github.multipaxos.operations.command;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.github.multipaxos.log.FileLog;
@@ -8,13 +9,19 @@ import io.github.multipaxos.model.ClusterId;
 import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.testkit.process.Child;
 import io.github.multipaxos.testkit.process.Jvm;
+import io.github.multipaxos.transport.netty.Loopback;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.Security;
+import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import java.util.jar.JarFile;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests the packaged command: one jar, in its own process. */
@@ -59,6 +66,47 @@ class PaxosJarIT {
     assertThat(process.errors().lines()).containsExactly(output + "/nowhere does not exist");
     assertThat(run("status", "--endpoint", "127.0.0.1:1")).isEqualTo(69);
     assertThat(process.errors().lines()).hasSize(1);
+  }
+
+  /** Prints what the command has set, when it exits. */
+  static final class CacheSettings {
+    public static void main(String[] arguments) {
+      Runnable print = () -> System.out.println("ttl=" + Security.getProperty(arguments[0]));
+      Runtime.getRuntime().addShutdownHook(new Thread(print));
+      PaxosCommand.main(new String[] {"--version"});
+    }
+  }
+
+  @Test
+  @Tag("full")
+  void cachesNoHostNames() throws IOException {
+    process =
+        Jvm.small(64)
+            .main(CacheSettings.class)
+            .add("networkaddress.cache.ttl")
+            .start(output.resolve("out"));
+
+    assertThat(process.awaitExit()).isZero();
+    assertThat(process.output()).contains("ttl=0");
+  }
+
+  @Test
+  @Tag("full")
+  @DisabledOnOs(OS.WINDOWS)
+  void aWaitingCandidateOutlivesASignalToReload() throws IOException {
+    try (Child candidate =
+        Jvm.small(64)
+            .jar(Path.of("target/paxos.jar"))
+            .add("elect", "a", "--value=a", "--timeout=100ms")
+            .add("--servers=127.0.0.1:" + Loopback.freePort())
+            .start(output.resolve("out"))) {
+      await().atMost(Duration.ofMinutes(1)).until(() -> candidate.output().contains("; waiting"));
+
+      candidate.signal("USR1");
+      candidate.signal("USR2");
+
+      assertThat(candidate.terminate()).isEqualTo(143);
+    }
   }
 
   @Test

@@ -61,6 +61,16 @@ class ServiceCommandsTest {
                     .log(FileLog.in(data, FileLogOptions.DEFAULT.withSegmentBytes(1 << 20)))
                     .transport(NettyTransport.create()));
     cluster.endpoint().orElseThrow().node().whenReady().join();
+    var node = cluster.endpoint().orElseThrow().node();
+    await()
+        .atMost(MAX_WAIT)
+        .pollDelay(Duration.ZERO)
+        .until(
+            () -> {
+              var unused =
+                  node.changeMembers(to -> to.upgrade()).exceptionally(busy -> null).join();
+              return node.status().members().versions().commands() > 1;
+            });
     server = ClientServer.builder(cluster.endpoint().orElseThrow()).port(0).start();
   }
 
@@ -158,6 +168,27 @@ class ServiceCommandsTest {
     assertThat(Long.parseLong(seen[0])).isGreaterThan(first.token());
     assertThat(seen).endsWith("billing", "@" + file);
     eventually(() -> cluster.locks("billing").join().isEmpty());
+  }
+
+  @Test
+  void waitsForServersThatStartLate() throws Exception {
+    int port = Loopback.freePort();
+    String late = " --servers=127.0.0.1:" + port + " --timeout=300ms --ttl=1h -- true";
+    assertThat(terminal.run((Object[]) ("lock late --wait=1ms" + late).split(" "))).isEqualTo(69);
+    List<Future<Integer>> waiting = new ArrayList<>();
+    for (String line : List.of("lock late --wait=1h", "elect later --value=a")) {
+      Terminal own = new Terminal();
+      var command = inBackground(() -> own.run((Object[]) (line + late).split(" ")));
+      eventually(() -> command.isDone() || own.err().contains("; waiting"));
+      waiting.add(command);
+    }
+
+    try (var started = ClientServer.builder(cluster.endpoint().orElseThrow()).port(port).start()) {
+      assertThat(started.port()).isEqualTo(port);
+      for (Future<Integer> command : waiting) {
+        assertThat(command.get()).isZero();
+      }
+    }
   }
 
   @Test
