@@ -11,6 +11,8 @@ import io.github.multipaxos.session.SessionReply.Opened;
 import io.github.multipaxos.session.SessionReply.Rejected;
 import io.github.multipaxos.session.SessionReply.RejectionCause;
 import io.github.multipaxos.session.SessionReply.ResultDropped;
+import java.io.IOException;
+import java.io.InputStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -147,6 +149,16 @@ class SessionMachineTest {
     assertThat(replica.apply(new SessionCommand.Close<>(unknown)))
         .isEqualTo(refused(RejectionCause.EXPIRED));
     assertThat(replica.applied()).isZero();
+  }
+
+  @Test
+  void dropsItsSessionsBeforeItReadsThoseOfASnapshot() {
+    replica.open(TTL);
+
+    assertThatThrownBy(() -> replica.machine().restore(InputStream.nullInputStream()))
+        .isInstanceOf(IOException.class);
+
+    assertThat(replica.machine().sessions()).isZero();
   }
 
   @Test

@@ -295,6 +295,79 @@ class LimitsTest {
   }
 
   @Test
+  void keepsABoundedSizeOfAnswersForAllClientsTogether() throws Exception {
+    ClientServer server = serve(it -> it.idleTimeout(Duration.ofHours(1)));
+    for (int i = 0; i < 40; i++) {
+      RawClient slow = site.raw(server).welcomed();
+      for (int count = 0; count < 6; count++) {
+        slow.post(query("big 2000000"));
+      }
+    }
+
+    // Together they may not keep the 4 MiB that each may, so some have to leave.
+    until(() -> server.connections() < 40);
+    assertThat(get(site.client(server).query("big 2000000")).value()).hasSize(2_000_000);
+  }
+
+  @Test
+  void aKeepAlivePassesTheCommandsThatWait() throws Exception {
+    ClientServer server = serve(it -> it);
+    RawClient client = site.raw(server).welcomed();
+    Wire.SessionId session = client.open();
+    long lastCommand = client.post(exec(session, 1, "block"));
+    for (int sequence = 2; sequence <= 10; sequence++) {
+      lastCommand = client.post(exec(session, sequence, "c".repeat(400_000)));
+    }
+    long keepAlive = client.post(request().setKeepAlive(session));
+    client.watch(1, "after all of them", 1);
+    until(() -> server.watches() == 1);
+
+    site.unblocked.complete(true);
+
+    List<Long> answered = new ArrayList<>();
+    while (answered.size() < 11) {
+      Wire.ToClient frame = client.next();
+      if (frame.hasReply()) {
+        assertThat(frame.getReply().hasFailure()).isFalse();
+        answered.add(frame.getReply().getId());
+      }
+    }
+    assertThat(answered).containsSubsequence(keepAlive, lastCommand);
+  }
+
+  @Test
+  void admitsTwoEssentialWatchesBeyondTheLimit() throws Exception {
+    ClientServer server = serve(it -> it.maxWatches(1, 1));
+    RawClient client = site.raw(server).welcomed();
+
+    client.watch(1, "other", 1);
+    for (int id = 2; id <= 4; id++) {
+      client.watch(id, "own", 1);
+    }
+
+    Wire.Update update = client.next().getUpdate();
+    while (!update.hasFailure()) {
+      update = client.next().getUpdate();
+    }
+    assertThat(update.getId()).isEqualTo(4);
+    client.close();
+    until(() -> server.watches() == 0);
+  }
+
+  @Test
+  void limitsTheSizeOfAllPrefixes() throws Exception {
+    ClientServer server = serve(it -> it.maxWatches(1024, 1024));
+    RawClient client = site.raw(server).welcomed();
+
+    for (int id = 1; id <= 129; id++) {
+      client.watch(id, "p".repeat(1024), 1);
+    }
+
+    until(() -> server.refusals() == 1);
+    assertThat(server.watches()).isEqualTo(128);
+  }
+
+  @Test
   void explainsBadOptions() throws Exception {
     var member = site.single();
     int taken = site.serve(member).port();

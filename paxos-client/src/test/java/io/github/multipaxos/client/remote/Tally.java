@@ -70,6 +70,11 @@ final class Tally implements ServiceMachine<String, String, String> {
   }
 
   @Override
+  public boolean isEssentialWatch(String prefix) {
+    return prefix.equals("own");
+  }
+
+  @Override
   public Snapshot snapshot() {
     long saved = count;
     return out -> new DataOutputStream(out).writeLong(saved);

@@ -8,11 +8,17 @@ import static io.github.multipaxos.coordination.machine.Replica.waiting;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.github.multipaxos.Moment;
 import io.github.multipaxos.Timers;
 import io.github.multipaxos.coordination.proto.Entry;
 import io.github.multipaxos.coordination.proto.Reply;
 import io.github.multipaxos.coordination.proto.Reply.Status;
 import io.github.multipaxos.coordination.proto.Request;
+import io.github.multipaxos.session.OwningSessions;
+import io.github.multipaxos.session.SessionCommand;
+import io.github.multipaxos.session.SessionId;
+import io.github.multipaxos.session.SessionReply;
+import io.github.multipaxos.session.SessionRequest;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -254,6 +260,36 @@ class CoordinationMachineTest {
       default ->
           Request.newBuilder().setName(name).setDelete(Request.Delete.getDefaultInstance()).build();
     };
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {1, 2})
+  void dropsTheOldestResultsBeyondItsBudgetFromTheSecondCommandVersion(int version) {
+    var sessions =
+        new OwningSessions<>(
+            replica.machine,
+            CoordinationService.SERVICE.replies(),
+            CoordinationService.SESSION_LIMITS);
+    Moment at = new Moment(1, 1, version);
+    String name = "n".repeat(512);
+    replica.apply(9, acquire(name, waiting(1, 1)));
+    Request mismatch = acquire(name, waiting(1, 2));
+    for (int i = 0; i < 2000 * 16; i++) {
+      if (i % 16 == 0) {
+        sessions.apply(SessionRequest.of(0, new SessionCommand.Open<>(1000)), at);
+      }
+      var exec = new SessionCommand.Exec<>(new SessionId(1, i / 16), 1 + i % 16, 0, mismatch);
+      sessions.apply(SessionRequest.of(0, exec), at);
+    }
+
+    for (int index : new int[] {0, 1999}) {
+      var again = new SessionCommand.Exec<>(new SessionId(1, index), 1, 0, mismatch);
+      assertThat(sessions.apply(SessionRequest.of(0, again), at).reply())
+          .isInstanceOf(
+              version == 2 && index == 0
+                  ? SessionReply.ResultDropped.class
+                  : SessionReply.Applied.class);
+    }
   }
 
   @Test

@@ -63,6 +63,14 @@ final class CoordinationFormats {
                 "delete",
                 requests,
                 named().setDelete(Request.Delete.newBuilder().setIfVersion(4).setIfHeld(5)).build())
+            .value("revoke", requests, revoke(5))
+            .value(
+                "put-finished",
+                requests,
+                named()
+                    .setName("xa/a-9")
+                    .setPut(VALUE.toBuilder().setIfHeld(5).addFinished(8))
+                    .build())
             .value(
                 "reserve-ids",
                 requests,
@@ -73,6 +81,13 @@ final class CoordinationFormats {
         new Format("coordination-snapshot", Format.number(CoordinationMachine.class, "FORMAT"))
             .example(
                 "state", () -> Values.bytesOf(filled().snapshot()), CoordinationFormats::continues),
+        new Format(
+                "coordination-snapshot",
+                Format.number(CoordinationMachine.class, "FORMAT_WITH_REVOKED"))
+            .example(
+                "revoked",
+                () -> Values.bytesOf(revoked().snapshot()),
+                CoordinationFormats::staysRevoked),
         new Format("coordination-hash", new CoordinationMachine().digestVersion())
             .computed("digest", () -> ByteBuffer.allocate(8).putLong(filled().digest()).array()));
   }
@@ -109,6 +124,27 @@ final class CoordinationFormats {
         session(1),
         AT);
     return machine;
+  }
+
+  private static Request revoke(long token) {
+    return Request.newBuilder()
+        .setName("cron")
+        .setRevoke(Request.Revoke.newBuilder().setToken(token))
+        .build();
+  }
+
+  private static CoordinationMachine revoked() {
+    CoordinationMachine machine = new CoordinationMachine();
+    machine.apply(revoke(machine.apply(ACQUIRE, session(0), AT).getToken()), session(1), AT);
+    return machine;
+  }
+
+  private static void staysRevoked(byte[] snapshot) throws IOException {
+    CoordinationMachine machine = new CoordinationMachine();
+    machine.restore(new ByteArrayInputStream(snapshot));
+
+    assertThat(machine.mayRenew(session(0), new Moment(51, TIME_MILLIS + 4999))).isTrue();
+    assertThat(machine.mayRenew(session(0), new Moment(51, TIME_MILLIS + 5000))).isFalse();
   }
 
   private static SessionId session(int index) {
