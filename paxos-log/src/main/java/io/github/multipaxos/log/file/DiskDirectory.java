@@ -6,6 +6,7 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.AccessDeniedException;
+import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -52,12 +53,31 @@ public final class DiskDirectory implements StorageDirectory {
       return;
     }
     Path parent = wanted.getParent();
-    if (parent != null) {
+    if (parent != null && Files.isDirectory(parent)) {
+      forceAncestors(parent);
+    } else if (parent != null) {
       create(parent);
     }
-    Files.createDirectory(wanted);
+    try {
+      Files.createDirectory(wanted);
+    } catch (FileAlreadyExistsException e) {
+      if (!Files.isDirectory(wanted)) { // otherwise another log has just created it
+        throw e;
+      }
+    }
     if (parent != null) {
       force(parent);
+    }
+  }
+
+  /** Another log may have created this directory a moment ago, and not synced its name yet. */
+  private static void forceAncestors(Path existing) {
+    try {
+      for (Path above = existing.getParent(); above != null; above = above.getParent()) {
+        force(above);
+      }
+    } catch (IOException e) {
+      // A directory that this user cannot sync is not one in which a log has created another.
     }
   }
 

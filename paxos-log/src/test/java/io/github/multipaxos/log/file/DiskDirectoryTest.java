@@ -8,6 +8,10 @@ import java.nio.file.AccessDeniedException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CyclicBarrier;
+import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -26,6 +30,29 @@ class DiskDirectoryTest {
             file, file);
     assertThatThrownBy(new DiskDirectory(file.resolve("data"))::create)
         .hasMessageContaining(file + " is a file, not a directory");
+  }
+
+  @Test
+  void sharesANewParentWithOthersThatAreCreatedAtOnce() throws Exception {
+    int count = 8;
+    CyclicBarrier together = new CyclicBarrier(count);
+    List<FutureTask<Path>> tasks = new ArrayList<>();
+    for (int i = 0; i < count; i++) {
+      Path data = temporary.resolve("a/b/c/d/e/f/" + i);
+      FutureTask<Path> task =
+          new FutureTask<>(
+              () -> {
+                together.await();
+                new DiskDirectory(data).create();
+                return data;
+              });
+      tasks.add(task);
+      new Thread(task).start();
+    }
+
+    for (FutureTask<Path> task : tasks) {
+      assertThat(task.get()).isDirectory();
+    }
   }
 
   @Test
