@@ -6,10 +6,15 @@ import io.github.multipaxos.files.FileEntry;
 import io.github.multipaxos.log.file.StorageDirectory;
 import io.github.multipaxos.spi.ShortageException;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,6 +28,11 @@ final class FileScrubber {
 
   private final StorageDirectory directory;
   private final Set<String> verified = ConcurrentHashMap.newKeySet();
+
+  /** The files to verify. Kept between calls, so that a call costs the same for any number. */
+  private final Queue<FileEntry> due = new ConcurrentLinkedQueue<>();
+
+  private volatile boolean isPlanned;
   private @Nullable FileCheck current;
   private @Nullable Long roundBegan;
 
@@ -40,7 +50,14 @@ final class FileScrubber {
 
   /** Has a file verified again soon. */
   void suspect(FileEntry file) {
-    verified.remove(file.hash());
+    if (verified.remove(file.hash())) {
+      due.add(file);
+    }
+  }
+
+  /** Notes that the snapshots may have files that are not known here. */
+  void onNewSnapshot() {
+    isPlanned = false;
   }
 
   /** Forgets all other files. */
@@ -48,20 +65,38 @@ final class FileScrubber {
     verified.retainAll(files.stream().map(FileEntry::hash).collect(toSet()));
   }
 
-  /** Reads the next piece of these files, which are held. */
-  Optional<Damage> proceed(List<FileEntry> files, long nanos) {
+  /**
+   * Returns the file of which {@link #proceed} reads a piece next; empty if all are verified.
+   *
+   * @param all lists the files of all snapshots
+   */
+  Optional<FileEntry> next(Supplier<List<FileEntry>> all, Predicate<FileEntry> exists, long nanos) {
     if (roundBegan == null) {
       roundBegan = nanos;
     }
-    FileCheck check = current != null && files.contains(current.entry()) ? current : next(files);
-    current = check;
-    if (check == null) {
-      if (nanos - roundBegan >= ROUND_NANOS) { // only now, or a long round would never end
-        verified.clear();
-        roundBegan = nanos;
-      }
-      return Optional.empty();
+    if (!isPlanned) {
+      isPlanned = true;
+      due.clear();
+      due.addAll(all.get());
     }
+    while (current == null || !exists.test(current.entry())) {
+      FileEntry file = due.poll();
+      current = file == null || verified.contains(file.hash()) ? null : new FileCheck(directory, file);
+      if (file == null) {
+        if (nanos - roundBegan >= ROUND_NANOS) { // only now, or a long round would never end
+          verified.clear();
+          isPlanned = false;
+          roundBegan = nanos;
+        }
+        return Optional.empty();
+      }
+    }
+    return Optional.of(current.entry());
+  }
+
+  /** Reads a piece of the {@link #next} file, which is held. */
+  Optional<Damage> proceed() {
+    FileCheck check = Objects.requireNonNull(current);
     try {
       Optional<String> problem = check.proceed(PIECE_BYTES);
       boolean isOver = problem.isPresent() || check.isDone();
@@ -76,14 +111,5 @@ final class FileScrubber {
     } catch (ShortageException e) {
       return Optional.empty(); // the next call tries again
     }
-  }
-
-  private @Nullable FileCheck next(List<FileEntry> files) {
-    for (FileEntry file : files) {
-      if (!verified.contains(file.hash())) {
-        return new FileCheck(directory, file);
-      }
-    }
-    return null;
   }
 }

@@ -121,7 +121,7 @@ public final class LinkingSnapshotStore implements SnapshotStore, FileSnapshots 
   private void load(SnapshotId stored) throws IOException {
     String name = LogFormat.snapshotName(stored.slot());
     try (StorageFile file = plain.openFile(name)) {
-      LinkedSnapshot.in(file, stored).ifPresent(it -> linked.put(stored, it));
+      LinkedSnapshot.in(file, stored).ifPresent(this::register);
       if (LinkedSnapshot.has(file, Manifest.Form.WHOLE)) {
         unlinked.add(stored);
       }
@@ -133,6 +133,11 @@ public final class LinkingSnapshotStore implements SnapshotStore, FileSnapshots 
         hidden.add(stored);
       }
     }
+  }
+
+  private void register(LinkedSnapshot snapshot) {
+    linked.put(snapshot.stored(), snapshot);
+    scrubber.onNewSnapshot();
   }
 
   /** Returns whether a snapshot is damaged, which the node then finds and deals with as usual. */
@@ -234,7 +239,7 @@ public final class LinkingSnapshotStore implements SnapshotStore, FileSnapshots 
       write(new byte[0], 0, 0);
       synchronized (LinkingSnapshotStore.this) {
         LinkedSnapshot snapshot = new LinkedSnapshot(draft.finish(), manifest);
-        linked.put(snapshot.stored(), snapshot);
+        register(snapshot);
         return snapshot.whole();
       }
     }
@@ -432,7 +437,7 @@ public final class LinkingSnapshotStore implements SnapshotStore, FileSnapshots 
       transfer
           .linked()
           .filter(it -> plain.list().contains(it.stored()))
-          .ifPresent(it -> linked.put(it.stored(), it));
+          .ifPresent(this::register);
     }
     if (bytes > 0 && bytes < snapshot.bytes()) {
       incoming = transfer;
@@ -509,14 +514,16 @@ public final class LinkingSnapshotStore implements SnapshotStore, FileSnapshots 
 
   @Override
   public Optional<String> verifySome(long nanos) {
-    List<FileEntry> files;
     FilePool.Hold hold;
     synchronized (this) {
-      files = filesOf(listLinked()).stream().filter(pool::has).toList();
-      hold = pool.hold(files);
+      Optional<FileEntry> next = scrubber.next(() -> filesOf(listLinked()), pool::has, nanos);
+      if (next.isEmpty()) {
+        return Optional.empty();
+      }
+      hold = pool.hold(List.of(next.get()));
     }
     try (hold) {
-      return scrubber.proceed(files, nanos).flatMap(this::onDamage);
+      return scrubber.proceed().flatMap(this::onDamage);
     }
   }
 

@@ -5,6 +5,7 @@ import static io.github.multipaxos.log.snapshot.SnapshotSamples.idOf;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.sun.management.ThreadMXBean;
 import io.github.multipaxos.files.FileEntry;
 import io.github.multipaxos.files.FileTrees;
 import io.github.multipaxos.files.OpenedSnapshot;
@@ -19,6 +20,7 @@ import io.github.multipaxos.model.SnapshotId;
 import io.github.multipaxos.spi.SnapshotStore;
 import java.io.IOException;
 import java.io.InputStream;
+import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -259,6 +261,24 @@ class LinkingSnapshotStoreTest {
 
     assertThat(verifyAll(store, Duration.ofHours(23).toNanos())).isEmpty();
     assertThat(verifyAll(store, Duration.ofHours(25).toNanos())).isPresent();
+  }
+
+  @Test
+  void aStepOfVerificationCostsTheSameForAnyNumberOfFiles() throws IOException {
+    for (int i = 0; i < 500; i++) {
+      Files.writeString(live.resolve("many-" + i), "file " + i);
+    }
+    SimulatedDirectory simulated = new SimulatedDirectory();
+    take(open(simulated), 5);
+    LinkingSnapshotStore restarted = open(simulated);
+    ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
+    long before = threads.getCurrentThreadAllocatedBytes();
+
+    for (int step = 0; step < 1000; step++) { // half of them find nothing to do
+      restarted.verifySome(0);
+    }
+
+    assertThat((threads.getCurrentThreadAllocatedBytes() - before) / 1000).isLessThan(10_000);
   }
 
   @Test
