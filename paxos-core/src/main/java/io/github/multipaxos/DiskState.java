@@ -4,6 +4,7 @@ import io.github.multipaxos.files.FileTrees;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * The part of a state machine's state that is kept in files, such as a RocksDB database. Pass it to
@@ -19,7 +20,7 @@ import java.util.Optional;
  * and receives only the commands that it lacks; {@link StateMachine#restore} is then not called. A
  * mark must never be durable before its data. A store without marks need not sync anything.
  *
- * <p>All methods but {@link #flush} are called one at a time, and never during {@code apply} or a
+ * <p>All methods but {@link #flush} and {@link #verify} are called one at a time, and never during {@code apply} or a
  * query. The application closes the store, after it has closed the node. Closing the node waits
  * only five seconds for a call, so the store's own {@code close} must wait for it or be safe during
  * it.
@@ -92,6 +93,19 @@ public interface DiskState {
    * #restoreFrom}. A failure is only logged.
    */
   default void flush() throws IOException {}
+
+  /**
+   * Checks files that {@link #linkInto} has provided, by the store's own checksums. The node can
+   * detect only the damage that comes later; earlier damage would reach backups and other members.
+   * Called on a background thread before the snapshot is stored, possibly during any other call.
+   *
+   * @param directory has all files of the snapshot, which must not be changed
+   * @param names the relative names of those that the previous snapshot lacks
+   * @throws IOException if a file is damaged. The node takes no snapshot, continues, and tries
+   *     again later
+   * @since 0.1.0
+   */
+  default void verify(Path directory, Set<String> names) throws IOException {}
 
   /**
    * Returns the directory whose content {@link #restoreFrom} erases, which need not exist yet. May

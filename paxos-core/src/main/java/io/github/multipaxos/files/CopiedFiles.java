@@ -8,6 +8,7 @@ import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -23,11 +24,13 @@ record CopiedFiles(SnapshotStore store) implements FileSnapshots {
   }
 
   @Override
-  public SnapshotStore.Draft begin(long slot, Path files) throws IOException {
+  public SnapshotStore.Draft begin(long slot, Path files, Verifier verifier) throws IOException {
     List<FileEntry> entries = new ArrayList<>();
-    for (Map.Entry<String, Path> file : FileTrees.filesIn(files).entrySet()) {
+    Map<String, Path> all = FileTrees.filesIn(files);
+    for (Map.Entry<String, Path> file : all.entrySet()) {
       entries.add(FileEntry.of(file.getKey(), file.getValue()));
     }
+    verifier.verify(Collections.unmodifiableSet(all.keySet()));
     byte[] manifest = Manifest.of(entries).encode(Manifest.Form.WHOLE);
     SnapshotStore.Draft draft = store.begin(slot);
     try {

@@ -7,6 +7,7 @@ import java.io.InputStream;
 import java.nio.file.Path;
 import java.util.Collection;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * How a {@link SnapshotStore} keeps snapshots that have files. The file log's store implements this
@@ -25,7 +26,12 @@ public interface FileSnapshots {
   Path newWorkDirectory() throws IOException;
 
   /** Starts a snapshot with the files below a work directory, which it may remove from there. */
-  SnapshotStore.Draft begin(long slot, Path files) throws IOException;
+  SnapshotStore.Draft begin(long slot, Path files, Verifier verifier) throws IOException;
+
+  /** Checks new files after their checksums are taken, so that no damage falls between the two. */
+  interface Verifier {
+    void verify(Set<String> names) throws IOException;
+  }
 
   /** Opens a snapshot like {@link SnapshotStore#open}, but in any {@link Manifest.Form}. */
   Optional<InputStream> openAnyForm(SnapshotId snapshot) throws IOException;

@@ -15,12 +15,13 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 
 /**
  * Calls the application's {@link DiskState}, and decides whether the state that it had at the start
- * is kept (rule L16). Used by one thread at a time, except for {@link #flush}.
+ * is kept (rule L16). Used by one thread at a time, except for {@link #flush} and {@link #verify}.
  */
 public final class AttachedStore {
 
@@ -292,6 +293,22 @@ public final class AttachedStore {
   /** Has the store put its files into a directory. */
   public void linkInto(Path files) throws IOException {
     watched(() -> FileTrees.fillWithoutSyncs(files, store::linkInto));
+  }
+
+  /** Has the store check the new files of a snapshot. Called by a background thread. */
+  public void verify(Path files, Set<String> names) throws IOException {
+    ClassLoader before = UserCode.contextClassLoader();
+    try {
+      store.verify(files, names);
+    } catch (IOException | RuntimeException e) {
+      throw new IOException(
+          "the store on disk rejects a new file: "
+              + e
+              + ". If it is damaged, stop the node, move the store's files away, and restart it",
+          e);
+    } finally {
+      userCode.clean(before);
+    }
   }
 
   /** Has the store prepare for {@link #linkInto}. Called by a background thread. */

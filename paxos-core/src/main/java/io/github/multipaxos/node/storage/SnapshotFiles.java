@@ -3,6 +3,7 @@ package io.github.multipaxos.node.storage;
 import io.github.multipaxos.files.FileSnapshots;
 import io.github.multipaxos.files.FileTrees;
 import io.github.multipaxos.logging.AsyncLogger;
+import io.github.multipaxos.node.state.AttachedStore;
 import io.github.multipaxos.node.state.ReplicatedState;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -13,16 +14,26 @@ import org.slf4j.Logger;
  * The work directory in which the files of one snapshot pass between a store on disk and the log.
  *
  * @param path null if the state machine has no store on disk
+ * @param verifier checks the files that the store has put there
  */
-record SnapshotFiles(@Nullable Path path) implements AutoCloseable {
+record SnapshotFiles(@Nullable Path path, FileSnapshots.Verifier verifier) implements AutoCloseable {
 
   private static final Logger LOG = AsyncLogger.of("io.github.multipaxos.node");
 
   static final SnapshotFiles NONE = new SnapshotFiles(null);
 
-  /** Creates an empty directory, if the state needs one. */
+  SnapshotFiles(@Nullable Path path) {
+    this(path, names -> {});
+  }
+
+  /** Creates an empty directory for a new snapshot, if the state needs one. */
   static SnapshotFiles of(ReplicatedState<?, ?> state, FileSnapshots store) throws IOException {
-    return state.store().isEmpty() ? NONE : new SnapshotFiles(store.newWorkDirectory());
+    AttachedStore attached = state.store().orElse(null);
+    if (attached == null) {
+      return NONE;
+    }
+    Path path = store.newWorkDirectory();
+    return new SnapshotFiles(path, names -> attached.verify(path, names));
   }
 
   @Override

@@ -284,7 +284,7 @@ public final class Snapshots {
         SnapshotStore.Draft draft =
             path == null || FileTrees.filesIn(path).isEmpty()
                 ? store.begin(slot)
-                : files.begin(slot, path)) {
+                : files.begin(slot, path, work.verifier())) {
       checkpoint.writeTo(
           new DataOutputStream(new BufferedOutputStream(pace.apply(draft.stream()), BUFFER_BYTES)));
       return draft.finish();

@@ -4,6 +4,7 @@ import static java.nio.file.StandardCopyOption.ATOMIC_MOVE;
 import static java.util.stream.Collectors.toSet;
 
 import io.github.multipaxos.files.FileEntry;
+import io.github.multipaxos.files.FileSnapshots;
 import io.github.multipaxos.files.FileTrees;
 import io.github.multipaxos.files.Manifest;
 import io.github.multipaxos.log.file.StorageDirectory;
@@ -18,11 +19,14 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
+import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
@@ -75,7 +79,7 @@ final class FileExchange {
    *
    * @param hold receives the files, and has those of {@code previous} already
    */
-  Manifest takeFrom(Path work, @Nullable LinkedSnapshot previous, FilePool.Hold hold)
+  Manifest takeFrom(Path work, @Nullable LinkedSnapshot previous, FilePool.Hold hold, FileSnapshots.Verifier verifier)
       throws IOException {
     SortedMap<String, Path> left = FileTrees.filesIn(work);
     List<FileEntry> files = new ArrayList<>();
@@ -89,26 +93,33 @@ final class FileExchange {
         }
       }
     }
-    long newBytes = 0;
+    Set<FileEntry> old = Set.copyOf(previous == null ? List.of() : previous.manifest().files());
+    Map<FileEntry, Path> added = new LinkedHashMap<>();
+    Set<String> unverified = new TreeSet<>();
     for (Map.Entry<String, Path> file : left.entrySet()) {
       FileEntry entry = FileEntry.of(file.getKey(), file.getValue());
-      warnIfCopied(entry, previous);
-      hold.add(List.of(entry));
-      add(file.getValue(), entry);
-      files.add(entry);
-      newBytes += entry.bytes();
+      added.put(entry, file.getValue());
+      if (old.contains(entry)) {
+        warnOfCopy(entry);
+      } else {
+        unverified.add(entry.name());
+      }
+    }
+    verifier.verify(Collections.unmodifiableSet(unverified));
+    hold.add(added.keySet());
+    long newBytes = 0;
+    for (Map.Entry<FileEntry, Path> file : added.entrySet()) {
+      add(file.getValue(), file.getKey());
+      files.add(file.getKey());
+      newBytes += file.getKey().bytes();
     }
     directory.force();
     LOG.info("links files count={} new_count={} new_bytes={}", files.size(), left.size(), newBytes);
     return Manifest.of(files);
   }
 
-  private void warnIfCopied(FileEntry entry, @Nullable LinkedSnapshot previous) {
-    if (!hasWarned
-        && disk != null
-        && previous != null
-        && entry.bytes() >= LARGE_BYTES
-        && previous.manifest().files().contains(entry)) {
+  private void warnOfCopy(FileEntry entry) {
+    if (!hasWarned && disk != null && entry.bytes() >= LARGE_BYTES) {
       hasWarned = true;
       LOG.warn(
           "each snapshot copies a large file that has not changed name={}; put the store on the file system of {}, and link its files",

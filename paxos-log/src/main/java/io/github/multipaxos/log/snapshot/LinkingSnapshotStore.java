@@ -188,7 +188,7 @@ public final class LinkingSnapshotStore implements SnapshotStore, FileSnapshots 
   }
 
   @Override
-  public Draft begin(long slot, Path files) throws IOException {
+  public Draft begin(long slot, Path files, Verifier verifier) throws IOException {
     if (isDamaged) { // the store's link to the damaged file would pass for a new file
       throw new IOException("a file of the state is damaged; restart the node");
     }
@@ -199,7 +199,7 @@ public final class LinkingSnapshotStore implements SnapshotStore, FileSnapshots 
       hold = pool.hold(previous == null ? List.of() : previous.manifest().files());
     }
     try {
-      Manifest manifest = exchange.takeFrom(files, previous, hold);
+      Manifest manifest = exchange.takeFrom(files, previous, hold, verifier);
       Set<FileEntry> old = Set.copyOf(previous == null ? List.of() : previous.manifest().files());
       manifest.files().stream().filter(it -> !old.contains(it)).forEach(scrubber::trust);
       return new LinkedDraft(slot, manifest, hold);

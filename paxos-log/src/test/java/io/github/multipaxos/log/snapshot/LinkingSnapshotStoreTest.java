@@ -27,10 +27,12 @@ import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.FileTime;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
+import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -43,6 +45,7 @@ class LinkingSnapshotStoreTest {
   private static final byte[] REST = content(700, 1);
 
   @TempDir Path root;
+  private final List<Set<String>> verified = new ArrayList<>();
   private Path live;
   private StorageDirectory directory;
   private LinkingSnapshotStore store;
@@ -75,7 +78,7 @@ class LinkingSnapshotStoreTest {
       for (Map.Entry<String, Path> file : FileTrees.filesIn(live).entrySet()) {
         Files.createLink(FileTrees.place(work, file.getKey()), file.getValue());
       }
-      try (SnapshotStore.Draft draft = into.begin(slot, work)) {
+      try (SnapshotStore.Draft draft = into.begin(slot, work, verified::add)) {
         draft.write(REST, 0, REST.length);
         return draft.finish();
       }
@@ -169,6 +172,15 @@ class LinkingSnapshotStoreTest {
     assertThat(pooled(directory)).hasSize(4);
     assertThatThrownBy(() -> store.open(second))
         .hasMessageContaining("store's a, has a wrong checksum");
+  }
+
+  @Test
+  void theStoreVerifiesOnlyNewFiles() throws IOException {
+    take(store, 5);
+    add("c", 10);
+    take(store, 9);
+
+    assertThat(verified).containsExactly(Set.of("a", "empty", "sub/b"), Set.of("c"));
   }
 
   @Test
@@ -316,7 +328,7 @@ class LinkingSnapshotStoreTest {
     Path work = store.newWorkDirectory();
     Files.createLink(work.resolve("a"), live.resolve("a"));
 
-    store.begin(5, work).close();
+    store.begin(5, work, verified::add).close();
 
     assertThat(pooled(directory)).isEmpty();
   }
@@ -336,7 +348,7 @@ class LinkingSnapshotStoreTest {
     Path work = store.newWorkDirectory();
     Files.createSymbolicLink(work.resolve("a"), live.resolve("a"));
 
-    assertThatThrownBy(() -> store.begin(5, work)).hasMessageContaining("not symbolic links");
+    assertThatThrownBy(() -> store.begin(5, work, verified::add)).hasMessageContaining("not symbolic links");
     open(directory);
     assertThat(work).as("left by an earlier process").doesNotExist();
   }

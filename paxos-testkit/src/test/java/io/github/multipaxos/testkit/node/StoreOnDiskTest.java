@@ -248,6 +248,24 @@ class StoreOnDiskTest {
   }
 
   @Test
+  void aFileThatTheStoreRejectsEntersNoSnapshotAndIsRebuilt() throws IOException {
+    WordFiles store = store(1, true);
+    PaxosNode<String, String> node = start(1, store);
+    write(node, "a");
+    read(node, store);
+    Files.writeString(store.home.resolve("a"), "?");
+
+    assertThatThrownBy(node.snapshot()::join).hasMessageContaining("rejects a new file");
+    assertThatThrownBy(node.backup(root.resolve("backup"))::join)
+        .hasMessageContaining("a is damaged");
+
+    node.close();
+    Files.move(store.home, root.resolve("away"));
+    WordFiles rebuilt = store(1, true);
+    assertThat(read(start(1, rebuilt), rebuilt)).containsExactly("a");
+  }
+
+  @Test
   void filesFromBeforeTheFirstStartAreRefusedEachTime() throws IOException {
     Path own = Files.writeString(store(1, false).home.resolve("mine"), "mine");
 

@@ -12,6 +12,7 @@ import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /** A set of words on disk: each is the name and the content of a file. */
@@ -42,13 +43,20 @@ class WordFiles implements StateMachine<String, String>, DiskState {
     for (Path file : filesIn(home)) {
       String name = file.getFileName().toString();
       if (!name.startsWith(MARK)) {
-        if (!Files.readString(file).equals(name)) {
-          throw new IOException(name + " is damaged");
-        }
+        verify(home, Set.of(name));
         words.add(name);
       }
     }
     return words;
+  }
+
+  @Override
+  public void verify(Path directory, Set<String> names) throws IOException {
+    for (String name : names) {
+      if (!name.startsWith(MARK) && !Files.readString(directory.resolve(name)).equals(name)) {
+        throw new IOException(name + " is damaged");
+      }
+    }
   }
 
   @Override
