@@ -67,6 +67,11 @@ public interface FileSnapshots {
   /** Returns how many bytes of a snapshot the next one has to write again. */
   long unsharedBytes(SnapshotId snapshot);
 
+  /** Returns the directory into which files are linked; empty if they are always copied. */
+  default Optional<Path> directory() {
+    return Optional.empty();
+  }
+
   /** Returns whether {@link #verifySome} has anything to do. Never blocks. */
   boolean hasLinkedFiles();
 

@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.FileAlreadyExistsException;
+import java.nio.file.FileStore;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -100,6 +101,20 @@ public final class FileTrees {
     } catch (UnsupportedOperationException | IllegalArgumentException e) {
       return Optional.empty();
     }
+  }
+
+  /** Returns whether two paths, which need not exist, are known to be on different mounts. */
+  public static boolean areOnTwoMounts(Path one, Path other) {
+    try {
+      return !mountOf(one).equals(mountOf(other));
+    } catch (IOException | UnsupportedOperationException e) {
+      return false;
+    }
+  }
+
+  private static FileStore mountOf(Path path) throws IOException {
+    Path parent = path.toAbsolutePath().getParent();
+    return parent == null || Files.exists(path) ? Files.getFileStore(path) : mountOf(parent);
   }
 
   /** Returns a file with content below a directory. Leaves out what a new volume may have. */

@@ -22,6 +22,14 @@ class FileTreesTest {
   @TempDir Path root;
 
   @Test
+  void tellsMountsApartBeforeTheirDirectoriesExist() throws IOException {
+    try (FileSystem other = FileSystems.newFileSystem(root.resolve("z"), Map.of("create", true))) {
+      assertThat(FileTrees.areOnTwoMounts(root.resolve("a/b"), other.getPath("/c"))).isTrue();
+      assertThat(FileTrees.areOnTwoMounts(root.resolve("a/b"), root)).isFalse();
+    }
+  }
+
+  @Test
   void syncsWhatAStoreIsGivenButNotWhatCommandsWaitFor() throws IOException {
     Path work = Files.createDirectory(root.resolve("work"));
     Path events = root.resolve("events.jfr");

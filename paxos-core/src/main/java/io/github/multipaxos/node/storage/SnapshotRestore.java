@@ -39,6 +39,7 @@ record SnapshotRestore(SnapshotStore store, FileSnapshots files, Set<SnapshotId>
       return newest(state, true);
     }
     attached.claim(files, log.isUsed() || !log.promised().equals(Ballot.NONE));
+    attached.directory().ifPresent(this::warnOfTwoMounts);
     long lacksThrough = Math.max(log.firstRetained() - 1, log.lacksThrough());
     attached.expectPeerMarkThrough(
         store.list().stream().mapToLong(SnapshotId::slot).reduce(lacksThrough, Math::max));
@@ -52,6 +53,19 @@ record SnapshotRestore(SnapshotStore store, FileSnapshots files, Set<SnapshotId>
     } finally {
       attached.spareBelow(0, log.settledThrough());
     }
+  }
+
+  private void warnOfTwoMounts(Path home) {
+    files
+        .directory()
+        .filter(log -> FileTrees.areOnTwoMounts(home, log))
+        .ifPresent(
+            log ->
+                LOG.warn(
+                    "each snapshot copies the whole store on disk while commands wait; put both on"
+                        + " one mount store={} log={}",
+                    home,
+                    log));
   }
 
   /** Restores the newest intact snapshot that is newer than the state, and returns it, or none. */

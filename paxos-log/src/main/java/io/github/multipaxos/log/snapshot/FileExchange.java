@@ -24,6 +24,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeSet;
@@ -47,6 +48,7 @@ final class FileExchange {
   private final FilePool pool;
   private final AtomicLong workDirectories = new AtomicLong();
   private boolean hasWarned;
+  private volatile long copiedBytes;
 
   /** Files that are copied: after a failed sync, the next may succeed without writing them. */
   private final Set<String> failedSyncs = ConcurrentHashMap.newKeySet();
@@ -96,8 +98,16 @@ final class FileExchange {
     Set<FileEntry> old = Set.copyOf(previous == null ? List.of() : previous.manifest().files());
     Map<FileEntry, Path> added = new LinkedHashMap<>();
     Set<String> unverified = new TreeSet<>();
+    Map<String, Optional<Boolean>> isLink = new HashMap<>();
+    for (Map.Entry<String, Path> file : left.entrySet()) { // before the store deletes its links
+      isLink.put(file.getKey(), FileTrees.isShared(file.getValue()));
+    }
+    long copied = 0;
     for (Map.Entry<String, Path> file : left.entrySet()) {
       FileEntry entry = FileEntry.of(file.getKey(), file.getValue());
+      if (disk == null || !isLink.getOrDefault(file.getKey(), Optional.empty()).orElse(!old.contains(entry))) {
+        copied += entry.bytes();
+      }
       added.put(entry, file.getValue());
       if (old.contains(entry)) {
         warnOfCopy(entry);
@@ -105,6 +115,7 @@ final class FileExchange {
         unverified.add(entry.name());
       }
     }
+    copiedBytes = copied;
     verifier.verify(Collections.unmodifiableSet(unverified));
     hold.add(added.keySet());
     long newBytes = 0;
@@ -116,6 +127,11 @@ final class FileExchange {
     directory.force();
     LOG.info("links files count={} new_count={} new_bytes={}", files.size(), left.size(), newBytes);
     return Manifest.of(files);
+  }
+
+  /** Returns the size of the files that were copied, not linked, for the latest snapshot. */
+  long copiedBytes() {
+    return copiedBytes;
   }
 
   private void warnOfCopy(FileEntry entry) {

@@ -501,10 +501,15 @@ public final class LinkingSnapshotStore implements SnapshotStore, FileSnapshots 
   public long unsharedBytes(SnapshotId snapshot) {
     for (LinkedSnapshot found : linked.values()) {
       if (found.whole().equals(snapshot)) {
-        return found.stored().bytes();
+        return found.stored().bytes() + exchange.copiedBytes();
       }
     }
     return unlinked.contains(snapshot) ? 0 : snapshot.bytes();
+  }
+
+  @Override
+  public Optional<Path> directory() {
+    return directory.path();
   }
 
   @Override

@@ -175,6 +175,19 @@ class LinkingSnapshotStoreTest {
   }
 
   @Test
+  void copiedFilesCountAsBytesThatTheNextSnapshotWrites() throws IOException {
+    Path work = store.newWorkDirectory();
+    Files.copy(live.resolve("a"), work.resolve("a"));
+    Files.createLink(work.resolve("b"), live.resolve("sub/b"));
+
+    try (SnapshotStore.Draft draft = store.begin(5, work, verified::add)) {
+      SnapshotId id = draft.finish();
+
+      assertThat(store.unsharedBytes(id)).isEqualTo(id.bytes() - 5000);
+    }
+  }
+
+  @Test
   void theStoreVerifiesOnlyNewFiles() throws IOException {
     take(store, 5);
     add("c", 10);
