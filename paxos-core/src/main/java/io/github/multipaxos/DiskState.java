@@ -20,10 +20,10 @@ import java.util.Set;
  * and receives only the commands that it lacks; {@link StateMachine#restore} is then not called. A
  * mark must never be durable before its data. A store without marks need not sync anything.
  *
- * <p>All methods but {@link #flush} and {@link #verify} are called one at a time, and never during {@code apply} or a
- * query. The application closes the store, after it has closed the node. Closing the node waits
- * only five seconds for a call, so the store's own {@code close} must wait for it or be safe during
- * it.
+ * <p>All methods but {@link #flush} and {@link #verify} are called one at a time, and never during
+ * {@code apply} or a query. The application closes the store, after it has closed the node. Closing
+ * the node waits only five seconds for a call, so the store's own {@code close} must wait for it or
+ * be safe during it.
  *
  * @since 0.1.0
  */
@@ -53,7 +53,8 @@ public interface DiskState {
    * marks must sync its own copies and the new names before a mark can become durable. The
    * directory is deleted when this method returns.
    *
-   * @throws IOException if the store cannot be replaced. The node stops
+   * @throws IOException if the store cannot be replaced. The node stops, unless the disk is full:
+   *     it then calls this method again later
    */
   void restoreFrom(Path directory) throws IOException;
 

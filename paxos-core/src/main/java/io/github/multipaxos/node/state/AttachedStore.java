@@ -11,6 +11,7 @@ import io.github.multipaxos.model.Identity;
 import io.github.multipaxos.node.base.FailStop;
 import io.github.multipaxos.node.base.StateMachineFailure;
 import io.github.multipaxos.node.base.UserCode;
+import io.github.multipaxos.spi.ShortageException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -159,6 +160,24 @@ public final class AttachedStore {
         slot,
         sparedUntil);
     return true;
+  }
+
+  /**
+   * Turns the failure of a restore into a shortage if the disk was full. The store then counts as
+   * spared, and the restore is repeated.
+   */
+  void retryIfFull(StateMachineFailure failure) throws ShortageException {
+    for (Throwable e = failure.getCause(); e != null; e = e.getCause()) {
+      // Java has no type for ENOSPC and EDQUOT.
+      String message = String.valueOf(e.getMessage());
+      if (e instanceof ShortageException
+          || message.contains("No space left")
+          || message.contains("quota exceeded")) {
+        found = null;
+        isSpared = true;
+        throw new ShortageException("the store on disk lacks room: " + message, failure);
+      }
+    }
   }
 
   boolean isSpared() {

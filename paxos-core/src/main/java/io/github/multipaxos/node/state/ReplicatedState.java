@@ -395,12 +395,18 @@ public final class ReplicatedState<C, R> {
    * Clears the store on disk, unless it is kept or spared, because there is no snapshot to start
    * from. Returns false if that takes an empty directory, and none is given.
    */
-  public boolean restoreNothing(@Nullable Path empty) throws StateMachineFailure {
+  public boolean restoreNothing(@Nullable Path empty)
+      throws StateMachineFailure, ShortageException {
     if (store != null && !store.isKeptOver(0, false) && !store.spareOver(0)) {
       if (empty == null) {
         return false;
       }
-      store.restoreFrom(empty);
+      try {
+        store.restoreFrom(empty);
+      } catch (StateMachineFailure e) {
+        store.retryIfFull(e);
+        throw e;
+      }
       configuration = first;
       hash.reset(0);
       prefixes = new PrefixHashes();
@@ -432,7 +438,7 @@ public final class ReplicatedState<C, R> {
    * @param files a directory with the snapshot's files that the stream lacks; null if none are
    *     expected to be needed
    * @return false if they are needed after all. Nothing has changed then
-   * @throws ShortageException if the files cannot be written. Nothing has changed then
+   * @throws ShortageException if the files cannot be written. The call can be repeated then
    */
   public boolean restore(InputStream in, @Nullable Path files)
       throws StateMachineFailure, ShortageException {
@@ -477,7 +483,10 @@ public final class ReplicatedState<C, R> {
       slot = from.slot();
       return true;
     } catch (StateMachineFailure e) {
-      throw e; // nothing was changed
+      if (store != null && files != null) {
+        store.retryIfFull(e);
+      }
+      throw e;
     } catch (Throwable e) {
       if (e instanceof ShortageException shortage && !isTouched) {
         throw shortage;

@@ -7,6 +7,7 @@ import io.github.multipaxos.model.SnapshotId;
 import io.github.multipaxos.node.state.SnapshotPreamble;
 import io.github.multipaxos.protocol.step.Event;
 import io.github.multipaxos.protocol.step.StorageTask;
+import io.github.multipaxos.spi.ShortageException;
 import io.github.multipaxos.spi.SnapshotStore;
 import java.io.DataInputStream;
 import java.io.IOException;
@@ -45,6 +46,13 @@ public final class SnapshotDownload {
         failure = null;
       }
       isFailed = bytes == 0 && request.part().size() > 0;
+    } catch (ShortageException e) {
+      FailedPart earlier = failure;
+      if (earlier == null || earlier.slot != slot) { // the node tries until there is room
+        LOG.warn("cannot store a part of a snapshot slot={} cause={}", slot, e.getMessage());
+      }
+      failure =
+          new FailedPart(slot, "cannot store the snapshot that this node needs: " + e.getMessage());
     } catch (IOException | RuntimeException e) {
       LOG.warn("cannot store a part of a snapshot slot={} cause={}", slot, e, e);
       failure =

@@ -16,7 +16,8 @@ import org.slf4j.Logger;
  * @param path null if the state machine has no store on disk
  * @param verifier checks the files that the store has put there
  */
-record SnapshotFiles(@Nullable Path path, FileSnapshots.Verifier verifier) implements AutoCloseable {
+record SnapshotFiles(@Nullable Path path, FileSnapshots.Verifier verifier)
+    implements AutoCloseable {
 
   private static final Logger LOG = AsyncLogger.of("io.github.multipaxos.node");
 

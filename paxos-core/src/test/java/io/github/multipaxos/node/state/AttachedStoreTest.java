@@ -102,7 +102,7 @@ class AttachedStoreTest {
         AttachedStore.open(counter, counter, self, userCode));
   }
 
-  private ReplicatedState<String, Long> start(long boot) throws StateMachineFailure {
+  private ReplicatedState<String, Long> start(long boot) throws StateMachineFailure, IOException {
     ReplicatedState<String, Long> state = open(DIRECTORY, boot);
     state.restoreNothing(FILES);
     return state;
@@ -170,6 +170,19 @@ class AttachedStoreTest {
     open(DIRECTORY, 3).restore(new ByteArrayInputStream(snapshotAt(10)), FILES);
     assertThat(counter.restores).isOne();
     assertThat(SlotMark.decode(counter.mark).orElseThrow().slot()).isEqualTo(10);
+  }
+
+  @Test
+  void aKeptStoreNeedsNoDirectoryWhichAFullDiskWouldRefuse() throws Exception {
+    advance(start(1), 10);
+
+    ReplicatedState<String, Long> state = open(DIRECTORY, 2);
+
+    assertThat(state.store().orElseThrow().mayStayOver(9)).isTrue();
+    assertThat(state.restore(new ByteArrayInputStream(snapshotAt(9)), null)).isTrue();
+    assertThat(open(DIRECTORY, 3).restore(new ByteArrayInputStream(snapshotAt(10)), null))
+        .isFalse();
+    assertThat(counter.count).isEqualTo(20);
   }
 
   @Test

@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.FileAlreadyExistsException;
+import java.nio.file.FileStore;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -28,6 +29,9 @@ public final class DiskDirectory implements StorageDirectory {
    * sync needs no free file descriptor.
    */
   private volatile @Nullable FileChannel channelOfDirectory;
+
+  /** Kept, because finding it reads the table of mounts. */
+  private volatile @Nullable FileStore disk;
 
   /** Creates a handle for a directory, which need not exist yet. */
   public DiskDirectory(Path directory) {
@@ -112,6 +116,18 @@ public final class DiskDirectory implements StorageDirectory {
   @Override
   public Optional<Path> path() {
     return Optional.of(directory);
+  }
+
+  @Override
+  public long usableBytes() {
+    try {
+      FileStore known = disk;
+      FileStore found = known != null ? known : Files.getFileStore(directory);
+      disk = found;
+      return found.getTotalSpace() > 0 ? found.getUsableSpace() : Long.MAX_VALUE;
+    } catch (IOException | UnsupportedOperationException e) {
+      return Long.MAX_VALUE;
+    }
   }
 
   @Override

@@ -38,6 +38,11 @@ public interface StorageDirectory {
     return Optional.empty();
   }
 
+  /** Returns how many more bytes fit on the disk; {@link Long#MAX_VALUE} if that is unknown. */
+  default long usableBytes() {
+    return Long.MAX_VALUE;
+  }
+
   /** Renames a file atomically, and replaces any file that has the new name. */
   void rename(String from, String to) throws IOException;
 

@@ -81,7 +81,11 @@ final class FileExchange {
    *
    * @param hold receives the files, and has those of {@code previous} already
    */
-  Manifest takeFrom(Path work, @Nullable LinkedSnapshot previous, FilePool.Hold hold, FileSnapshots.Verifier verifier)
+  Manifest takeFrom(
+      Path work,
+      @Nullable LinkedSnapshot previous,
+      FilePool.Hold hold,
+      FileSnapshots.Verifier verifier)
       throws IOException {
     SortedMap<String, Path> left = FileTrees.filesIn(work);
     List<FileEntry> files = new ArrayList<>();
@@ -105,7 +109,8 @@ final class FileExchange {
     long copied = 0;
     for (Map.Entry<String, Path> file : left.entrySet()) {
       FileEntry entry = FileEntry.of(file.getKey(), file.getValue());
-      if (disk == null || !isLink.getOrDefault(file.getKey(), Optional.empty()).orElse(!old.contains(entry))) {
+      if (disk == null
+          || !isLink.getOrDefault(file.getKey(), Optional.empty()).orElse(!old.contains(entry))) {
         copied += entry.bytes();
       }
       added.put(entry, file.getValue());

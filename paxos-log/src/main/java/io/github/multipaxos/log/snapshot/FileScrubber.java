@@ -81,7 +81,8 @@ final class FileScrubber {
     }
     while (current == null || !exists.test(current.entry())) {
       FileEntry file = due.poll();
-      current = file == null || verified.contains(file.hash()) ? null : new FileCheck(directory, file);
+      current =
+          file == null || verified.contains(file.hash()) ? null : new FileCheck(directory, file);
       if (file == null) {
         if (nanos - roundBegan >= ROUND_NANOS) { // only now, or a long round would never end
           verified.clear();

@@ -13,7 +13,9 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
+import java.util.HashSet;
 import java.util.Optional;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 
@@ -31,6 +33,7 @@ final class IncomingFiles {
   private final FilePool pool;
   private final FileSnapshotStore plain;
   private final SnapshotId snapshot;
+  private final FetchRoom room;
   private final ByteArrayOutputStream beginning = new ByteArrayOutputStream();
 
   private @Nullable LinkedSnapshot linked;
@@ -44,6 +47,9 @@ final class IncomingFiles {
   private FileEntry.@Nullable Hasher hasher;
   private long unsyncedBytes;
 
+  /** How much of the files is not on the disk yet. */
+  private long missingBytes;
+
   private boolean areFilesDurable;
   private long skippedBytes;
 
@@ -53,6 +59,7 @@ final class IncomingFiles {
     this.pool = pool;
     this.plain = plain;
     this.snapshot = snapshot;
+    this.room = new FetchRoom(directory);
   }
 
   /** Returns whether the first part of a snapshot shows that it has files. */
@@ -91,6 +98,9 @@ final class IncomingFiles {
         return position < snapshot.bytes() ? position : 0;
       }
       target = begin(received);
+    } else if (!areFilesDurable) { // not at once: the files of an earlier transfer are deleted
+                                   // first
+      room.require(snapshot, missingBytes + target.stored().bytes() - target.manifest().length());
     }
     return target != null && store(target, offset, part.buffer()) ? position : 0;
   }
@@ -110,6 +120,12 @@ final class IncomingFiles {
     if (kept < encoded.length) {
       byte[] missing = Arrays.copyOfRange(encoded, (int) kept, encoded.length);
       plain.assemble(stored, kept, Bytes.wrap(missing));
+    }
+    Set<String> counted = new HashSet<>();
+    for (FileEntry file : manifest.files()) {
+      if (!pool.has(file) && counted.add(file.hash())) {
+        missingBytes += file.bytes();
+      }
     }
     position = manifest.length();
     fileOffset = position;
@@ -156,6 +172,7 @@ final class IncomingFiles {
         while (partial.read(window.clear(), stored.bytes()) > 0) {
           stored.add(window.flip());
         }
+        missingBytes -= stored.bytes();
         return stored;
       }
     }
@@ -171,6 +188,7 @@ final class IncomingFiles {
       }
       partial.write(content.duplicate(), written.bytes());
       written.add(content);
+      missingBytes -= content.remaining();
       unsyncedBytes += content.remaining();
       if (written.bytes() == file.bytes() || unsyncedBytes >= FileSnapshotStore.SYNC_BYTES) {
         sync(file, partial);

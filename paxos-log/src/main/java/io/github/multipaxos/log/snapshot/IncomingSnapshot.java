@@ -28,6 +28,7 @@ final class IncomingSnapshot {
 
   private final StorageDirectory directory;
   private final ClusterId cluster;
+  private final FetchRoom room;
   private SnapshotId snapshot = SnapshotId.NONE;
   private long bytes;
   private long syncedBytes;
@@ -35,6 +36,7 @@ final class IncomingSnapshot {
   IncomingSnapshot(StorageDirectory directory, ClusterId cluster) {
     this.directory = directory;
     this.cluster = cluster;
+    this.room = new FetchRoom(directory);
   }
 
   /**
@@ -88,6 +90,7 @@ final class IncomingSnapshot {
       begin(to);
     }
     if (offset == bytes && part.size() > 0) {
+      room.require(snapshot, snapshot.bytes() - bytes);
       try (StorageFile file = directory.openFile(name(snapshot))) {
         file.write(part.buffer(), SnapshotHeader.BYTES + offset);
       }

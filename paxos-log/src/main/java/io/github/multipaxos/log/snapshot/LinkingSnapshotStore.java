@@ -434,10 +434,7 @@ public final class LinkingSnapshotStore implements SnapshotStore, FileSnapshots 
       bytes = transfer.add(offset, part);
     } finally {
       // Also after a failure: the plain store may have listed it, in a form for no peer.
-      transfer
-          .linked()
-          .filter(it -> plain.list().contains(it.stored()))
-          .ifPresent(this::register);
+      transfer.linked().filter(it -> plain.list().contains(it.stored())).ifPresent(this::register);
     }
     if (bytes > 0 && bytes < snapshot.bytes()) {
       incoming = transfer;

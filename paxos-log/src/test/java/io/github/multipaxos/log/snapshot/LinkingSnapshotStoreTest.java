@@ -12,15 +12,18 @@ import io.github.multipaxos.files.OpenedSnapshot;
 import io.github.multipaxos.log.file.DiskDirectory;
 import io.github.multipaxos.log.file.StorageDirectory;
 import io.github.multipaxos.log.format.DataDirectoryFiles;
+import io.github.multipaxos.log.format.LogFormat;
 import io.github.multipaxos.log.memory.SimulatedDirectory;
 import io.github.multipaxos.model.Bytes;
 import io.github.multipaxos.model.ClusterId;
 import io.github.multipaxos.model.PartialSnapshot;
 import io.github.multipaxos.model.SnapshotId;
+import io.github.multipaxos.spi.ShortageException;
 import io.github.multipaxos.spi.SnapshotStore;
 import java.io.IOException;
 import java.io.InputStream;
 import java.lang.management.ManagementFactory;
+import java.lang.reflect.Proxy;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -33,6 +36,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -224,6 +228,42 @@ class LinkingSnapshotStoreTest {
     assertHasLiveFiles(peer, id);
   }
 
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aFetchThatLacksRoomSaysHowMuchAndLeavesItToTheLog(boolean hasFiles) throws IOException {
+    SnapshotId id;
+    if (hasFiles) {
+      id = take(store, 5);
+    } else {
+      try (SnapshotStore.Draft draft = store.begin(5)) {
+        draft.write(new byte[8700], 0, 8700);
+        id = draft.finish();
+      }
+    }
+    StorageDirectory real = disk("peer");
+    Files.write(Path.of(real.pathOf(LogFormat.segmentName(1))), new byte[2000]);
+    AtomicLong free = new AtomicLong(10_000);
+    StorageDirectory small =
+        (StorageDirectory)
+            Proxy.newProxyInstance(
+                getClass().getClassLoader(),
+                new Class<?>[] {StorageDirectory.class},
+                (proxy, method, arguments) ->
+                    method.getName().equals("usableBytes")
+                        ? free.get()
+                        : method.invoke(real, arguments));
+    LinkingSnapshotStore peer = open(small);
+
+    assertThatThrownBy(() -> fetch(id, peer))
+        .isInstanceOf(ShortageException.class)
+        .hasMessageMatching(
+            ".* needs 8\\d\\d\\d more bytes .* and the log 2000, but only 10000 .*");
+
+    free.set(10_700);
+    fetch(id, peer);
+    assertThat(peer.list()).containsExactly(id);
+  }
+
   @Test
   void aPeerFetchesOnlyTheFilesThatItLacks() throws IOException {
     LinkingSnapshotStore peer = open(disk("peer"));
@@ -361,7 +401,8 @@ class LinkingSnapshotStoreTest {
     Path work = store.newWorkDirectory();
     Files.createSymbolicLink(work.resolve("a"), live.resolve("a"));
 
-    assertThatThrownBy(() -> store.begin(5, work, verified::add)).hasMessageContaining("not symbolic links");
+    assertThatThrownBy(() -> store.begin(5, work, verified::add))
+        .hasMessageContaining("not symbolic links");
     open(directory);
     assertThat(work).as("left by an earlier process").doesNotExist();
   }

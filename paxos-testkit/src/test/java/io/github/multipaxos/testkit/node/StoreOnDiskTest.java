@@ -29,6 +29,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.zip.CRC32C;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
@@ -263,6 +264,29 @@ class StoreOnDiskTest {
     Files.move(store.home, root.resolve("away"));
     WordFiles rebuilt = store(1, true);
     assertThat(read(start(1, rebuilt), rebuilt)).containsExactly("a");
+  }
+
+  @Test
+  void aStoreThatLacksRoomIsRestoredAfterTheStart() throws IOException {
+    fill(false).close();
+    AtomicBoolean isFull = new AtomicBoolean(true);
+    WordFiles store =
+        new WordFiles(store(1, false).home, false) {
+          @Override
+          public void restoreFrom(Path directory) throws IOException {
+            if (isFull.get()) {
+              throw new IOException("No space left on device");
+            }
+            super.restoreFrom(directory);
+          }
+        };
+
+    PaxosNode<String, String> node = start(1, store);
+    await(() -> node.status().leader().isPresent());
+    assertThat(node.status().health().isReady()).isFalse();
+    isFull.set(false);
+
+    assertThat(read(node, store)).containsExactly("a", "b", "c");
   }
 
   @Test
