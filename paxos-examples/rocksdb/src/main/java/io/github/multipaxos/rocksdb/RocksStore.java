@@ -1,6 +1,9 @@
 package io.github.multipaxos.rocksdb;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.nio.file.StandardOpenOption.CREATE_NEW;
+import static java.nio.file.StandardOpenOption.SYNC;
+import static java.nio.file.StandardOpenOption.WRITE;
 
 import io.github.multipaxos.DiskState;
 import io.github.multipaxos.log.DirectoryLock;
@@ -8,20 +11,33 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
+import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.BlockBasedTableConfig;
+import org.rocksdb.ColumnFamilyDescriptor;
+import org.rocksdb.ColumnFamilyHandle;
+import org.rocksdb.ColumnFamilyOptions;
+import org.rocksdb.DBOptions;
 import org.rocksdb.FlushOptions;
 import org.rocksdb.IndexType;
 import org.rocksdb.Options;
 import org.rocksdb.ReadOptions;
 import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
+import org.rocksdb.SstFileReader;
 import org.rocksdb.WriteBatchWithIndex;
 import org.rocksdb.WriteOptions;
 import org.slf4j.LoggerFactory;
@@ -31,8 +47,9 @@ import org.slf4j.LoggerFactory;
  * queries.
  *
  * <p>There is no write-ahead log, because the node has one. A crash loses the latest slots together
- * with their marks, and the node applies them again. That holds for one column family: with
- * several, also set {@code atomic_flush}.
+ * with their marks, and the node applies them again. With several column families that holds only
+ * because the store sets {@code atomic_flush} and flushes all of them together: a manual flush
+ * covers only the families that it is given. So name each family to the constructor.
  *
  * <p>Methods are synchronized because a call into a closed RocksDB crashes the JVM.
  */
@@ -40,6 +57,9 @@ public final class RocksStore implements DiskState, Closeable {
   static {
     RocksDB.loadLibrary();
   }
+
+  /** The column family that always exists, and has the mark. */
+  public static final String DEFAULT_FAMILY = "default";
 
   /** The key of the mark. No text in UTF-8 has this byte. */
   private static final byte[] MARK = {(byte) 0xFF};
@@ -72,8 +92,20 @@ public final class RocksStore implements DiskState, Closeable {
   /** Keeps the database open during a flush, without blocking commands. Taken before this. */
   private final Object flushLock = new Object();
 
+  private final DBOptions databaseOptions;
+  private final ColumnFamilyOptions familyOptions;
+  private final List<String> wantedFamilies;
+
+  /** All families of the open database, also those that only an earlier release has named. */
+  private final Map<String, ColumnFamilyHandle> families = new LinkedHashMap<>();
+
+  /** The tables that {@link #flush} has checked, or that it need not. */
+  private volatile Set<String> knownTables = Set.of();
+
+  private volatile @Nullable IOException damage;
   private @Nullable DirectoryLock lock;
   private @Nullable RocksDB db;
+  private boolean isReadOnly;
   private boolean isClosed;
 
   /**
@@ -88,38 +120,66 @@ public final class RocksStore implements DiskState, Closeable {
 
   /** Creates a store with further options, such as compression or the sizes of buffers. */
   public RocksStore(Path directory, Consumer<Options> tuning) {
+    this(directory, List.of(), tuning);
+  }
+
+  /** Creates a store with further column families, which all get the same options. */
+  public RocksStore(Path directory, List<String> families, Consumer<Options> tuning) {
     tuning.accept(options);
+    this.databaseOptions =
+        new DBOptions(options).setAtomicFlush(true).setCreateMissingColumnFamilies(true);
+    this.familyOptions = new ColumnFamilyOptions(options);
+    this.wantedFamilies = List.copyOf(families);
     this.home = directory;
     this.database = directory.resolve(DATABASE);
   }
 
   /** Returns the value of a key, including what the current slot has written. */
-  public synchronized Optional<byte[]> get(String key) {
+  public Optional<byte[]> get(String key) {
+    return get(DEFAULT_FAMILY, key);
+  }
+
+  /** Returns the value of a key in a column family. */
+  public synchronized Optional<byte[]> get(String family, String key) {
     try {
-      return Optional.ofNullable(batch.getFromBatchAndDB(db(), reading, key.getBytes(UTF_8)));
+      return Optional.ofNullable(
+          batch.getFromBatchAndDB(db(), family(family), reading, key.getBytes(UTF_8)));
     } catch (RocksDBException e) {
       throw new UncheckedIOException(failure("read", e));
     }
   }
 
   /** Sets the value of a key. */
-  public synchronized void put(String key, byte[] value) {
-    requireNotClosed();
+  public void put(String key, byte[] value) {
+    put(DEFAULT_FAMILY, key, value);
+  }
+
+  /** Sets the value of a key in a column family. */
+  public synchronized void put(String family, String key, byte[] value) {
     try {
-      batch.put(key.getBytes(UTF_8), value);
+      batch.put(family(family), key.getBytes(UTF_8), value);
     } catch (RocksDBException e) {
       throw new UncheckedIOException(failure("write", e));
     }
   }
 
   /** Removes a key. */
-  public synchronized void delete(String key) {
-    requireNotClosed();
+  public void delete(String key) {
+    delete(DEFAULT_FAMILY, key);
+  }
+
+  /** Removes a key from a column family. */
+  public synchronized void delete(String family, String key) {
     try {
-      batch.delete(key.getBytes(UTF_8));
+      batch.delete(family(family), key.getBytes(UTF_8));
     } catch (RocksDBException e) {
       throw new UncheckedIOException(failure("write", e));
     }
+  }
+
+  @Override
+  public Optional<Path> directory() {
+    return Optional.of(database);
   }
 
   @Override
@@ -129,8 +189,7 @@ public final class RocksStore implements DiskState, Closeable {
       return Optional.empty();
     }
     try {
-      db = RocksDB.open(options, database.toString());
-      return Optional.ofNullable(db.get(MARK));
+      return Optional.ofNullable(openDatabase(false).get(MARK));
     } catch (RocksDBException e) {
       LoggerFactory.getLogger(RocksStore.class)
           .warn("the store in {} is damaged, and will be restored: {}", home, e.getMessage());
@@ -140,23 +199,80 @@ public final class RocksStore implements DiskState, Closeable {
 
   @Override
   public synchronized void endSlot(long slot, byte[] mark) throws IOException {
-    RocksDB open = db();
     try {
-      batch.put(MARK, mark);
-      open.write(writing, batch);
-      batch.clear();
+      batch.put(family(DEFAULT_FAMILY), MARK, mark);
+      if (isReadOnly) {
+        openDatabase(false);
+      }
+      if (!isReadOnly) { // otherwise the batch keeps the slots until the disk has room
+        db().write(writing, batch);
+        batch.clear();
+      }
     } catch (RocksDBException e) {
       throw failure("write", e);
     }
   }
 
+  /** Also checks the new tables, so that {@link #linkInto} hands out none that is damaged. */
   @Override
   public void flush() throws IOException {
     synchronized (flushLock) {
+      RocksDB open;
+      List<ColumnFamilyHandle> all;
+      synchronized (this) {
+        open = writable();
+        all = List.copyOf(families.values());
+      }
       try {
-        db().flush(flushing);
+        open.flush(flushing, all);
+        open.disableFileDeletions();
+        try {
+          checkNewTables(tablesOf(open));
+        } finally {
+          open.enableFileDeletions();
+        }
       } catch (RocksDBException e) {
         throw failure("flush", e);
+      }
+    }
+  }
+
+  private void checkNewTables(Set<String> tables) {
+    Set<String> added = new TreeSet<>(tables);
+    added.removeAll(knownTables);
+    try {
+      verify(database, added);
+      knownTables = tables;
+      damage = null;
+    } catch (IOException e) {
+      damage = e;
+    }
+  }
+
+  private static Set<String> tablesOf(RocksDB open) {
+    return open.getLiveFilesMetaData().stream()
+        .map(table -> table.fileName().substring(1))
+        .collect(Collectors.toSet());
+  }
+
+  /** Compares each block of the tables with its checksum. RocksDB cannot do that for blob files. */
+  @Override
+  public void verify(Path directory, Set<String> names) throws IOException {
+    for (String name : names) {
+      if (name.endsWith(".sst")) {
+        verifyTable(directory.resolve(name));
+      }
+    }
+  }
+
+  private void verifyTable(Path table) throws IOException {
+    synchronized (flushLock) {
+      requireNotClosed();
+      try (SstFileReader reader = new SstFileReader(options)) {
+        reader.open(table.toString());
+        reader.verifyChecksum();
+      } catch (RocksDBException e) {
+        throw failure("verify " + table.getFileName() + " of", e);
       }
     }
   }
@@ -164,9 +280,15 @@ public final class RocksStore implements DiskState, Closeable {
   /** Does what RocksDB's {@code Checkpoint} does, without its syncs: commands are waiting. */
   @Override
   public synchronized void linkInto(Path directory) throws IOException {
-    RocksDB open = db();
+    RocksDB open = writable();
+    IOException found = damage;
+    if (found != null) {
+      throw new IOException(
+          found.getMessage() + ". Stop the node, move the store's files away, and restart it",
+          found);
+    }
     try {
-      open.flush(flushing); // only what was written since flush()
+      open.flush(flushing, List.copyOf(families.values())); // only what was written since flush()
       open.disableFileDeletions(); // compaction continues
       try {
         RocksDB.LiveFiles live = open.getLiveFiles(false);
@@ -199,6 +321,7 @@ public final class RocksStore implements DiskState, Closeable {
     batch.clear();
     Files.createDirectories(database);
     Files.deleteIfExists(database.resolve(CURRENT));
+    syncNames();
     for (Path file : filesIn(database)) {
       Files.delete(file);
     }
@@ -208,17 +331,65 @@ public final class RocksStore implements DiskState, Closeable {
       if (isImmutable(name)) {
         DiskState.linkOrCopy(file, database.resolve(name));
       } else if (!name.equals(CURRENT)) {
-        Files.write(database.resolve(name), Files.readAllBytes(file));
+        copyDurably(file, database.resolve(name));
       }
     }
     if (!files.isEmpty()) {
-      Files.write(database.resolve(CURRENT), Files.readAllBytes(directory.resolve(CURRENT)));
+      syncNames();
+      copyDurably(directory.resolve(CURRENT), database.resolve(CURRENT));
     }
     try {
-      db = RocksDB.open(options.setCreateIfMissing(files.isEmpty()), database.toString());
+      openDatabase(files.isEmpty());
+      damage = null;
     } catch (RocksDBException e) {
       throw failure("restore", e);
     }
+  }
+
+  private static void copyDurably(Path from, Path to) throws IOException {
+    Files.write(to, Files.readAllBytes(from), CREATE_NEW, WRITE, SYNC);
+  }
+
+  private void syncNames() throws IOException {
+    if (!System.getProperty("os.name", "").startsWith("Windows")) { // which opens no directory
+      try (FileChannel channel = FileChannel.open(database)) {
+        channel.force(true);
+      }
+    }
+  }
+
+  /** Opens all families. On a full disk, opens them for reading, so that the node can start. */
+  private RocksDB openDatabase(boolean isNew) throws RocksDBException {
+    String path = database.toString();
+    Set<String> names = new LinkedHashSet<>(List.of(DEFAULT_FAMILY));
+    if (!isNew) {
+      RocksDB.listColumnFamilies(options, path).forEach(it -> names.add(new String(it, UTF_8)));
+    }
+    boolean hasAll = !names.addAll(wantedFamilies);
+    List<ColumnFamilyDescriptor> descriptors =
+        names.stream()
+            .map(name -> new ColumnFamilyDescriptor(name.getBytes(UTF_8), familyOptions))
+            .toList();
+    List<ColumnFamilyHandle> handles = new ArrayList<>();
+    RocksDB opened;
+    boolean isFull = false;
+    try {
+      opened = RocksDB.open(databaseOptions.setCreateIfMissing(isNew), path, descriptors, handles);
+    } catch (RocksDBException e) {
+      isFull = String.valueOf(e.getMessage()).contains("No space left");
+      if (!isFull || isNew || !hasAll) {
+        throw e;
+      } else if (db != null) {
+        return db;
+      }
+      opened = RocksDB.openReadOnly(databaseOptions, path, descriptors, handles);
+    }
+    closeDatabase();
+    db = opened;
+    isReadOnly = isFull;
+    names.forEach(name -> families.put(name, handles.get(families.size())));
+    knownTables = tablesOf(opened); // left to verify(), which knows the ones that are new
+    return opened;
   }
 
   /** Writes the slots that have ended to disk, and closes the store. Later calls to it fail. */
@@ -235,6 +406,8 @@ public final class RocksStore implements DiskState, Closeable {
         flushing.close();
         writing.close();
         reading.close();
+        familyOptions.close();
+        databaseOptions.close();
         options.close();
         if (lock != null) {
           lock.close();
@@ -280,8 +453,10 @@ public final class RocksStore implements DiskState, Closeable {
 
   private void closeDatabase() {
     if (db != null) {
-      db.close();
+      db.close(); // and the handles of its families
       db = null;
+      families.clear();
+      isReadOnly = false;
     }
   }
 
@@ -292,6 +467,23 @@ public final class RocksStore implements DiskState, Closeable {
           "the store in " + home + " is not open; pass it to diskState(…) of the node's builder");
     }
     return db;
+  }
+
+  private RocksDB writable() throws IOException {
+    if (isReadOnly) {
+      throw new IOException("the store in " + home + " cannot write; free room on its disk");
+    }
+    return db();
+  }
+
+  private ColumnFamilyHandle family(String name) {
+    db();
+    ColumnFamilyHandle handle = families.get(name);
+    if (handle == null) {
+      throw new IllegalArgumentException(
+          "the store has no column family " + name + "; name it to the constructor");
+    }
+    return handle;
   }
 
   private void requireNotClosed() {

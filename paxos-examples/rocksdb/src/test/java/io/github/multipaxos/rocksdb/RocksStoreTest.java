@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.locks.LockSupport;
@@ -106,6 +107,64 @@ class RocksStoreTest {
     assertThat(again.open()).contains(bytes(1));
     assertThat(again.get("key")).contains(bytes(1));
     assertThat(again.get("other")).isEmpty();
+  }
+
+  private RocksStore twoFamilies(String name) {
+    RocksStore store = new RocksStore(directory.resolve(name), List.of("data"), options -> {});
+    stores.add(store);
+    return store;
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aSnapshotAndAKilledStoreHaveAllFamiliesOfTheirMark(boolean isFlushed) throws IOException {
+    RocksStore from = twoFamilies("a");
+    from.restoreFrom(emptyDirectory());
+    from.put("data", "key", bytes("value"));
+    slot(from, 1);
+    Path files = database("a"); // as a kill leaves it
+    if (isFlushed) {
+      from.flush();
+    } else {
+      files = snapshot(from);
+    }
+    Path copy = emptyDirectory();
+    for (var file : FileTrees.filesIn(files).entrySet()) {
+      Files.copy(file.getValue(), copy.resolve(file.getKey()));
+    }
+
+    for (RocksStore to : List.of(twoFamilies("b"), store("names no family"))) {
+      to.restoreFrom(copy);
+      assertThat(to.get("key")).contains(bytes(1));
+      assertThat(to.get("data", "key")).contains(bytes("value"));
+    }
+  }
+
+  private Path database(String name) {
+    return directory.resolve(name).resolve("rocksdb");
+  }
+
+  private static void damage(Path table) throws IOException {
+    byte[] content = Files.readAllBytes(table);
+    content[5] ^= 1;
+    Files.write(table, content);
+  }
+
+  @Test
+  void aDamagedTableFailsItsVerification() throws IOException {
+    RocksStore store = newStore("a");
+    slot(store, 1);
+    Path files = snapshot(store);
+    Set<String> names = FileTrees.filesIn(files).keySet();
+    store.verify(files, names);
+
+    damage(find(files, ".sst"));
+
+    assertThatIOException()
+        .isThrownBy(() -> store.verify(files, names))
+        .withMessageContaining("checksum");
+    store.flush();
+    assertThatIOException().isThrownBy(() -> snapshot(store)).withMessageContaining("checksum");
   }
 
   @Test
