@@ -5,7 +5,6 @@ import static io.github.multipaxos.log.snapshot.SnapshotSamples.idOf;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.sun.management.ThreadMXBean;
 import io.github.multipaxos.files.FileEntry;
 import io.github.multipaxos.files.FileTrees;
 import io.github.multipaxos.files.OpenedSnapshot;
@@ -22,7 +21,6 @@ import io.github.multipaxos.spi.ShortageException;
 import io.github.multipaxos.spi.SnapshotStore;
 import java.io.IOException;
 import java.io.InputStream;
-import java.lang.management.ManagementFactory;
 import java.lang.reflect.Proxy;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -37,6 +35,7 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -329,21 +328,23 @@ class LinkingSnapshotStoreTest {
   }
 
   @Test
-  void aStepOfVerificationCostsTheSameForAnyNumberOfFiles() throws IOException {
-    for (int i = 0; i < 500; i++) {
-      Files.writeString(live.resolve("many-" + i), "file " + i);
-    }
-    SimulatedDirectory simulated = new SimulatedDirectory();
-    take(open(simulated), 5);
-    LinkingSnapshotStore restarted = open(simulated);
-    ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
-    long before = threads.getCurrentThreadAllocatedBytes();
+  void verificationListsTheFilesOnceAndNotAtEachStep() throws IOException {
+    take(store, 5);
+    List<FileEntry> files = List.of(FileEntry.of("a", live.resolve("a")));
+    FileScrubber scrubber = new FileScrubber(directory);
+    AtomicLong listings = new AtomicLong();
+    Supplier<List<FileEntry>> all =
+        () -> {
+          listings.incrementAndGet();
+          return files;
+        };
 
-    for (int step = 0; step < 1000; step++) { // half of them find nothing to do
-      restarted.verifySome(0);
-    }
+    assertThat(scrubber.next(all, file -> true, 0)).contains(files.get(0));
+    assertThat(scrubber.proceed()).isEmpty();
+    assertThat(scrubber.next(all, file -> true, 0)).isEmpty();
+    assertThat(scrubber.next(all, file -> true, 0)).isEmpty();
 
-    assertThat((threads.getCurrentThreadAllocatedBytes() - before) / 1000).isLessThan(10_000);
+    assertThat(listings).hasValue(1);
   }
 
   @Test
