@@ -45,6 +45,7 @@ module io.github.multipaxos.core {
   exports io.github.multipaxos.session.client;
   exports io.github.multipaxos.spi;
   exports io.github.multipaxos.task to
+      io.github.multipaxos.client,
       io.github.multipaxos.coordination;
   exports io.github.multipaxos.text;
   exports io.github.multipaxos.watch;

@@ -20,7 +20,7 @@ public final class TaskRun implements Grant {
 
   private final long token;
   private final BooleanSupplier isHeld;
-  private final CompletableFuture<Void> lost = new CompletableFuture<>();
+  private final Signal lost = new Signal(task -> threads().execute(task));
   private final CountDownLatch ended = new CountDownLatch(1);
   private final CountDownLatch returned = new CountDownLatch(1);
   private Executor threads = Runnable::run;
@@ -114,10 +114,14 @@ public final class TaskRun implements Grant {
           () -> {
             interrupt();
             if (isLost) {
-              lost.complete(null);
+              lost.give();
             }
           });
     }
+  }
+
+  private synchronized Executor threads() {
+    return threads;
   }
 
   private synchronized void interrupt() {
@@ -163,7 +167,7 @@ public final class TaskRun implements Grant {
 
   @Override
   public CompletableFuture<Void> lost() {
-    return lost.copy();
+    return lost.future();
   }
 
   @Override

@@ -1,4 +1,4 @@
-/** Runs the tasks of leaders, for the node and for elections. Not exported to applications. */
+/** Runs the tasks of leaders, and the callbacks of clients. Not exported to applications. */
 @NullMarked
 package io.github.multipaxos.task;
 
