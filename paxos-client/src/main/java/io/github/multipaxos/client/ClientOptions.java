@@ -1,26 +1,17 @@
 package io.github.multipaxos.client;
 
+import io.github.multipaxos.task.Daemons;
 import io.github.multipaxos.text.Settings;
 import io.github.multipaxos.text.Values;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.concurrent.Executor;
-import java.util.concurrent.Executors;
 
 /** The options of a {@link PaxosClient}. Immutable. */
 public final class ClientOptions {
 
   private static final Duration MIN_TTL = Duration.ofSeconds(1);
   private static final Duration MAX = Duration.ofDays(365);
-
-  /** It grows as needed, so that a callback that blocks holds up no other. */
-  private static final Executor CALLBACKS =
-      Executors.newCachedThreadPool(
-          task -> {
-            Thread thread = new Thread(task, "paxos-client-callbacks");
-            thread.setDaemon(true);
-            return thread;
-          });
 
   private final Duration ttl;
   private final Duration grace;
@@ -49,7 +40,7 @@ public final class ClientOptions {
   /** Returns a time to live of 10 s, a grace period of 45 s and a timeout of 5 s. */
   public static ClientOptions defaults() {
     return new ClientOptions(
-        Duration.ofSeconds(10), Duration.ofSeconds(45), Duration.ofSeconds(5), CALLBACKS);
+        Duration.ofSeconds(10), Duration.ofSeconds(45), Duration.ofSeconds(5), Daemons.POOL);
   }
 
   /**
@@ -102,7 +93,11 @@ public final class ClientOptions {
     return new ClientOptions(ttl, grace, timeout, executor);
   }
 
-  /** Returns what completes futures and calls listeners; by default a pool of daemon threads. */
+  /**
+   * Returns what completes futures and calls listeners; by default a pool of daemon threads, whose
+   * tasks have the context class loader of the thread that started the client. Warnings, such as
+   * the status of a session, do not wait for it: they come on threads of the client.
+   */
   public Executor executor() {
     return executor;
   }

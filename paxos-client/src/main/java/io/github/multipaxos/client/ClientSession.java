@@ -31,6 +31,9 @@ public interface ClientSession<C, R> {
    */
   CompletableFuture<Answer<R>> exec(C command, Duration timeout);
 
-  /** Calls a listener with the present status and then with each change, in order. */
+  /**
+   * Calls a listener with the present status and then with each change, in order. It runs on a
+   * thread of the client, where it waits for no other listener and for no executor.
+   */
   Registration onStatus(Consumer<SessionStatus> listener);
 }

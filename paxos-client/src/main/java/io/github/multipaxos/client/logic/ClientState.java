@@ -16,6 +16,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Flow;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
@@ -37,17 +38,35 @@ final class ClientState<C, R, E> {
   private final CompletableFuture<Void> closed = new CompletableFuture<>();
   private volatile @Nullable LiveSession<C, R> session;
   private volatile boolean isClosing;
-  private volatile boolean hasChangedCluster;
+  private final AtomicInteger era = new AtomicInteger();
 
   ClientState(Link<C, R, E> link, ClientOptions options, ClientClock clock, LongSupplier keys) {
     this.context =
-        new Context<>(link, clock, new Attempts(link, clock), Serial.inline(), new AtomicLong());
+        new Context<>(
+            link,
+            clock,
+            new Attempts(link, clock),
+            Serial.inline(),
+            new AtomicLong(),
+            new AtomicLong());
     this.options = options;
     this.keys = keys;
   }
 
   void start() {
+    context.link().onReconnect(this::onReconnect);
     context.link().start(this::onOtherCluster);
+  }
+
+  private void onReconnect() {
+    LiveSession<C, R> last = session;
+    if (last != null) {
+      last.renewAtOnce();
+    }
+  }
+
+  int era() {
+    return era.get();
   }
 
   Optional<String> cluster() {
@@ -56,20 +75,16 @@ final class ClientState<C, R, E> {
 
   private void onOtherCluster() {
     context.seenSlot().set(0);
-    hasChangedCluster = true;
+    era.incrementAndGet();
     LiveSession<C, R> last = session;
-    context
-        .serial()
-        .execute(
-            () -> {
-              if (last != null) {
-                last.end(
-                    LiveSession.noSession(
-                            "the servers now belong to another cluster, for instance a restored one")
-                        .withCode(ClientCodes.OTHER_CLUSTER));
-              }
-              List.copyOf(watches).forEach(ResumingWatch::onOtherCluster);
-            });
+    // First, or it would also end the watches that the end of the session leads to.
+    context.serial().execute(() -> List.copyOf(watches).forEach(ResumingWatch::onOtherCluster));
+    if (last != null) {
+      last.onOtherCluster(
+          LiveSession.noSession(
+                  "the servers now belong to another cluster, for instance a restored one")
+              .withCode(ClientCodes.OTHER_CLUSTER));
+    }
   }
 
   LiveSession<C, R> session() {
@@ -155,7 +170,7 @@ final class ClientState<C, R, E> {
               watch.start();
               if (isClosing) {
                 watch.fail(stopped());
-              } else if (hasChangedCluster && afterSlot > context.seenSlot().get()) {
+              } else if (era() > 0 && afterSlot > context.seenSlot().get()) {
                 watch.onOtherCluster(); // the slot may be from a query of the former cluster
               }
             });

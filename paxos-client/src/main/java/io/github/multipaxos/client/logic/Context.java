@@ -13,9 +13,15 @@ import java.util.concurrent.atomic.AtomicLong;
  * @param attempts repeats calls
  * @param serial runs everything that changes the state of the client
  * @param seenSlot the highest slot of any answer or update
+ * @param undeliveredBytes the size of the updates that wait for subscribers
  */
 record Context<C, R, E>(
-    Link<C, R, E> link, ClientClock clock, Attempts attempts, Serial serial, AtomicLong seenSlot) {
+    Link<C, R, E> link,
+    ClientClock clock,
+    Attempts attempts,
+    Serial serial,
+    AtomicLong seenSlot,
+    AtomicLong undeliveredBytes) {
 
   void onSeen(long slot) {
     seenSlot.accumulateAndGet(slot, Math::max);

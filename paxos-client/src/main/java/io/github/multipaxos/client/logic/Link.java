@@ -25,12 +25,15 @@ import java.util.concurrent.Flow;
 public interface Link<C, R, E> {
 
   /**
-   * Called once, before any other method.
+   * Called once, before any attempt or watch.
    *
    * @param onOtherCluster to be called when the members turn out to belong to another cluster than
    *     before: after all earlier attempts and watches have failed, and before any other is sent
    */
   default void start(Runnable onOtherCluster) {}
+
+  /** Sets a task for whenever a member is reached after one was lost. Called before the start. */
+  default void onReconnect(Runnable task) {}
 
   /** Proposes an Open, an Exec, a KeepAlive or a Close. */
   CompletableFuture<SessionResponse<R>> propose(SessionRequest<C> request, Duration timeout);
@@ -41,6 +44,12 @@ public interface Link<C, R, E> {
    * Watches on one member. The subscription fails with a {@code PaxosException} if that is lost.
    */
   Flow.Publisher<Update<E>> watch(String prefix, long afterSlot);
+
+  /** A subscriber that wants to know what its updates take of the heap. */
+  interface Metered {
+    /** Reports the encoded size of the update that comes next. */
+    void onBytes(long bytes);
+  }
 
   /** Returns the name of the cluster that was last reached, from before its first answer on. */
   default Optional<String> cluster() {

@@ -40,8 +40,13 @@ public final class LinkedClient<C, R, E> implements PaxosClient<C, R, E> {
 
   private final ClientState<C, R, E> state;
   private final ClientOptions options;
+  private final Executor callbacks;
+  private final Executor signals;
 
-  private LinkedClient(ClientState<C, R, E> state, ClientOptions options) {
+  private LinkedClient(
+      ClientState<C, R, E> state, ClientOptions options, Executor callbacks, Executor signals) {
+    this.callbacks = callbacks;
+    this.signals = signals;
     this.state = state;
     this.options = options;
   }
@@ -60,19 +65,19 @@ public final class LinkedClient<C, R, E> implements PaxosClient<C, R, E> {
       Link<C, R, E> link, ClientOptions options, ClientClock clock, LongSupplier keys) {
     ClientState<C, R, E> state = new ClientState<>(link, options, clock, keys);
     state.start();
-    return new LinkedClient<>(state, options);
+    return new LinkedClient<>(state, options, clock.callbacks(options.executor()), clock.signals());
   }
 
   @Override
   public CompletableFuture<R> exec(C command, Duration timeout) {
-    return Futures.map(state.session().exec(command, timeout), options.executor(), Answer::value);
+    return Futures.map(state.session().exec(command, timeout), callbacks, Answer::value);
   }
 
   @Override
   public CompletableFuture<Answer<R>> query(Consistency level, C query, Duration timeout) {
     Objects.requireNonNull(level, "query(…) needs a level of consistency, which is null");
     Objects.requireNonNull(query, "query(…) needs a query, which is null");
-    return Futures.map(state.query(level, query, timeout), options.executor(), Function.identity());
+    return Futures.map(state.query(level, query, timeout), callbacks, Function.identity());
   }
 
   @Override
@@ -82,12 +87,18 @@ public final class LinkedClient<C, R, E> implements PaxosClient<C, R, E> {
       throw new IllegalArgumentException("afterSlot must be at least 0, was " + afterSlot);
     }
     return subscriber ->
-        state.watch(prefix, afterSlot, Objects.requireNonNull(subscriber), options.executor());
+        state.watch(prefix, afterSlot, Objects.requireNonNull(subscriber), callbacks);
   }
 
   @Override
   public ClientSession<C, R> session() {
-    return new SessionView<>(state.session(), options.executor());
+    return new SessionView<>(
+        state.session(), callbacks, callbacks.equals(Serial.DIRECT) ? callbacks : signals);
+  }
+
+  /** Returns how often a client has found its servers to belong to another cluster. */
+  public static int era(PaxosClient<?, ?, ?> client) {
+    return client instanceof LinkedClient<?, ?, ?> linked ? linked.state.era() : 0;
   }
 
   @Override
@@ -102,12 +113,12 @@ public final class LinkedClient<C, R, E> implements PaxosClient<C, R, E> {
 
   @Override
   public PaxosClient<C, R, E> on(Executor executor) {
-    return new LinkedClient<>(state, options.withExecutor(executor));
+    return new LinkedClient<>(state, options.withExecutor(executor), executor, signals);
   }
 
   @Override
   public CompletableFuture<Void> closeAsync() {
-    return Futures.map(state.close().copy(), options.executor(), Function.identity());
+    return Futures.map(state.close().copy(), callbacks, Function.identity());
   }
 
   @Override
@@ -126,7 +137,7 @@ public final class LinkedClient<C, R, E> implements PaxosClient<C, R, E> {
     }
   }
 
-  private record SessionView<C, R>(LiveSession<C, R> session, Executor executor)
+  private record SessionView<C, R>(LiveSession<C, R> session, Executor executor, Executor signals)
       implements ClientSession<C, R> {
 
     @Override
@@ -151,7 +162,7 @@ public final class LinkedClient<C, R, E> implements PaxosClient<C, R, E> {
 
     @Override
     public Registration onStatus(Consumer<SessionStatus> listener) {
-      Serial inOrder = new Serial(executor);
+      Serial inOrder = new Serial(signals);
       return session.onStatus(status -> inOrder.execute(() -> listener.accept(status)));
     }
 

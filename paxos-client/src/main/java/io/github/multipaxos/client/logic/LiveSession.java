@@ -39,6 +39,9 @@ final class LiveSession<C, R> {
   private static final long MIN_RENEWAL_TIMEOUT_NANOS = 1000 * MILLIS;
   private static final long CLOSE_NANOS = 2000 * MILLIS;
 
+  /** As many as a server has reserved room for. */
+  private static final int MAX_RENEWALS = 2;
+
   private final Context<C, R, ?> context;
   private final long key;
   private final long graceNanos;
@@ -46,19 +49,29 @@ final class LiveSession<C, R> {
   private final List<Consumer<SessionStatus>> listeners = new ArrayList<>();
   private SessionStatus announced = SessionStatus.OPENING;
   private Registration timer = () -> {};
-  private boolean isRenewing;
+  private Registration leaps = () -> {};
+  private int renewals;
+  private boolean isRenewalDue;
   private long renewNotBeforeNanos;
   private volatile String lastFailure = "no member has answered";
   private volatile long ttlNanos;
 
   /** When the latest request that renewed the session was sent. */
-  private volatile long renewedNanos;
+  private volatile Stamp renewed = new Stamp(0, 0);
+
+  /** Held while a request goes to the link, so that none slips through to another cluster. */
+  private final Object sending = new Object();
 
   private volatile @Nullable SessionId id;
   private volatile @Nullable RuntimeException end;
 
+  private volatile @Nullable RejectedException otherCluster;
+
+  /** A time by both clocks. */
+  private record Stamp(long nanos, long wallNanos) {}
+
   /** A response, with the time at which its request was sent. */
-  private record Timed<R>(SessionResponse<R> response, long sentNanos) {}
+  private record Timed<R>(SessionResponse<R> response, Stamp sent) {}
 
   LiveSession(Context<C, R, ?> context, ClientOptions options, long key) {
     this.context = context;
@@ -93,8 +106,9 @@ final class LiveSession<C, R> {
               .withCode(ErrorCodes.TOO_MANY_SESSIONS));
     } else if (end == null) {
       ttlNanos = opened.ttlMillis() * MILLIS;
-      renewedNanos = timed.sentNanos();
-      renewNotBeforeNanos = renewedNanos;
+      renewed = timed.sent();
+      renewNotBeforeNanos = renewed.nanos();
+      leaps = context.clock().onLeap(this::renewAtOnce);
       id = opened.session();
       commands.open(opened.session(), opened.maxInFlightCommands());
       check();
@@ -102,20 +116,42 @@ final class LiveSession<C, R> {
   }
 
   private CompletableFuture<Timed<R>> send(SessionCommand<C> command, Duration timeout) {
-    long sentNanos = context.clock().nanos();
+    Stamp sent = stamp();
     CompletableFuture<Timed<R>> result = new CompletableFuture<>();
     Futures.when(
-        context.link().propose(SessionRequest.of(key, command), timeout),
+        propose(command, timeout),
         Runnable::run,
         response -> {
           context.onSeen(response.slot());
-          result.complete(new Timed<>(response, sentNanos));
+          result.complete(new Timed<>(response, sent));
         },
         failure -> {
           lastFailure = String.valueOf(failure.getMessage());
           result.completeExceptionally(SessionAttempt.failure(failure));
         });
     return result;
+  }
+
+  private Stamp stamp() {
+    return new Stamp(context.clock().nanos(), context.clock().wallNanos());
+  }
+
+  private CompletableFuture<SessionResponse<R>> propose(
+      SessionCommand<C> command, Duration timeout) {
+    synchronized (sending) {
+      RejectedException why = otherCluster;
+      return why == null
+          ? context.link().propose(SessionRequest.of(key, command), timeout)
+          : CompletableFuture.failedFuture(why);
+    }
+  }
+
+  /** Ends the session. It sends nothing after this call, although another task may be running. */
+  void onOtherCluster(RejectedException why) {
+    synchronized (sending) {
+      otherCluster = why;
+    }
+    context.serial().execute(() -> end(why));
   }
 
   private CompletableFuture<Timed<R>> sendUnlessEnded(SessionCommand<C> command, Duration timeout) {
@@ -143,13 +179,24 @@ final class LiveSession<C, R> {
       if (rejected.reason() == SessionReply.RejectionCause.EXPIRED) {
         end(noSession("session " + id + " has expired; what it owned is lost"));
       }
-    } else if (timed.sentNanos() - renewedNanos > 0) {
+    } else if (timed.sent().nanos() - renewed.nanos() > 0) {
       announce(); // a jeopardy that the timer has not noticed yet
-      renewedNanos = timed.sentNanos();
+      renewed = timed.sent();
       if (announced != SessionStatus.SAFE) {
         check();
       }
     }
+  }
+
+  /** Renews without waiting for the time, or for a renewal that may be lost. */
+  void renewAtOnce() {
+    context
+        .serial()
+        .execute(
+            () -> {
+              isRenewalDue = id != null;
+              check();
+            });
   }
 
   /** Does what is due, and sets the timer for what is due next. */
@@ -159,38 +206,42 @@ final class LiveSession<C, R> {
       return;
     }
     long now = context.clock().nanos();
-    long untilJeopardy = safeUntilNanos() - now;
-    if (untilJeopardy + graceNanos <= 0) {
+    long age = ageNanos();
+    long untilJeopardy = safeNanos() - age;
+    // Not by the wall clock: after a step of that, the cluster says whether the session lives.
+    long untilEnd = renewed.nanos() + safeNanos() + graceNanos - now;
+    if (untilEnd <= 0) {
       end(noSession("session " + id + " was given up after its grace period: " + lastFailure));
       return;
     }
     announce();
-    long untilRenewal = Math.max(renewedNanos + ttlNanos / 3 - now, renewNotBeforeNanos - now);
-    if (!isRenewing && untilRenewal <= 0) {
+    long untilRenewal = Math.max(ttlNanos / 3 - age, renewNotBeforeNanos - now);
+    if (isRenewalDue ? renewals < MAX_RENEWALS : renewals == 0 && untilRenewal <= 0) {
       renew(session);
     }
-    long wait = untilJeopardy > 0 ? untilJeopardy : untilJeopardy + graceNanos;
+    long wait = untilJeopardy > 0 ? untilJeopardy : untilEnd;
     timer.close();
     timer =
         context
             .clock()
             .after(
-                isRenewing ? wait : Math.min(wait, untilRenewal),
+                renewals > 0 ? wait : Math.min(wait, untilRenewal),
                 () -> context.serial().execute(this::check));
   }
 
   private void renew(SessionId session) {
-    isRenewing = true;
+    renewals++;
+    isRenewalDue = false;
     Duration timeout = Duration.ofNanos(Math.max(ttlNanos / 3, MIN_RENEWAL_TIMEOUT_NANOS));
     Futures.when(
         attempt(new SessionCommand.KeepAlive<>(session), timeout),
         context.serial(),
         response -> {
-          isRenewing = false;
+          renewals--;
           check();
         },
         failure -> {
-          isRenewing = false;
+          renewals--;
           renewNotBeforeNanos = context.clock().nanos() + Attempts.pauseNanos(failure);
           if (failure instanceof RefusedException || isStopped(failure)) {
             end(
@@ -203,7 +254,8 @@ final class LiveSession<C, R> {
 
   private boolean isStopped(Throwable failure) {
     return failure instanceof RejectedException rejected
-        && context.attempts().meansStopped(rejected.reason())
+        && (context.attempts().meansStopped(rejected.reason())
+            || rejected.reason() == RejectionReason.WITNESS)
         && !context.link().hasOtherMembers();
   }
 
@@ -211,8 +263,15 @@ final class LiveSession<C, R> {
    * The cluster counts the time to live from a moment after the renewal was sent. Its clock may be
    * 1 % faster than this one, and may take one step.
    */
-  private long safeUntilNanos() {
-    return renewedNanos + ttlNanos / 100 * 99 - OwningSessions.MAX_STEP_MILLIS * MILLIS;
+  private long safeNanos() {
+    return ttlNanos / 100 * 99 - OwningSessions.MAX_STEP_MILLIS * MILLIS;
+  }
+
+  /** The monotonic clock stands still while the machine sleeps, and the wall clock may go back. */
+  private long ageNanos() {
+    Stamp then = renewed;
+    return Math.max(
+        context.clock().nanos() - then.nanos(), context.clock().wallNanos() - then.wallNanos());
   }
 
   SessionStatus status() {
@@ -221,7 +280,7 @@ final class LiveSession<C, R> {
     } else if (id == null) {
       return SessionStatus.OPENING;
     }
-    return safeUntilNanos() - context.clock().nanos() > 0
+    return otherCluster == null && ageNanos() < safeNanos()
         ? SessionStatus.SAFE
         : SessionStatus.JEOPARDY;
   }
@@ -270,6 +329,7 @@ final class LiveSession<C, R> {
         LOG.warn("the session has ended cause={}", why.getMessage());
       }
       end = why;
+      leaps.close();
       timer.close();
       commands.close(why);
       announce();

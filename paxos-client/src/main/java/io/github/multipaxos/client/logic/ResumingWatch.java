@@ -17,6 +17,9 @@ final class ResumingWatch<E> implements Flow.Subscription {
   /** The most that is asked of a member at once, which bounds what waits for the subscriber. */
   private static final int WINDOW = 64;
 
+  /** Beyond this, in all watches of a client, those whose subscribers lag leave their member. */
+  private static final long MAX_UNDELIVERED_BYTES = 32 << 20;
+
   private final Context<?, ?, E> context;
   private final Set<ResumingWatch<E>> open;
   private final String prefix;
@@ -27,6 +30,7 @@ final class ResumingWatch<E> implements Flow.Subscription {
   private int undelivered;
   private boolean isOver;
   private boolean isGapOwed;
+  private boolean isPaused;
   private @Nullable Leg leg;
   private volatile boolean isCancelled;
 
@@ -51,9 +55,15 @@ final class ResumingWatch<E> implements Flow.Subscription {
   }
 
   /** The subscription on one member. */
-  private final class Leg implements Flow.Subscriber<Update<E>> {
+  private final class Leg implements Flow.Subscriber<Update<E>>, Link.Metered {
     private Flow.@Nullable Subscription subscription;
     private long asked;
+    private long nextBytes;
+
+    @Override
+    public void onBytes(long bytes) {
+      nextBytes = bytes;
+    }
 
     @Override
     public void onSubscribe(Flow.Subscription granted) {
@@ -82,10 +92,12 @@ final class ResumingWatch<E> implements Flow.Subscription {
     public void onNext(Update<E> update) {
       // At once: by the time that the task runs, the slot may be one of a former cluster.
       context.onSeen(update.slot());
+      long bytes = nextBytes;
+      nextBytes = 0;
       ifCurrent(
           () -> {
             asked--;
-            onUpdate(update);
+            onUpdate(update, bytes);
           });
     }
 
@@ -138,7 +150,7 @@ final class ResumingWatch<E> implements Flow.Subscription {
     }
   }
 
-  private void onUpdate(Update<E> update) {
+  private void onUpdate(Update<E> update, long bytes) {
     if (update instanceof Update.Gap) {
       endWithGap(update.slot());
       return;
@@ -147,18 +159,23 @@ final class ResumingWatch<E> implements Flow.Subscription {
       afterSlot = update.slot();
       demand--;
       undelivered++;
-      signal(
-          () -> {
-            subscriber.onNext(update);
-            context.serial().execute(this::onDelivered);
-          });
+      if (context.undeliveredBytes().addAndGet(bytes) > MAX_UNDELIVERED_BYTES && undelivered > 1) {
+        isPaused = true;
+        leave();
+      }
+      signal(() -> subscriber.onNext(update));
+      delivery.execute(() -> context.serial().execute(() -> onDelivered(bytes)));
     } else {
       askForMore();
     }
   }
 
-  private void onDelivered() {
-    undelivered--;
+  private void onDelivered(long bytes) {
+    context.undeliveredBytes().addAndGet(-bytes);
+    if (--undelivered == 0 && isPaused) {
+      isPaused = false;
+      subscribe();
+    }
     askForMore();
   }
 

@@ -1,7 +1,7 @@
 package io.github.multipaxos.client.logic;
 
-import io.github.multipaxos.client.ClientOptions;
 import io.github.multipaxos.logging.AsyncLogger;
+import io.github.multipaxos.task.Daemons;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executor;
@@ -16,6 +16,9 @@ import org.slf4j.Logger;
 public final class Serial implements Executor {
 
   private static final Logger LOG = AsyncLogger.of("io.github.multipaxos.client");
+
+  /** Runs the library's own callbacks, which are quick, on the calling thread. */
+  public static final Executor DIRECT = Runnable::run;
 
   private final Executor threads;
   private final Queue<Runnable> tasks = new ConcurrentLinkedQueue<>();
@@ -45,7 +48,7 @@ public final class Serial implements Executor {
       executor.execute(task);
     } catch (RejectedExecutionException e) {
       // Not on this thread, which may be the node's or the one that renews the session.
-      ClientOptions.defaults().executor().execute(task);
+      Daemons.POOL.execute(task);
     }
   }
 

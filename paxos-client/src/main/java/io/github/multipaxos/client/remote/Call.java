@@ -40,6 +40,13 @@ final class Call<T> {
   final boolean isUrgent;
 
   final boolean isOpen;
+
+  /** Whether its reply is never behind what was seen before it was sent. */
+  final boolean isLinearizable;
+
+  /** The slot below which a reply proves another cluster. */
+  long floor;
+
   @Nullable Future<?> timer;
   private final boolean isQuery;
   private final Function<Wire.Reply, T> decoder;
@@ -53,6 +60,8 @@ final class Call<T> {
     this.deadlineNanos = System.nanoTime() + timeout.toNanos();
     this.isQuery = request.hasQuery();
     this.isUrgent = request.hasKeepAlive() || request.hasClose();
+    this.isLinearizable =
+        !isQuery || request.getQuery().getLevel() == Wire.Query.Level.LINEARIZABLE;
     this.isOpen = request.hasOpen();
     this.decoder = decoder;
   }

@@ -5,6 +5,7 @@ import io.github.multipaxos.client.logic.Futures;
 import io.github.multipaxos.client.wire.Loops;
 import io.github.multipaxos.client.wire.Messages;
 import io.github.multipaxos.client.wire.Protocol;
+import io.github.multipaxos.task.Daemons;
 import io.github.multipaxos.transport.netty.tls.BoundedSslHandler;
 import io.github.multipaxos.transport.netty.tls.CertificateNames;
 import io.netty.bootstrap.Bootstrap;
@@ -23,7 +24,7 @@ import java.security.cert.X509Certificate;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Consumer;
+import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 import javax.net.ssl.SNIHostName;
 import javax.net.ssl.SSLContext;
@@ -42,15 +43,16 @@ final class Dial {
   private static final int CONNECT_MILLIS = 2000;
 
   final long startedNanos = System.nanoTime();
-  private final Route route;
+  final Route route;
   private final DialOptions options;
   private final SharedThreads threads;
   private final EventLoop loop;
   private final ServerConnection.Listener listener;
-  private final Consumer<Throwable> onFailure;
+  private final BiConsumer<Dial, Throwable> onFailure;
   private final Runnable ticket = this::onTurn;
   private @Nullable Future<?> deadline;
   private @Nullable Channel channel;
+  private long askedNanos;
   private boolean isOver;
 
   /**
@@ -65,7 +67,7 @@ final class Dial {
       SharedThreads threads,
       EventLoop loop,
       ServerConnection.Listener listener,
-      Consumer<Throwable> onFailure) {
+      BiConsumer<Dial, Throwable> onFailure) {
     this.route = route;
     this.options = options;
     this.threads = threads;
@@ -76,6 +78,11 @@ final class Dial {
 
   void start() {
     threads.handshakes.enter(route.address, ticket);
+  }
+
+  /** Returns how long the attempt has waited for the server, and not for its turn or the name. */
+  long waitedNanos(long nowNanos) {
+    return channel == null ? 0 : nowNanos - askedNanos;
   }
 
   private void onTurn() {
@@ -109,7 +116,9 @@ final class Dial {
     Supplier<SSLContext> tls = options.tls();
     if (tls != null) {
       Futures.when(
-          CompletableFuture.supplyAsync(() -> engine(tls.get()), threads.loops.tls()),
+          CompletableFuture.supplyAsync(
+              () -> engine(tls.get()),
+              task -> threads.loops.tls().execute(() -> Daemons.runWith(options.loader(), task))),
           this::later,
           engine -> connect(addresses, addresses.size(), engine),
           failure ->
@@ -156,6 +165,7 @@ final class Dial {
             .handler(new ChannelInboundHandlerAdapter())
             .connect(new InetSocketAddress(address, route.address.port()));
     channel = connected.channel();
+    askedNanos = System.nanoTime();
     connected.addListener(
         done -> {
           if (!loop.inEventLoop()) { // no socket could be created, so it has no loop
@@ -214,7 +224,7 @@ final class Dial {
   private void fail(Throwable why) {
     if (!isOver) {
       cancel();
-      onFailure.accept(why);
+      onFailure.accept(this, why);
     }
   }
 

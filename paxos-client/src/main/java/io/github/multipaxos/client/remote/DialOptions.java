@@ -17,6 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param prefersLeader whether it begins with any seed, and moves to the leader while it is busy
  * @param patienceNanos how long it stays with a server that sends no ping
  * @param lookup resolves names
+ * @param loader the context class loader for the codecs and the TLS of the application
  */
 record DialOptions(
     List<Address> seeds,
@@ -25,7 +26,8 @@ record DialOptions(
     boolean isTrusted,
     boolean prefersLeader,
     long patienceNanos,
-    SharedThreads.Lookup lookup) {
+    SharedThreads.Lookup lookup,
+    @Nullable ClassLoader loader) {
 
   /** Leaves out the password. */
   @Override

@@ -1,6 +1,9 @@
 package io.github.multipaxos.client.remote;
 
 import io.github.multipaxos.client.RefusedException;
+import io.github.multipaxos.client.logic.ClusterMemory;
+import io.github.multipaxos.client.logic.ClusterMemory.Verdict;
+import io.github.multipaxos.client.logic.SystemClock;
 import io.github.multipaxos.client.proto.Wire;
 import io.github.multipaxos.client.wire.Address;
 import io.github.multipaxos.client.wire.Messages;
@@ -30,9 +33,6 @@ final class Navigator implements ServerConnection.Listener {
   private static final Logger LOG = AsyncLogger.of(RemoteClient.class);
   private static final long MILLIS = 1_000_000;
 
-  /** An attempt that takes longer goes on, but the next address is tried beside it. */
-  private static final long STAGGER_NANOS = 300 * MILLIS;
-
   private static final long REFUSAL_NANOS = 1000 * MILLIS;
   private static final long WARN_NANOS = 500 * MILLIS;
   private static final long SETTLE_NANOS = 1000 * MILLIS;
@@ -50,6 +50,7 @@ final class Navigator implements ServerConnection.Listener {
   private final SharedThreads threads;
   private final EventLoop loop;
   private final Routes routes;
+  private final ClusterMemory memory = new ClusterMemory(SystemClock.INSTANCE);
   private final Queue<Route> search = new ArrayDeque<>(1);
   private @Nullable Passenger passenger;
   private @Nullable ServerConnection current;
@@ -81,6 +82,9 @@ final class Navigator implements ServerConnection.Listener {
     void onDelay();
 
     void onRefused(RefusedException why);
+
+    /** Reports a connection that follows a lost one. */
+    void onReconnect();
 
     /** Called while there is no connection. */
     void onOtherCluster();
@@ -168,7 +172,9 @@ final class Navigator implements ServerConnection.Listener {
     if (next != null) {
       dial(next);
     }
-    after(Math.max(next == null ? 0 : STAGGER_NANOS, routes.untilNext(now)), this::connectAgain);
+    after(
+        Math.max(next == null ? 0 : Route.STAGGER_NANOS, routes.untilNext(now)),
+        this::connectAgain);
   }
 
   private void connectAgain() {
@@ -194,14 +200,17 @@ final class Navigator implements ServerConnection.Listener {
   }
 
   private void dial(Route route) {
-    Dial dial = new Dial(route, options, threads, loop, this, why -> onDialFailed(route, why));
-    route.dial = dial;
+    if (!route.dials.isEmpty()) {
+      route.turn++;
+    }
+    Dial dial = new Dial(route, options, threads, loop, this, this::onDialFailed);
+    route.dials.add(dial);
     dial.start();
   }
 
-  private void onDialFailed(Route route, Throwable why) {
-    route.dial = null;
-    route.onFailure(why);
+  private void onDialFailed(Dial dial, Throwable why) {
+    dial.route.dials.remove(dial);
+    dial.route.onFailure(why);
     if (current == null) {
       connectAgain();
     } else {
@@ -210,30 +219,36 @@ final class Navigator implements ServerConnection.Listener {
   }
 
   private static void cancelDial(Route route) {
-    if (route.dial != null) {
-      route.dial.cancel();
-      route.dial = null;
-    }
+    route.dials.forEach(Dial::cancel);
+    route.dials.clear();
   }
 
   @Override
   public void onWelcome(ServerConnection connection) {
     Route route = connection.route;
     Wire.Welcome welcome = connection.welcome();
-    if (!connection.dial.equals(route.dial)) {
+    Wire.Cluster found = welcome.getCluster();
+    // While a member serves, the client's slot moves on, and any other member may seem behind.
+    long slot = current == null ? welcome.getSlot() : Long.MAX_VALUE;
+    Verdict verdict =
+        memory.judge(found.getName(), found.getId(), slot, connection.dial.startedNanos);
+    if (!route.dials.contains(connection.dial)) {
       connection.close(new IOException("it answered too late"));
-    } else if (isOther(welcome.getCluster()) && !mayChangeCluster(route)) {
+    } else if (verdict == Verdict.UNSURE) {
+      connection.close(new IOException("it is behind what this client has seen"));
+    } else if (verdict == Verdict.OTHER && !mayChangeCluster(route)) {
       connection.close(
           new IOException(
-              "it belongs to another cluster, '"
-                  + Messages.harmless(welcome.getCluster().getName())
-                  + "'"));
+              "it belongs to another cluster, '" + Messages.harmless(found.getName()) + "'"));
     } else {
       route.node = welcome.getNode();
       route.failure = null;
-      route.dial = null;
+      route.dials.remove(connection.dial);
       connection.dial.finish();
-      if (current == null || welcome.getNode() == welcome.getCluster().getLeader()) {
+      if (verdict == Verdict.OTHER) {
+        changeCluster(found, route);
+      }
+      if (current == null || welcome.getNode() == found.getLeader()) {
         use(connection);
       } else {
         connection.close(new IOException("it does not lead"));
@@ -242,10 +257,39 @@ final class Navigator implements ServerConnection.Listener {
     }
   }
 
-  private boolean isOther(Wire.Cluster found) {
-    return cluster != null
-        && (!cluster.getName().equals(found.getName())
-            || (cluster.getId() != 0 && found.getId() != 0 && cluster.getId() != found.getId()));
+  /** Called while there is no present connection. */
+  private void changeCluster(Wire.Cluster found, Route route) {
+    LOG.warn(
+        "the servers now belong to another cluster name={} address={}",
+        Messages.harmless(found.getName()),
+        route.address);
+    closeFormer();
+    cluster = null;
+    memory.forget();
+    passenger().onOtherCluster();
+  }
+
+  /** Leaves a member in use that has turned out to belong to another cluster. */
+  private void leaveOther(ServerConnection connection, Wire.Cluster found) {
+    IOException why = new IOException("it belongs to another cluster");
+    if (current != null) {
+      current.close(why);
+    }
+    changeCluster(found, connection.route);
+  }
+
+  @Override
+  public boolean accepts(ServerConnection connection, long floor, long slot) {
+    if (ClusterMemory.wentBack(floor, slot)) {
+      leaveOther(connection, connection.welcome().getCluster());
+      return false;
+    }
+    memory.onSlot(slot);
+    return true;
+  }
+
+  long seenSlot() {
+    return memory.slot();
   }
 
   /** A stray address must not cost the session while the client's own cluster can be reached. */
@@ -261,15 +305,7 @@ final class Navigator implements ServerConnection.Listener {
     routes.all().forEach(Navigator::cancelDial);
     refusal = null;
     hasWarned = false;
-    if (isOther(found)) {
-      LOG.warn(
-          "the servers now belong to another cluster name={} address={}",
-          Messages.harmless(found.getName()),
-          connection.route.address);
-      closeFormer();
-      cluster = null;
-      passenger().onOtherCluster();
-    }
+    boolean isReconnect = current == null && cluster != null;
     boolean isFirst = cluster == null;
     if (isFirst) {
       sessionsClusterId = found.getId();
@@ -286,12 +322,17 @@ final class Navigator implements ServerConnection.Listener {
     learn(found);
     planSearch(isFirst ? 0 : settleNanos());
     passenger().sendWaiting();
+    if (isReconnect) {
+      passenger().onReconnect();
+    }
     drainFormer();
   }
 
   @Override
   public void onCluster(ServerConnection connection, Wire.Cluster found) {
-    if (connection.equals(current)) {
+    if (connection.equals(current) && memory.contradicts(found.getName(), found.getId())) {
+      leaveOther(connection, found);
+    } else if (connection.equals(current)) {
       learn(found);
       planSearch(settleNanos());
     }
@@ -304,10 +345,8 @@ final class Navigator implements ServerConnection.Listener {
 
   private void learn(Wire.Cluster found) {
     clusterName = found.getName();
-    cluster =
-        found.getId() == 0 && cluster != null
-            ? found.toBuilder().setId(cluster.getId()).build()
-            : found;
+    cluster = found;
+    memory.onCluster(found.getName(), found.getId());
     routes.announce(found).forEach(Navigator::cancelDial);
   }
 
@@ -336,7 +375,7 @@ final class Navigator implements ServerConnection.Listener {
   /** Tries the next address that may be the leader's, while the present connection serves. */
   private void searchOn() {
     for (Route next = search.poll(); next != null && current != null; next = search.poll()) {
-      if (next.dial == null && !next.equals(current.route)) {
+      if (next.dials.isEmpty() && !next.equals(current.route)) {
         dial(next);
         return;
       }
@@ -388,9 +427,9 @@ final class Navigator implements ServerConnection.Listener {
         route.onFailure(why);
         connect();
       }
-    } else if (connection.dial.equals(route.dial)) {
+    } else if (route.dials.contains(connection.dial)) {
       connection.dial.finish();
-      onDialFailed(route, why);
+      onDialFailed(connection.dial, why);
     }
   }
 

@@ -72,7 +72,8 @@ public final class RemoteClient {
 
     /**
      * Sets the client ports of some members, as {@code host:port,host:port,…}. The client never
-     * forgets them, and resolves their names at each attempt.
+     * forgets them, and resolves their names at each attempt, through the JVM's cache: see the
+     * security property {@code networkaddress.cache.ttl}.
      *
      * @throws IllegalArgumentException if an address is malformed
      */
@@ -221,7 +222,8 @@ public final class RemoteClient {
               isTrusted,
               prefersLeader,
               TimeUnit.MILLISECONDS.toNanos(patienceMillis),
-              lookup);
+              lookup,
+              Thread.currentThread().getContextClassLoader());
       return LinkedClient.start(new RemoteLink<>(service, dial), options);
     }
   }

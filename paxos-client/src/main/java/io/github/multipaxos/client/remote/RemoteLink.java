@@ -12,6 +12,7 @@ import io.github.multipaxos.client.wire.Loops;
 import io.github.multipaxos.client.wire.Protocol;
 import io.github.multipaxos.session.SessionRequest;
 import io.github.multipaxos.session.SessionResponse;
+import io.github.multipaxos.task.Daemons;
 import io.github.multipaxos.watch.Update;
 import io.netty.channel.EventLoop;
 import java.time.Duration;
@@ -24,6 +25,8 @@ import java.util.concurrent.Flow;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The link of a client to the members over the network. It queues what cannot be sent yet. Its
@@ -36,24 +39,39 @@ import java.util.concurrent.atomic.AtomicInteger;
 final class RemoteLink<C, R, E> implements Link<C, R, E>, Navigator.Passenger {
 
   private static final int MAX_WAITING = 10_000;
+  private static final long MAX_WAITING_BYTES = 64 << 20;
 
   private final Service<C, R, E> service;
   private final SharedThreads threads = SharedThreads.acquire();
   private final EventLoop loop = threads.loops.next();
   private final Navigator navigator;
+  private final @Nullable ClassLoader loader;
   private final Set<Call<?>> waiting = new LinkedHashSet<>();
   private final Set<Call<?>> urgent = new LinkedHashSet<>();
   private final Set<RemoteWatch<?>> unplaced = new LinkedHashSet<>();
+  private long waitingBytes;
   private String toldToOpen = "";
   private final AtomicBoolean isClosed = new AtomicBoolean();
   private volatile Runnable onOtherCluster = () -> {};
+  private volatile Runnable onReconnect = () -> {};
 
   /** Counts the clusters, so that nothing that was meant for one is sent to the next. */
   private final AtomicInteger era = new AtomicInteger();
 
   RemoteLink(Service<C, R, E> service, DialOptions options) {
     this.service = service;
+    this.loader = options.loader();
     this.navigator = new Navigator(options, threads, loop);
+  }
+
+  @Override
+  public void onReconnect(Runnable task) {
+    onReconnect = task;
+  }
+
+  @Override
+  public void onReconnect() {
+    onReconnect.run();
   }
 
   @Override
@@ -65,16 +83,17 @@ final class RemoteLink<C, R, E> implements Link<C, R, E>, Navigator.Passenger {
   @Override
   public CompletableFuture<SessionResponse<R>> propose(
       SessionRequest<C> request, Duration timeout) {
-    return submit(Call.of(service, request, timeout));
+    return submit(() -> Call.of(service, request, timeout));
   }
 
   @Override
   public CompletableFuture<Answer<R>> query(Consistency level, C query, Duration timeout) {
-    return submit(Call.of(service, level, query, timeout));
+    return submit(() -> Call.of(service, level, query, timeout));
   }
 
-  private <T> CompletableFuture<T> submit(Call<T> call) {
+  private <T> CompletableFuture<T> submit(Supplier<Call<T>> encoder) {
     int madeIn = era.get();
+    Call<T> call = Daemons.callWith(loader, encoder);
     if (isClosed.get() || !Loops.execute(loop, () -> accept(call, madeIn))) {
       call.fail(closed());
     }
@@ -89,25 +108,36 @@ final class RemoteLink<C, R, E> implements Link<C, R, E>, Navigator.Passenger {
       call.fail(otherCluster());
     } else if (refusal != null && !call.isUrgent) {
       call.fail(refusal);
-    } else if (waiting.size() >= MAX_WAITING && !call.isUrgent) {
+    } else if ((waiting.size() >= MAX_WAITING || waitingBytes >= MAX_WAITING_BYTES)
+        && !call.isUrgent) {
       call.fail(
           new RejectedException(
               RejectionReason.OVERLOADED,
-              MAX_WAITING + " requests of this client wait to be sent; retry after a pause"));
+              waiting.size()
+                  + " requests of this client, with "
+                  + (waitingBytes >> 20)
+                  + " MiB, wait to be sent; retry after a pause"));
     } else {
       call.timer =
           loop.schedule(
               () -> expire(call), call.deadlineNanos - System.nanoTime(), TimeUnit.NANOSECONDS);
       (call.isUrgent ? urgent : waiting).add(call);
       if (!call.isUrgent) {
+        waitingBytes += call.size;
         navigator.onRequest();
       }
       sendWaiting();
     }
   }
 
+  private void stopWaiting(Call<?> call) {
+    if (waiting.remove(call)) {
+      waitingBytes -= call.size;
+    }
+  }
+
   private void expire(Call<?> call) {
-    waiting.remove(call);
+    stopWaiting(call);
     urgent.remove(call);
     if (call.server() != null) {
       call.abandon(call.server() + " has not answered in time");
@@ -141,16 +171,20 @@ final class RemoteLink<C, R, E> implements Link<C, R, E>, Navigator.Passenger {
     if (connection == null) {
       return;
     }
-    take(urgent).forEach(call -> connection.start(call, navigator.sessionsClusterId()));
+    take(urgent).forEach(call -> send(call, connection));
     take(unplaced).forEach(watch -> watch.moveTo(connection));
     while (!waiting.isEmpty() && !connection.isEnded()) {
       Call<?> call = waiting.iterator().next();
       if (!connection.hasRoomFor(call)) {
         return;
       }
-      waiting.remove(call);
-      connection.start(call, navigator.sessionsClusterId());
+      stopWaiting(call);
+      send(call, connection);
     }
+  }
+
+  private void send(Call<?> call, ServerConnection connection) {
+    connection.start(call, navigator.sessionsClusterId(), navigator.seenSlot());
   }
 
   private static <T> List<T> take(Set<T> all) {
@@ -210,6 +244,7 @@ final class RemoteLink<C, R, E> implements Link<C, R, E>, Navigator.Passenger {
   }
 
   private void failWaiting(Throwable why) {
+    waitingBytes = 0;
     take(waiting).forEach(call -> call.fail(why));
     take(unplaced).forEach(watch -> watch.fail(why));
   }

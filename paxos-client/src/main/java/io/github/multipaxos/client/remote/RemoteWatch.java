@@ -3,6 +3,7 @@ package io.github.multipaxos.client.remote;
 import com.google.protobuf.ByteString;
 import io.github.multipaxos.Codec;
 import io.github.multipaxos.client.RefusedException;
+import io.github.multipaxos.client.logic.Link;
 import io.github.multipaxos.client.proto.Wire;
 import io.github.multipaxos.client.wire.Loops;
 import io.github.multipaxos.client.wire.Protocol;
@@ -119,6 +120,9 @@ final class RemoteWatch<E> implements Flow.Subscription {
     }
     if (!events.getHasMore()) {
       Update<E> whole = new Update.Events<>(slot, parts);
+      if (subscriber instanceof Link.Metered metered) {
+        metered.onBytes(partBytes);
+      }
       parts = new ArrayList<>();
       partBytes = 0;
       deliver(whole);

@@ -3,12 +3,19 @@ package io.github.multipaxos.client.remote;
 import io.github.multipaxos.RejectedException;
 import io.github.multipaxos.client.RefusedException;
 import io.github.multipaxos.client.wire.Address;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.ThreadLocalRandom;
 import org.jspecify.annotations.Nullable;
 
 /** An address, and what a client has learnt about it. Used only by the client's event loop. */
 final class Route {
 
+  /** An attempt that takes longer goes on, but another begins beside it. */
+  static final long STAGGER_NANOS = 300_000_000;
+
+  private static final int QUICK_DIALS = 6;
+  private static final int MAX_DIALS = 12;
   private static final long FIRST_PAUSE_NANOS = 50_000_000;
   private static final long MAX_PAUSE_NANOS = 1_000_000_000;
 
@@ -23,7 +30,9 @@ final class Route {
   /** Which of the addresses of the name to try first. */
   int turn;
 
-  @Nullable Dial dial;
+  /** The attempts that go on, the oldest first. */
+  final List<Dial> dials = new ArrayList<>(1);
+
   @Nullable Throwable failure;
   long notBeforeNanos = System.nanoTime();
   private long pauseNanos = FIRST_PAUSE_NANOS;
@@ -31,6 +40,23 @@ final class Route {
   Route(Address address, boolean isSeed) {
     this.address = address;
     this.isSeed = isSeed;
+  }
+
+  /**
+   * Returns the time until the next attempt. An address may be a balancer's, or a name with many,
+   * so one may begin beside those that hang. That is slower for the announced address of one
+   * member, which more handshakes would only burden.
+   */
+  long untilDial(long nowNanos) {
+    long backOff = notBeforeNanos - nowNanos;
+    if (dials.isEmpty()) {
+      return backOff;
+    } else if (dials.size() >= MAX_DIALS) {
+      return MAX_PAUSE_NANOS;
+    }
+    boolean isQuick = announcedNode == 0 && dials.size() < QUICK_DIALS;
+    long patience = isQuick ? STAGGER_NANOS : MAX_PAUSE_NANOS;
+    return Math.max(backOff, patience - dials.get(dials.size() - 1).waitedNanos(nowNanos));
   }
 
   void onFailure(Throwable why) {
@@ -63,6 +89,6 @@ final class Route {
     if (failure != null) {
       return address + " (" + failure.getMessage() + ")";
     }
-    return address + (dial == null ? " (not tried yet)" : " (no answer yet)");
+    return address + (dials.isEmpty() ? " (not tried yet)" : " (no answer yet)");
   }
 }

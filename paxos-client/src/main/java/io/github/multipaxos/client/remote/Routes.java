@@ -64,16 +64,18 @@ final class Routes {
   }
 
   /**
-   * Returns the address to try next; null if all are being tried or backed off from. One that has
-   * not failed comes first, and among those that of the favourite member.
+   * Returns the address to try next; null if none is due. One that has not been tried comes first,
+   * and among those that of the favourite member.
    */
   @Nullable Route next(int favourite, long nowNanos) {
     return all().stream()
-        .filter(it -> it.dial == null && it.notBeforeNanos - nowNanos <= 0)
+        .filter(it -> it.untilDial(nowNanos) <= 0)
         .min(
             Comparator.comparing(
                     (Route it) ->
-                        it.failure == null ? Long.MIN_VALUE : it.notBeforeNanos - nowNanos)
+                        it.failure == null && it.dials.isEmpty()
+                            ? Long.MIN_VALUE
+                            : it.untilDial(nowNanos))
                 .thenComparing(it -> favourite == 0 || it.node != favourite))
         .orElse(null);
   }
@@ -82,13 +84,16 @@ final class Routes {
   long untilNext(long nowNanos) {
     long least = NEVER_NANOS;
     for (Route route : all()) {
-      if (route.dial == null) {
-        least = Math.min(least, route.notBeforeNanos - nowNanos);
-      } else if (nowNanos - route.dial.startedNanos < SLOW_NANOS) {
-        least = Math.min(least, route.dial.startedNanos + SLOW_NANOS - nowNanos);
+      least = Math.min(least, route.untilDial(nowNanos));
+      if (!route.dials.isEmpty() && untilSlow(route, nowNanos) > 0) {
+        least = Math.min(least, untilSlow(route, nowNanos));
       }
     }
     return least;
+  }
+
+  private static long untilSlow(Route route, long nowNanos) {
+    return route.dials.get(0).startedNanos + SLOW_NANOS - nowNanos;
   }
 
   /** Returns the addresses that may lead to a member, the likeliest first. */
@@ -117,7 +122,7 @@ final class Routes {
   @Nullable RefusedException refusal(boolean wasServed, long nowNanos) {
     RefusedException first = null;
     for (Route route : all()) {
-      boolean isSlow = route.dial != null && nowNanos - route.dial.startedNanos >= SLOW_NANOS;
+      boolean isSlow = !route.dials.isEmpty() && untilSlow(route, nowNanos) <= 0;
       if (route.isSeed && route.failure instanceof RefusedException refused) {
         first = first == null ? refused : first;
       } else if (route.isBusy()

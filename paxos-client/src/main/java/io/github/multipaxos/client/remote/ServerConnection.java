@@ -5,8 +5,10 @@ import io.github.multipaxos.RejectionReason;
 import io.github.multipaxos.client.RefusedException;
 import io.github.multipaxos.client.proto.Wire;
 import io.github.multipaxos.client.wire.FramedConnection;
+import io.github.multipaxos.client.wire.Loops;
 import io.github.multipaxos.client.wire.Messages;
 import io.github.multipaxos.client.wire.Protocol;
+import io.github.multipaxos.task.Daemons;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.handler.codec.DecoderException;
@@ -61,6 +63,14 @@ final class ServerConnection extends FramedConnection<Wire.ToClient> {
 
     void onCluster(ServerConnection connection, Wire.Cluster cluster);
 
+    /**
+     * Reports the slot of a reply or an update. Returns false, and closes the connection, if that
+     * is of another cluster.
+     *
+     * @param floor the lowest slot that the client's own cluster can give
+     */
+    boolean accepts(ServerConnection connection, long floor, long slot);
+
     /** Reports that a ping, a reply or an update has been dealt with. */
     void onProgress(ServerConnection connection);
 
@@ -99,6 +109,10 @@ final class ServerConnection extends FramedConnection<Wire.ToClient> {
 
   @Override
   protected void onFrame(Wire.ToClient frame) {
+    Daemons.runWith(options.loader(), () -> dispatch(frame));
+  }
+
+  private void dispatch(Wire.ToClient frame) {
     if (frame.hasGoodbye()) {
       RuntimeException why = Messages.exception(frame.getGoodbye());
       close(isWelcome ? new IOException(why.getMessage()) : why);
@@ -158,12 +172,24 @@ final class ServerConnection extends FramedConnection<Wire.ToClient> {
                 TimeUnit.NANOSECONDS);
   }
 
+  /** What the socket does not take waits outside it, where keep-alives can pass. */
   boolean hasRoomFor(Call<?> call) {
     return requests == 0
-        || (requests < welcome.getMaxRequests() && bytes + call.size <= welcome.getMaxBytes());
+        || (requests < welcome.getMaxRequests()
+            && bytes + call.size <= welcome.getMaxBytes()
+            && isWritable());
   }
 
-  void start(Call<?> call, long clusterId) {
+  @Override
+  public void channelWritabilityChanged(ChannelHandlerContext context) {
+    if (channel.isWritable()) {
+      // Later, because a flush in the midst of sending may have caused this call.
+      Loops.execute(channel.eventLoop(), () -> listener.onProgress(this));
+    }
+  }
+
+  void start(Call<?> call, long clusterId, long seenSlot) {
+    call.floor = call.isLinearizable ? seenSlot : 0;
     if (call.size > welcome.getMaxPayloadBytes()) {
       call.fail(
           new RejectedException(
@@ -189,10 +215,11 @@ final class ServerConnection extends FramedConnection<Wire.ToClient> {
 
   /** A call that has timed out keeps its room until here, as it does on the server. */
   private void onReply(Wire.Reply reply) {
-    Call<?> call = calls.remove(reply.getId());
-    if (call == null) {
+    Call<?> call = calls.get(reply.getId());
+    if (call == null || !listener.accepts(this, call.floor, reply.getSlot())) {
       return;
     }
+    calls.remove(reply.getId());
     count(call, -1);
     if (reply.hasFailure()) {
       RuntimeException failure = Messages.exception(reply.getFailure());
@@ -222,7 +249,7 @@ final class ServerConnection extends FramedConnection<Wire.ToClient> {
       RuntimeException failure = Messages.exception(update.getFailure());
       watch.fail(failure);
       leaveIfGone(failure);
-    } else if (watch != null) {
+    } else if (watch != null && listener.accepts(this, 0, update.getSlot())) {
       watch.onUpdate(update);
     }
   }

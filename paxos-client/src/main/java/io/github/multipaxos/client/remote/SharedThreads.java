@@ -1,6 +1,7 @@
 package io.github.multipaxos.client.remote;
 
 import io.github.multipaxos.client.wire.Loops;
+import io.github.multipaxos.task.Daemons;
 import io.netty.util.NetUtil;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
@@ -23,7 +24,7 @@ final class SharedThreads {
   final Loops loops = new Loops("paxos-client-io", 0);
   final Turnstile handshakes = new Turnstile();
   private final ExecutorService resolvers =
-      Executors.newCachedThreadPool(Loops.threads("paxos-client-resolver", 0));
+      Executors.newCachedThreadPool(Daemons.named("paxos-client-resolver"));
   private final Map<Question, CompletableFuture<List<InetAddress>>> asked =
       new ConcurrentHashMap<>();
   private int users;
@@ -35,11 +36,14 @@ final class SharedThreads {
 
   private record Question(Lookup lookup, String host) {}
 
-  private SharedThreads() {}
+  /** Starts the loops, whose threads inherit from the one that gives them their first task. */
+  private SharedThreads() {
+    loops.all().forEach(loop -> Loops.execute(loop, () -> {}));
+  }
 
   static synchronized SharedThreads acquire() {
     if (current == null) {
-      current = new SharedThreads();
+      current = CompletableFuture.supplyAsync(SharedThreads::new, Daemons.POOL).join();
     }
     current.users++;
     return current;

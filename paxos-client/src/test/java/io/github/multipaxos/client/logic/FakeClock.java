@@ -5,7 +5,7 @@ import java.util.Comparator;
 import java.util.PriorityQueue;
 
 /** A clock that moves only when a test says so. Its readings overflow after a second. */
-final class FakeClock implements ClientClock {
+class FakeClock implements ClientClock {
 
   private static final long MILLIS = 1_000_000;
   private static final long ORIGIN = Long.MAX_VALUE - 1000 * MILLIS;
@@ -16,6 +16,7 @@ final class FakeClock implements ClientClock {
       new PriorityQueue<>(Comparator.comparingLong(Timer::at).thenComparingLong(Timer::number));
   private long passed;
   private long numbers;
+  private long slept;
 
   @Override
   public long nanos() {
@@ -27,6 +28,16 @@ final class FakeClock implements ClientClock {
     Timer timer = new Timer(passed + nanos, numbers++, task);
     timers.add(timer);
     return () -> timers.remove(timer);
+  }
+
+  @Override
+  public long wallNanos() {
+    return passed + slept;
+  }
+
+  /** Moves only the wall clock, as a sleep of the machine or a step does. */
+  void sleep(long millis) {
+    slept += millis * MILLIS;
   }
 
   /** Lets time pass, and runs each timer when it is due. */

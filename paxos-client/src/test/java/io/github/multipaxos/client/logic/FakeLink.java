@@ -73,6 +73,7 @@ final class FakeLink implements Link<String, String, String> {
   final List<Query> queries = new ArrayList<>();
   final List<Stream> streams = new ArrayList<>();
   Runnable onOtherCluster = () -> {};
+  Runnable onReconnect = () -> {};
   boolean hasOtherMembers = true;
   int closes;
 
@@ -114,6 +115,11 @@ final class FakeLink implements Link<String, String, String> {
 
   Stream lastStream() {
     return streams.get(streams.size() - 1);
+  }
+
+  @Override
+  public void onReconnect(Runnable task) {
+    onReconnect = task;
   }
 
   @Override

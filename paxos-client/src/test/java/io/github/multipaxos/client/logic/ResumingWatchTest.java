@@ -62,6 +62,26 @@ class ResumingWatchTest extends WithFakeLink {
   }
 
   @Test
+  void leavesItsMemberWhileTooManyBytesWaitForTheSubscriber() {
+    List<Runnable> slow = new ArrayList<>();
+    Recorder recorder = new Recorder();
+    client.on(slow::add).watch("", 0).subscribe(recorder);
+    slow.remove(0).run();
+    recorder.subscription.request(Long.MAX_VALUE);
+    var first = link.lastStream();
+
+    for (int slot = 1; slot <= 10; slot++) {
+      ((Link.Metered) first.subscriber).onBytes(16 << 20);
+      first.send(events(slot));
+    }
+    assertThat(first.isCancelled).isTrue();
+    slow.remove(0).run();
+
+    assertThat(recorder.signals).containsExactly(events(1), events(2), events(3));
+    assertThat(link.lastStream().afterSlot).isEqualTo(3);
+  }
+
+  @Test
   void resumesAfterItsLastSlotWithTheDemandThatIsLeft() {
     Recorder recorder = watch(3, 5, new Recorder());
     var first = link.lastStream();
