@@ -3,6 +3,8 @@ package io.github.multipaxos.coordination;
 import io.github.multipaxos.OutcomeUnknownException;
 import io.github.multipaxos.PaxosException;
 import io.github.multipaxos.Registration;
+import io.github.multipaxos.RejectedException;
+import io.github.multipaxos.RejectionReason;
 import io.github.multipaxos.client.SessionStatus;
 import io.github.multipaxos.client.logic.ClientClock;
 import io.github.multipaxos.client.logic.Futures;
@@ -28,6 +30,9 @@ final class Acquisition {
   /** However short its timeout, a caller waits this long to hear whether a permit is free. */
   private static final Duration FIRST_ANSWER = Duration.ofMillis(200);
 
+  /** How long the holder of a revoked permit has to stop, before the permit passes on. */
+  private static final Duration NOTICE = Duration.ofMillis(500);
+
   private enum Stage {
     UNSENT,
     SENT,
@@ -40,6 +45,7 @@ final class Acquisition {
   private final Calls calls;
   private final Holdings holdings;
   private final Request request;
+  private final Permits.Wish wish;
   private final CompletableFuture<Optional<Permit>> result;
   private final Executor callbacks;
   private final CompletableFuture<Boolean> released = new CompletableFuture<>();
@@ -49,23 +55,16 @@ final class Acquisition {
   private @Nullable Permit permit;
   private boolean isWanted = true;
   private boolean isOverdue;
+  private boolean wasSent;
 
-  /**
-   * Creates an acquisition that has not begun.
-   *
-   * @param callbacks completes {@code result} and the futures of the permit
-   */
-  Acquisition(
-      Calls calls,
-      Holdings holdings,
-      Request request,
-      CompletableFuture<Optional<Permit>> result,
-      Executor callbacks) {
+  /** Creates an acquisition that has not begun. */
+  Acquisition(Calls calls, Holdings holdings, Request request, Permits.Wish wish) {
     this.calls = calls;
     this.holdings = holdings;
     this.request = request;
-    this.result = result;
-    this.callbacks = callbacks;
+    this.wish = wish;
+    this.result = wish.result;
+    this.callbacks = wish.callbacks;
   }
 
   long id() {
@@ -107,6 +106,7 @@ final class Acquisition {
 
   void send() {
     stage = Stage.SENT;
+    wasSent = true;
     Futures.when(
         holdings.session().exec(request, ClientClock.FOREVER),
         calls.serial(),
@@ -131,6 +131,7 @@ final class Acquisition {
     } else if (status == Reply.Status.BUSY || (status == Reply.Status.QUEUED && isOverdue)) {
       detach();
     } else if (status == Reply.Status.OK) {
+      holdings.followIfAllowed();
       onGranted(reply.getToken());
     } else if (status == Reply.Status.QUEUED) {
       holdings.follow();
@@ -146,6 +147,17 @@ final class Acquisition {
     deliver();
   }
 
+  /** May come before the grant, and more than once. */
+  void onRevoked() {
+    if (permit != null) {
+      permit.onRevoked();
+      calls.after(NOTICE, this::withdraw);
+    } else if (isWanted) {
+      withdraw();
+      wish.askAgain();
+    }
+  }
+
   void onStatus(SessionStatus status) {
     if (status == SessionStatus.JEOPARDY && permit != null && isWanted) {
       permit.onJeopardy();
@@ -159,7 +171,7 @@ final class Acquisition {
         && permit == null
         && token != 0
         && holdings.session().status() == SessionStatus.SAFE) {
-      Permit held = new Permit(name(), token, holdings.session(), callbacks, this::release);
+      Permit held = new Permit(name(), token, holdings.session(), calls, this::release);
       permit = held;
       timer.close();
       Serial.handOver(
@@ -188,9 +200,19 @@ final class Acquisition {
     }
   }
 
-  private void fail(Throwable failure) {
+  /** Returns whether the failure is the end of a session, which the next one may make up for. */
+  private boolean goesOn(Throwable failure) {
+    return (wish.insists || !wasSent)
+        && failure instanceof PaxosException
+        && holdings.session().end().orElse(null) instanceof RejectedException why
+        && why.reason() == RejectionReason.NO_SESSION;
+  }
+
+  void fail(Throwable failure) {
     if (permit == null) {
-      if (isWanted) {
+      if (isWanted && goesOn(failure)) {
+        wish.askAgain();
+      } else if (isWanted) {
         Serial.handOver(callbacks, () -> result.completeExceptionally(failure));
       }
       withdraw();

@@ -1,11 +1,14 @@
 package io.github.multipaxos.coordination;
 
+import io.github.multipaxos.Grant;
 import io.github.multipaxos.Registration;
 import io.github.multipaxos.RejectedException;
 import io.github.multipaxos.RejectionReason;
 import io.github.multipaxos.client.Answer;
+import io.github.multipaxos.client.ClientSession;
 import io.github.multipaxos.client.PaxosClient;
 import io.github.multipaxos.client.RefusedException;
+import io.github.multipaxos.client.SessionStatus;
 import io.github.multipaxos.client.logic.ClientClock;
 import io.github.multipaxos.client.logic.Futures;
 import io.github.multipaxos.client.logic.Serial;
@@ -13,13 +16,17 @@ import io.github.multipaxos.coordination.machine.CoordinationService;
 import io.github.multipaxos.coordination.proto.Event;
 import io.github.multipaxos.coordination.proto.Reply;
 import io.github.multipaxos.coordination.proto.Request;
+import io.github.multipaxos.task.Daemons;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.WeakHashMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 
 /**
@@ -34,9 +41,11 @@ final class Calls {
   private final Serial serial = Serial.inline();
   private final PaxosClient<Request, Reply, Event> client;
   private final Executor callbacks;
+  private final Executor signals;
   private final ClientClock clock;
   private final Executor taskThreads;
   private final Set<Registration> open = new LinkedHashSet<>();
+  private final Map<Grant, ClientSession<?, ?>> terms = new WeakHashMap<>();
   private volatile boolean isClosed;
 
   /**
@@ -45,10 +54,11 @@ final class Calls {
    * @param taskThreads runs the tasks of leaders
    */
   Calls(PaxosClient<Request, Reply, Event> client, ClientClock clock, Executor taskThreads) {
-    this.client = client.on(Runnable::run);
-    this.callbacks = client.options().executor();
+    this.client = client.on(Serial.DIRECT);
+    this.callbacks = clock.callbacks(client.options().executor());
+    this.signals = clock.signals();
     this.clock = clock;
-    this.taskThreads = taskThreads;
+    this.taskThreads = Daemons.withCallersLoader(taskThreads);
   }
 
   /** Returns the client, whose callbacks run on its own threads. */
@@ -63,6 +73,11 @@ final class Calls {
   /** Returns the executor for code of the application. */
   Executor callbacks() {
     return callbacks;
+  }
+
+  /** Returns the executor for warnings, which wait for no other code of the application. */
+  Executor signals() {
+    return signals;
   }
 
   Executor taskThreads() {
@@ -186,6 +201,16 @@ final class Calls {
 
   synchronized void forget(Registration registration) {
     open.remove(registration);
+  }
+
+  synchronized void onTerm(Grant term, Permit permit) {
+    terms.put(term, permit.session());
+  }
+
+  /** Returns what tells whether a grant is lost for good, as far as this client knows. */
+  synchronized BooleanSupplier lossOf(Grant grant) {
+    ClientSession<?, ?> session = grant instanceof Permit it ? it.session() : terms.get(grant);
+    return () -> session != null && session.status() == SessionStatus.ENDED;
   }
 
   boolean isClosed() {

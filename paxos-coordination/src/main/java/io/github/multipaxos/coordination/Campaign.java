@@ -61,6 +61,7 @@ final class Campaign implements Registration {
     lastFailure = null;
     permit = granted;
     TaskRun term = new TaskRun(granted.token(), granted::isValid);
+    calls.onTerm(term, granted);
     run = term; // before isClosed is read, so that either this thread or close() revokes it
     if (isClosed) {
       term.revoke();

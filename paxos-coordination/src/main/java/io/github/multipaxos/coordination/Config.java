@@ -16,6 +16,7 @@ import java.util.OptionalLong;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 
 /**
@@ -40,8 +41,22 @@ public final class Config<T> {
   /** The conditions that every write has. */
   private final Request.Put template;
 
+  /** Whether the grant of {@link #ifHeld} is lost. A restored cluster may still have its token. */
+  private final BooleanSupplier isLost;
+
   Config(
       Calls calls, Writes writes, Holdings.Current sessions, Codec<T> codec, Request.Put template) {
+    this(calls, writes, sessions, codec, template, () -> false);
+  }
+
+  private Config(
+      Calls calls,
+      Writes writes,
+      Holdings.Current sessions,
+      Codec<T> codec,
+      Request.Put template,
+      BooleanSupplier isLost) {
+    this.isLost = isLost;
     this.calls = calls;
     this.writes = writes;
     this.sessions = sessions;
@@ -55,12 +70,12 @@ public final class Config<T> {
    * write. The grant of {@code PaxosNode.whileLeading} is not one of these.
    */
   public Config<T> ifHeld(Grant grant) {
-    return ifHeld(grant.token());
+    return with(template.toBuilder().setIfHeld(grant.token()), calls.lossOf(grant));
   }
 
   /** Works like {@link #ifHeld(Grant)}, with a token from anywhere. */
   public Config<T> ifHeld(long token) {
-    return with(template.toBuilder().setIfHeld(token));
+    return with(template.toBuilder().setIfHeld(token), () -> false);
   }
 
   /**
@@ -73,11 +88,11 @@ public final class Config<T> {
     if (Calls.millis(ttl) < 1) {
       throw new IllegalArgumentException("the time to live must be positive, was " + ttl);
     }
-    return with(template.toBuilder().setTtlMillis(Calls.millis(ttl)));
+    return with(template.toBuilder().setTtlMillis(Calls.millis(ttl)), isLost);
   }
 
-  private Config<T> with(Request.Put.Builder changed) {
-    return new Config<>(calls, writes, sessions, codec, changed.build());
+  private Config<T> with(Request.Put.Builder changed, BooleanSupplier isLost) {
+    return new Config<>(calls, writes, sessions, codec, changed.build(), isLost);
   }
 
   /** Returns the entry of a key; empty if there is none. */
@@ -164,7 +179,7 @@ public final class Config<T> {
 
   private <U> CompletableFuture<U> write(Request.Builder request, Function<Reply, U> result) {
     return calls.handOver(
-        writes.add(Calls.checked(request)),
+        writes.add(Calls.checked(request), isLost),
         reply ->
             switch (reply.getStatus()) {
               case OK, CONFLICT -> result.apply(reply);
@@ -207,7 +222,8 @@ public final class Config<T> {
         new RegisteredEntry(
             calls,
             sessions,
-            Calls.checked(Calls.request(key).setPut(put(value).setIsRegistered(true))));
+            Calls.checked(Calls.request(key).setPut(put(value).setIsRegistered(true))),
+            isLost);
     calls.track(entry);
     calls.serial().execute(entry::write);
     return entry;

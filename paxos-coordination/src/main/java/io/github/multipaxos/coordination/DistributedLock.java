@@ -32,8 +32,8 @@ public final class DistributedLock {
    *
    * <p>The result is empty if the time is up, whether the lock was taken or the cluster did not
    * answer. Neither that nor cancelling the future leaves anything held. The future fails with a
-   * {@code PaxosException} if the session ends or a limit is reached, and with a {@code
-   * RefusedException} if the client is not allowed to ask.
+   * {@code PaxosException} if a limit is reached, or if the session ends after the request was
+   * sent, and with a {@code RefusedException} if the client is not allowed to ask.
    *
    * @param timeout how long to wait, including the way to the cluster; for the answer whether the
    *     lock is free, at least 200 ms. Zero asks once whether the lock is free, and waits for that

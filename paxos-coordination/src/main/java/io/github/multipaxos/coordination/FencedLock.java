@@ -18,7 +18,8 @@ import java.util.concurrent.locks.Lock;
  * it protects. After a loss, {@code lock} and {@code unlock} throw a {@link NotHeldException} until
  * the thread has unlocked as often as it had locked. There are no conditions.
  *
- * <p>The methods that lock throw what the future of {@link DistributedLock#acquire} fails with.
+ * <p>A thread whose session ends while it waits queues again. Otherwise the methods that lock throw
+ * what the future of {@link DistributedLock#acquire} fails with.
  */
 public final class FencedLock implements Lock {
 
@@ -78,7 +79,7 @@ public final class FencedLock implements Lock {
 
   /** The future completes on the client's threads, since nobody else can chain a callback to it. */
   private CompletableFuture<Optional<Permit>> acquire(Duration timeout) {
-    return permits.acquire(template, timeout, Runnable::run);
+    return permits.insist(template, timeout);
   }
 
   private boolean enter(CompletableFuture<Optional<Permit>> future) {
@@ -96,7 +97,7 @@ public final class FencedLock implements Lock {
     if (hold == null) {
       return false;
     } else if (hold.permit().isLost()) {
-      throw lost(hold.permit());
+      throw hold.permit().loss();
     }
     holds.set(hold.permit(), Math.incrementExact(hold.count()));
     return true;
@@ -113,7 +114,7 @@ public final class FencedLock implements Lock {
     ThreadHolds.Hold hold = hold();
     holds.set(hold.permit(), hold.count() - 1);
     if (hold.count() == 1 ? !release(hold.permit()) : hold.permit().isLost()) {
-      throw lost(hold.permit());
+      throw hold.permit().loss();
     }
   }
 
@@ -158,13 +159,6 @@ public final class FencedLock implements Lock {
       throw new NotHeldException("this thread has not locked '" + template.getName() + "'");
     }
     return hold;
-  }
-
-  private static NotHeldException lost(Permit permit) {
-    return new NotHeldException(
-        "the "
-            + permit
-            + " was lost, because its session has ended; others may have held it since");
   }
 
   /** Throws an {@link UnsupportedOperationException}. */

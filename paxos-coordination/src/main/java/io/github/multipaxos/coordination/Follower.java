@@ -2,8 +2,10 @@ package io.github.multipaxos.coordination;
 
 import io.github.multipaxos.Registration;
 import io.github.multipaxos.client.Answer;
+import io.github.multipaxos.client.ClientCodes;
 import io.github.multipaxos.client.RefusedException;
 import io.github.multipaxos.client.logic.Futures;
+import io.github.multipaxos.client.logic.LinkedClient;
 import io.github.multipaxos.client.logic.Serial;
 import io.github.multipaxos.coordination.proto.Event;
 import io.github.multipaxos.coordination.proto.Reply;
@@ -32,6 +34,7 @@ final class Follower implements Registration, Flow.Subscriber<Update<Event>> {
   private final View view;
   private boolean hasLoaded;
   private boolean hasFailed;
+  private volatile int era;
   private volatile boolean isClosed;
   private volatile Flow.@Nullable Subscription subscription;
 
@@ -43,6 +46,11 @@ final class Follower implements Registration, Flow.Subscriber<Update<Event>> {
     void onEvents(long slot, List<Event> events);
 
     default void onFailure(Throwable failure) {}
+
+    /** Returns whether queries take the place of a watch for which the server has no room. */
+    default boolean mayPoll() {
+      return false;
+    }
   }
 
   /**
@@ -62,6 +70,7 @@ final class Follower implements Registration, Flow.Subscriber<Update<Event>> {
 
   void load() {
     if (!isClosed) {
+      era = LinkedClient.era(calls.client());
       Futures.when(calls.pages(query), executor, this::onLoaded, this::onError);
     }
   }
@@ -80,6 +89,9 @@ final class Follower implements Registration, Flow.Subscriber<Update<Event>> {
     subscription = granted;
     if (isClosed) {
       granted.cancel();
+    } else if (era != LinkedClient.era(calls.client())) { // the pages are of a former cluster
+      granted.cancel();
+      load();
     } else {
       granted.request(Long.MAX_VALUE); // the client asks for no more than the executor works off
     }
@@ -100,6 +112,12 @@ final class Follower implements Registration, Flow.Subscriber<Update<Event>> {
   @Override
   public void onError(Throwable failure) {
     if (isClosed || calls.isClosed()) {
+      return;
+    }
+    if (view.mayPoll()
+        && failure instanceof RefusedException refused
+        && refused.code().equals(ClientCodes.TOO_MANY_WATCHES)) {
+      calls.after(RETRY, () -> Serial.handOver(executor, this::load));
       return;
     }
     // A refusal of what was allowed before may pass, as when a password is changed.

@@ -1,5 +1,7 @@
 package io.github.multipaxos.coordination;
 
+import io.github.multipaxos.RejectedException;
+import io.github.multipaxos.RejectionReason;
 import io.github.multipaxos.client.Answer;
 import io.github.multipaxos.client.ClientSession;
 import io.github.multipaxos.client.RefusedException;
@@ -21,12 +23,16 @@ import org.jspecify.annotations.Nullable;
  */
 final class Holdings implements Follower.View {
 
+  /** Twice what the cluster admits, which leaves room for those that are being released. */
+  private static final int MAX_ACQUISITIONS = 20_000;
+
   private final Calls calls;
   private final ClientSession<Request, Reply> session;
   private final Map<Long, Acquisition> acquisitions = new LinkedHashMap<>();
   private final Map<String, NameOrder> orders = new HashMap<>();
   private final Map<Long, RegisteredEntry> entries = new LinkedHashMap<>();
   private @Nullable Follower follower;
+  private boolean wasRefused;
 
   private Holdings(Calls calls, ClientSession<Request, Reply> session) {
     this.calls = calls;
@@ -61,6 +67,14 @@ final class Holdings implements Follower.View {
     acquisitions.put(acquisition.id(), acquisition);
     if (session.status() == SessionStatus.ENDED) {
       onStatus(SessionStatus.ENDED);
+    } else if (acquisitions.size() > MAX_ACQUISITIONS) {
+      acquisition.fail(
+          new RejectedException(
+                  RejectionReason.OVERLOADED,
+                  "this client holds or awaits "
+                      + MAX_ACQUISITIONS
+                      + " permits already; release permits, then retry")
+              .withCode(CoordinationCodes.TOO_MANY_PERMITS));
     } else {
       order(acquisition.name()).add(acquisition);
     }
@@ -106,7 +120,14 @@ final class Holdings implements Follower.View {
     }
   }
 
-  /** Begins to watch the session's events, which a client that never waits does not need. */
+  /** A holder that may not watch learns of a revocation from the end of its session. */
+  void followIfAllowed() {
+    if (!wasRefused) {
+      follow();
+    }
+  }
+
+  /** Begins to watch the session's events. */
   void follow() {
     if (follower == null && session.status() != SessionStatus.ENDED) {
       String id = session.id().orElseThrow().toString();
@@ -128,6 +149,7 @@ final class Holdings implements Follower.View {
 
   @Override
   public void onLoaded(List<Answer<Reply>> pages) {
+    pages.get(0).value().getRevokedList().forEach(this::onRevoked);
     pages.get(0).value().getGrantsList().forEach(this::onGranted);
   }
 
@@ -136,6 +158,8 @@ final class Holdings implements Follower.View {
     for (Event event : events) {
       if (event.hasGranted()) {
         onGranted(event.getGranted());
+      } else if (event.hasRevoked()) {
+        onRevoked(event.getRevoked());
       } else if (event.hasReplaced()) {
         RegisteredEntry replaced = entries.remove(event.getReplaced());
         if (replaced != null) {
@@ -152,10 +176,23 @@ final class Holdings implements Follower.View {
     }
   }
 
+  private void onRevoked(Granted revoked) {
+    Acquisition acquisition = acquisitions.get(revoked.getAcquisition());
+    if (acquisition != null) {
+      acquisition.onRevoked();
+    }
+  }
+
+  @Override
+  public boolean mayPoll() {
+    return true;
+  }
+
   /** Without its events a waiter would wait forever, and then hold a permit without knowing it. */
   @Override
   public void onFailure(Throwable failure) {
     if (failure instanceof RefusedException) {
+      wasRefused = true;
       stopFollowing();
       List.copyOf(acquisitions.values()).forEach(it -> it.failIfQueued(failure));
     }

@@ -4,15 +4,19 @@ import io.github.multipaxos.Grant;
 import io.github.multipaxos.client.ClientSession;
 import io.github.multipaxos.client.SessionStatus;
 import io.github.multipaxos.client.logic.Futures;
-import io.github.multipaxos.client.logic.Serial;
+import io.github.multipaxos.task.Signal;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
- * A lock, or one permit of a semaphore, held until it is closed or its session ends. It belongs to
- * no thread. It is invalid while the session is in jeopardy, and valid again if that is revived.
+ * A lock, or one permit of a semaphore, held until it is closed, is revoked, or its session ends.
+ * It belongs to no thread. It is invalid while the session is in jeopardy, and valid again if that
+ * is revived.
+ *
+ * <p>The callbacks of {@link #suspended} and {@link #lost} run on threads of the client, where they
+ * wait for no other callback and for no executor.
  */
 public final class Permit implements Grant {
 
@@ -21,20 +25,23 @@ public final class Permit implements Grant {
   private final ClientSession<?, ?> session;
   private final Executor callbacks;
   private final Supplier<CompletableFuture<Boolean>> release;
-  private final CompletableFuture<Void> suspended = new CompletableFuture<>();
-  private final CompletableFuture<Void> lost = new CompletableFuture<>();
+  private final Signal suspended;
+  private final Signal lost;
   private volatile boolean isClosed;
+  private volatile boolean isRevoked;
 
   Permit(
       String name,
       long token,
       ClientSession<?, ?> session,
-      Executor callbacks,
+      Calls calls,
       Supplier<CompletableFuture<Boolean>> release) {
     this.name = name;
     this.token = token;
     this.session = session;
-    this.callbacks = callbacks;
+    this.callbacks = calls.callbacks();
+    this.suspended = new Signal(calls.signals());
+    this.lost = new Signal(calls.signals());
     this.release = release;
   }
 
@@ -50,7 +57,7 @@ public final class Permit implements Grant {
 
   @Override
   public boolean isValid() {
-    return !isClosed && session.status() == SessionStatus.SAFE;
+    return !isClosed && !isRevoked && session.status() == SessionStatus.SAFE;
   }
 
   /**
@@ -60,19 +67,19 @@ public final class Permit implements Grant {
    * grace period. It never completes if the permit is closed first.
    */
   public CompletableFuture<Void> suspended() {
-    return suspended.copy();
+    return suspended.future();
   }
 
   @Override
   public CompletableFuture<Void> lost() {
-    return lost.copy();
+    return lost.future();
   }
 
   /**
    * Closes the permit, and returns a future that completes when the cluster has released it: with
-   * true, or with false if the session ended first. Without a quorum that takes until the session's
-   * grace period is over. If the servers refuse the release, the future fails, and the client keeps
-   * trying.
+   * true, or with false if it was revoked or the session ended first. Without a quorum that takes
+   * until the session's grace period is over. If the servers refuse the release, the future fails,
+   * and the client keeps trying.
    */
   public CompletableFuture<Boolean> release() {
     return Futures.map(releaseInline(), callbacks, Function.identity());
@@ -91,19 +98,40 @@ public final class Permit implements Grant {
   }
 
   boolean isLost() {
-    return session.status() == SessionStatus.ENDED;
+    return isRevoked || session.status() == SessionStatus.ENDED;
+  }
+
+  ClientSession<?, ?> session() {
+    return session;
+  }
+
+  /** Returns the exception for the use of a permit that is lost. */
+  NotHeldException loss() {
+    return new NotHeldException(
+        "the "
+            + this
+            + " was lost, because "
+            + (session.status() == SessionStatus.ENDED && !isRevoked
+                ? "its session has ended"
+                : "it was revoked")
+            + "; others may have held it since");
   }
 
   void onJeopardy() {
-    if (!isClosed && !suspended.isDone()) {
-      Serial.handOver(callbacks, () -> suspended.complete(null));
+    if (!isClosed) {
+      suspended.give();
     }
   }
 
+  void onRevoked() {
+    isRevoked = true;
+    onLost();
+  }
+
   void onLost() {
-    onJeopardy();
     if (!isClosed) {
-      Serial.handOver(callbacks, () -> lost.complete(null));
+      suspended.give();
+      lost.give();
     }
   }
 

@@ -1,6 +1,7 @@
 package io.github.multipaxos.coordination;
 
 import io.github.multipaxos.client.logic.ClientClock;
+import io.github.multipaxos.client.logic.Serial;
 import io.github.multipaxos.coordination.proto.Request;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -15,6 +16,8 @@ import java.util.concurrent.Executor;
 final class Permits {
 
   private static final String THIS_PROCESS = ProcessHandle.current().pid() + "@" + hostName();
+
+  private static final Duration AGAIN = Duration.ofMillis(50);
 
   private final Calls calls;
   private final Holdings.Current holdings;
@@ -64,31 +67,70 @@ final class Permits {
   /**
    * Asks for a permit.
    *
-   * @param callbacks completes the future, and those of the permit
+   * @param callbacks completes the future
    */
   CompletableFuture<Optional<Permit>> acquire(
       Request template, Duration timeout, Executor callbacks) {
-    boolean waits = !timeout.isZero() && !timeout.isNegative();
-    long began = calls.nanos();
-    CompletableFuture<Optional<Permit>> result = new CompletableFuture<>();
-    calls
-        .serial()
-        .execute(
-            () -> {
-              Request request =
-                  template.toBuilder()
-                      .setAcquire(
-                          template.getAcquire().toBuilder()
-                              .setAcquisition(++lastId)
-                              .setWaits(waits))
-                      .build();
-              Duration limit = waits ? timeout : calls.timeout();
-              new Acquisition(calls, holdings.get(), request, result, callbacks)
-                  .begin(
-                      limit.compareTo(ClientClock.FOREVER) < 0
-                          ? limit.minusNanos(calls.nanos() - began)
-                          : limit);
-            });
-    return result;
+    return new Wish(template, timeout, callbacks, false).begin();
+  }
+
+  /** Asks for a permit in as many sessions as it takes. The future completes in a serial task. */
+  CompletableFuture<Optional<Permit>> insist(Request template, Duration timeout) {
+    return new Wish(template, timeout, Runnable::run, true).begin();
+  }
+
+  /** One call for a permit, which may take several acquisitions. */
+  final class Wish {
+    final CompletableFuture<Optional<Permit>> result = new CompletableFuture<>();
+    final Executor callbacks;
+
+    /** Whether it goes on after it has lost its place in the queue. */
+    final boolean insists;
+
+    private final Request template;
+    private final Duration limit;
+    private final boolean waits;
+    private final long beganNanos = calls.nanos();
+
+    private Wish(Request template, Duration timeout, Executor callbacks, boolean insists) {
+      this.template = template;
+      this.waits = !timeout.isZero() && !timeout.isNegative();
+      this.limit = waits ? timeout : calls.timeout();
+      this.callbacks = callbacks;
+      this.insists = insists;
+    }
+
+    private CompletableFuture<Optional<Permit>> begin() {
+      calls.serial().execute(this::ask);
+      return result;
+    }
+
+    private Duration left() {
+      return limit.compareTo(ClientClock.FOREVER) < 0
+          ? limit.minusNanos(calls.nanos() - beganNanos)
+          : limit;
+    }
+
+    private void ask() {
+      Request request =
+          template.toBuilder()
+              .setAcquire(
+                  template.getAcquire().toBuilder().setAcquisition(++lastId).setWaits(waits))
+              .build();
+      new Acquisition(calls, holdings.get(), request, this).begin(left());
+    }
+
+    /** Begins another acquisition, if there is time left. */
+    void askAgain() {
+      calls.after(
+          AGAIN,
+          () -> {
+            if (left().isNegative()) {
+              Serial.handOver(callbacks, () -> result.complete(Optional.empty()));
+            } else if (!result.isDone()) {
+              ask();
+            }
+          });
+    }
   }
 }

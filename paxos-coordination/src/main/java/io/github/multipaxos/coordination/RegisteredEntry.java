@@ -16,6 +16,7 @@ import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -35,6 +36,7 @@ public final class RegisteredEntry implements Registration {
   private final Calls calls;
   private final Holdings.Current sessions;
   private final Request request;
+  private final BooleanSupplier isLost;
   private final CompletableFuture<Long> written = new CompletableFuture<>();
 
   // These change in serial tasks.
@@ -45,7 +47,8 @@ public final class RegisteredEntry implements Registration {
   private boolean isOver;
   private boolean hasWarned;
 
-  RegisteredEntry(Calls calls, Holdings.Current sessions, Request request) {
+  RegisteredEntry(Calls calls, Holdings.Current sessions, Request request, BooleanSupplier isLost) {
+    this.isLost = isLost;
     this.calls = calls;
     this.sessions = sessions;
     this.request = request;
@@ -62,6 +65,10 @@ public final class RegisteredEntry implements Registration {
   void write() {
     if (!isOver) {
       Holdings holdings = sessions.get();
+      if (isLost.getAsBoolean()) {
+        onReply(holdings, Writes.NOT_HELD);
+        return;
+      }
       Request put =
           request.toBuilder()
               .setPut(
