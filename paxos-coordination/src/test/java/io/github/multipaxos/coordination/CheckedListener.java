@@ -35,7 +35,8 @@ final class CheckedListener implements ConfigListener<String> {
     }
     Long least = leastVersions.put(key, now.version());
     world.require(
-        key.startsWith(prefix) && (least == null || now.version() >= least),
+        key.startsWith(prefix)
+            && (least == null || now.version() >= least || world.isFormer(now.version())),
         "G6",
         () -> "the watch of '" + prefix + "' gets " + key + " " + now + " after version " + least);
     if (key.startsWith(CounterCheck.PREFIX)

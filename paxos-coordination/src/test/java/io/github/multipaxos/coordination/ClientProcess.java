@@ -5,9 +5,11 @@ import io.github.multipaxos.client.logic.ClientClock;
 import io.github.multipaxos.logging.AsyncLogger;
 import io.github.multipaxos.testkit.simulation.RandomSource;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Set;
 
-/** The process of a client: its clock drifts, it can be paused, and it can die. */
+/** The process of a client: its clock drifts, it can be paused or sleep, and it can die. */
 final class ClientProcess implements ClientClock {
 
   private final SimulatedWorld world;
@@ -17,6 +19,9 @@ final class ClientProcess implements ClientClock {
   private final long originNanos;
   private final List<Runnable> checks = new ArrayList<>();
   private long pausedUntilNanos;
+  private long awakeAtNanos;
+  private long sleptNanos;
+  private final Set<Runnable> onLeap = new LinkedHashSet<>();
   private boolean isDead;
 
   ClientProcess(SimulatedWorld world, int number, RandomSource random) {
@@ -31,22 +36,54 @@ final class ClientProcess implements ClientClock {
 
   @Override
   public long nanos() {
-    return originNanos + (long) (world.nanos() * rate);
+    return originNanos + (long) ((Math.max(world.nanos(), awakeAtNanos) - sleptNanos) * rate);
+  }
+
+  @Override
+  public long wallNanos() {
+    return (long) (world.nanos() * rate);
+  }
+
+  @Override
+  public Registration onLeap(Runnable task) {
+    onLeap.add(task);
+    return () -> onLeap.remove(task);
+  }
+
+  /** Works like a pause, during which the monotonic clock and the timers stand still. */
+  void sleep(long nanos) {
+    if (world.nanos() >= awakeAtNanos) {
+      awakeAtNanos = world.nanos() + nanos;
+      sleptNanos += nanos;
+      pause(nanos);
+      after(100 * SimulatedWorld.MILLIS, () -> List.copyOf(onLeap).forEach(Runnable::run));
+    }
   }
 
   @Override
   public Registration after(long nanos, Runnable task) {
     boolean[] isClosed = new boolean[1];
-    world.after(
-        (long) Math.ceil(nanos / rate) + 1,
-        () ->
-            run(
-                () -> {
-                  if (!isClosed[0]) {
-                    task.run();
-                  }
-                }));
+    runAt(
+        nanos() + nanos,
+        () -> {
+          if (!isClosed[0]) {
+            task.run();
+          }
+        });
     return () -> isClosed[0] = true;
+  }
+
+  private void runAt(long dueNanos, Runnable task) {
+    long asleep = Math.max(0, awakeAtNanos - world.nanos());
+    world.after(
+        asleep + (long) Math.ceil((dueNanos - nanos()) / rate) + 1,
+        () -> {
+          if (dueNanos - nanos() > 0) {
+            runAt(dueNanos, task);
+          } else {
+            run(task);
+          }
+        });
   }
 
   /** Runs a task now. What a pause has held up runs in any order, as threads wake up in any. */

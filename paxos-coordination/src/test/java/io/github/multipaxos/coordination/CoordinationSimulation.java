@@ -58,10 +58,12 @@ public final class CoordinationSimulation implements LongFunction<Optional<Strin
         simulation,
         servers ->
             new SimulatedClients(
-                new SimulatedWorld(servers, clocks), new RandomSource(clientSeed)));
+                new SimulatedWorld(servers, clocks),
+                new RandomSource(clientSeed),
+                SimulatedClients.Fate.of(seed)));
   }
 
-  private static OwningSessions<Request, Reply> newMachine() {
+  static OwningSessions<Request, Reply> newMachine() {
     return new OwningSessions<>(
         new CoordinationMachine(),
         CoordinationService.SERVICE.replies(),

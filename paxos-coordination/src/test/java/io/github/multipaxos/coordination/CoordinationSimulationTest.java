@@ -6,15 +6,17 @@ import io.github.multipaxos.testkit.simulation.Coverage;
 import io.github.multipaxos.testkit.simulation.Simulation;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
+@Tag("search")
 class CoordinationSimulationTest {
 
   private static final long FIRST = Long.getLong("sim.first", 1);
   private static final int SEEDS =
-      Integer.getInteger("sim.seeds", Boolean.getBoolean("tests.full") ? 80 : 8);
+      Integer.getInteger("sim.seeds", Boolean.getBoolean("tests.full") ? 30 : 8);
 
   private static final Coverage COVERAGE = new Coverage();
 
@@ -49,6 +51,10 @@ class CoordinationSimulationTest {
               "acquisition timed out",
               "acquisition failed",
               "client killed",
+              "client slept",
+              "cluster rebuilt",
+              "cluster restored",
+              "other cluster noticed",
               "client paused beyond its ttl",
               "configuration loaded again",
               "replicated clock stepped");

@@ -49,6 +49,12 @@ final class CounterCheck {
     return value;
   }
 
+  /** The counters in the cluster go on from those of the backup. */
+  void onReplaced() {
+    last.clear();
+    last.putAll(world.entries(PREFIX));
+  }
+
   void check() {
     world.entries(PREFIX).forEach(this::check);
   }

@@ -39,7 +39,8 @@ final class GrantCheck {
     given.removeIf(it -> it.process().isDead());
     for (Given each : given) {
       long token = each.grant().token();
-      if (!world.queues.isHeld(token) && each.grant().isValid()) {
+      // Nothing tells the holders of a replaced cluster; the operator has to wait for them.
+      if (!world.queues.isHeld(token) && !world.isFormer(token) && each.grant().isValid()) {
         long valid =
             given.stream()
                 .filter(it -> it.name().equals(each.name()) && it.grant().isValid())

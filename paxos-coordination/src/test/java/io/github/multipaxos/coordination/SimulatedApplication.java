@@ -122,6 +122,10 @@ final class SimulatedApplication {
       }
       case 1, 2 -> link.cut(nanos);
       case 3 -> process.run(link::failOver);
+      case 4 -> {
+        world.mark("client slept");
+        process.sleep(nanos);
+      }
       default -> {
         world.mark(nanos > ttl.toNanos() ? "client paused beyond its ttl" : "client paused");
         process.pause(nanos);
@@ -308,7 +312,7 @@ final class SimulatedApplication {
           long before = leaderToken;
           leaderToken = it.token();
           world.require(
-              it.token() > before,
+              it.token() > before || world.isFormer(it.token()),
               "G6",
               () -> process + " is told of " + it + " after token " + before);
         });

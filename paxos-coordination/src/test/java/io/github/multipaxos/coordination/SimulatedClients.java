@@ -26,9 +26,22 @@ final class SimulatedClients implements Workload {
   private final SimulatedWorld world;
   private final RandomSource random;
   private final List<SimulatedApplication> living = new ArrayList<>();
+  private final Fate fate;
   private int started;
 
-  SimulatedClients(SimulatedWorld world, RandomSource random) {
+  /** What happens to the cluster late in a run. */
+  enum Fate {
+    STAYS,
+    REBUILT,
+    RESTORED;
+
+    static Fate of(long seed) {
+      return List.of(REBUILT, STAYS, STAYS, RESTORED, STAYS).get(Math.floorMod(seed, 5));
+    }
+  }
+
+  SimulatedClients(SimulatedWorld world, RandomSource random, Fate fate) {
+    this.fate = fate;
     this.world = world;
     this.random = random;
   }
@@ -44,6 +57,25 @@ final class SimulatedClients implements Workload {
     } else if (world.clocks == SimulatedClocks.FAULTY && random.chance(0.5)) {
       stepOften();
     }
+    if (fate != Fate.STAYS) {
+      world.after(random.between(10 * SECONDS, 25 * SECONDS), this::planReplacement);
+    }
+  }
+
+  private void planReplacement() {
+    boolean isRebuilt = fate == Fate.REBUILT;
+    Successor.Backup backup =
+        isRebuilt
+            ? new Successor.Backup(CoordinationSimulation.newMachine(), new Moment(0, 0))
+            : new Successor.Backup(world.servers.reference(), world.applied());
+    // A cluster at a low level never draws an id.
+    long withoutIdNanos = random.pick(List.of(0L, 1L, 1L, 3L, 1_000_000L)) * SECONDS;
+    world.after(
+        random.between(0, 10 * SECONDS),
+        () -> {
+          world.mark(isRebuilt ? "cluster rebuilt" : "cluster restored");
+          world.replace(isRebuilt ? SimulatedWorld.FIRST_NAME : "restored", backup, withoutIdNanos);
+        });
   }
 
   private void stepOften() {
@@ -85,6 +117,9 @@ final class SimulatedClients implements Workload {
 
   @Override
   public void onApplied(Moment at) {
+    if (world.isReplaced()) {
+      return;
+    }
     // Counted from when the replicated clock takes the step, which an outage puts off.
     if (world.clocks == SimulatedClocks.STEPS
         && world.applied().slot() > 0

@@ -10,6 +10,7 @@ import io.github.multipaxos.RejectedException;
 import io.github.multipaxos.RejectionReason;
 import io.github.multipaxos.UnknownOutcomeReason;
 import io.github.multipaxos.client.Answer;
+import io.github.multipaxos.client.logic.ClusterMemory;
 import io.github.multipaxos.client.logic.Futures;
 import io.github.multipaxos.client.logic.Link;
 import io.github.multipaxos.coordination.proto.Event;
@@ -25,8 +26,10 @@ import io.github.multipaxos.watch.Feed;
 import io.github.multipaxos.watch.Update;
 import java.time.Duration;
 import java.util.ArrayDeque;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Queue;
 import java.util.Set;
@@ -34,6 +37,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Flow;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -51,8 +55,11 @@ final class SimulatedLink implements Link<Request, Reply, Event> {
   private final RandomSource random;
   private final double loss;
   private final long meanDelayNanos;
-  private final Set<Consumer<Connection>> waiting = new LinkedHashSet<>();
+  private final Map<Consumer<Connection>, Consumer<Throwable>> waiting = new LinkedHashMap<>();
   private @Nullable Connection connection;
+  private final ClusterMemory memory;
+  private Runnable onOtherCluster = () -> {};
+  private Runnable onReconnect = () -> {};
   private long cutUntilNanos;
   private boolean isClosed;
 
@@ -62,6 +69,7 @@ final class SimulatedLink implements Link<Request, Reply, Event> {
         server;
     final Set<Runnable> onLoss = new LinkedHashSet<>();
     long heardNanos = process.nanos();
+    final boolean isToSuccessor = world.isReplaced();
     boolean isCut;
 
     Connection(
@@ -73,7 +81,7 @@ final class SimulatedLink implements Link<Request, Reply, Event> {
 
     /** Carries a message in either direction; it may arrive after the client has left. */
     void carry(Runnable arrival) {
-      isCut |= world.nanos() < cutUntilNanos;
+      isCut |= world.nanos() < cutUntilNanos || isToSuccessor != world.isReplaced();
       if (!isCut) {
         boolean isLate = !world.isCalm() && random.chance(loss / 2);
         long mean = world.isCalm() ? MILLIS : meanDelayNanos;
@@ -101,13 +109,20 @@ final class SimulatedLink implements Link<Request, Reply, Event> {
     this.world = world;
     this.process = process;
     this.random = random;
+    this.memory = new ClusterMemory(process);
     this.loss = random.pick(List.of(0.0, 0.01, 0.05, 0.2));
     this.meanDelayNanos = random.pick(List.of(1L, 1L, 10L, 100L)) * MILLIS;
   }
 
   @Override
   public void start(Runnable onOtherCluster) {
+    this.onOtherCluster = onOtherCluster;
     connect();
+  }
+
+  @Override
+  public void onReconnect(Runnable task) {
+    onReconnect = task;
   }
 
   /** Silently drops everything for a while. */
@@ -119,25 +134,60 @@ final class SimulatedLink implements Link<Request, Reply, Event> {
     if (isClosed) {
       return;
     }
-    var servers = world.servers.running();
-    if (servers.isEmpty() || world.nanos() < cutUntilNanos) {
+    var servers = world.running();
+    ClusterMemory.Verdict verdict =
+        memory.judge(
+            world.clusterName(), world.clusterId(), world.applied().slot(), process.nanos());
+    if (servers.isEmpty()
+        || world.nanos() < cutUntilNanos
+        || verdict == ClusterMemory.Verdict.UNSURE) {
       process.after(100 * MILLIS, this::connect);
       return;
+    } else if (verdict == ClusterMemory.Verdict.OTHER) {
+      changeCluster();
     }
+    memory.onCluster(world.clusterName(), world.clusterId());
     Connection opened = new Connection(random.pick(servers));
     connection = opened;
     ping(opened);
-    List<Consumer<Connection>> all = List.copyOf(waiting);
+    List<Consumer<Connection>> all = List.copyOf(waiting.keySet());
     waiting.clear();
     all.forEach(it -> it.accept(opened));
+    onReconnect.run();
+  }
+
+  /** Checks invariant G8: a client gives up no cluster that is still there. */
+  private void changeCluster() {
+    world.require(world.isReplaced(), "G8", () -> process + " takes its cluster for another");
+    world.mark("other cluster noticed");
+    failOver();
+    memory.forget();
+    Map<Consumer<Connection>, Consumer<Throwable>> unsent = new LinkedHashMap<>(waiting);
+    waiting.clear();
+    unsent
+        .values()
+        .forEach(
+            it ->
+                it.accept(
+                    new RejectedException(
+                        RejectionReason.NO_SESSION, "another cluster", Duration.ZERO)));
+    onOtherCluster.run();
+  }
+
+  private void onPing(Connection from, String name, long id) {
+    from.heardNanos = process.nanos();
+    if (memory.contradicts(name, id)) {
+      changeCluster();
+    } else {
+      memory.onCluster(name, id);
+    }
   }
 
   private void ping(Connection to) {
     if (!to.equals(connection)) {
       return;
     }
-    if (process.nanos() - to.heardNanos > SILENCE_NANOS
-        || !world.servers.running().contains(to.server)) {
+    if (process.nanos() - to.heardNanos > SILENCE_NANOS || !world.running().contains(to.server)) {
       failOver();
       return;
     }
@@ -146,7 +196,11 @@ final class SimulatedLink implements Link<Request, Reply, Event> {
             Futures.when(
                 to.server.read(Consistency.LINEARIZABLE, Moment::slot, Duration.ofSeconds(1)),
                 Runnable::run,
-                slot -> to.toClient(() -> to.heardNanos = process.nanos()),
+                slot -> {
+                  String name = world.clusterName();
+                  long id = world.clusterId();
+                  to.toClient(() -> onPing(to, name, id));
+                },
                 failure -> {}));
     process.after(PING_NANOS, () -> ping(to));
   }
@@ -162,9 +216,9 @@ final class SimulatedLink implements Link<Request, Reply, Event> {
     }
   }
 
-  private void whenConnected(Consumer<Connection> action) {
+  private void whenConnected(Consumer<Connection> action, Consumer<Throwable> otherwise) {
     if (connection == null) {
-      waiting.add(action);
+      waiting.put(action, otherwise);
     } else {
       action.accept(connection);
     }
@@ -179,7 +233,7 @@ final class SimulatedLink implements Link<Request, Reply, Event> {
   }
 
   private <T> CompletableFuture<T> attempt(
-      Duration timeout, Function<Connection, CompletableFuture<T>> call) {
+      Duration timeout, ToLongFunction<T> slot, Function<Connection, CompletableFuture<T>> call) {
     CompletableFuture<T> result = new CompletableFuture<>();
     Runnable giveUp =
         () ->
@@ -190,33 +244,49 @@ final class SimulatedLink implements Link<Request, Reply, Event> {
           over.onLoss.add(giveUp);
           var unused = result.whenComplete((value, failure) -> over.onLoss.remove(giveUp));
           if (!isLost()) {
-            over.toServer(() -> reply(over, call.apply(over), result));
+            long floor = memory.slot();
+            Consumer<T> onReply =
+                reply -> {
+                  if (ClusterMemory.wentBack(floor, slot.applyAsLong(reply))) {
+                    changeCluster();
+                  } else {
+                    memory.onSlot(slot.applyAsLong(reply));
+                    result.complete(reply);
+                  }
+                };
+            over.toServer(() -> reply(over, call.apply(over), onReply, result));
           }
         };
     process.after(
         timeout.toNanos(),
         () -> {
-          if (waiting.remove(send)) {
+          if (waiting.remove(send) != null) {
             result.completeExceptionally(noAnswer());
           } else if (!result.isDone()) {
             giveUp.run();
           }
         });
-    whenConnected(send);
+    whenConnected(send, result::completeExceptionally);
     return result;
   }
 
   private <T> void reply(
-      Connection over, CompletableFuture<T> outcome, CompletableFuture<T> result) {
+      Connection over,
+      CompletableFuture<T> outcome,
+      Consumer<T> onReply,
+      CompletableFuture<T> result) {
     if (!isLost()) {
-      Futures.when(outcome, over::toClient, result::complete, result::completeExceptionally);
+      Futures.when(outcome, over::toClient, onReply, result::completeExceptionally);
     }
   }
 
   @Override
   public CompletableFuture<SessionResponse<Reply>> propose(
       SessionRequest<Request> request, Duration timeout) {
-    return attempt(timeout, over -> over.server.propose(withoutOwner(request), timeout));
+    return attempt(
+        timeout,
+        SessionResponse::slot,
+        over -> over.server.propose(withoutOwner(request), timeout));
   }
 
   /** The default owner names this JVM's process, and the size of a command affects the run. */
@@ -240,6 +310,7 @@ final class SimulatedLink implements Link<Request, Reply, Event> {
       Consistency level, Request query, Duration timeout) {
     return attempt(
         timeout,
+        answer -> level.equals(Consistency.LINEARIZABLE) ? answer.slot() : 0,
         over ->
             over.server.read(
                 level,
@@ -253,11 +324,12 @@ final class SimulatedLink implements Link<Request, Reply, Event> {
   @Override
   public Flow.Publisher<Update<Event>> watch(String prefix, long afterSlot) {
     return subscriber ->
-        whenConnected(over -> new Relay(over, subscriber).start(prefix, afterSlot));
+        whenConnected(
+            over -> new Relay(over, subscriber).start(prefix, afterSlot), subscriber::onError);
   }
 
   /** Carries one watch. Each arrival takes the oldest message, which keeps them in order. */
-  private static final class Relay implements Flow.Subscriber<Update<Event>>, Flow.Subscription {
+  private final class Relay implements Flow.Subscriber<Update<Event>>, Flow.Subscription {
     private final Connection over;
     private final Flow.Subscriber<? super Update<Event>> client;
     private final Runnable onLoss;
@@ -310,7 +382,11 @@ final class SimulatedLink implements Link<Request, Reply, Event> {
 
     @Override
     public void onNext(Update<Event> update) {
-      down(() -> client.onNext(update));
+      down(
+          () -> {
+            memory.onSlot(update.slot());
+            client.onNext(update);
+          });
     }
 
     @Override

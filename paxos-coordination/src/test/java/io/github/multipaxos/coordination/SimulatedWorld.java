@@ -13,21 +13,26 @@ import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /** What the clients of one run share: the members, true time, and knowledge that no client has. */
 final class SimulatedWorld {
 
   static final long MILLIS = 1_000_000;
   static final long SECONDS = 1000 * MILLIS;
+  static final String FIRST_NAME = "first";
+  static final long FIRST_ID = 1;
 
   final Servers<OwningSessions<Request, Reply>, SessionRequest<Request>, SessionResponse<Reply>>
       servers;
   final SimulatedClocks clocks;
-  final QueueCheck queues = new QueueCheck(this);
+  QueueCheck queues = new QueueCheck(this);
   final GrantCheck grants = new GrantCheck(this);
   final CounterCheck counters = new CounterCheck(this);
   private Moment applied = new Moment(0, 0);
   private boolean isCalm;
+  private @Nullable Successor successor;
+  private long firstNewToken;
 
   SimulatedWorld(
       Servers<OwningSessions<Request, Reply>, SessionRequest<Request>, SessionResponse<Reply>>
@@ -72,7 +77,42 @@ final class SimulatedWorld {
   }
 
   private Reply query(Request.Builder request) {
-    return machineOf(servers.reference()).query(request.build(), applied);
+    return machineOf(successor == null ? servers.reference() : successor.machine())
+        .query(request.build(), applied);
+  }
+
+  /** Puts another cluster behind the clients' addresses. Its wall clock is right. */
+  void replace(String name, Successor.Backup from, long withoutIdNanos) {
+    long startMillis = applied.timeMillis() + 1000;
+    firstNewToken = 1000 * startMillis;
+    successor = new Successor(this, name, from, withoutIdNanos, startMillis);
+    queues = new QueueCheck(this);
+    counters.onReplaced();
+    successor.tick();
+  }
+
+  boolean isReplaced() {
+    return successor != null;
+  }
+
+  /** Returns whether a token or a version is of a cluster that has been replaced. */
+  boolean isFormer(long token) {
+    return token < firstNewToken;
+  }
+
+  List<
+          Servers.Server<
+              OwningSessions<Request, Reply>, SessionRequest<Request>, SessionResponse<Reply>>>
+      running() {
+    return successor == null ? servers.running() : List.of(successor);
+  }
+
+  String clusterName() {
+    return successor == null ? FIRST_NAME : successor.name;
+  }
+
+  long clusterId() {
+    return successor == null ? FIRST_ID : successor.id();
   }
 
   long nanos() {
