@@ -8,7 +8,7 @@
   </appender>
   <!-- Logs asynchronously, so that a blocked terminal or pipe does not block the server. The server
        writes the buffered events when the process exits. -->
-  <appender name="background" class="ch.qos.logback.classic.AsyncAppender">
+  <appender name="background" class="io.github.multipaxos.server.ServerAppender">
     <neverBlock>true</neverBlock>
     <discardingThreshold>0</discardingThreshold>
     <appender-ref ref="stderr"/>

@@ -110,6 +110,7 @@ public final class ServerProcess {
   /** Runs a node until the process receives a signal or the node fails, and exits. */
   public void run(String[] args) {
     NameCache.disable();
+    ServerAppender.startThread();
     Runtime.getRuntime().addShutdownHook(new Thread(this::stop, "server-shutdown"));
     System.exit(commandLine.execute(args));
   }
