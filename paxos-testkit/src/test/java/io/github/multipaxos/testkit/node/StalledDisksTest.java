@@ -19,7 +19,7 @@ class StalledDisksTest {
   private volatile boolean isStalled;
 
   /** Like the log in files, it lets a caller who offers to write hang in the write. */
-  private final class HangingLog extends Decorator<DurableLog> {
+  final class HangingLog extends Decorator<DurableLog> {
     HangingLog(DurableLog log) {
       super(log);
     }
