@@ -153,8 +153,30 @@ public final class EnlistingConnectionFactory implements ConnectionFactory {
       }
       if (name.equals("close")) {
         sessions.forEach(SharedSession::close);
+      } else if (name.equals("createSession") && target != null) {
+        synchronized (this) {
+          allowPlainSession(target, arguments);
+          return Proxies.call(target, method, arguments);
+        }
       }
       return target == null ? null : Proxies.call(target, method, arguments);
+    }
+  }
+
+  /**
+   * An XA connection of ActiveMQ Classic ignores the arguments of createSession, and its sessions
+   * refuse work outside a branch, unless the connection itself has a mode of acknowledgement.
+   */
+  private static void allowPlainSession(Connection connection, Object[] arguments)
+      throws ReflectiveOperationException {
+    if (connection.getClass().getName().equals("org.apache.activemq.ActiveMQXAConnection")) {
+      int mode =
+          switch (arguments.length) {
+            case 0 -> Session.AUTO_ACKNOWLEDGE;
+            case 1 -> (int) arguments[0];
+            default -> (boolean) arguments[0] ? Session.SESSION_TRANSACTED : (int) arguments[1];
+          };
+      connection.getClass().getMethod("setXaAckMode", int.class).invoke(connection, mode);
     }
   }
 

@@ -10,6 +10,7 @@ import java.util.Objects;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.logging.Logger;
+import java.util.regex.Pattern;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 
@@ -21,6 +22,7 @@ import org.jspecify.annotations.Nullable;
 public final class EnlistingDataSource implements DataSource {
 
   private static final int VALIDATION_SECONDS = 5;
+  private static final Pattern SPOILS = Pattern.compile("abort|set(?!AutoCommit|Savepoint).*");
 
   private final JakartaTransactions transactions;
   private final JdbcResource resource;
@@ -149,8 +151,7 @@ public final class EnlistingDataSource implements DataSource {
                 + resource.name()
                 + "' was taken outside of the transaction, and would commit alone; get another",
             "25000");
-      } else if (target instanceof Connection
-          && method.matches("abort|set(?!AutoCommit|Savepoint).*")) {
+      } else if (target instanceof Connection && SPOILS.matcher(method).matches()) {
         link.spoil();
       }
     }

@@ -110,7 +110,7 @@ final class JakartaTransaction implements jakarta.transaction.Transaction {
   }
 
   private void releaseHeld() {
-    for (Object pool : held.keySet()) {
+    for (Object pool : List.copyOf(held.keySet())) {
       Runnable release = held.remove(pool);
       if (release != null) {
         release.run();

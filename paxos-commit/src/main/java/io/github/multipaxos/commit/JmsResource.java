@@ -5,6 +5,7 @@ import jakarta.jms.XAConnection;
 import jakarta.jms.XAConnectionFactory;
 import jakarta.jms.XASession;
 import java.sql.SQLException;
+import javax.transaction.xa.XAException;
 import javax.transaction.xa.XAResource;
 import org.jspecify.annotations.Nullable;
 
@@ -16,7 +17,49 @@ final class JmsResource implements Resource {
   private @Nullable XAConnection connection;
   private boolean isClosed;
 
-  record JmsLink(XASession session, XAResource xa, String identity) implements Link {
+  /** A session, which serves one branch or one scan. */
+  final class JmsLink implements Link {
+    private final XASession session;
+    private final XAResource xa;
+    private volatile boolean isAborted;
+
+    private JmsLink(XASession session) {
+      this.session = session;
+      this.xa = session.getXAResource();
+    }
+
+    XASession session() {
+      return session;
+    }
+
+    @Override
+    public XAResource xa() {
+      return xa;
+    }
+
+    /** Artemis keeps the branch of a closed session, with the messages that it has received. */
+    @Override
+    public void rollBack(BranchId branch) throws XAException {
+      try {
+        xa.rollback(branch);
+      } catch (XAException | RuntimeException e) {
+        if (!isAborted) {
+          throw e;
+        }
+        try (XASession other = connect().createXASession()) {
+          other.getXAResource().rollback(branch);
+        } catch (JMSException unreachable) {
+          throw e;
+        }
+      }
+    }
+
+    /** JMS does not tell brokers apart, so the name does, as for a plain {@link XAResource}. */
+    @Override
+    public String identity() {
+      return Link.identityOf("name " + name);
+    }
+
     @Override
     public void release(boolean isSound) {
       closeQuietly(session);
@@ -24,6 +67,7 @@ final class JmsResource implements Resource {
 
     @Override
     public void abort() {
+      isAborted = true;
       closeQuietly(session);
     }
   }
@@ -48,9 +92,7 @@ final class JmsResource implements Resource {
       XAConnection used = null;
       try {
         used = connect();
-        XASession session = used.createXASession();
-        // JMS does not tell brokers apart, so the name does, as for a plain XAResource.
-        return new JmsLink(session, session.getXAResource(), Link.identityOf("name " + name));
+        return new JmsLink(used.createXASession());
       } catch (JMSException | RuntimeException e) {
         if (used != null) {
           drop(used);
