@@ -182,6 +182,7 @@ class RecoverCommandTest {
     assertThat(decrees)
         .containsExactly(
             decree("one"), decree("two"), decree("three"), Noop.INSTANCE, decree("five"));
+    assertThat(out.toString()).contains("stop their clients, or wait for the longest time to live");
     assertThat(target.resolve(NewCluster.ORIGIN))
         .content()
         .contains(System.getProperty("user.name"), "node 6 of cluster shop-2", left.toString());
