@@ -138,10 +138,15 @@ class ShutdownTest {
                         scheduler.execute(
                             () -> {
                               lock.lock();
-                              locked.countDown();
-                              scheduler.isWaiting.join();
-                              lock.lock(); // throws if it is lost
-                              entry.unlock();
+                              try {
+                                locked.countDown();
+                                scheduler.isWaiting.join();
+                                assertThat(lock.tryLock()).isTrue(); // throws if it is lost
+                                lock.unlock();
+                                entry.unlock();
+                              } finally {
+                                lock.unlock();
+                              }
                               unlocked.complete(null);
                             });
                         locked.await();
