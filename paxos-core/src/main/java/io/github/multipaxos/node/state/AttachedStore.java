@@ -217,7 +217,7 @@ public final class AttachedStore {
       }
       throw otherDirectory(mark);
     }
-    boolean isKept = holdsAll && !hasOtherState && !isDistrusted;
+    boolean isKept = holdsAll && !hasOtherState && !isDistrusted && !isSpared;
     if (isKept) {
       LOG.info("keeps the store on disk slot={}", mark.slot());
     } else {

@@ -186,6 +186,23 @@ class AttachedStoreTest {
   }
 
   @Test
+  void aSparedStoreIsReplacedByWhateverSnapshotComesNext() throws Exception {
+    advance(start(1), 10);
+    counter.otherState = new byte[] {1};
+    byte[] withOtherState = snapshotAt(5);
+    counter.otherState = null;
+    ReplicatedState<String, Long> state = open(DIRECTORY, 2);
+    state.store().orElseThrow().spareBelow(7, 10);
+
+    state.restore(new ByteArrayInputStream(withOtherState), FILES);
+    assertThat(counter.restores).isZero();
+    state.restore(new ByteArrayInputStream(snapshotAt(8)), FILES);
+
+    assertThat(counter.restores).isOne();
+    assertThat(state.isSpared()).isFalse();
+  }
+
+  @Test
   void aStoreBesideOtherStateIsRestored() throws Exception {
     advance(start(1), 10);
     counter.otherState = new byte[0]; // empty now, but perhaps not after the commands
