@@ -191,7 +191,7 @@ class StoreOnDiskTest {
     Files.delete(store.home.resolve("a"));
 
     assertThat(read(start(2, store), store)).containsExactly("a", "b");
-    assertThat(store.restores).isOne();
+    assertThat(store.restores).hasValue(1);
   }
 
   @Test

@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 
 /** A set of words on disk: each is the name and the content of a file. */
@@ -23,7 +24,7 @@ class WordFiles implements StateMachine<String, String>, DiskState {
   final Path home;
   private final boolean hasMarks;
   private final List<String> unwritten = new ArrayList<>();
-  volatile int restores;
+  final AtomicInteger restores = new AtomicInteger();
 
   /** A store with marks does not name its directory, so that the node needs each way in turn. */
   WordFiles(Path home, boolean hasMarks) throws IOException {
@@ -105,7 +106,7 @@ class WordFiles implements StateMachine<String, String>, DiskState {
 
   @Override
   public void restoreFrom(Path directory) throws IOException {
-    restores++;
+    restores.incrementAndGet();
     for (Path file : filesIn(home)) {
       Files.delete(file);
     }
