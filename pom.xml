@@ -95,6 +95,8 @@
     <rocksdb.version>11.8.1</rocksdb.version>
     <jedis.version>8.0.2</jedis.version>
     <h2.version>2.3.232</h2.version>
+    <mariadb.version>3.5.3</mariadb.version>
+    <mysql.version>8.4.0</mysql.version>
     <pgjdbc.version>42.7.15</pgjdbc.version>
     <jspecify.version>1.0.1</jspecify.version>
     <junit.version>5.14.4</junit.version>

@@ -22,6 +22,7 @@ final class Guard {
   private final JdbcLink link;
   private volatile String transactionId = "";
   private volatile boolean isExposed;
+  private volatile boolean isNameless; // it had failed before it was first asked for its id
   private volatile @Nullable SQLException loss;
   private volatile Verdict.@Nullable State damage;
 
@@ -78,6 +79,7 @@ final class Guard {
 
   /** H2 has no id while there is no change. */
   void onRollbackToSavepoint() throws SQLException {
+    isNameless = false;
     if (!transactionId.isEmpty() && "".equals(link.transactionId())) {
       transactionId = "";
     }
@@ -123,9 +125,11 @@ final class Guard {
       onFailure(e);
       throw e;
     }
-    if (now != null && transactionId.isEmpty()) {
+    if (now == null) {
+      isNameless = transactionId.isEmpty();
+    } else if (transactionId.isEmpty() && (!isNameless || SqlText.isRollbackToSavepoint(sql))) {
       transactionId = now;
-    } else if (now != null && !now.equals(transactionId)) {
+    } else if (!now.equals(transactionId)) {
       lose(sql);
     }
   }

@@ -10,6 +10,8 @@ final class H2Link extends JdbcLink {
   private static final String IS_ADMIN =
       "SELECT IS_ADMIN FROM INFORMATION_SCHEMA.USERS WHERE USER_NAME = CURRENT_USER";
 
+  private volatile boolean isAborted;
+
   H2Link(Opened opened) throws SQLException {
     super(opened, describe(opened.connection()));
     if (connection().getMetaData().getDatabaseMajorVersion() > 1
@@ -21,7 +23,7 @@ final class H2Link extends JdbcLink {
 
   @Override
   boolean hasEnded() throws SQLException {
-    return connection().isClosed() || connection().getAutoCommit();
+    return !isAborted && (connection().isClosed() || connection().getAutoCommit());
   }
 
   @Override
@@ -66,6 +68,7 @@ final class H2Link extends JdbcLink {
   @Override
   public void abort() {
     spoil();
+    isAborted = true;
     closeSession(); // the driver's abort does nothing
   }
 }

@@ -254,7 +254,10 @@ final class Handle {
       }
       Object[] all = elements.clone();
       for (int i = 0; i < all.length; i++) {
-        all[i] = wrap(all[i], method, null);
+        Object wrapped = wrap(all[i], method, null);
+        if (wrapped != null) {
+          all[i] = wrapped;
+        }
       }
       return all;
     }

@@ -1,5 +1,6 @@
 package io.github.multipaxos.commit;
 
+import com.mysql.cj.jdbc.MysqlXADataSource;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.ResultSet;
@@ -7,6 +8,7 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import javax.sql.XADataSource;
 import org.h2.jdbcx.JdbcDataSource;
+import org.mariadb.jdbc.MariaDbDataSource;
 import org.postgresql.xa.PGXADataSource;
 
 /** A database server that a test has started, with one database in it. */
@@ -29,6 +31,16 @@ interface Database extends AutoCloseable {
       PGXADataSource source = new PGXADataSource();
       source.setUrl(url);
       return source;
+    } else if (url.startsWith("jdbc:mysql:")) {
+      MysqlXADataSource source = new MysqlXADataSource();
+      source.setUrl(url);
+      return source;
+    } else if (url.startsWith("jdbc:mariadb:")) {
+      try {
+        return new MariaDbDataSource(url);
+      } catch (SQLException e) {
+        throw new IllegalArgumentException(url, e);
+      }
     }
     JdbcDataSource source = new JdbcDataSource();
     source.setURL(url);

@@ -1,5 +1,6 @@
 package io.github.multipaxos.commit;
 
+import io.github.multipaxos.testkit.process.Child;
 import io.github.multipaxos.testkit.process.PostgresProcess;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -62,6 +63,26 @@ final class Postgres implements Database {
     } catch (IOException | InterruptedException e) {
       throw new IllegalStateException(e);
     }
+  }
+
+  /** Copies the files of the idle server, as the state that a standby has reached. */
+  void replicate() throws IOException {
+    if (Child.start(new ProcessBuilder("cp", "-a", "data", "standby").directory(directory.toFile()))
+            .awaitExit()
+        != 0) {
+      throw new IOException("could not copy " + directory);
+    }
+  }
+
+  /** Replaces the server by that standby, which begins a new timeline. */
+  void failOver() throws IOException {
+    crash();
+    Path data = directory.resolve("data");
+    Databases.delete(data);
+    Files.move(directory.resolve("standby"), data);
+    Files.writeString(data.resolve("postgresql.auto.conf"), "restore_command = 'false'\n");
+    Files.createFile(data.resolve("recovery.signal"));
+    start();
   }
 
   private void remove() {

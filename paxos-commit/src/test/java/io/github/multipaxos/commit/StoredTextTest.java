@@ -65,6 +65,33 @@ class StoredTextTest {
   }
 
   @Test
+  void aReceiptIsAPartThatIsDone() {
+    Verdict verdict =
+        Verdict.parse("1 commit 1000 a:00000000000a:D a@1.733.24117248:00000000000b:D")
+            .orElseThrow();
+
+    Receipt receipt = Receipt.in(verdict, "a").orElseThrow();
+    assertThat(receipt).isEqualTo(new Receipt("00000000000b", "1.733.24117248"));
+    assertThat(receipt.asPart("a")).isEqualTo(verdict.parts().get(1));
+    assertThat(verdict.isFinished()).isTrue();
+  }
+
+  @Test
+  void aResourceThatNobodyScansIsInDoubt() {
+    Map<String, String> entries =
+        Map.of(
+            "xa/open/seen//00000000000a", "1 SCANNED - dead 1000",
+            "xa/open/seen/down", "1 UNREACHABLE - down 10000",
+            "xa/open/seen/shared", "1 UNREACHABLE - shared 1000",
+            "xa/open/seen//00000000000b", "1 SCANNED - shared 19000");
+
+    assertThat(InDoubt.parse(entries, Instant.ofEpochMilli(20_000)))
+        .singleElement()
+        .asString()
+        .contains("resources=[dead, down]", "no resolver scans dead", "cannot scan down");
+  }
+
+  @Test
   void whatIsInDoubt() {
     Map<String, String> entries =
         Map.of(

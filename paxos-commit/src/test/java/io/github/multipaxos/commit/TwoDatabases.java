@@ -9,8 +9,11 @@ import io.github.multipaxos.coordination.Config;
 import io.github.multipaxos.coordination.Coordination;
 import io.github.multipaxos.coordination.Versioned;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.SortedMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -141,6 +144,18 @@ abstract class TwoDatabases {
 
   List<InDoubt> inDoubt() {
     return AtomicCommit.inDoubt(observer).join();
+  }
+
+  /** Waits until a transaction is in doubt with a note, however young it is. */
+  void awaitNote(String text) {
+    eventually()
+        .untilAsserted(
+            () -> {
+              Map<String, String> values = new HashMap<>();
+              entries(InDoubt.PREFIX).forEach((key, entry) -> values.put(key, entry.value()));
+              assertThat(InDoubt.parse(values, Instant.now().plusSeconds(3)))
+                  .anyMatch(it -> it.note().contains(text));
+            });
   }
 
   void awaitNonePrepared() {

@@ -17,9 +17,12 @@ import io.github.multipaxos.testkit.memory.MemoryDisk;
 import io.github.multipaxos.testkit.memory.MemoryLog;
 import io.github.multipaxos.testkit.memory.MemoryNetwork;
 import java.io.IOException;
+import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Supplier;
 import javax.transaction.xa.XAException;
 import javax.transaction.xa.XAResource;
 import org.junit.jupiter.api.AfterAll;
@@ -196,6 +199,44 @@ class XaRulesTest {
     assertThatThrownBy(this::commit).isInstanceOf(OutcomeUnknownException.class);
 
     assertThat(inDoubt()).singleElement().matches(InDoubt::needsOperator);
+  }
+
+  @Test
+  void aCommitThatFailsInSqlAndLeavesNoBranchIsReported() {
+    coordinator.faults.at(
+        "b.commit.before",
+        () -> {
+          b.prepared.clear();
+          throw (XAException) new XAException(XAException.XAER_RMERR).initCause(new SQLException());
+        });
+
+    assertThatThrownBy(this::commit).returns(CommitCodes.HEURISTIC, it -> ((Coded) it).code());
+  }
+
+  @Test
+  void scansShareWhatASupplierReturns() {
+    Faults faults = new Faults();
+    AtomicInteger sessions = new AtomicInteger();
+    Supplier<XAResource> supplier =
+        () -> {
+          sessions.incrementAndGet();
+          return faults.wrap("c", new MemoryResource());
+        };
+    applications.add(
+        new Application(
+            cluster.client(1, TwoDatabases.PATIENT),
+            Application.QUICK,
+            faults,
+            it -> it.resource("c", supplier)));
+    faults.awaitAgain("c.recover.after");
+    assertThat(sessions).hasValue(1);
+
+    faults.once("c.recover.before", Faults.error(XAException.XAER_RMFAIL));
+    faults.awaitAgain("c.recover.after");
+
+    assertThat(sessions).hasValue(2);
+    eventually()
+        .until(() -> config.list(Sighting.PREFIX).join().toString().contains("SCANNED - c"));
   }
 
   /** Nothing tells a plain resource from another of the same name, so the decision is closed. */

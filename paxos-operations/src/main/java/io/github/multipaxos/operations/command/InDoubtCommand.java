@@ -26,7 +26,7 @@ import picocli.CommandLine.Option;
     },
     footer = {
       "",
-      "A transaction without a decision is listed only while a resolver reaches its database.",
+      "The transaction - stands for whatever is prepared in a database that no resolver scans.",
       "docs/use/commit.md says what to do about each note.",
       "",
       "Examples:",

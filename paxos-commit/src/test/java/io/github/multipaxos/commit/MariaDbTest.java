@@ -1,0 +1,192 @@
+package io.github.multipaxos.commit;
+
+import static io.github.multipaxos.commit.Application.Told.COMMITTED;
+import static io.github.multipaxos.commit.Application.Told.ROLLED_BACK;
+import static io.github.multipaxos.commit.Application.Told.UNKNOWN;
+import static io.github.multipaxos.commit.LockCluster.LONG;
+import static io.github.multipaxos.commit.LockCluster.eventually;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.github.multipaxos.RejectedException;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.time.Duration;
+import javax.transaction.xa.XAException;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIf;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The second database is MariaDB, by its own driver and by MySQL's. */
+@EnabledIf("isInstalled")
+class MariaDbTest extends TwoDatabases {
+
+  MariaDbTest() {
+    super(
+        LockCluster.Mode.EMBEDDED,
+        () -> new Databases(new H2(), new MariaDb(MariaDb.program().orElseThrow())));
+  }
+
+  static boolean isInstalled() {
+    if (MariaDb.program().isEmpty()) {
+      System.out.println(
+          "The tests on MariaDB do not run. For that, install it: mariadbd must be in /usr/sbin or"
+              + " in the PATH.");
+    }
+    return MariaDb.program().isPresent();
+  }
+
+  private MariaDb server() {
+    return (MariaDb) databases.second();
+  }
+
+  private Application start(Pace pace, String url) {
+    Faults faults = new Faults();
+    Application application =
+        start(
+            1,
+            PATIENT,
+            pace,
+            faults,
+            it ->
+                it.resource("first", faults.wrap("first", databases.first().source()))
+                    .resource("second", faults.wrap("second", Database.source(url))));
+    faults.await("first.recover.after");
+    faults.await("second.recover.after");
+    return application;
+  }
+
+  private Application coordinator(String driver) {
+    return start(Application.NO_RESOLVER, server().url(driver));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "mariadb, second.prepare.after, ROLLED_BACK",
+    "mariadb, second.commit.before, COMMITTED",
+    "mysql, second.prepare.after, ROLLED_BACK",
+    "mysql, second.commit.before, COMMITTED"
+  })
+  void aResolverFinishesABranchWhateverTheUrlSaysOfAutocommit(
+      String driver, String step, Application.Told expected) {
+    Application coordinator = coordinator(driver);
+    assertThat(coordinator.write(newRow()).join()).isEqualTo(COMMITTED);
+    coordinator.faults.at(step, Faults.error(XAException.XAER_RMFAIL));
+    coordinator.faults.at("second.rollback.before", Faults.error(XAException.XAER_RMFAIL));
+    int row = newRow();
+
+    assertThat(coordinator.write(row).join()).isEqualTo(expected);
+
+    start(Application.QUICK, server().url(driver) + "&autocommit=false");
+    check(row, expected);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"mariadb, ''", "mariadb:sequential, ''", "mysql, &autoReconnect=true"})
+  void nothingCommitsAfterABrokenConnection(String driver, String options) throws SQLException {
+    int row = newRow();
+    Application it = start(Application.NO_RESOLVER, server().url(driver) + options);
+    try (Transaction transaction = it.insert(row, LONG)) {
+      Statement statement = transaction.connection("second").createStatement();
+      ResultSet session = statement.executeQuery("SELECT connection_id()");
+      session.next();
+      server().execute("KILL " + session.getLong(1));
+      String insert = "INSERT INTO t VALUES (" + -row + ")";
+
+      assertThatThrownBy(() -> statement.execute(insert)).isInstanceOf(SQLException.class);
+      assertThatThrownBy(() -> statement.execute(insert)).hasMessageContaining("is gone");
+      assertThatThrownBy(transaction::commit).isInstanceOf(RejectedException.class);
+    }
+    assertThat(count(server(), -row) + count(server(), row)).isZero();
+    assertThat(it.write(newRow()).join()).isEqualTo(COMMITTED);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"mariadb", "mysql"})
+  void aBranchWhoseConnectionIsOpenIsInDoubt(String driver) {
+    Application coordinator = coordinator(driver);
+    int row = newRow();
+    var told = stall(coordinator, row, "decide.before");
+    coordinator.die();
+
+    start(Application.QUICK, server().url(driver));
+
+    awaitNote("KILL the connection");
+    coordinator.faults.wake();
+    assertThat(check(row, told.join())).isFalse();
+  }
+
+  @Test
+  void aResolverWithAnotherDriverKnowsTheDatabase() {
+    Application coordinator = coordinator("mysql");
+    coordinator.faults.at("second.commit.after", Faults.error(XAException.XAER_RMFAIL));
+    int row = newRow();
+    assertThat(coordinator.write(row).join()).isEqualTo(COMMITTED);
+
+    start(Application.QUICK, server().url("mariadb"));
+
+    check(row, COMMITTED);
+  }
+
+  @Test
+  void theIdentityLacksTheHostOfTheClient() throws SQLException {
+    String url = server().url("mysql");
+    JdbcLink link = JdbcLink.open(Database.source(url), any -> {});
+    try {
+      assertThat(link.identity())
+          .isEqualTo(Link.identityOf(url.replaceFirst("\\?.*", "") + " test test"));
+      assertThat(link.isKnownAs(Link.identityOf(JdbcLink.describe(link.connection())))).isTrue();
+    } finally {
+      link.release(false);
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"mariadb", "mysql"})
+  void aBranchThatOnlyReadsIsNoHeuristic(String driver) throws SQLException {
+    Application coordinator = coordinator(driver);
+    coordinator.faults.at("second.commit.before", Faults.error(XAException.XAER_RMFAIL));
+    try (Transaction transaction = coordinator.commit.begin(LONG)) {
+      Application.execute(transaction, "first", "INSERT INTO t VALUES (" + newRow() + ")");
+      Application.execute(transaction, "second", "SELECT * FROM t");
+      transaction.commit();
+    }
+
+    start(Application.QUICK, server().url(driver));
+
+    check(newRow(), UNKNOWN);
+  }
+
+  @Test
+  void anEndThatHangsKeepsNoOtherDatabaseLocked() {
+    Application hanging = coordinator("mariadb");
+    hanging.faults.stallAt("second.end.before");
+    int row = newRow();
+
+    eventually()
+        .until(
+            () ->
+                hanging.write(row, Duration.ofMillis(300)).join() == ROLLED_BACK
+                    && hanging.faults.count("second.end.before") > 0);
+
+    assertThat(coordinator("mariadb").write(row).join()).isEqualTo(COMMITTED);
+  }
+
+  @Tag("full")
+  @Test
+  void aBranchThatAnotherServerLacksIsReported() {
+    Application coordinator = coordinator("mariadb");
+    coordinator.faults.at("second.commit.after", Faults.error(XAException.XAER_RMFAIL));
+    assertThat(coordinator.write(newRow()).join()).isEqualTo(COMMITTED);
+    server().crash();
+    server().start(2);
+
+    resolver();
+
+    awaitNote("heuristic: second");
+  }
+}
