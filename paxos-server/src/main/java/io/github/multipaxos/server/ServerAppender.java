@@ -29,21 +29,19 @@ public final class ServerAppender extends AsyncAppender {
 
   private void moveToBackground() {
     if (!hasThread) {
-      started = false;
       super.start();
       hasThread = true;
     }
   }
 
+  /** Leaves the start to {@link #startThread}. */
   @Override
-  public void start() {
-    started = true;
-  }
+  public void start() {}
 
   @Override
-  protected void append(ILoggingEvent event) {
+  public void doAppend(ILoggingEvent event) {
     if (hasThread) {
-      super.append(event);
+      super.doAppend(event);
     } else {
       iteratorForAppenders().forEachRemaining(it -> it.doAppend(event));
     }
