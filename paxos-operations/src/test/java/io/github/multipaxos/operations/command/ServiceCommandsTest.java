@@ -171,6 +171,27 @@ class ServiceCommandsTest {
   }
 
   @Test
+  void revokesALockAndEndsItsCommand() throws Exception {
+    Path file = directory.resolve("token");
+    String script = "echo $PAXOS_LOCK_TOKEN >$0.new; mv $0.new $0; exec sleep 600";
+    Terminal other = new Terminal();
+    var stuck =
+        inBackground(() -> other.run(words("lock stuck --ttl 1h", "sh", "-c", script, file)));
+    eventually(() -> Files.exists(file));
+    String token = Files.readString(file).strip();
+
+    assertThat(run("revoke 0")).isEqualTo(64);
+    assertThat(run("revoke " + token + " --name other")).isEqualTo(1);
+    assertThat(terminal.err()).contains("nobody holds the lock 'other' with token " + token);
+    assertThat(run("revoke --json " + token)).isZero();
+
+    assertThat(terminal.out()).contains("\"revoked\":true");
+    assertThat(stuck.get()).isEqualTo(74);
+    assertThat(other.err()).contains("revoked");
+    assertThat(hold("stuck").token()).isGreaterThan(Long.parseLong(token));
+  }
+
+  @Test
   void waitsForServersThatStartLate() throws Exception {
     int port = Loopback.freePort();
     String late = " --servers=127.0.0.1:" + port + " --timeout=300ms --ttl=1h -- true";
