@@ -100,6 +100,15 @@ public interface StateMachine<C, R> {
   }
 
   /**
+   * Returns the command version that a new cluster takes without waiting for {@link
+   * PaxosConfig#upgradeDelay}, if all its members support it. It cannot then go back to a release
+   * that does not. Only the {@linkplain #innermost innermost} state machine is asked.
+   */
+  default int foundingCommandVersion() {
+    return 1;
+  }
+
+  /**
    * Captures the current state, so that the commands applied so far can be removed from the log.
    * Never called in the middle of a batch of commands, and must return quickly: copy small
    * structures, and share immutable ones.

@@ -138,6 +138,11 @@ public final class CoordinationMachine implements ServiceMachine<Request, Reply,
   }
 
   @Override
+  public int foundingCommandVersion() {
+    return VERSION_2;
+  }
+
+  @Override
   public int newestCommandVersion() {
     return VERSION_2;
   }

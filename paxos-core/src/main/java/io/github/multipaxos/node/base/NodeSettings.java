@@ -221,7 +221,8 @@ public record NodeSettings<C, R>(
             upgradeTicks(ticks),
             upgradeTicks(ticks) > 0
                 && transport.exchangesClusterIds()
-                && !log.firstEpoch().voters().isEmpty()));
+                && !log.firstEpoch().voters().isEmpty(),
+            machine.innermost().foundingCommandVersion()));
   }
 
   private ProtocolTiming timing(Ticks ticks) {

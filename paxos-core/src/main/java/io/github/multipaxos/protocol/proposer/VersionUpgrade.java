@@ -107,8 +107,9 @@ final class VersionUpgrade {
     if (!epoch.isNew()) {
       return Optional.empty();
     }
-    // Rule M12. The application's command version still waits for the delay.
-    Versions level = new Versions(common.level(), used().commands());
+    // Rule M12. A command version beyond the founding one still waits for the delay.
+    int founding = Math.min(common.commands(), config.upgrades().foundingCommands());
+    Versions level = new Versions(common.level(), Math.max(used().commands(), founding));
     return Optional.of(epoch.configuration().upgraded(level))
         .filter(next -> identified(next).clusterId() != 0);
   }

@@ -9,14 +9,21 @@ import io.github.multipaxos.model.Versions;
  * @param delayTicks how long all members must have supported newer versions before the leader
  *     upgrades the cluster, in ticks; 0 disables automatic upgrades
  * @param isImmediateWhenNew whether a cluster without any command is upgraded without the delay
+ * @param foundingCommands the newest command version that such a cluster takes with its level
  */
-public record UpgradeTerms(Versions supported, long delayTicks, boolean isImmediateWhenNew) {
+public record UpgradeTerms(
+    Versions supported, long delayTicks, boolean isImmediateWhenNew, int foundingCommands) {
 
   /**
    * The settings of a node that supports only {@link Versions#FIRST} and never upgrades the
    * cluster.
    */
   public static final UpgradeTerms NONE = new UpgradeTerms(Versions.FIRST, 0);
+
+  /** Creates settings with which the command version of a new cluster waits for the delay. */
+  public UpgradeTerms(Versions supported, long delayTicks, boolean isImmediateWhenNew) {
+    this(supported, delayTicks, isImmediateWhenNew, 1);
+  }
 
   /** Creates settings with which a new cluster waits for the delay like any other. */
   public UpgradeTerms(Versions supported, long delayTicks) {
