@@ -5,6 +5,7 @@ import io.github.multipaxos.client.Answer;
 import io.github.multipaxos.client.logic.Link;
 import io.github.multipaxos.session.SessionRequest;
 import io.github.multipaxos.session.SessionResponse;
+import io.github.multipaxos.task.Daemons;
 import io.github.multipaxos.watch.Update;
 import java.time.Duration;
 import java.util.Optional;
@@ -34,11 +35,7 @@ record LocalLink<C, R, E>(Endpoint<C, R, E> endpoint) implements Link<C, R, E> {
           10,
           TimeUnit.SECONDS,
           new LinkedBlockingQueue<>(),
-          task -> {
-            Thread thread = new Thread(task, "paxos-client-feeds");
-            thread.setDaemon(true);
-            return thread;
-          });
+          Daemons.named("paxos-client-feeds"));
 
   @Override
   public CompletableFuture<SessionResponse<R>> propose(
