@@ -64,6 +64,14 @@ public interface FileSnapshots {
   /** Records durably that a store on disk belongs to this log. */
   default void recordStore() throws IOException {}
 
+  /** Returns the highest slot of {@link #recordFetched}; 0 if none is recorded. */
+  default long fetchedThrough() {
+    return 0;
+  }
+
+  /** Records durably that the store on disk may get the mark of a peer, up to this slot. */
+  default void recordFetched(long slot) throws IOException {}
+
   /** Returns how many bytes of a snapshot the next one has to write again. */
   long unsharedBytes(SnapshotId snapshot);
 

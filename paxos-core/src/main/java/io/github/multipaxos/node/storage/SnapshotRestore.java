@@ -41,8 +41,12 @@ record SnapshotRestore(SnapshotStore store, FileSnapshots files, Set<SnapshotId>
     attached.claim(files, log.isUsed() || !log.promised().equals(Ballot.NONE));
     attached.directory().ifPresent(this::warnOfTwoMounts);
     long lacksThrough = Math.max(log.firstRetained() - 1, log.lacksThrough());
+    long listed = store.list().stream().mapToLong(SnapshotId::slot).max().orElse(0);
+    if (listed > log.settledThrough()) {
+      recordFetched(listed);
+    }
     attached.expectPeerMarkThrough(
-        store.list().stream().mapToLong(SnapshotId::slot).reduce(lacksThrough, Math::max));
+        Math.max(Math.max(listed, lacksThrough), files.fetchedThrough()));
     attached.spareBelow(lacksThrough, log.settledThrough());
     try {
       return newest(state, true);
@@ -52,6 +56,15 @@ record SnapshotRestore(SnapshotStore store, FileSnapshots files, Set<SnapshotId>
       return newest(state, true);
     } finally {
       attached.spareBelow(0, log.settledThrough());
+    }
+  }
+
+  /** The log may lose its record of a fetch in a power cut, and the snapshot may be damaged. */
+  private void recordFetched(long slot) {
+    try {
+      files.recordFetched(slot);
+    } catch (IOException e) { // a full disk must not stop the node
+      LOG.warn("cannot record a fetched snapshot slot={} cause={}", slot, e.toString());
     }
   }
 
@@ -76,6 +89,9 @@ record SnapshotRestore(SnapshotStore store, FileSnapshots files, Set<SnapshotId>
     for (SnapshotId snapshot : store.list()) {
       if (snapshot.slot() <= state.slot() || unreadable.contains(snapshot)) {
         continue;
+      }
+      if (!isStart && state.store().isPresent()) {
+        recordFetched(snapshot.slot());
       }
       try {
         if (isStart ? restoreOrRepair(snapshot, state) : restore(snapshot, state)) {

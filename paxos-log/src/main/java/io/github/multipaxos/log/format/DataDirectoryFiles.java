@@ -26,6 +26,8 @@ public final class DataDirectoryFiles {
 
   private static final Pattern PARTIAL = Pattern.compile("snapshot-[0-9]{19}\\.bin\\.part");
 
+  private static final Pattern FETCHED = Pattern.compile(LogFormat.FETCHED + "[0-9]{1,18}");
+
   private static final Pattern POOLED =
       Pattern.compile("file-[0-9a-f]{64}\\.bin(\\.part|\\.damaged)?");
   private static final Pattern WORK = Pattern.compile("work-[0-9]+\\.files");
@@ -42,6 +44,13 @@ public final class DataDirectoryFiles {
    */
   public static boolean isUnfinished(String name) {
     return UNFINISHED.matcher(name).matches();
+  }
+
+  /** Returns the slot in the name of a {@link LogFormat#FETCHED} file; 0 for any other name. */
+  public static long fetchedSlotOf(String name) {
+    return FETCHED.matcher(name).matches()
+        ? Long.parseLong(name.substring(LogFormat.FETCHED.length()))
+        : 0;
   }
 
   /** Returns whether the file is a snapshot that is still being fetched. */
@@ -72,6 +81,7 @@ public final class DataDirectoryFiles {
   /** Returns whether a log creates files with this name. */
   public static boolean isOwn(String name) {
     return FIXED.contains(name)
+        || fetchedSlotOf(name) > 0
         || LogFormat.segmentOf(name).isPresent()
         || LogFormat.snapshotOf(name).isPresent()
         || isUnfinished(name)

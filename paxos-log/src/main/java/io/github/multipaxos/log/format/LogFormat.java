@@ -30,6 +30,9 @@ public final class LogFormat {
   /** The name of an empty file which has the next start read all files of its snapshot. */
   public static final String SUSPECT = "suspect-files";
 
+  /** Begins the name of an empty file, which ends with the slot of the last fetched snapshot. */
+  public static final String FETCHED = "fetched-";
+
   /** The subdirectory in which a tool writes a new log before it moves the files into place. */
   public static final String STAGED = "paxos.unfinished";
 

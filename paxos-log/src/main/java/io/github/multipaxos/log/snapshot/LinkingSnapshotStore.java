@@ -7,6 +7,7 @@ import io.github.multipaxos.files.FileSnapshots;
 import io.github.multipaxos.files.Manifest;
 import io.github.multipaxos.log.file.StorageDirectory;
 import io.github.multipaxos.log.file.StorageFile;
+import io.github.multipaxos.log.format.DataDirectoryFiles;
 import io.github.multipaxos.log.format.LogFormat;
 import io.github.multipaxos.logging.AsyncLogger;
 import io.github.multipaxos.model.Bytes;
@@ -58,6 +59,7 @@ public final class LinkingSnapshotStore implements SnapshotStore, FileSnapshots 
   private volatile boolean isDamaged;
   private volatile boolean isStoreRecorded;
   private volatile boolean isSuspect;
+  private volatile long fetchedThrough;
 
   private LinkingSnapshotStore(
       StorageDirectory directory, FileSnapshotStore plain, List<String> names) {
@@ -68,6 +70,8 @@ public final class LinkingSnapshotStore implements SnapshotStore, FileSnapshots 
     this.scrubber = new FileScrubber(directory);
     this.isStoreRecorded = names.contains(LogFormat.HAS_STORE);
     this.isSuspect = names.contains(LogFormat.SUSPECT);
+    this.fetchedThrough =
+        names.stream().mapToLong(DataDirectoryFiles::fetchedSlotOf).max().orElse(0);
   }
 
   /** Opens the store, and reads the manifests of its snapshots. */
@@ -383,6 +387,24 @@ public final class LinkingSnapshotStore implements SnapshotStore, FileSnapshots 
   @Override
   public Optional<Boolean> hasHadStore() {
     return Optional.of(isStoreRecorded || hasLinkedFiles()); // an older release records nothing
+  }
+
+  @Override
+  public long fetchedThrough() {
+    return fetchedThrough;
+  }
+
+  @Override
+  public void recordFetched(long slot) throws IOException {
+    if (slot > fetchedThrough) {
+      if (fetchedThrough == 0) {
+        directory.createFile(LogFormat.FETCHED + slot).close();
+      } else {
+        directory.rename(LogFormat.FETCHED + fetchedThrough, LogFormat.FETCHED + slot);
+      }
+      fetchedThrough = slot;
+      directory.force();
+    }
   }
 
   @Override
