@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.function.IntPredicate;
 
 /** The content of a file, in the page cache and on the disk. */
-final class Inode {
+public final class Inode {
 
   static final int SECTOR_BYTES = 512;
 
@@ -39,15 +39,15 @@ final class Inode {
     return dirty.stream().boxed().toList();
   }
 
-  int size() {
+  public int size() {
     return cached.length;
   }
 
-  byte[] cached() {
+  public byte[] cached() {
     return cached;
   }
 
-  void write(byte[] bytes, int offset) {
+  public void write(byte[] bytes, int offset) {
     resize(Math.max(cached.length, offset + bytes.length));
     System.arraycopy(bytes, 0, cached, offset, bytes.length);
     touch(offset, bytes.length);
@@ -55,7 +55,7 @@ final class Inode {
     cachedRot.clear(firstWhole, Math.max(firstWhole, (offset + bytes.length) / SECTOR_BYTES));
   }
 
-  void resize(int bytes) {
+  public void resize(int bytes) {
     int before = cached.length;
     if (bytes != before) {
       cached = Arrays.copyOf(cached, bytes);
@@ -66,7 +66,7 @@ final class Inode {
   }
 
   /** Flips a bit on the disk and in the page cache, so that readers see it. */
-  void rot(int at) {
+  public void rot(int at) {
     if (at < cached.length) {
       cached[at] ^= 1;
     }
@@ -136,7 +136,7 @@ final class Inode {
   }
 
   /** Makes everything written durable. */
-  void force() {
+  public void force() {
     durable = durable.length == cached.length ? durable : Arrays.copyOf(durable, cached.length);
     for (int at = dirty.nextSetBit(0); at >= 0; at = dirty.nextSetBit(at + 1)) {
       keep(at);
@@ -145,7 +145,7 @@ final class Inode {
   }
 
   /** Makes everything durable that was written to that range. */
-  void force(int offset, int bytes) {
+  public void force(int offset, int bytes) {
     int behind = (offset + bytes + SECTOR_BYTES - 1) / SECTOR_BYTES;
     for (int at = offset / SECTOR_BYTES; at < behind; at++) {
       if (dirty.get(at)) {
@@ -165,7 +165,7 @@ final class Inode {
   }
 
   /** Simulates a loss of power. The durable content and the selected unsynced sectors remain. */
-  void losePower(IntPredicate isKept) {
+  public void losePower(IntPredicate isKept) {
     failToForce(isKept);
     cached = durable.clone();
     cachedRot.clear();

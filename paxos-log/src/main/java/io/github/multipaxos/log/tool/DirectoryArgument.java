@@ -7,13 +7,11 @@ import io.github.multipaxos.log.inspect.LogVisitor;
 import io.github.multipaxos.log.inspect.SnapshotFileInfo;
 import io.github.multipaxos.log.legacy.LegacyFormats;
 import io.github.multipaxos.logging.Progress;
-import java.io.File;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.util.Arrays;
 import java.util.Map;
 import java.util.function.Consumer;
 import picocli.CommandLine.Model.CommandSpec;
@@ -60,9 +58,7 @@ final class DirectoryArgument {
 
   /** Returns a visitor that reports how much of the directory has been read, file by file. */
   static LogVisitor progress(Path directory, String done, Consumer<String> out) {
-    File[] files = directory.toFile().listFiles();
-    long total = files == null ? 0 : Arrays.stream(files).mapToLong(File::length).sum();
-    Progress read = Progress.ofBytes(done, total, out);
+    Progress read = Progress.ofBytes(done, bytesIn(directory), out);
     return new LogVisitor() {
       private long current; // the size of the segment that is being read
 
@@ -78,6 +74,18 @@ final class DirectoryArgument {
         current = 0;
       }
     };
+  }
+
+  private static long bytesIn(Path directory) {
+    long bytes = 0;
+    try {
+      for (String name : new ReadOnlyDirectory(directory).list()) {
+        bytes += Files.size(directory.resolve(name));
+      }
+      return bytes;
+    } catch (IOException e) {
+      return bytes; // only an estimate; the inspection reports what it cannot read
+    }
   }
 
   /** An operation on the inspected log. */

@@ -23,6 +23,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.function.Consumer;
+import java.util.function.Function;
 
 /**
  * Creates the data directory of the first member of a new cluster. The new cluster starts with the
@@ -99,20 +100,39 @@ record NewCluster(ClusterId cluster, NodeId node, Path target) {
    * @throws IOException if the directory is not empty, or cannot be written
    */
   void write(HistorySource history, String origin, Consumer<String> warnings) throws IOException {
+    write(
+        history,
+        author() + origin,
+        warnings,
+        it -> OpenLog.Setup.onDisk(it, FileLogOptions.DEFAULT));
+  }
+
+  /** Does the same with the whole text of {@link #ORIGIN}, and with any setup of the log. */
+  void write(
+      HistorySource history,
+      String origin,
+      Consumer<String> warnings,
+      Function<Path, OpenLog.Setup> setup)
+      throws IOException {
     try (StagedDirectory staged = StagedDirectory.begin(target, warnings)) {
-      writeFiles(staged, history, origin, warnings);
+      writeFiles(staged, history, origin, warnings, setup);
       staged.publish();
     }
   }
 
   private void writeFiles(
-      StagedDirectory staged, HistorySource history, String origin, Consumer<String> warnings)
+      StagedDirectory staged,
+      HistorySource history,
+      String origin,
+      Consumer<String> warnings,
+      Function<Path, OpenLog.Setup> setup)
       throws IOException {
     CompletableFuture<Void> durable = new CompletableFuture<>();
     try (OpenLog log =
         staged.open(
             unfinished ->
-                OpenLog.Setup.onDisk(unfinished, FileLogOptions.DEFAULT)
+                setup
+                    .apply(unfinished)
                     .open(
                         cluster,
                         node,
@@ -125,7 +145,7 @@ record NewCluster(ClusterId cluster, NodeId node, Path target) {
     }
     Files.writeString(
         staged.path().resolve(ORIGIN),
-        author() + origin,
+        origin,
         StandardOpenOption.CREATE_NEW,
         StandardOpenOption.SYNC);
   }

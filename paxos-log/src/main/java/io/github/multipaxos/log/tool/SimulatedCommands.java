@@ -1,0 +1,55 @@
+package io.github.multipaxos.log.tool;
+
+import io.github.multipaxos.Backup;
+import io.github.multipaxos.log.FileLogOptions;
+import io.github.multipaxos.log.engine.OpenLog;
+import io.github.multipaxos.log.file.DiskDirectory;
+import io.github.multipaxos.log.file.LogScheduler;
+import io.github.multipaxos.model.ClusterId;
+import io.github.multipaxos.model.NodeId;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.List;
+import java.util.function.LongSupplier;
+
+/**
+ * Writes the directory of a new cluster as {@code paxos restore} and {@code paxos recover} do, but
+ * on any file system, and without their threads, clock and random numbers.
+ *
+ * @param scheduler writes before its {@code wake} returns, because the commands wait for the log
+ * @param cluster the name of the new cluster
+ * @param target the directory to create
+ */
+public record SimulatedCommands(
+    FileLogOptions options,
+    LogScheduler scheduler,
+    LongSupplier randomNumbers,
+    ClusterId cluster,
+    Path target) {
+
+  /** Restores a backup, and returns the id of the first member. */
+  public NodeId restore(Path file, Instant now) throws IOException {
+    long slot = RestoredCluster.slotAfter(Backup.verify(file), now);
+    RestoredCluster history = new RestoredCluster(file, slot, line -> {});
+    return write(history.firstMember(), history);
+  }
+
+  /** Recovers from one data directory, and returns the id of the first member. */
+  public NodeId recover(Path directory) throws IOException {
+    SurvivingHistory history =
+        new SurvivingHistory(List.of(Survivor.in(directory, line -> {})), false);
+    history.requireAnythingKept();
+    return write(history.successor(), new RecoveredCluster(history, line -> {}));
+  }
+
+  private NodeId write(NodeId node, NewCluster.HistorySource history) throws IOException {
+    new NewCluster(cluster, node, target)
+        .write(
+            history,
+            "",
+            line -> {},
+            it -> new OpenLog.Setup(new DiskDirectory(it), options, scheduler, randomNumbers));
+    return node;
+  }
+}
