@@ -4,6 +4,7 @@ import io.github.multipaxos.testkit.simulation.SeedLine;
 import io.github.multipaxos.testkit.simulation.Simulation;
 import io.github.multipaxos.testkit.simulation.Tier;
 import io.github.multipaxos.testkit.simulation.identity.IdentitySearch;
+import io.github.multipaxos.testkit.simulation.store.StoreSearch;
 import io.github.multipaxos.testkit.simulation.suite.Suite;
 import io.github.multipaxos.testkit.simulation.work.StepCounter;
 import java.util.Optional;
@@ -25,6 +26,9 @@ final class Hunt {
   /** The profile of the mutants that need the tests of paxos-coordination on the class path. */
   static final String COORDINATION = "coordination";
 
+  /** The profile of the mutants that do harm only to a store on disk. */
+  static final String STORE = "store";
+
   private Hunt() {}
 
   /**
@@ -42,6 +46,7 @@ final class Hunt {
       Optional<String> failure =
           switch (arguments[6]) {
             case IDENTITY -> IdentitySearch.run(first + spent).failure().map(Throwable::getMessage);
+            case STORE -> StoreSearch.run(first + spent).failure().map(Throwable::getMessage);
             case COORDINATION -> coordination().apply(first + spent);
             default -> run(arguments[5], arguments[4], tier, first + spent);
           };

@@ -19,8 +19,8 @@ import java.util.stream.Stream;
  * @param expected which invariant is expected to notice
  * @param tier on which tier it can be noticed
  * @param mustBeCaught whether a run of all mutants fails if it is not
- * @param profile {@code identity} or {@code coordination} if only that profile can notice it;
- *     otherwise empty
+ * @param profile {@code identity}, {@code store} or {@code coordination} if only that profile can
+ *     notice it; otherwise empty
  */
 record Mutant(
     String name,

@@ -85,8 +85,10 @@ final class Mutants {
           hunts.add(hunters.submit(() -> showControl(tier, "")));
         }
       }
-      if (mutants.stream().anyMatch(it -> it.profile().equals(Hunt.IDENTITY))) {
-        hunts.add(hunters.submit(() -> showControl(Tier.FULL, Hunt.IDENTITY)));
+      for (String profile : List.of(Hunt.IDENTITY, Hunt.STORE)) {
+        if (mutants.stream().anyMatch(it -> it.profile().equals(profile))) {
+          hunts.add(hunters.submit(() -> showControl(Tier.FULL, profile)));
+        }
       }
       for (Mutant mutant : mutants) {
         hunts.add(hunters.submit(() -> show(mutant)));

@@ -1,0 +1,35 @@
+package io.github.multipaxos.testkit.simulation.store;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.github.multipaxos.testkit.simulation.Coverage;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/** A sample of the profile {@code store}, always the same seeds unless {@code sim.first} is set. */
+@Timeout(600)
+@Tag("search")
+class StoreSearchTest {
+  private static final long FIRST = Long.getLong("sim.first", 1);
+  private static final int SEEDS =
+      Integer.getInteger("sim.seeds", Boolean.getBoolean("tests.full") ? 40 : 4);
+
+  @Test
+  void findsNothingAlthoughPowerFailsAndDisksAreDamagedOrFull() {
+    Coverage coverage = new Coverage();
+    for (long seed = FIRST; seed < FIRST + SEEDS; seed++) {
+      StoreSearch.Outcome outcome = StoreSearch.run(seed);
+      assertThat(outcome.violation()).as("seed %s", seed).isEmpty();
+      coverage.add(outcome.coverage());
+    }
+    if (System.getProperty("sim.seeds") == null) { // a single run lacks many kinds of event
+      assertThat(coverage.counts()).containsKeys("power cut", "store kept", "snapshot fetched");
+    }
+  }
+
+  @Test
+  void aSeedDeterminesItsRun() {
+    assertThat(StoreSearch.run(FIRST).story()).isEqualTo(StoreSearch.run(FIRST).story());
+  }
+}
