@@ -207,6 +207,11 @@ final class WiredStore<C, R> implements StateMachine<C, R>, DiskState {
   }
 
   @Override
+  public void verify(Path files, Set<String> names) throws IOException {
+    call(() -> instance.store().verify(files, names));
+  }
+
+  @Override
   public void flush() throws IOException {
     call(instance.store()::flush);
   }
