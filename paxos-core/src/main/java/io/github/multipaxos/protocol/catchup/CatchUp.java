@@ -281,9 +281,9 @@ final class CatchUp {
   }
 
   private void watchSnapshot(long chosenThrough) {
-    if (snapshots.isInProgress()) {
+    if (snapshots.isCatchingUp()) { // during a download in the background, fetches continue
       lacking.clear(); // outdated by the time the transfer ends
-    } else if (!snapshotSource.equals(NodeId.NOBODY)) {
+    } else if (!snapshots.isInProgress() && !snapshotSource.equals(NodeId.NOBODY)) {
       if (source.equals(snapshotSource) && chosenThrough == prefixAtTransferStart) {
         rotate(); // the transfer failed; try another peer
       }
