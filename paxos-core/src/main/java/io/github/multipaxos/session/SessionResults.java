@@ -55,10 +55,11 @@ final class SessionResults {
       reallocate(Math.max(IDLE_CAPACITY, 2 * size));
     }
     int at = first - indexOf(sequence) - 1;
-    int later = first + size - at;
-    System.arraycopy(sequences, at, sequences, at + 1, later);
-    System.arraycopy(numbers, at, numbers, at + 1, later);
-    System.arraycopy(bytes, at, bytes, at + 1, later);
+    for (int i = first + size; i > at; i--) { // none, unless commands have overtaken each other
+      sequences[i] = sequences[i - 1];
+      numbers[i] = numbers[i - 1];
+      bytes[i] = bytes[i - 1];
+    }
     sequences[at] = sequence;
     numbers[at] = number;
     bytes[at] = result;
