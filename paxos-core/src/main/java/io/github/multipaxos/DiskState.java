@@ -14,7 +14,7 @@ import java.util.Set;
  * <p>A snapshot then consists of the store's files and of what {@link StateMachine#snapshot}
  * writes. The files belong to the node: at a start it replaces them with those of its newest
  * snapshot, or with nothing, and applies the log since. It does so only when that snapshot and the
- * log are complete. Implement {@link #directory}, or the first start erases any existing files.
+ * log are complete. Implement {@link #ownDirectory}, or the first start erases any existing files.
  *
  * <p>A store that also implements {@link #open} and {@link #endSlot} keeps its files at a start,
  * and receives only the commands that it lacks; {@link StateMachine#restore} is then not called. A
@@ -60,7 +60,7 @@ public interface DiskState {
 
   /**
    * Opens the store, and returns the mark of the last {@link #endSlot} whose effects it holds.
-   * Called once, before all other methods but {@link #directory}. Return nothing if the store is
+   * Called once, before all other methods but {@link #ownDirectory}. Return nothing if the store is
    * new or damaged: {@link #restoreFrom} follows then.
    *
    * <p>The node skips the commands up to the mark only if the store holds the whole state: {@link
@@ -118,7 +118,7 @@ public interface DiskState {
    *
    * @since 0.1.0
    */
-  default Optional<Path> directory() {
+  default Optional<Path> ownDirectory() {
     return Optional.empty();
   }
 

@@ -76,7 +76,7 @@ public final class AttachedStore {
 
   private void readMark(StateMachine<?, ?> machine) throws IOException {
     isWrapped = machine.innermost() != machine;
-    Path home = store.directory().orElse(null);
+    Path home = store.ownDirectory().orElse(null);
     directory = home;
     earlierFile = home == null ? null : FileTrees.anyDataIn(home).orElse(null);
     Optional<byte[]> bytes = store.open();

@@ -178,7 +178,7 @@ public final class RocksStore implements DiskState, Closeable {
   }
 
   @Override
-  public Optional<Path> directory() {
+  public Optional<Path> ownDirectory() {
     return Optional.of(database);
   }
 

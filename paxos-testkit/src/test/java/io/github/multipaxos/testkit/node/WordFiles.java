@@ -77,7 +77,7 @@ class WordFiles implements StateMachine<String, String>, DiskState {
   public void restore(InputStream in) throws IOException {}
 
   @Override
-  public Optional<Path> directory() {
+  public Optional<Path> ownDirectory() {
     return hasMarks ? Optional.empty() : Optional.of(home);
   }
 

@@ -36,7 +36,7 @@ final class TableStore implements StateMachine<Long, Long>, DiskState {
    * The choices of an application.
    *
    * @param hasHeapPart whether its snapshots have a stream too, so that the node ignores the marks
-   * @param namesDirectory whether it implements {@link DiskState#directory}
+   * @param namesDirectory whether it implements {@link DiskState#ownDirectory}
    * @param bufferedCommands how many commands it keeps in memory
    */
   record Kind(
@@ -164,7 +164,7 @@ final class TableStore implements StateMachine<Long, Long>, DiskState {
   }
 
   @Override
-  public Optional<Path> directory() {
+  public Optional<Path> ownDirectory() {
     return kind.namesDirectory ? Optional.of(directory) : Optional.empty();
   }
 
