@@ -7,14 +7,18 @@ import static java.nio.file.StandardOpenOption.WRITE;
 
 import io.github.multipaxos.DiskState;
 import io.github.multipaxos.log.DirectoryLock;
+import java.io.BufferedInputStream;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -25,6 +29,7 @@ import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.BlockBasedTableConfig;
 import org.rocksdb.ColumnFamilyDescriptor;
@@ -70,6 +75,12 @@ public final class RocksStore implements DiskState, Closeable {
   /** The file that names the manifest. Without it, a directory is no database. */
   private static final String CURRENT = "CURRENT";
 
+  private static final int BLOB_MAGIC = 0x248F37;
+  private static final int BLOB_HEADER_BYTES = 30;
+
+  /** The size of the header of each value in a blob file, and of the file's footer. */
+  private static final int BLOB_FRAME_BYTES = 32;
+
   private final Path home;
   private final Path database;
   private final Options options =
@@ -102,10 +113,14 @@ public final class RocksStore implements DiskState, Closeable {
   /** The tables that {@link #flush} has checked, or that it need not. */
   private volatile Set<String> knownTables = Set.of();
 
+  /** The tables and blob files that the database had when it was opened. */
+  private Set<String> inherited = Set.of();
+
   private volatile @Nullable IOException damage;
   private @Nullable DirectoryLock lock;
   private @Nullable RocksDB db;
   private boolean isReadOnly;
+  private boolean hasEndedSlot;
   private boolean isClosed;
 
   /**
@@ -201,6 +216,7 @@ public final class RocksStore implements DiskState, Closeable {
   public synchronized void endSlot(long slot, byte[] mark) throws IOException {
     try {
       batch.put(family(DEFAULT_FAMILY), MARK, mark);
+      hasEndedSlot = true;
       if (isReadOnly) {
         openDatabase(false);
       }
@@ -249,20 +265,72 @@ public final class RocksStore implements DiskState, Closeable {
     }
   }
 
-  private static Set<String> tablesOf(RocksDB open) {
-    return open.getLiveFilesMetaData().stream()
-        .map(table -> table.fileName().substring(1))
+  private static Set<String> tablesOf(RocksDB open) throws RocksDBException {
+    return open.getLiveFiles(false).files.stream()
+        .map(path -> path.substring(1))
+        .filter(RocksStore::isImmutable)
         .collect(Collectors.toSet());
   }
 
-  /** Compares each block of the tables with its checksum. RocksDB cannot do that for blob files. */
+  /** Compares each block of the tables, and each value of the blob files, with its checksum. */
   @Override
   public void verify(Path directory, Set<String> names) throws IOException {
     for (String name : names) {
       if (name.endsWith(".sst")) {
         verifyTable(directory.resolve(name));
+      } else if (name.endsWith(".blob")) {
+        verifyBlobs(directory.resolve(name));
       }
     }
+  }
+
+  /** Reads the format of RocksDB's blob_log_format.h, because its Java API has no such check. */
+  private void verifyBlobs(Path file) throws IOException {
+    try (InputStream in = new BufferedInputStream(Files.newInputStream(file), 1 << 16)) {
+      long left = Files.size(file) - BLOB_HEADER_BYTES - BLOB_FRAME_BYTES;
+      boolean isIntact = left >= 0 && isBlobHeader(read(in, BLOB_HEADER_BYTES), file);
+      while (isIntact && left > 0) {
+        ByteBuffer record = read(in, BLOB_FRAME_BYTES);
+        long bytes = record.getLong(0) + record.getLong(8); // of the key and the value
+        left -= BLOB_FRAME_BYTES + bytes;
+        isIntact =
+            hasChecksum(record, 24)
+                && bytes >= 0
+                && left >= 0
+                && record.getInt(28) == checksum(in.readNBytes(Math.toIntExact(bytes)));
+      }
+      if (!isIntact || !hasChecksum(read(in, BLOB_FRAME_BYTES), 28)) { // the footer
+        throw new IOException(
+            file.getFileName() + " of the store in " + home + " does not match its checksums");
+      }
+    }
+  }
+
+  /** The header has no checksum. Files from before the opening may have any compression. */
+  private synchronized boolean isBlobHeader(ByteBuffer header, Path file) {
+    db();
+    return header.getInt(0) == BLOB_MAGIC
+        && header.getInt(4) == 1 // the version
+        && families.values().stream().anyMatch(it -> it.getID() == header.getInt(8))
+        && header.get(12) == 0 // nothing expires
+        && (header.get(13) == options.blobCompressionType().getValue()
+            || inherited.contains(file.getFileName().toString()))
+        && (header.getLong(14) | header.getLong(22)) == 0;
+  }
+
+  private static ByteBuffer read(InputStream in, int bytes) throws IOException {
+    return ByteBuffer.wrap(in.readNBytes(bytes)).order(ByteOrder.LITTLE_ENDIAN);
+  }
+
+  private static boolean hasChecksum(ByteBuffer frame, int at) {
+    return frame.getInt(at) == checksum(Arrays.copyOf(frame.array(), at));
+  }
+
+  /** Returns a CRC in the masked form that RocksDB stores. */
+  private static int checksum(byte[] bytes) {
+    CRC32C crc = new CRC32C();
+    crc.update(bytes);
+    return Integer.rotateRight((int) crc.getValue(), 15) + 0xA282EAD8;
   }
 
   private void verifyTable(Path table) throws IOException {
@@ -281,6 +349,10 @@ public final class RocksStore implements DiskState, Closeable {
   @Override
   public synchronized void linkInto(Path directory) throws IOException {
     RocksDB open = writable();
+    if (!hasEndedSlot && batch.count() > 0) { // the snapshot would lack every command
+      throw new IOException(
+          "the store in " + home + " gets no endSlot(); have its wrapper pass on all methods");
+    }
     IOException found = damage;
     if (found != null) {
       throw new IOException(
@@ -388,7 +460,8 @@ public final class RocksStore implements DiskState, Closeable {
     db = opened;
     isReadOnly = isFull;
     names.forEach(name -> families.put(name, handles.get(families.size())));
-    knownTables = tablesOf(opened); // left to verify(), which knows the ones that are new
+    inherited = tablesOf(opened);
+    knownTables = inherited; // left to verify(), which knows the ones that are new
     return opened;
   }
 

@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -22,7 +23,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.rocksdb.CompressionType;
 
 @NeedsRocksDb
 class RocksStoreTest {
@@ -167,6 +170,45 @@ class RocksStoreTest {
     assertThatIOException().isThrownBy(() -> snapshot(store)).withMessageContaining("checksum");
   }
 
+  @ParameterizedTest
+  @EnumSource(names = {"NO_COMPRESSION", "LZ4_COMPRESSION"})
+  void damageToAnyByteOfABlobFileFailsItsVerification(CompressionType compression)
+      throws IOException {
+    RocksStore store =
+        new RocksStore(
+            directory.resolve("a"),
+            List.of("data"),
+            it -> it.setEnableBlobFiles(true).setBlobCompressionType(compression));
+    stores.add(store);
+    store.restoreFrom(emptyDirectory());
+    store.put("data", "key", bytes("value".repeat(20)));
+    slot(store, 1);
+    Path files = snapshot(store);
+    store.verify(files, FileTrees.filesIn(files).keySet());
+    Path blobs = find(files, ".blob");
+    Set<String> name = Set.of(blobs.getFileName().toString());
+    byte[] intact = Files.readAllBytes(blobs);
+
+    for (int at = 0; at < intact.length; at++) {
+      byte[] damaged = intact.clone();
+      damaged[at] ^= 2;
+      for (byte[] content : List.of(Arrays.copyOf(intact, at), damaged)) {
+        Files.write(blobs, content);
+        assertThatIOException().as("byte %d", at).isThrownBy(() -> store.verify(files, name));
+      }
+    }
+    store.flush();
+    assertThatIOException().isThrownBy(() -> snapshot(store)).withMessageContaining("checksum");
+  }
+
+  @Test
+  void takesNoSnapshotBehindAWrapperThatDropsTheEndsOfSlots() throws IOException {
+    RocksStore store = newStore("a");
+    store.put("key", bytes(1));
+
+    assertThatIOException().isThrownBy(() -> snapshot(store)).withMessageContaining("endSlot");
+  }
+
   @Test
   void aRestoreReplacesEverything() throws IOException {
     RocksStore from = newStore("a");
@@ -300,6 +342,7 @@ class RocksStoreTest {
   @Test
   void callsFailDuringAndAfterClosing() throws Exception {
     RocksStore store = newStore("a");
+    slot(store, 1);
     Path empty = emptyDirectory();
     List<Executable> calls =
         List.of(
