@@ -14,7 +14,8 @@ import java.util.Set;
  * <p>A snapshot then consists of the store's files and of what {@link StateMachine#snapshot}
  * writes. The files belong to the node: at a start it replaces them with those of its newest
  * snapshot, or with nothing, and applies the log since. It does so only when that snapshot and the
- * log are complete. Implement {@link #ownDirectory}, or the first start erases any existing files.
+ * log are complete. Implement {@link #ownDirectory}, so that the first start erases no existing
+ * files. Without it, the node can only save those that {@link #linkInto} provides.
  *
  * <p>A store that also implements {@link #open} and {@link #endSlot} keeps its files at a start,
  * and receives only the commands that it lacks; {@link StateMachine#restore} is then not called. A
@@ -37,6 +38,9 @@ public interface DiskState {
    * node reads only the files that its snapshots do not have yet. Subdirectories are allowed, but
    * empty ones are not kept; RocksDB needs one, because it creates the directory of a checkpoint
    * itself.
+   *
+   * <p>A store without {@link #ownDirectory} is also asked before and after its first {@link
+   * #restoreFrom}, and may throw then if it is new.
    *
    * @throws IOException if the files cannot be provided. The node continues, and tries again later
    */

@@ -15,6 +15,7 @@ import java.nio.file.Path;
 import java.nio.file.ProviderMismatchException;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -91,6 +92,33 @@ public final class FileTrees {
         FileChannel.open(
             file, Files.isWritable(file) ? StandardOpenOption.WRITE : StandardOpenOption.READ)) {
       channel.force(true);
+    }
+  }
+
+  /** Makes the names in a directory durable. */
+  public static void syncNames(Path directory) throws IOException {
+    if (File.separatorChar == '/') { // Windows opens no directory
+      try (FileChannel channel = FileChannel.open(directory, StandardOpenOption.READ)) {
+        channel.force(true);
+      }
+    }
+  }
+
+  /** Makes all contents and names below a directory durable. */
+  public static void syncAll(Path directory) throws IOException {
+    for (Path path : walk(directory)) {
+      if (Files.isDirectory(path)) {
+        syncNames(path);
+      } else {
+        sync(path);
+      }
+    }
+  }
+
+  /** Copies the files below a directory into another one. */
+  public static void copy(Path from, Path to) throws IOException {
+    for (Map.Entry<String, Path> file : filesIn(from).entrySet()) {
+      Files.copy(file.getValue(), place(to, file.getKey()));
     }
   }
 

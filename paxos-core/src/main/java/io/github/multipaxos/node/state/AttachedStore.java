@@ -46,6 +46,9 @@ public final class AttachedStore {
   /** A file that the store's directory had before the store was opened. */
   private @Nullable Path earlierFile;
 
+  /** What the first restore must save, if the store may have somebody else's files. */
+  private @Nullable EarlierFiles unclaimed;
+
   /** A snapshot below this slot cannot replace the store, because the log lacks what follows. */
   private long replaceableFrom;
 
@@ -70,6 +73,14 @@ public final class AttachedStore {
     AttachedStore attached = new AttachedStore(store, self, userCode);
     StartedMachines.add(store, machine);
     StartedMachines.touch(machine);
+    Set<String> dropped = StoreWrappers.droppedBy(store);
+    if (!dropped.isEmpty()) {
+      LOG.warn(
+          "the store on disk wraps another one, but does not pass on all its methods, which can"
+              + " lose data; override them class={} methods={}",
+          store.getClass().getName(),
+          dropped);
+    }
     attached.call("be opened", () -> attached.readMark(machine));
     return attached;
   }
@@ -113,9 +124,20 @@ public final class AttachedStore {
    * Makes the store's files the node's, unless they are somebody else's.
    *
    * @param isLogUsed decides for a log that does not record whether it has had a store
+   * @param hasSnapshot if not, a used log may be that of a release which recorded no store
    */
-  public void claim(FileSnapshots log, boolean isLogUsed) throws StateMachineFailure {
-    if (earlierFile != null && found == null && !log.hasHadStore().orElse(isLogUsed)) {
+  public void claim(FileSnapshots log, boolean isLogUsed, boolean hasSnapshot)
+      throws StateMachineFailure {
+    Path home = directory;
+    if (found != null
+        || log.hasHadStore().orElse(isLogUsed)
+        || (home != null && earlierFile == null)) {
+      record(log);
+    } else if (home == null) {
+      unclaimed = new EarlierFiles(log, this::linkIfPossible);
+    } else if (isLogUsed && !hasSnapshot) {
+      unclaimed = new EarlierFiles(log, to -> FileTrees.copy(home, to));
+    } else {
       throw new StateMachineFailure(
           "the store on disk has files that this node has not written, such as "
               + earlierFile
@@ -123,6 +145,22 @@ public final class AttachedStore {
               + " their data with commands",
           null);
     }
+  }
+
+  /** A store that is new may have nothing to link, or expect to be restored first. */
+  private void linkIfPossible(Path files) throws IOException {
+    try {
+      call("be linked", () -> FileTrees.fillWithoutSyncs(files, store::linkInto));
+    } catch (StateMachineFailure e) {
+      Optional<String> shortage = lackOfRoomIn(e);
+      if (shortage.isPresent()) {
+        throw new ShortageException(shortage.get(), e);
+      }
+      LOG.debug("takes the store on disk for a new one", e);
+    }
+  }
+
+  private static void record(FileSnapshots log) {
     try {
       log.recordStore();
     } catch (IOException e) { // a full disk must not prevent the start
@@ -167,17 +205,25 @@ public final class AttachedStore {
    * spared, and the restore is repeated.
    */
   void retryIfFull(StateMachineFailure failure) throws ShortageException {
+    Optional<String> shortage = lackOfRoomIn(failure);
+    if (shortage.isPresent()) {
+      found = null;
+      isSpared = true;
+      throw new ShortageException("the store on disk lacks room: " + shortage.get(), failure);
+    }
+  }
+
+  private static Optional<String> lackOfRoomIn(StateMachineFailure failure) {
     for (Throwable e = failure.getCause(); e != null; e = e.getCause()) {
       // Java has no type for ENOSPC and EDQUOT.
       String message = String.valueOf(e.getMessage());
       if (e instanceof ShortageException
           || message.contains("No space left")
           || message.contains("quota exceeded")) {
-        found = null;
-        isSpared = true;
-        throw new ShortageException("the store on disk lacks room: " + message, failure);
+        return Optional.of(message);
       }
     }
+    return Optional.empty();
   }
 
   boolean isSpared() {
@@ -258,6 +304,19 @@ public final class AttachedStore {
   }
 
   void restoreFrom(Path files) throws StateMachineFailure {
+    EarlierFiles earlier = unclaimed;
+    if (earlier != null) {
+      try {
+        earlier.save();
+      } catch (IOException e) {
+        throw new StateMachineFailure(
+            "the store on disk cannot be erased, because its earlier files cannot be saved; fix the"
+                + " cause or move them away, then restart the node: "
+                + e,
+            e);
+      }
+      record(earlier.log());
+    }
     synchronized (replacing) {
       call("be restored", () -> store.restoreFrom(files));
     }
@@ -268,6 +327,10 @@ public final class AttachedStore {
               + dataDirectory
               + "; put the two side by side",
           null);
+    }
+    if (earlier != null) {
+      unclaimed = null;
+      earlier.onRestored(files);
     }
     found = null;
     isSpared = false;

@@ -21,6 +21,7 @@ import io.github.multipaxos.spi.ShortageException;
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.OutputStream;
 import java.io.PushbackInputStream;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -361,14 +362,29 @@ public final class ReplicatedState<C, R> {
    */
   private void requireHeapRead(boolean hasRead, PushbackInputStream rest)
       throws IOException, StateMachineFailure {
-    if ((isWrapped || !hasRead)
-        && hasMore(rest)
-        && machine.innermost().snapshot() == Snapshot.NONE) {
+    if ((isWrapped || !hasRead) && hasMore(rest) && isEmpty(machine.innermost().snapshot())) {
       throw new StateMachineFailure(
           "the snapshot has state from before the store on disk, which restore() has not read."
               + " Make restore() load that stream into the store, then restart the node",
           null);
     }
+  }
+
+  private static boolean isEmpty(Snapshot snapshot) throws IOException {
+    boolean[] hasBytes = {false};
+    snapshot.writeTo(
+        new OutputStream() {
+          @Override
+          public void write(int value) {
+            hasBytes[0] = true;
+          }
+
+          @Override
+          public void write(byte[] from, int offset, int count) {
+            hasBytes[0] |= count > 0;
+          }
+        });
+    return !hasBytes[0];
   }
 
   private static boolean hasMore(PushbackInputStream in) throws IOException {

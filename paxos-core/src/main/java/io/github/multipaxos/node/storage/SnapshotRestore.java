@@ -38,7 +38,8 @@ record SnapshotRestore(SnapshotStore store, FileSnapshots files, Set<SnapshotId>
     if (attached == null) {
       return newest(state, true);
     }
-    attached.claim(files, log.isUsed() || !log.promised().equals(Ballot.NONE));
+    boolean isLogUsed = log.isUsed() || !log.promised().equals(Ballot.NONE);
+    attached.claim(files, isLogUsed, !store.list().isEmpty());
     attached.directory().ifPresent(this::warnOfTwoMounts);
     long lacksThrough = Math.max(log.firstRetained() - 1, log.lacksThrough());
     long listed = store.list().stream().mapToLong(SnapshotId::slot).max().orElse(0);

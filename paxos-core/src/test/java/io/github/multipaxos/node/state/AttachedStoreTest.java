@@ -282,6 +282,30 @@ class AttachedStoreTest {
         .hasMessageContaining("pass it to diskState(…)");
   }
 
+  /** Its accessor shows that an optional method takes no name that stores commonly have. */
+  private record Wrapper(DiskState inner, Path directory) implements DiskState {
+    @Override
+    public void linkInto(Path files) throws IOException {
+      inner.linkInto(files);
+    }
+
+    @Override
+    public void restoreFrom(Path files) throws IOException {
+      inner.restoreFrom(files);
+    }
+
+    @Override
+    public Optional<byte[]> open() throws IOException {
+      return inner.open();
+    }
+  }
+
+  @Test
+  void aWrapperThatDropsAnOptionalMethodIsNoticed() {
+    assertThat(StoreWrappers.droppedBy(new Wrapper(counter, FILES))).containsExactly("endSlot");
+    assertThat(StoreWrappers.droppedBy(counter)).isEmpty();
+  }
+
   @Test
   void aStoreServesOneNode() {
     StartedMachines.add(counter, new Pages());

@@ -177,7 +177,15 @@ final class WiredStore<C, R> implements StateMachine<C, R>, DiskState {
   }
 
   @Override
+  public Optional<Path> ownDirectory() {
+    return instance.store().ownDirectory();
+  }
+
+  @Override
   public void linkInto(Path target) throws IOException {
+    if (restores == 0 && openedAt.isEmpty()) {
+      return; // a first start looks for earlier files: there are none, and a new store may throw
+    }
     Call link =
         () -> {
           instance.store().linkInto(target);

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.github.multipaxos.Codec;
+import io.github.multipaxos.DiskState;
 import io.github.multipaxos.Moment;
 import io.github.multipaxos.Snapshot;
 import io.github.multipaxos.StateMachine;
@@ -60,6 +61,12 @@ class DiskStateCheckTest {
         .anyMatch(it -> it.endsWith("of a slot during the recovery"))
         .anyMatch(it -> it.endsWith("restoreFrom() during the recovery"))
         .anyMatch(it -> it.endsWith("ahead of the log"));
+  }
+
+  @Test
+  void passesOnEveryMethodOfAStore() {
+    assertThat(WiredStore.class.getMethods())
+        .noneMatch(it -> it.getDeclaringClass() == DiskState.class);
   }
 
   @Test

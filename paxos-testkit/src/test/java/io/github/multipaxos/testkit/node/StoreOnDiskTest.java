@@ -306,6 +306,56 @@ class StoreOnDiskTest {
     assertThat(read(start(1, store), store)).containsExactly("a");
   }
 
+  private List<Path> savedStores() throws IOException {
+    return WordFiles.filesIn(log(1)).stream()
+        .filter(it -> it.getFileName().toString().startsWith("earlier-store"))
+        .toList();
+  }
+
+  @Test
+  void filesInAnUnnamedDirectoryAreSavedAtTheFirstStart() throws IOException {
+    Files.writeString(store(1, true).home.resolve("mine"), "mine");
+
+    for (int start = 0; start < 2; start++) {
+      start(1, store(1, true)).close();
+    }
+
+    assertThat(savedStores()).hasSize(1);
+    assertThat(savedStores().get(0).resolve("mine")).hasContent("mine");
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aNewStoreLeavesNothingToSave(boolean linksOnlyWhenRestored) throws IOException {
+    WordFiles store =
+        new WordFiles(store(1, true).home, true) {
+          @Override
+          public void linkInto(Path directory) throws IOException {
+            if (linksOnlyWhenRestored && restores.get() == 0) {
+              throw new IllegalStateException("not open");
+            }
+            Files.writeString(directory.resolve("manifest"), "no tables");
+          }
+        };
+
+    start(1, store).close();
+
+    assertThat(savedStores()).isEmpty();
+  }
+
+  @Test
+  void aStoreThatAnEarlierReleaseHasNotRecordedStarts() throws IOException {
+    PaxosNode<String, String> node = start(1, store(1, false));
+    write(node, "a");
+    node.close();
+    Files.delete(log(1).resolve(LogFormat.HAS_STORE));
+    WordFiles store = store(1, false);
+    Files.writeString(store.home.resolve("mine"), "mine");
+
+    assertThat(read(start(1, store), store)).containsExactly("a");
+    assertThat(savedStores().get(0).resolve("mine")).hasContent("mine");
+  }
+
   private static final class InHeap implements StateMachine<String, String> {
     @Override
     public String apply(String word, Moment at) {
@@ -329,6 +379,15 @@ class StoreOnDiskTest {
     old.close();
 
     assertThatThrownBy(() -> start(1, store(1, true)))
+        .hasMessageContaining("restore() has not read");
+    WordFiles writingNothing =
+        new WordFiles(store(1, true).home, true) {
+          @Override
+          public Snapshot snapshot() {
+            return out -> {};
+          }
+        };
+    assertThatThrownBy(() -> start(1, writingNothing))
         .hasMessageContaining("restore() has not read");
 
     WordFiles store =
