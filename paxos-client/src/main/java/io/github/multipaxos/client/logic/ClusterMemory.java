@@ -15,11 +15,20 @@ public final class ClusterMemory {
    */
   private static final long WELCOME_AGE_NANOS = 3_000_000_000L;
 
+  /**
+   * One welcome may be older all the same: a node publishes its slot after it has answered the
+   * read, and its machine may be paused in between. A server uses a read for less than this time.
+   */
+  private static final long CONFIRM_NANOS = 1_000_000_000L;
+
   private final ClientClock clock;
   private @Nullable String name;
   private long id;
   private long slot;
   private long learntNanos;
+
+  /** Since when all welcomes have been further behind than their age explains. */
+  private @Nullable Long behindSinceNanos;
 
   /** Whose a server is. */
   public enum Verdict {
@@ -47,9 +56,13 @@ public final class ClusterMemory {
     if (contradicts(foundName, foundId)) {
       return Verdict.OTHER;
     } else if (foundSlot >= slot && (foundId != 0 || id == 0)) {
+      behindSinceNanos = null;
       return Verdict.SAME;
     } else if (askedNanos - learntNanos >= WELCOME_AGE_NANOS) {
-      return Verdict.OTHER;
+      if (behindSinceNanos == null) {
+        behindSinceNanos = clock.nanos();
+      }
+      return askedNanos - behindSinceNanos >= CONFIRM_NANOS ? Verdict.OTHER : Verdict.UNSURE;
     }
     return id != 0 && id == foundId ? Verdict.SAME : Verdict.UNSURE;
   }

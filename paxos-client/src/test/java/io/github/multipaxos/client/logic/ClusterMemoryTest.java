@@ -2,6 +2,7 @@ package io.github.multipaxos.client.logic;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -33,6 +34,24 @@ class ClusterMemoryTest {
 
     assertThat(memory.judge(name, id, slot, clock.nanos())).isEqualTo(atOnce);
     clock.advance(3000);
+    var unused = memory.judge(name, id, slot, clock.nanos());
+    clock.advance(1000);
     assertThat(memory.judge(name, id, slot, clock.nanos())).isEqualTo(later);
+  }
+
+  @Test
+  void givesUpNoClusterForOneStaleWelcome() {
+    FakeClock clock = new FakeClock();
+    ClusterMemory memory = new ClusterMemory(clock);
+    memory.onCluster("a", 7);
+    memory.onSlot(100);
+
+    for (int outage = 0; outage < 2; outage++) {
+      clock.advance(60_000);
+      assertThat(memory.judge("a", 7, 99, clock.nanos())).isEqualTo(ClusterMemory.Verdict.UNSURE);
+      clock.advance(750);
+      assertThat(memory.judge("a", 7, 99, clock.nanos())).isEqualTo(ClusterMemory.Verdict.UNSURE);
+      assertThat(memory.judge("a", 7, 100, clock.nanos())).isEqualTo(ClusterMemory.Verdict.SAME);
+    }
   }
 }
