@@ -77,7 +77,13 @@ public final class Messages {
     long pause = Math.min(failure.getRetryAfterMillis(), MAX_RETRY_AFTER_MILLIS);
     String code = codeOf(failure);
     return switch (failure.getKind()) {
-      case INVALID -> RefusedException.invalid(message).withCode(code);
+      // A server that sends no codes names this limit only in words.
+      case INVALID ->
+          RefusedException.invalid(message)
+              .withCode(
+                  failure.getCode().isEmpty() && message.endsWith(", or raise maxWatches")
+                      ? ClientCodes.TOO_MANY_WATCHES
+                      : code);
       case DENIED -> RefusedException.denied(message).withCode(code);
       case REJECTED ->
           new RejectedException(
