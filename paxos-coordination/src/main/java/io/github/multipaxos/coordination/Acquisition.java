@@ -200,12 +200,16 @@ final class Acquisition {
     }
   }
 
-  /** Returns whether the failure is the end of a session, which the next one may make up for. */
+  /**
+   * Returns whether the failure is the end of a session, which the next one may make up for. A
+   * closed client has no next one.
+   */
   private boolean goesOn(Throwable failure) {
     return (wish.insists || !wasSent)
         && failure instanceof PaxosException
         && holdings.session().end().orElse(null) instanceof RejectedException why
-        && why.reason() == RejectionReason.NO_SESSION;
+        && why.reason() == RejectionReason.NO_SESSION
+        && !calls.client().session().equals(holdings.session());
   }
 
   void fail(Throwable failure) {
