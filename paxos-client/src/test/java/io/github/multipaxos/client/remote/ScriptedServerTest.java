@@ -116,6 +116,34 @@ class ScriptedServerTest {
   }
 
   @Test
+  void sendsAKeepAlivePastCommandsThatWaitForRoom() throws Exception {
+    var unusedFirst = client.exec("first");
+    var unusedSecond = client.exec("second");
+    Server server = new Server();
+    server.welcome(7, 1); // with room for one request
+    Wire.Request request = server.await(Wire.ToServer::hasRequest).getRequest();
+    Wire.Opened.Builder opened =
+        Wire.Opened.newBuilder()
+            .setSession(Wire.SessionId.newBuilder().setSlot(2))
+            .setTtlMillis(1000)
+            .setMaxInFlight(2);
+    server.send(
+        Wire.ToClient.newBuilder()
+            .setReply(Wire.Reply.newBuilder().setId(request.getId()).setOpened(opened)));
+
+    assertThat(server.await(Wire.ToServer::hasRequest).getRequest().hasExec()).isTrue();
+    Wire.Request next = server.await(Wire.ToServer::hasRequest).getRequest();
+
+    assertThat(next.hasKeepAlive()).isTrue();
+    // Or the client would wait for the answer to its Close.
+    var session = client.session();
+    server.send(
+        Wire.ToClient.newBuilder()
+            .setReply(Wire.Reply.newBuilder().setId(next.getId()).setSessionRejection("EXPIRED")));
+    Site.until(() -> session.end().isPresent());
+  }
+
+  @Test
   void comparesTheIdAtEachAnnouncement() throws Exception {
     Server server = serve(7, 100);
     Watcher watcher = Watcher.of(client, "count", Long.MAX_VALUE);
