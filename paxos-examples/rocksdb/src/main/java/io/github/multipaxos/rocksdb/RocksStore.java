@@ -18,7 +18,6 @@ import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -323,7 +322,9 @@ public final class RocksStore implements DiskState, Closeable {
   }
 
   private static boolean hasChecksum(ByteBuffer frame, int at) {
-    return frame.getInt(at) == checksum(Arrays.copyOf(frame.array(), at));
+    byte[] before = new byte[at];
+    frame.get(0, before);
+    return frame.getInt(at) == checksum(before);
   }
 
   /** Returns a CRC in the masked form that RocksDB stores. */
