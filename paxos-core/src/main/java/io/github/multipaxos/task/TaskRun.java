@@ -139,18 +139,29 @@ public final class TaskRun implements Grant {
     return returned.getCount() == 0;
   }
 
-  /** Waits up to five seconds until the task has returned, unless the task itself calls. */
+  /**
+   * Waits up to five seconds until the task has returned, unless the task itself calls. An
+   * interrupt does not end the wait, since the caller hands the lead on afterwards.
+   */
   public void awaitReturn() {
     synchronized (this) {
       if (Thread.currentThread().equals(thread)) {
         return;
       }
     }
-    try {
-      if (!returned.await(RETURN_SECONDS, TimeUnit.SECONDS)) {
-        LOG.warn("a leader task has not returned after its interrupt token={}", token);
+    long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(RETURN_SECONDS);
+    boolean isInterrupted = false;
+    while (true) {
+      try {
+        if (!returned.await(deadline - System.nanoTime(), TimeUnit.NANOSECONDS)) {
+          LOG.warn("a leader task has not returned after its interrupt token={}", token);
+        }
+        break;
+      } catch (InterruptedException e) {
+        isInterrupted = true;
       }
-    } catch (InterruptedException e) {
+    }
+    if (isInterrupted) {
       Thread.currentThread().interrupt();
     }
   }
