@@ -150,7 +150,14 @@ final class Job {
       } else if (!isSignalled.join()) {
         return true;
       } else if (!isOver()) {
-        say("holds the lock until process " + running.get(0).pid() + " and any others have ended");
+        // Not on this thread, which must notice a doubt even if nobody reads the stream.
+        long pid = running.get(0).pid();
+        Thread notice =
+            new Thread(
+                () -> say("holds the lock until process " + pid + " and any others have ended"),
+                "paxos-notice");
+        notice.setDaemon(true);
+        notice.start();
       }
       return holdUntil(() -> running.stream().noneMatch(ProcessTree::runs) && isOver());
     }

@@ -100,6 +100,25 @@ class JobTest {
   }
 
   @Test
+  @EnabledOnOs(OS.LINUX)
+  void endsTheWorkersWhileNobodyReadsItsMessages() throws Exception {
+    synchronized (err.getBuffer()) { // blocks writers, as a full pipe does
+      var run =
+          start(Duration.ZERO, "sh -c 'trap \"\" TERM; kill -9 $PPID;" + UNTIL_GO + "' & wait");
+      eventually(() -> Thread.getAllStackTraces().values().stream().anyMatch(JobTest::isSaying));
+
+      doubt.complete(null);
+
+      eventually(run::isDone);
+      assertThat(run.get()).isEmpty();
+    }
+  }
+
+  private static boolean isSaying(StackTraceElement[] stack) {
+    return List.of(stack).toString().contains("Job.say(");
+  }
+
+  @Test
   void letsTheCommandCleanUpDuringTheLockDelay() throws Exception {
     var run =
         start(
