@@ -2,6 +2,8 @@ package io.github.multipaxos.spring.shedlock;
 
 import io.github.multipaxos.Codec;
 import io.github.multipaxos.OutcomeUnknownException;
+import io.github.multipaxos.RejectedException;
+import io.github.multipaxos.RejectionReason;
 import io.github.multipaxos.coordination.Config;
 import io.github.multipaxos.coordination.Coordination;
 import io.github.multipaxos.coordination.Versioned;
@@ -10,11 +12,13 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.locks.LockSupport;
 import net.javacrumbs.shedlock.core.AbstractSimpleLock;
 import net.javacrumbs.shedlock.core.ExtensibleLockProvider;
 import net.javacrumbs.shedlock.core.LockConfiguration;
@@ -28,11 +32,20 @@ import net.javacrumbs.shedlock.support.LockException;
  *
  * <p>If the cluster does not answer, the methods throw a {@link LockException}, and ShedLock skips
  * the task. Should such a call have left an entry behind, the next {@link #lock} of this provider
- * takes it over; other providers wait until it expires.
+ * takes it over; other providers wait until it expires. An extension throws only when the lock's
+ * time is over or its thread is interrupted.
  */
 public final class PaxosLockProvider implements ExtensibleLockProvider {
 
   private static final Duration MIN_TTL = Duration.ofMillis(1);
+  private static final Duration RETRY = Duration.ofMillis(100);
+  private static final Set<RejectionReason> PASSING =
+      Set.of(
+          RejectionReason.DEADLINE,
+          RejectionReason.NO_QUORUM,
+          RejectionReason.NO_SESSION,
+          RejectionReason.OVERLOADED,
+          RejectionReason.STORAGE);
 
   private final Config<String> entries;
   private final String prefix;
@@ -76,7 +89,8 @@ public final class PaxosLockProvider implements ExtensibleLockProvider {
     String value = id + attempts.incrementAndGet();
     Duration ttl = configuration.getLockAtMostFor();
     claims.values().removeIf(Claim::isOver);
-    claims.put(value, new Claim(ttl));
+    Claim claim = new Claim(ttl);
+    claims.put(value, claim);
     OptionalLong version = OptionalLong.empty();
     try {
       version = write(key, 0, value, ttl);
@@ -85,6 +99,14 @@ public final class PaxosLockProvider implements ExtensibleLockProvider {
         if (left.isPresent()) {
           version = write(key, left.get().version(), value, ttl);
         }
+      }
+      if (version.isPresent() && claim.isOver()) {
+        // The answer took so long that the entry may have expired, and another may hold the lock.
+        long late = version.getAsLong();
+        version = OptionalLong.empty();
+        claims.put(value, new Claim(ttl));
+        OptionalLong renewed = write(key, late, value, ttl);
+        version = renewed.isPresent() ? renewed : write(key, 0, value, ttl);
       }
     } finally {
       if (version.isEmpty()) {
@@ -160,10 +182,29 @@ public final class PaxosLockProvider implements ExtensibleLockProvider {
 
     @Override
     protected Optional<SimpleLock> doExtend(LockConfiguration next) {
-      OptionalLong written = expireAfter(next.getLockAtMostFor());
+      OptionalLong written = insistOn(next.getLockAtMostFor());
       return written.isEmpty()
           ? Optional.empty()
           : Optional.of(new Held(next, key, value, written.getAsLong()));
+    }
+
+    /** After one exception, a KeepAliveLockProvider never extends again, while its task runs on. */
+    private OptionalLong insistOn(Duration ttl) {
+      Claim held = new Claim(grantedNanos, lockConfiguration.getLockAtMostFor());
+      while (true) {
+        try {
+          return expireAfter(ttl);
+        } catch (LockException e) {
+          boolean mayPass =
+              e.getCause() instanceof OutcomeUnknownException
+                  || (e.getCause() instanceof RejectedException rejected
+                      && PASSING.contains(rejected.reason()));
+          if (!mayPass || held.isOver() || Thread.currentThread().isInterrupted()) {
+            throw e;
+          }
+          LockSupport.parkNanos(RETRY.toNanos());
+        }
+      }
     }
 
     private OptionalLong expireAfter(Duration ttl) {

@@ -21,6 +21,7 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicReference;
 import net.javacrumbs.shedlock.core.LockConfiguration;
 import net.javacrumbs.shedlock.core.SimpleLock;
 import net.javacrumbs.shedlock.support.LockException;
@@ -40,6 +41,7 @@ class PaxosLockProviderTest {
   private final PaxosLockProvider other = new PaxosLockProvider(cluster.member(2));
   private volatile boolean losesReplies;
   private volatile boolean failsReads;
+  private final AtomicReference<Runnable> beforeNextReply = new AtomicReference<>();
   private Coordination flaky;
   private PaxosLockProvider provider;
 
@@ -88,6 +90,14 @@ class PaxosLockProviderTest {
                 return failing(PaxosClient.class, view);
               } else if (result instanceof ClientSession<?, ?> session) {
                 return failing(ClientSession.class, session);
+              } else if (method.getName().equals("exec") && beforeNextReply.get() != null) {
+                Runnable meanwhile = beforeNextReply.getAndSet(null);
+                return ((CompletableFuture<?>) result)
+                    .thenApplyAsync(
+                        reply -> {
+                          meanwhile.run();
+                          return reply;
+                        });
               } else if (method.getName().equals("exec") && losesReplies) {
                 var lost = new OutcomeUnknownException(UnknownOutcomeReason.DEADLINE, "lost");
                 return ((CompletableFuture<?>) result)
@@ -149,11 +159,32 @@ class PaxosLockProviderTest {
   @Test
   void unlocksAfterAnExtensionWithAnUnknownOutcome() {
     SimpleLock lock = provider.lock(atMost(HOUR)).orElseThrow();
+    Thread.currentThread().interrupt();
     whileCutOff(() -> lock.extend(HOUR, Duration.ZERO));
+    assertThat(Thread.interrupted()).isTrue();
 
     lock.unlock();
 
     assertThat(other.lock(atMost(HOUR))).isPresent();
+  }
+
+  @Test
+  void anAnswerThatComesAfterTheNextHolderGrantsNothing() {
+    beforeNextReply.set(
+        () -> await().atMost(PATIENCE).until(() -> other.lock(atMost(HOUR)).isPresent()));
+
+    assertThat(provider.lock(atMost(Duration.ofMillis(20)))).isEmpty();
+  }
+
+  @Test
+  void anExtensionOutlastsAnOutage() {
+    SimpleLock lock = provider.lock(atMost(HOUR)).orElseThrow();
+    beforeNextReply.set(
+        () -> {
+          throw new RejectedException(RejectionReason.DEADLINE, "no quorum");
+        });
+
+    assertThat(lock.extend(HOUR, Duration.ZERO)).isPresent();
   }
 
   @Test
