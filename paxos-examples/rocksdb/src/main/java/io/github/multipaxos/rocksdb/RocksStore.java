@@ -80,6 +80,9 @@ public final class RocksStore implements DiskState, Closeable {
   /** The size of the header of each value in a blob file, and of the file's footer. */
   private static final int BLOB_FRAME_BYTES = 32;
 
+  /** How much the store keeps in memory while its disk is full, before it stops the node. */
+  private static final long MAX_HELD_BYTES = 64 << 20;
+
   private final Path home;
   private final Path database;
   private final Options options =
@@ -121,6 +124,9 @@ public final class RocksStore implements DiskState, Closeable {
   private boolean isReadOnly;
   private boolean hasEndedSlot;
   private boolean isClosed;
+
+  /** Whether the batch has slots that have ended, because RocksDB has refused them. */
+  private boolean isBehind;
 
   /**
    * Creates a store, which the node opens when it starts.
@@ -219,13 +225,35 @@ public final class RocksStore implements DiskState, Closeable {
       if (isReadOnly) {
         openDatabase(false);
       }
-      if (!isReadOnly) { // otherwise the batch keeps the slots until the disk has room
-        db().write(writing, batch);
-        batch.clear();
+      if ((isReadOnly || !writeBatch()) && batch.getWriteBatch().getDataSize() > MAX_HELD_BYTES) {
+        throw lackOfRoom();
       }
     } catch (RocksDBException e) {
       throw failure("write", e);
     }
+  }
+
+  /** Returns false on a full disk. The batch then keeps its slots until RocksDB has found room. */
+  private boolean writeBatch() throws RocksDBException {
+    try {
+      db().write(writing, batch);
+      batch.clear();
+      isBehind = false;
+    } catch (RocksDBException e) {
+      if (!isFullDisk(e)) {
+        throw e;
+      }
+      isBehind = true;
+    }
+    return !isBehind;
+  }
+
+  private static boolean isFullDisk(RocksDBException e) {
+    return String.valueOf(e.getMessage()).contains("No space left");
+  }
+
+  private IOException lackOfRoom() {
+    return new IOException("the store in " + home + " cannot write; free room on its disk");
   }
 
   /** Also checks the new tables, so that {@link #linkInto} hands out none that is damaged. */
@@ -361,6 +389,9 @@ public final class RocksStore implements DiskState, Closeable {
           found);
     }
     try {
+      if (isBehind && !writeBatch()) {
+        throw lackOfRoom();
+      }
       open.flush(flushing, List.copyOf(families.values())); // only what was written since flush()
       open.disableFileDeletions(); // compaction continues
       try {
@@ -449,7 +480,7 @@ public final class RocksStore implements DiskState, Closeable {
     try {
       opened = RocksDB.open(databaseOptions.setCreateIfMissing(isNew), path, descriptors, handles);
     } catch (RocksDBException e) {
-      isFull = String.valueOf(e.getMessage()).contains("No space left");
+      isFull = isFullDisk(e);
       if (!isFull || isNew || !hasAll) {
         throw e;
       } else if (db != null) {
@@ -531,6 +562,7 @@ public final class RocksStore implements DiskState, Closeable {
       db = null;
       families.clear();
       isReadOnly = false;
+      isBehind = false;
     }
   }
 
@@ -545,7 +577,7 @@ public final class RocksStore implements DiskState, Closeable {
 
   private RocksDB writable() throws IOException {
     if (isReadOnly) {
-      throw new IOException("the store in " + home + " cannot write; free room on its disk");
+      throw lackOfRoom();
     }
     return db();
   }

@@ -9,17 +9,23 @@ import io.github.multipaxos.files.FileTrees;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.locks.LockSupport;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -330,6 +336,55 @@ class RocksStoreTest {
     assertThatIOException().isThrownBy(store::open).withMessageContaining("not part of a store");
     assertThatIOException().isThrownBy(() -> store.restoreFrom(emptyDirectory()));
     assertThat(FileTrees.filesIn(home)).containsOnlyKeys(name);
+  }
+
+  /** Fails a flush, after which RocksDB refuses writes. Returns the links that cause that. */
+  private List<Path> fillDisk(RocksStore store, String name) throws IOException {
+    List<Path> tables = new ArrayList<>();
+    for (int number = 1; number < 200; number++) {
+      Path table = database(name).resolve(String.format(Locale.ROOT, "%06d.sst", number));
+      tables.add(Files.createSymbolicLink(table, Path.of("/dev/full")));
+    }
+    assertThatIOException().isThrownBy(store::flush).withMessageContaining("No space left");
+    return tables;
+  }
+
+  @Test
+  @EnabledOnOs(OS.LINUX)
+  @Tag("full") // RocksDB looks for room every five seconds
+  void slotsThatEndOnAFullDiskAreInTheNextSnapshot() throws IOException {
+    RocksStore store = newStore("a");
+    slot(store, 1);
+    List<Path> tables = fillDisk(store, "a");
+
+    slot(store, 2);
+
+    assertThat(store.get("key")).contains(bytes(2));
+    assertThatIOException().isThrownBy(() -> snapshot(store));
+    for (Path table : tables) {
+      Files.deleteIfExists(table);
+    }
+    Path files =
+        Awaitility.await()
+            .atMost(Duration.ofMinutes(1))
+            .ignoreException(IOException.class)
+            .until(() -> snapshot(store), Files::exists);
+    RocksStore other = store("b");
+    other.restoreFrom(files);
+    assertThat(other.get("key")).contains(bytes(2));
+  }
+
+  @Test
+  @EnabledOnOs(OS.LINUX)
+  void aFullDiskDoesNotFillTheMemory() throws IOException {
+    RocksStore store = newStore("a");
+    slot(store, 1);
+    fillDisk(store, "a");
+    for (int i = 0; i < 64; i++) {
+      store.put("large", new byte[1 << 20]);
+    }
+
+    assertThatIOException().isThrownBy(() -> slot(store, 2)).withMessageContaining("free room");
   }
 
   @Test
