@@ -150,7 +150,7 @@ record SnapshotRestore(SnapshotStore store, FileSnapshots files, Set<SnapshotId>
     try {
       Optional<Path> directory = attached.directory();
       if (directory.isPresent()) {
-        return files.repair(snapshot, FileTrees.filesIn(directory.get()).values());
+        return files.repair(snapshot, FileTrees.readableIn(directory.get()));
       } else if (!attached.hasMark()) {
         return false; // such a store may expect restoreFrom() before any other call
       }

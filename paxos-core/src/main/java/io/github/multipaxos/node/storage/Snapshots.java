@@ -3,6 +3,7 @@ package io.github.multipaxos.node.storage;
 import io.github.multipaxos.ErrorCodes;
 import io.github.multipaxos.RejectedException;
 import io.github.multipaxos.RejectionReason;
+import io.github.multipaxos.Snapshot;
 import io.github.multipaxos.files.FileSnapshots;
 import io.github.multipaxos.files.FileTrees;
 import io.github.multipaxos.logging.AsyncLogger;
@@ -177,6 +178,10 @@ public final class Snapshots {
         state.store().orElseThrow().linkInto(path);
       }
       Checkpoint checkpoint = state.capture();
+      // In a changeover from the heap, the stream has the state and nothing is linked.
+      if (path != null && (checkpoint.application() == Snapshot.NONE || files.hasLinkedFiles())) {
+        requireLinked(path, state.store().orElseThrow().directory().orElse(null));
+      }
       isHandedOver =
           run(
               writer,
@@ -187,6 +192,16 @@ public final class Snapshots {
       if (!isHandedOver) {
         work.close();
       }
+    }
+  }
+
+  /** A snapshot that lacks the store would replace the log, and erase the store at a restore. */
+  private static void requireLinked(Path linked, @Nullable Path home) throws IOException {
+    if (home != null && !FileTrees.hasFiles(linked) && FileTrees.anyDataIn(home).isPresent()) {
+      throw new IOException(
+          "linkInto() has provided no file, although the store has data in "
+              + home
+              + "; it must provide the files, or throw");
     }
   }
 

@@ -35,6 +35,8 @@ import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -161,6 +163,40 @@ class StoreOnDiskTest {
     WordFiles store = store(1, hasMarks);
 
     assertThat(read(start(1, store), store)).containsExactly("a", "b", "c");
+  }
+
+  @Test
+  @DisabledOnOs(OS.WINDOWS) // where a symbolic link needs a privilege
+  void aSnapshotIsRepairedFromAStoreBehindASymbolicLink() throws IOException {
+    fill(false).close();
+    damage(1, "a", false);
+    WordFiles store = store(1, false);
+    Files.createSymbolicLink(store.home, Files.move(store.home, root.resolve("volume")));
+
+    PaxosNode<String, String> node = start(1, store);
+
+    assertThat(store.restores).hasValue(1);
+    assertThat(read(node, store)).containsExactly("a", "b", "c");
+  }
+
+  @Test
+  void aStoreWithDataThatLinksNothingGetsNoSnapshot() throws IOException {
+    WordFiles store =
+        new WordFiles(store(1, false).home, false) {
+          @Override
+          public void linkInto(Path directory) throws IOException {
+            Files.createDirectory(directory.resolve("data"));
+          }
+        };
+    PaxosNode<String, String> node = start(1, store);
+    write(node, " ");
+    node.snapshot().join(); // of an empty store
+    write(node, "a");
+
+    assertThatThrownBy(node.snapshot()::join).hasMessageContaining("has provided no file");
+
+    node.close();
+    assertThat(read(start(1, store(1, false)), store)).containsExactly("a");
   }
 
   @Test
