@@ -31,7 +31,7 @@ import picocli.CommandLine.Parameters;
 final class RevokeCommand extends ServiceCommand {
 
   @Parameters(paramLabel = "TOKEN", description = "The holder's token, as 'paxos locks' shows it.")
-  private long token;
+  private String tokenText = "";
 
   @Option(
       names = "--name",
@@ -44,9 +44,7 @@ final class RevokeCommand extends ServiceCommand {
 
   @Override
   int run(Coordination cluster, Termination termination) throws Failure {
-    if (token <= 0) {
-      throw new IllegalArgumentException("TOKEN must be positive; 'paxos locks' shows the tokens");
-    }
+    long token = token();
     servers.reach(cluster, termination);
     boolean isRevoked = servers.result(cluster.revoke(name, token));
     if (isJson) {
@@ -62,5 +60,18 @@ final class RevokeCommand extends ServiceCommand {
               + "; 'paxos locks' shows the tokens");
     }
     return isRevoked ? 0 : ABSENT;
+  }
+
+  private long token() {
+    try {
+      long token = Long.parseLong(tokenText);
+      if (token > 0) {
+        return token;
+      }
+    } catch (NumberFormatException e) {
+      // most likely the name of the lock, which gets the same advice
+    }
+    throw new IllegalArgumentException(
+        "TOKEN must be a positive number, not '" + tokenText + "'; 'paxos locks' shows the tokens");
   }
 }

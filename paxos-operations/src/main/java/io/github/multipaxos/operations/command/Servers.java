@@ -56,6 +56,16 @@ final class Servers {
   private Duration timeout = Duration.ZERO;
 
   @Option(
+      names = "--user",
+      order = 1,
+      paramLabel = "NAME",
+      defaultValue = "${env:PAXOS_CLIENT_USER:-}",
+      description =
+          "Whose password it is, if the servers have several users. Default: the environment"
+              + " variable PAXOS_CLIENT_USER, or the user 'default'.")
+  private String user = "";
+
+  @Option(
       names = "--password-file",
       order = 1,
       paramLabel = "FILE",
@@ -102,7 +112,11 @@ final class Servers {
           (passwordFile == null ? PASSWORD : "the first line of " + passwordFile)
               + " is empty; write the password there");
     }
-    password.ifPresent(client::password);
+    if (user.isEmpty()) {
+      password.ifPresent(client::password);
+    } else {
+      password.ifPresent(it -> client.password(user, it));
+    }
     return Coordination.over(client.start());
   }
 
@@ -207,7 +221,10 @@ final class Servers {
       return refused.isDenied()
           ? new Failure(
               Endpoint.NOT_ALLOWED,
-              message + "; check " + PASSWORD + " or --password-file, and the --tls-... options")
+              message
+                  + "; check "
+                  + PASSWORD
+                  + " or --password-file, --user, and the --tls-... options")
           : new Failure(FileCommands.USAGE, message);
     } else if (cause instanceof OutcomeUnknownException) {
       return new Failure(

@@ -6,11 +6,14 @@ import static org.awaitility.Awaitility.await;
 import io.github.multipaxos.Codec;
 import io.github.multipaxos.PaxosConfig;
 import io.github.multipaxos.client.ClientOptions;
+import io.github.multipaxos.client.member.Authorizer;
 import io.github.multipaxos.client.member.ClientServer;
 import io.github.multipaxos.coordination.Coordination;
 import io.github.multipaxos.coordination.Permit;
+import io.github.multipaxos.coordination.proto.Request;
 import io.github.multipaxos.log.FileLog;
 import io.github.multipaxos.log.FileLogOptions;
+import io.github.multipaxos.text.Secret;
 import io.github.multipaxos.transport.netty.Loopback;
 import io.github.multipaxos.transport.netty.NettyTransport;
 import java.io.IOException;
@@ -24,6 +27,7 @@ import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
+import java.util.function.ToIntFunction;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -181,6 +185,8 @@ class ServiceCommandsTest {
     String token = Files.readString(file).strip();
 
     assertThat(run("revoke 0")).isEqualTo(64);
+    assertThat(run("revoke stuck")).isEqualTo(64);
+    assertThat(terminal.err()).contains("not 'stuck'; 'paxos locks' shows the tokens");
     assertThat(run("revoke " + token + " --name other")).isEqualTo(1);
     assertThat(terminal.err()).contains("nobody holds the lock 'other' with token " + token);
     assertThat(run("revoke --json " + token)).isZero();
@@ -189,6 +195,51 @@ class ServiceCommandsTest {
     assertThat(stuck.get()).isEqualTo(74);
     assertThat(other.err()).contains("revoked");
     assertThat(hold("stuck").token()).isGreaterThan(Long.parseLong(token));
+  }
+
+  /** The rules of docs/operate/coordination-server.md. */
+  private static final class OwnNames implements Authorizer<Request> {
+    @Override
+    public boolean mayExec(String user, Request request) {
+      return request.getName().startsWith(user + "/");
+    }
+
+    @Override
+    public boolean mayQuery(String user, Request request) {
+      return mayExec(user, request) || request.hasListGrants() || request.hasCheckToken();
+    }
+
+    @Override
+    public boolean mayWatch(String user, String prefix) {
+      return prefix.startsWith("session/");
+    }
+  }
+
+  @Test
+  void logsInAsAUserWhoMayUseOnlyItsOwnNames() throws IOException {
+    Path password = Files.writeString(directory.resolve("password"), "secret");
+    try (var guarded =
+            ClientServer.builder(cluster.endpoint().orElseThrow())
+                .port(0)
+                .password("ann", Secret.of("secret"))
+                .authorizer(new OwnNames())
+                .start();
+        Permit taken = hold("ann/taken")) {
+      String login =
+          " --servers=127.0.0.1:" + guarded.port() + " --timeout=1m --password-file=" + password;
+      ToIntFunction<String> paxos =
+          line -> terminal.run((Object[]) line.replace(" LOGIN", login).split(" "));
+
+      assertThat(paxos.applyAsInt("lock ann/free LOGIN -- true")).isEqualTo(77);
+      assertThat(terminal.err()).contains("--user");
+      assertThat(paxos.applyAsInt("lock ann/free --user=ann LOGIN -- true")).isZero();
+      assertThat(paxos.applyAsInt("lock bob/free --user=ann LOGIN -- true")).isEqualTo(77);
+      assertThat(paxos.applyAsInt("lock ann/taken --wait=0 --user=ann LOGIN -- true"))
+          .isEqualTo(73);
+      String revoke = "revoke " + taken.token() + " --user=ann LOGIN";
+      assertThat(paxos.applyAsInt(revoke)).isEqualTo(77);
+      assertThat(paxos.applyAsInt(revoke + " --name=ann/taken")).isZero();
+    }
   }
 
   @Test
