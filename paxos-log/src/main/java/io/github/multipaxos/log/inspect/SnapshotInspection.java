@@ -33,9 +33,9 @@ final class SnapshotInspection {
           + " snapshot";
 
   private static final String FILE_REPLACEABLE =
-      "check the disk. If that file is there, stop the node, delete it, and start the node, which"
-          + " uses another snapshot or a peer's. If it is missing, the node has set it aside as"
-          + " .damaged, and deletes both after two newer snapshots";
+      "check the disk. Stop the node, move that file-*.bin out of the directory unless the node has"
+          + " renamed it to .damaged, and start the node, which uses another snapshot or a peer's."
+          + " With neither, keep all files and restore a backup";
 
   private final Set<FileEntry> intactFiles = new HashSet<>();
   private final StorageDirectory directory;

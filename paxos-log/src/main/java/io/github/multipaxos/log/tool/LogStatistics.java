@@ -113,7 +113,8 @@ final class LogStatistics implements LogVisitor {
                 + compactedThrough
                 + ", which the log no longer contains",
             "restore the snapshot files. If they are lost, start the node while the other members"
-                + " are running: it fetches a snapshot from one of them",
+                + " are running: it fetches a snapshot from one of them. A cluster of one needs"
+                + " 'paxos restore' of a backup",
             false));
   }
 

@@ -196,7 +196,7 @@ class LogCommandTest {
     assertThat(out.toString())
         .contains("damaged: " + path("snapshot-0000000000000000003.bin"))
         .contains("no intact snapshot covers the slots up to 3")
-        .contains("next: restore the snapshot files");
+        .contains("next: restore the snapshot files", "A cluster of one needs 'paxos restore'");
     assertThat(look("stat")).isEqualTo(1);
   }
 
