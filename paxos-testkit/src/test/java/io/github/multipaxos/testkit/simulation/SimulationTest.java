@@ -74,11 +74,11 @@ class SimulationTest {
     assertThat(report.coverage().counts()).doesNotContainKey("node halted");
   }
 
-  /** A node whose disk and state machine are fast does their work on the protocol thread. */
+  /** A sole voter whose disk and state machine are fast does their work on the protocol thread. */
   @ParameterizedTest
   @EnumSource
   void letsTheProtocolThreadSyncAndApply(Tier tier) {
-    Report report = counters(3).seed(1).tier(tier).faults(Faults.none()).run();
+    Report report = counters(1).seed(1).tier(tier).faults(Faults.none()).run();
 
     assertThat(report.coverage().counts())
         .containsKeys(

@@ -50,12 +50,13 @@ class StepOrderTest {
     }
   }
 
+  /** Only a sole voter syncs within its step. */
   @Test
   void reportsWhatAStepCausesAfterTheStep() {
     Early observer = new Early();
 
     Report report =
-        Simulation.of(3, SimulationTest.Counter::new)
+        Simulation.of(1, SimulationTest.Counter::new)
             .commands(Codec.longs(), random -> 1L)
             .faults(Faults.none())
             .observer(observer)
