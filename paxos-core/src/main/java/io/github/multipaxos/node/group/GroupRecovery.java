@@ -47,7 +47,7 @@ final class GroupRecovery {
     if (state.slot() + 1 < recovered.firstRetained()) {
       LOG.warn(
           "no snapshot covers the slots that the log no longer contains, fetches one from a peer"
-              + " through_slot={}",
+              + " through_slot={} next=without peers, keep all files and restore a backup",
           recovered.firstRetained() - 1);
     }
     host.links().founding().begin(recovered, host.ticks());
