@@ -78,8 +78,9 @@ final class Branch {
     for (boolean isFirst = true; ; isFirst = false) {
       Link link = resource.takeForBranch();
       starting.set(link);
+      boolean isInTime = !Threads.hasPassed(deadlineNanos);
       try {
-        if (!Threads.hasPassed(deadlineNanos)) {
+        if (isInTime) {
           link.start(id, deadlineNanos);
           if (starting.compareAndSet(link, null)) {
             return new Branch(id, resource, link, threads, deadlineNanos);
@@ -88,6 +89,10 @@ final class Branch {
         throw new SQLTimeoutException("the time of the transaction is up");
       } catch (SQLException | XAException | RuntimeException | Error e) {
         boolean isGivenUp = !starting.compareAndSet(link, null) || Threads.hasPassed(deadlineNanos);
+        if (isInTime && isGivenUp && link instanceof JdbcLink) {
+          // After an outage all are silent, and each would cost a transaction its whole time.
+          threads.execute(() -> resource.closeIdle(Duration.ZERO));
+        }
         link.release(false);
         if (!isFirst || !(link instanceof JdbcLink) || isGivenUp || e instanceof Error) {
           throw e;

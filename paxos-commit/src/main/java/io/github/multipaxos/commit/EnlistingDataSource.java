@@ -91,8 +91,8 @@ public final class EnlistingDataSource implements DataSource {
   private Connection outside() throws SQLException {
     reserve(maxWaitNanos);
     try {
-      JdbcLink link = resource.take();
-      if (!isUsable(link)) {
+      JdbcLink link = resource.takeForBranch();
+      if (!link.tryLeaveBranches(VALIDATION_SECONDS)) {
         link.release(false);
         resource.closeIdle(Duration.ZERO); // a restart of the database has broken them all
         link = resource.take();
@@ -101,14 +101,6 @@ public final class EnlistingDataSource implements DataSource {
     } catch (Throwable e) {
       free.release();
       throw e;
-    }
-  }
-
-  private static boolean isUsable(JdbcLink link) {
-    try {
-      return link.connection().isValid(VALIDATION_SECONDS) && link.connection().getAutoCommit();
-    } catch (SQLException | RuntimeException e) {
-      return false;
     }
   }
 

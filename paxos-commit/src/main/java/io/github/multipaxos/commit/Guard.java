@@ -86,7 +86,8 @@ final class Guard {
   }
 
   void onFailure(SQLException failure) {
-    if (FATAL.matcher(String.valueOf(failure.getSQLState())).matches()) {
+    if (FATAL.matcher(String.valueOf(failure.getSQLState())).matches()
+        && !link.maySurvive(failure)) {
       fail(failure);
     }
   }

@@ -2,6 +2,7 @@ package io.github.multipaxos.commit;
 
 import java.lang.reflect.InvocationTargetException;
 import java.sql.SQLException;
+import java.sql.Statement;
 import javax.transaction.xa.XAException;
 
 /** A connection to H2, which lets any statement end a branch, and commits before DDL. */
@@ -10,6 +11,7 @@ final class H2Link extends JdbcLink {
   private static final String IS_ADMIN =
       "SELECT IS_ADMIN FROM INFORMATION_SCHEMA.USERS WHERE USER_NAME = CURRENT_USER";
 
+  private final int queryTimeout;
   private volatile boolean isAborted;
 
   H2Link(Opened opened) throws SQLException {
@@ -19,6 +21,25 @@ final class H2Link extends JdbcLink {
       throw new SQLException(
           "H2 shows prepared branches only to administrators; connect as one", "28000");
     }
+    this.queryTimeout = queryTimeout();
+  }
+
+  private int queryTimeout() throws SQLException {
+    try (Statement statement = connection().createStatement()) {
+      return statement.getQueryTimeout();
+    }
+  }
+
+  /** The timeout that is set on one statement stays with the connection. */
+  @Override
+  public void release(boolean isSound) {
+    boolean isAsBefore = false;
+    try {
+      isAsBefore = isSound && queryTimeout() == queryTimeout;
+    } catch (SQLException e) {
+      Threads.LOG.debug("could not read the query timeout", e);
+    }
+    super.release(isAsBefore);
   }
 
   @Override

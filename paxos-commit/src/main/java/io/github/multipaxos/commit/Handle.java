@@ -17,6 +17,7 @@ import java.sql.Ref;
 import java.sql.ResultSet;
 import java.sql.ResultSetMetaData;
 import java.sql.SQLException;
+import java.sql.SQLTimeoutException;
 import java.sql.SQLXML;
 import java.sql.Statement;
 import java.sql.Struct;
@@ -206,6 +207,9 @@ final class Handle {
       } catch (InvocationTargetException e) {
         if (e.getTargetException() instanceof SQLException failure) {
           guard.onFailure(failure);
+          if (isEnded && failure.getSQLState() == null) { // MySQL's driver, of a cancellation
+            throw new SQLTimeoutException("the transaction has timed out", "70100", failure);
+          }
         }
         throw e.getTargetException();
       }

@@ -5,6 +5,7 @@ import java.sql.DatabaseMetaData;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.util.function.Consumer;
 import javax.sql.XAConnection;
 import javax.sql.XADataSource;
@@ -117,6 +118,20 @@ class JdbcLink implements Link {
     setAutoCommit(connection, true);
   }
 
+  /** Does {@link #leaveBranches} if the server answers in time, and returns whether it has. */
+  final boolean tryLeaveBranches(int seconds) {
+    try {
+      limitWaits(Threads.after(Duration.ofSeconds(seconds))); // MariaDB's isValid has no limit
+      if (!connection.isValid(seconds)) {
+        return false;
+      }
+      leaveBranches();
+      return true;
+    } catch (SQLException | RuntimeException e) {
+      return false;
+    }
+  }
+
   /** Returns whether the driver knows that the database's transaction has ended. Asks no server. */
   boolean hasEnded() throws SQLException {
     return false;
@@ -124,6 +139,14 @@ class JdbcLink implements Link {
 
   /** Returns whether the driver has replaced the connection by another. Asks no server. */
   boolean hasReconnected() {
+    return false;
+  }
+
+  /**
+   * Returns whether a branch may outlive a failure whose SQLState says that it is rolled back. If
+   * it does not, the server must refuse further work and the commit.
+   */
+  boolean maySurvive(SQLException failure) {
     return false;
   }
 

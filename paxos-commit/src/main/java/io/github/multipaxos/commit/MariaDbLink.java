@@ -28,6 +28,9 @@ final class MariaDbLink extends JdbcLink {
   /** How long a call may outlast its transaction. */
   private static final int GRACE_MILLIS = 3000;
 
+  private static final int CLOSE_MILLIS = 500;
+  private static final int LOCK_WAIT_TIMEOUT = 1205;
+
   private final String database;
   private final String serverId;
   private final String identityWithHost;
@@ -85,6 +88,12 @@ final class MariaDbLink extends JdbcLink {
   @Override
   boolean hasReconnected() {
     return firstSession != null && !firstSession.equals(currentSession());
+  }
+
+  /** MySQL's driver gives a wait for a lock the SQLState of a deadlock. */
+  @Override
+  boolean maySurvive(SQLException failure) {
+    return failure.getErrorCode() == LOCK_WAIT_TIMEOUT;
   }
 
   /** What is known of the server, and of the branch, holds only for the first session. */
@@ -176,6 +185,13 @@ final class MariaDbLink extends JdbcLink {
 
   @Override
   void close() {
+    try {
+      if (!isOwnDriver) { // MySQL's driver waits for a rollback, also from a silent server
+        connection().setNetworkTimeout(Runnable::run, CLOSE_MILLIS);
+      }
+    } catch (SQLException | RuntimeException e) {
+      Threads.LOG.debug("could not limit the closing of a connection", e);
+    }
     closeClient(connection());
     super.close();
   }

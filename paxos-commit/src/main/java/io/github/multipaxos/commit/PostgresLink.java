@@ -139,6 +139,12 @@ final class PostgresLink extends JdbcLink {
     return hasBegun && isIdle;
   }
 
+  /** A rollback to a savepoint also ends a deadlock. */
+  @Override
+  boolean maySurvive(SQLException failure) {
+    return "40P01".equals(failure.getSQLState());
+  }
+
   @Override
   boolean mayEnd(String sql) {
     return SqlText.hasEnd(sql);

@@ -16,7 +16,9 @@ import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicReference;
 import javax.transaction.xa.XAException;
 import org.h2.jdbc.JdbcConnection;
 import org.junit.jupiter.api.Test;
@@ -170,6 +172,50 @@ class GuardTest extends TwoDatabases {
     try (Transaction next = it.commit.begin(LONG)) {
       assertThat(JdbcLink.ask(next.connection("first"), "SELECT current_user")).isEqualTo(name);
     }
+  }
+
+  @Test
+  void aRollbackToASavepointEndsADeadlock() throws SQLException {
+    assumeThere("first");
+    int row = newRow();
+    try (Transaction transaction = coordinator().insert(row, LONG)) {
+      Application.execute(transaction, "first", "SAVEPOINT s");
+      String deadlock = "DO $$ BEGIN RAISE deadlock_detected; END $$";
+      assertThatThrownBy(() -> Application.execute(transaction, "first", deadlock))
+          .hasFieldOrPropertyWithValue("SQLState", "40P01");
+      Application.execute(transaction, "first", "ROLLBACK TO SAVEPOINT s");
+      transaction.commit();
+    }
+    check(row, COMMITTED);
+  }
+
+  @Test
+  void theTimeoutOfAStatementDoesNotReachTheNextTransaction() throws SQLException {
+    Application it = coordinator();
+    try (Transaction transaction = it.commit.begin(LONG)) {
+      transaction.connection("second").createStatement().setQueryTimeout(7);
+      transaction.commit();
+    }
+    try (Transaction next = it.commit.begin(LONG)) {
+      assertThat(next.connection("second").createStatement().getQueryTimeout()).isZero();
+    }
+  }
+
+  @Test
+  void aStartThatIsGivenUpClosesTheIdleConnections() throws SQLException {
+    Faults faults = new Faults();
+    var pool = new JdbcResource("second", faults.wrap("second", databases.second().source()));
+    List.of(pool.take(), pool.take()).forEach(it -> it.release(true));
+    var starting = new AtomicReference<Link>();
+    faults.at("second.start.before", () -> starting.getAndSet(null).abort());
+
+    try (Transaction transaction = coordinator().commit.begin(LONG)) {
+      BranchId id = (BranchId) transaction.enlist("first");
+      assertThatThrownBy(() -> Branch.start(id, pool, Runnable::run, Threads.after(LONG), starting))
+          .isInstanceOfAny(SQLException.class, XAException.class);
+    }
+
+    assertThat(pool.closeIdle(Duration.ZERO)).as("one was left").isFalse();
   }
 
   @Test

@@ -4,6 +4,7 @@ import static io.github.multipaxos.commit.LockCluster.eventually;
 
 import io.github.multipaxos.testkit.process.Child;
 import io.github.multipaxos.testkit.process.PostgresProcess;
+import io.github.multipaxos.testkit.process.ProcessSuspension;
 import io.github.multipaxos.transport.netty.Loopback;
 import java.io.File;
 import java.io.IOException;
@@ -114,6 +115,10 @@ final class MariaDb implements Database {
     if (shell.output().contains("Aborting")) {
       throw new IllegalStateException(shell.output());
     }
+  }
+
+  ProcessSuspension freeze() throws IOException {
+    return ProcessSuspension.of(shell.process().children().findFirst().orElseThrow());
   }
 
   @Override

@@ -9,10 +9,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.github.multipaxos.RejectedException;
+import io.github.multipaxos.testkit.process.ProcessSuspension;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.FutureTask;
 import javax.transaction.xa.XAException;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -118,6 +121,59 @@ class MariaDbTest extends TwoDatabases {
     awaitNote("KILL the connection");
     coordinator.faults.wake();
     assertThat(check(row, told.join())).isFalse();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"mariadb", "mysql"})
+  void aRefusedLockFailsOnlyItsStatement(String driver) throws SQLException {
+    Application it = coordinator(driver);
+    int held = newRow();
+    int row = newRow();
+    try (Transaction holder = it.insert(held, LONG);
+        Transaction transaction = it.insert(row, LONG)) {
+      String lock = "SELECT * FROM t WHERE id = " + held + " FOR UPDATE NOWAIT";
+      assertThatThrownBy(() -> Application.execute(transaction, "second", lock))
+          .hasMessageContaining("Lock wait");
+      transaction.commit();
+      holder.rollback();
+    }
+    check(row, COMMITTED);
+  }
+
+  @Test
+  void aStatementThatTheTimeoutCancelsSaysSo() throws SQLException {
+    try (Transaction transaction = coordinator("mysql").insert(newRow(), LONG)) {
+      Statement statement = transaction.connection("second").createStatement();
+      var sleep = new FutureTask<>(() -> statement.execute("SELECT sleep(600)"));
+      new Thread(sleep).start();
+      String sleepers =
+          "SELECT count(*) FROM information_schema.processlist WHERE state = 'User sleep'";
+      eventually().until(() -> server().number(sleepers) == 1);
+
+      transaction.expire();
+
+      assertThatThrownBy(sleep::get).cause().extracting("SQLState").isNotNull();
+    }
+  }
+
+  @Tag("full")
+  @ParameterizedTest
+  @ValueSource(strings = {"mariadb", "mysql"})
+  void aSilentConnectionHoldsUpNeitherItsCheckNorItsClosing(String driver) throws Exception {
+    var pool = new JdbcResource("second", Database.source(server().url(driver)));
+    JdbcLink checked = pool.take();
+    JdbcLink closed = pool.take();
+    checked.connection().setAutoCommit(false);
+    closed.connection().setAutoCommit(false);
+
+    ProcessSuspension frozen = server().freeze();
+    try (frozen) {
+      assertThat(CompletableFuture.supplyAsync(() -> checked.tryLeaveBranches(1)))
+          .succeedsWithin(LONG)
+          .isEqualTo(false);
+      assertThat(CompletableFuture.runAsync(() -> closed.release(false))).succeedsWithin(LONG);
+    }
+    checked.release(false);
   }
 
   @Test
