@@ -3,11 +3,14 @@ package io.github.multipaxos.spring.boot;
 import io.github.multipaxos.commit.AtomicCommit;
 import io.github.multipaxos.commit.JakartaTransactions;
 import io.github.multipaxos.coordination.Coordination;
+import jakarta.transaction.SystemException;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.Optional;
 import org.springframework.beans.factory.BeanFactory;
+import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.convert.DurationStyle;
@@ -19,6 +22,7 @@ import org.springframework.context.annotation.Lazy;
 import org.springframework.core.env.Environment;
 import org.springframework.transaction.TransactionExecutionListener;
 import org.springframework.transaction.jta.JtaTransactionManager;
+import org.springframework.transaction.jta.JtaTransactionObject;
 
 /** Runs {@code @Transactional} by atomic commit, if the properties ask for it. */
 @Configuration(proxyBeanMethods = false)
@@ -66,10 +70,34 @@ final class TransactionBeans {
     @ConditionalOnMissingBean
     JtaTransactionManager transactionManager(
         JakartaTransactions transactions, ObjectProvider<TransactionExecutionListener> listeners) {
-      JtaTransactionManager manager = new JtaTransactionManager(transactions, transactions);
+      JtaTransactionManager manager = new Manager(transactions);
       manager.setTransactionSynchronizationRegistry(transactions);
       listeners.orderedStream().forEach(manager::addListener);
       return manager;
+    }
+
+    @Bean
+    @Lazy(false)
+    SmartInitializingSingleton paxosPersistenceUnitCheck(ListableBeanFactory beans) {
+      return () -> PersistenceUnits.check(beans);
+    }
+
+    /**
+     * Jakarta's timeout belongs to the thread. Spring would leave it there for an inner
+     * transaction, and after a failed begin for all later ones.
+     */
+    private static final class Manager extends JtaTransactionManager {
+      private static final long serialVersionUID = 1;
+
+      Manager(JakartaTransactions transactions) {
+        super(transactions, transactions);
+      }
+
+      @Override
+      protected void applyTimeout(JtaTransactionObject transaction, int seconds)
+          throws SystemException {
+        super.applyTimeout(transaction, Math.max(0, seconds)); // 0 is the default
+      }
     }
   }
 }

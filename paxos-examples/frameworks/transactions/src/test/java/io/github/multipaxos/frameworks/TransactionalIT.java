@@ -24,21 +24,28 @@ import org.apache.activemq.command.SessionInfo;
 import org.awaitility.Awaitility;
 import org.awaitility.core.ConditionFactory;
 import org.h2.tools.Server;
+import org.hibernate.engine.transaction.jta.platform.internal.NoJtaPlatform;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.springframework.beans.factory.SmartInitializingSingleton;
+import org.springframework.beans.factory.support.DefaultListableBeanFactory;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Import;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jms.core.JmsTemplate;
+import org.springframework.orm.jpa.LocalContainerEntityManagerFactoryBean;
+import org.springframework.orm.jpa.vendor.HibernateJpaVendorAdapter;
 import org.springframework.transaction.HeuristicCompletionException;
+import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.TransactionSystemException;
 import org.springframework.transaction.UnexpectedRollbackException;
+import org.springframework.transaction.support.TransactionTemplate;
 
 /** {@code @Transactional} over JPA, JdbcTemplate and JMS, as Spring Boot configures them. */
 @Tag("full")
@@ -215,6 +222,65 @@ class TransactionalIT {
 
     assertThat(traces("late")).isEqualTo(NOWHERE);
     assertThat(jms.receiveAndConvert("letters")).isEqualTo("hello");
+  }
+
+  @Test
+  void aMethodWithoutTimeoutInheritsNone() throws Exception {
+    UserTransaction transaction = context.getBean(UserTransaction.class);
+    TransactionTemplate usual = apart(TransactionTemplate.TIMEOUT_DEFAULT);
+    TransactionTemplate quick = apart(1);
+    Runnable letASecondPass =
+        () ->
+            quick.executeWithoutResult(
+                last -> {
+                  eventually().until(() -> transaction.getStatus() != Status.STATUS_ACTIVE);
+                  last.setRollbackOnly();
+                });
+
+    quick.executeWithoutResult(
+        outer -> {
+          usual.executeWithoutResult(inner -> shop.buy("patient", letASecondPass));
+          outer.setRollbackOnly();
+        });
+
+    assertThat(traces("patient")).isEqualTo(EVERYWHERE);
+  }
+
+  private static TransactionTemplate apart(int timeout) {
+    var template = new TransactionTemplate(context.getBean(PlatformTransactionManager.class));
+    template.setPropagationBehavior(TransactionTemplate.PROPAGATION_REQUIRES_NEW);
+    template.setTimeout(timeout);
+    return template;
+  }
+
+  @Test
+  void refusesAPersistenceUnitThatWouldNeverBeFlushed() {
+    DataSource source = context.getBean("stock", DataSource.class);
+    var local = new LocalContainerEntityManagerFactoryBean();
+    local.setDataSource(source);
+    local.getJpaPropertyMap().put("hibernate.transaction.jta.platform", NoJtaPlatform.INSTANCE);
+    var withoutPlatform = new LocalContainerEntityManagerFactoryBean();
+    withoutPlatform.setJtaDataSource(source);
+
+    assertRefused(local);
+    assertRefused(withoutPlatform);
+  }
+
+  private static void assertRefused(LocalContainerEntityManagerFactoryBean unit) {
+    unit.getJpaPropertyMap().put("hibernate.dialect", "org.hibernate.dialect.H2Dialect");
+    unit.setPackagesToScan(Purchase.class.getPackageName());
+    unit.setJpaVendorAdapter(new HibernateJpaVendorAdapter());
+    unit.afterPropertiesSet();
+    var beans = (DefaultListableBeanFactory) context.getBeanFactory();
+    var check = beans.getBean("paxosPersistenceUnitCheck", SmartInitializingSingleton.class);
+    beans.registerSingleton("local", unit);
+    try {
+      assertThatThrownBy(check::afterSingletonsInstantiated)
+          .hasMessageContainingAll("'local'", "jta(true)");
+    } finally {
+      beans.destroySingleton("local");
+      unit.destroy();
+    }
   }
 
   @Test
