@@ -226,7 +226,7 @@ final class Branch {
             endWork();
             receipt = link.beforePrepare().orElse(null);
             stage = Stage.UNSURE;
-            boolean isReadOnly = link.xa().prepare(id) == XAResource.XA_RDONLY;
+            boolean isReadOnly = link.prepare(id) == XAResource.XA_RDONLY;
             // pgjdbc votes read-only by a flag of the connection, and prepares all the same.
             if ((!isReadOnly && !link.needsProofOfPrepare()) || link.scan().contains(id)) {
               stage = Stage.PREPARED;

@@ -63,8 +63,11 @@ final class Guard {
   void after(String sql, boolean isWatched) {
     try {
       checkDriver(sql);
-      if (loss != null) {
-        return;
+      SQLException known = loss;
+      if (known != null) {
+        if (isWatched && damage == null && mayHaveCommitted(sql, known)) {
+          damage = Verdict.State.HEURISTIC_HAZARD;
+        }
       } else if (isWatched && SqlText.isRollback(sql)) {
         lose(sql); // also with AND CHAIN, and in a transaction that could not tell its id
       } else if (isWatched && SqlText.isRollbackToSavepoint(sql) && SqlText.isSingle(sql)) {
@@ -75,6 +78,14 @@ final class Guard {
     } catch (SQLException e) {
       fail(e);
     }
+  }
+
+  /** Returns whether the connection broke during what may have been a commit. */
+  private static boolean mayHaveCommitted(String sql, SQLException loss) {
+    return !String.valueOf(loss.getSQLState()).matches("40...|2D000")
+        && SqlText.hasEnd(sql)
+        && !(SqlText.isRollback(sql)
+            || (SqlText.isRollbackToSavepoint(sql) && SqlText.isSingle(sql)));
   }
 
   /** H2 has no id while there is no change. */

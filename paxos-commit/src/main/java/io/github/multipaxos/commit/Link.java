@@ -65,6 +65,11 @@ interface Link {
     return false;
   }
 
+  /** Returns the vote. */
+  default int prepare(BranchId branch) throws SQLException, XAException {
+    return xa().prepare(branch);
+  }
+
   /** Commits a prepared branch. */
   default void commit(BranchId branch) throws XAException {
     xa().commit(branch, false);

@@ -26,9 +26,9 @@ final class PostgresLink extends JdbcLink {
       "SELECT system_identifier || ' ' || d.oid"
           + " FROM pg_control_system(), pg_database d WHERE datname = current_database()";
   private static final String TIMELINE =
-      "SELECT ('x' || substr(pg_walfile_name(pg_current_wal_insert_lsn()), 1, 8))::bit(32)::bigint";
+      "('x' || substr(pg_walfile_name(pg_current_wal_insert_lsn()), 1, 8))::bit(32)::bigint";
   private static final String BEFORE_PREPARE =
-      "SELECT coalesce(txid_current_if_assigned(), 0) || '.' || %s || ' ' || current_user";
+      "SELECT %s || '.' || coalesce(txid_current_if_assigned(), 0) || '.' || %s || ' ' || current_user";
   private static final String END_OF_LOG = "(pg_current_wal_insert_lsn() - '0/0')";
   private static final String OF_OTHER_ROLES =
       "SELECT gid FROM pg_prepared_xacts WHERE database = current_database()"
@@ -57,8 +57,11 @@ final class PostgresLink extends JdbcLink {
     this.database = database.isEmpty() ? identity() : Link.identityOf(database);
     this.user = user;
     this.roleSetting = ask(connection(), "SELECT current_setting('role')");
-    this.timeline = askIfOffered(connection(), TIMELINE);
-    this.beforePrepare = BEFORE_PREPARE.formatted(timeline.isEmpty() ? "0" : END_OF_LOG);
+    this.timeline = askIfOffered(connection(), "SELECT " + TIMELINE);
+    this.beforePrepare =
+        timeline.isEmpty()
+            ? BEFORE_PREPARE.formatted("0", "0")
+            : BEFORE_PREPARE.formatted(TIMELINE, END_OF_LOG);
     this.state = stateOf(connection());
   }
 
@@ -115,7 +118,8 @@ final class PostgresLink extends JdbcLink {
   @Override
   public String timeline() throws SQLException {
     if (!timeline.isEmpty()) {
-      timeline = ask(connection(), TIMELINE); // behind a pooler, a connection outlives a failover
+      // Behind a pooler, a connection outlives a failover.
+      timeline = ask(connection(), "SELECT " + TIMELINE);
     }
     return timeline;
   }
@@ -127,6 +131,8 @@ final class PostgresLink extends JdbcLink {
       throw new SQLException("the connection has broken while it was idle", "08006");
     }
     owner = null;
+    // Newer drivers leave autocommit on in a branch, and then refuse large objects.
+    setAutoCommit(connection(), false);
     super.start(branch, deadlineNanos);
     hasBegun = !isKnown("IDLE");
     beginsLazily = !hasBegun;
@@ -183,16 +189,27 @@ final class PostgresLink extends JdbcLink {
     String answer = ask(connection(), beforePrepare);
     int space = answer.indexOf(' ');
     owner = answer.substring(space + 1);
-    return Optional.of(
-        new Receipt(
-            database, (timeline.isEmpty() ? "0" : timeline) + "." + answer.substring(0, space)));
+    Receipt receipt = new Receipt(database, answer.substring(0, space));
+    if (!timeline.isEmpty()) {
+      timeline = receipt.timeline();
+    }
+    return Optional.of(receipt);
+  }
+
+  @Override
+  public int prepare(BranchId branch) throws SQLException, XAException {
+    int vote = super.prepare(branch);
+    setAutoCommit(connection(), true); // a prepared branch cannot be ended inside a transaction
+    return vote;
   }
 
   @Override
   public Fate fateOf(Receipt receipt) throws SQLException {
     Matcher mark = MARK.matcher(receipt.mark());
-    if (!mark.matches() || mark.group(2).equals("0")) {
+    if (!mark.matches()) {
       return Fate.UNRECORDED;
+    } else if (mark.group(2).equals("0")) {
+      return Fate.COMMITTED; // it had nothing to lose
     }
     long then = Long.parseLong(mark.group(1));
     long now = timeline.isEmpty() ? 0 : Long.parseLong(timeline);

@@ -15,6 +15,7 @@ final class SqlText {
   private static final String END = GAP + "(?:commit|rollback|abort|end|prepare)\\b";
   private static final Pattern FIRST_END = pattern(END);
   private static final Pattern LATER_END = pattern(";" + END);
+  private static final Pattern NESTED_COMMENT = pattern("/\\*(?:(?!\\*/|/\\*).)*+/\\*");
   private static final Pattern ROLLBACK = pattern(GAP + "(?:rollback|abort)\\b");
   private static final Pattern TO_SAVEPOINT =
       pattern(GAP + "rollback\\b" + GAP + "(?:work|transaction)?" + GAP + "to\\b");
@@ -34,10 +35,11 @@ final class SqlText {
     return WORK.matcher(sql).lookingAt() && isSingle(sql);
   }
 
-  /** Returns whether one of its statements begins like an end of the transaction. */
+  /** Returns whether one of its statements may begin like an end of the transaction. */
   static boolean hasEnd(String sql) {
     return FIRST_END.matcher(sql).lookingAt()
-        || (sql.indexOf(';') >= 0 && LATER_END.matcher(sql).find());
+        || (sql.indexOf(';') >= 0 && LATER_END.matcher(sql).find())
+        || (sql.contains("/*") && NESTED_COMMENT.matcher(sql).find());
   }
 
   static boolean isRollback(String sql) {

@@ -1,0 +1,97 @@
+package io.github.multipaxos.commit;
+
+import static io.github.multipaxos.commit.Application.Told.COMMITTED;
+import static io.github.multipaxos.commit.LockCluster.LONG;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
+
+import io.github.multipaxos.Coded;
+import io.github.multipaxos.testkit.process.PostgresProcess;
+import java.io.ByteArrayInputStream;
+import java.sql.PreparedStatement;
+import java.sql.SQLException;
+import javax.transaction.xa.XAException;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIf;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** What is particular to PostgreSQL, which is the first database, and to its driver. */
+@Tag("full")
+@EnabledIf("isInstalled")
+class PostgresTest extends TwoDatabases {
+
+  PostgresTest() {
+    super(
+        LockCluster.Mode.EMBEDDED,
+        () -> new Databases(new Postgres(PostgresProcess.programs().orElseThrow()), new H2()));
+  }
+
+  static boolean isInstalled() {
+    return PostgresProcess.programs().isPresent();
+  }
+
+  @Test
+  void aBranchTakesLargeObjects() throws SQLException {
+    databases.first().execute("CREATE TABLE large (content OID)");
+    int row = newRow();
+    try (Transaction transaction = coordinator().insert(row, LONG)) {
+      PreparedStatement insert =
+          transaction.connection("first").prepareStatement("INSERT INTO large VALUES (?)");
+      insert.setBlob(1, new ByteArrayInputStream(new byte[3]));
+      insert.execute();
+      transaction.commit();
+    }
+    check(row, COMMITTED);
+    assertThat(databases.first().number("SELECT length(lo_get(content)) FROM large")).isEqualTo(3);
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {"COMMIT; SELECT pg_terminate_backend(pg_backend_pid())", "/* /* */ */ COMMIT"})
+  void aHiddenCommitIsNotCalledARollback(String sql) throws SQLException {
+    int row = newRow();
+    try (Transaction transaction = coordinator().insert(row, LONG)) {
+      var unused = catchThrowable(() -> Application.execute(transaction, "first", sql));
+      assertThatThrownBy(transaction::commit)
+          .returns(CommitCodes.HEURISTIC, it -> ((Coded) it).code());
+    }
+    assertThat(count(databases.first(), row)).isOne();
+  }
+
+  @Test
+  void aBranchWithoutChangesThatAResolverIsCommittingIsNoDamage() throws SQLException {
+    Application it = coordinator();
+    it.faults.once(
+        "first.commit.after",
+        () -> {
+          XAException busy = new XAException(XAException.XAER_RMERR);
+          busy.initCause(new SQLException("the prepared transaction is busy", "55000"));
+          throw busy;
+        });
+    int row = newRow();
+    try (Transaction transaction = it.commit.begin(LONG)) {
+      Application.execute(transaction, "first", "SELECT 1");
+      Application.execute(transaction, "second", "INSERT INTO t VALUES (" + row + ")");
+      transaction.commit();
+    }
+    assertThat(count(databases.second(), row)).isOne();
+  }
+
+  @Test
+  void aReceiptHasTheTimelineOfItsPrepare() throws SQLException {
+    Database server = databases.first();
+    server.execute("CREATE FUNCTION public.pg_walfile_name(pg_lsn) RETURNS text RETURN '00000007'");
+    JdbcLink link = JdbcLink.open(server.source(), any -> {});
+    try {
+      // As if a pooler had moved the connection to the server that has taken over.
+      link.connection().createStatement().execute("SET search_path = public, pg_catalog");
+
+      assertThat(link.beforePrepare().orElseThrow().timeline()).isEqualTo("7");
+    } finally {
+      link.close();
+    }
+  }
+}
