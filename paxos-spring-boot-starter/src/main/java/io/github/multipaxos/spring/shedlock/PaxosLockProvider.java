@@ -39,6 +39,10 @@ public final class PaxosLockProvider implements ExtensibleLockProvider {
 
   private static final Duration MIN_TTL = Duration.ofMillis(1);
   private static final Duration RETRY = Duration.ofMillis(100);
+
+  /** A shorter lock may run out during any ordinary answer, and would then never be granted. */
+  private static final Duration BRIEF = Duration.ofSeconds(1);
+
   private static final Set<RejectionReason> PASSING =
       Set.of(
           RejectionReason.DEADLINE,
@@ -104,9 +108,13 @@ public final class PaxosLockProvider implements ExtensibleLockProvider {
         // The answer took so long that the entry may have expired, and another may hold the lock.
         long late = version.getAsLong();
         version = OptionalLong.empty();
-        claims.put(value, new Claim(ttl));
+        Claim again = new Claim(ttl);
+        claims.put(value, again);
         OptionalLong renewed = write(key, late, value, ttl);
-        version = renewed.isPresent() ? renewed : write(key, 0, value, ttl);
+        renewed = renewed.isPresent() ? renewed : write(key, 0, value, ttl);
+        if (!again.isOver() || ttl.compareTo(BRIEF) < 0) {
+          version = renewed;
+        }
       }
     } finally {
       if (version.isEmpty()) {

@@ -177,6 +177,25 @@ class PaxosLockProviderTest {
   }
 
   @Test
+  void norDoesASecondLateAnswer() {
+    Runnable takeOver =
+        () -> await().atMost(PATIENCE).until(() -> other.lock(atMost(HOUR)).isPresent());
+    beforeNextReply.set(
+        () -> {
+          await().atMost(PATIENCE).until(() -> lockAndUnlock(other));
+          beforeNextReply.set(() -> beforeNextReply.set(takeOver)); // after the failed renewal
+        });
+
+    assertThat(provider.lock(atMost(Duration.ofSeconds(1)))).isEmpty();
+  }
+
+  private boolean lockAndUnlock(PaxosLockProvider by) {
+    var lock = by.lock(atMost(HOUR));
+    lock.ifPresent(SimpleLock::unlock);
+    return lock.isPresent();
+  }
+
+  @Test
   void anExtensionOutlastsAnOutage() {
     SimpleLock lock = provider.lock(atMost(HOUR)).orElseThrow();
     beforeNextReply.set(
