@@ -76,8 +76,9 @@ public final class EnlistingDataSource implements DataSource {
   }
 
   private Connection inside(JakartaTransaction transaction) throws SQLException {
-    if (!transaction.holds(this)) {
-      long left = Math.max(0, transaction.deadlineNanos() - System.nanoTime());
+    boolean hasPlace = transaction.holds(this);
+    long left = transaction.deadlineNanos() - System.nanoTime();
+    if (!hasPlace && left > 0) { // a late one is refused below, with the true cause
       reserve(Math.min(maxWaitNanos, left));
       transaction.hold(this, free::release);
     }

@@ -101,9 +101,10 @@ final class JakartaTransaction implements jakarta.transaction.Transaction {
     return held.containsKey(pool);
   }
 
-  /** Keeps a place in a pool until the branches have ended, but not during the callbacks. */
+  /** Keeps a place in a pool until the branches end or time out, but not during the callbacks. */
   void hold(Object pool, Runnable release) {
     held.put(pool, release);
+    transaction.onExpiry(this::releaseHeld); // nobody may be left to end it
     if (!isOpen()) {
       releaseHeld();
     }

@@ -49,6 +49,7 @@ public final class Transaction implements AutoCloseable {
   private final AtomicReference<Phase> phase = new AtomicReference<>(Phase.OPEN);
   private final AtomicReference<@Nullable Link> starting = new AtomicReference<>();
   private final AtomicReference<@Nullable Alarm> alarm = new AtomicReference<>();
+  private final CompletableFuture<Void> expired = new CompletableFuture<>();
   private boolean isRolledBack;
   private boolean mayBeCommitted;
   private @Nullable String failedStart;
@@ -594,7 +595,13 @@ public final class Transaction implements AutoCloseable {
       if (link != null) {
         coordinator.threads().execute(link::abort);
       }
+      expired.complete(null);
     }
+  }
+
+  /** Runs an action, which must not block, after {@link #expire}; at once if that is over. */
+  void onExpiry(Runnable action) {
+    var unused = expired.thenRun(action);
   }
 
   long deadlineNanos() {

@@ -199,7 +199,11 @@ class JakartaTransactionsTest {
 
     eventually().pollInSameThread().until(() -> hasty.getStatus() == Status.STATUS_MARKED_ROLLBACK);
 
+    var late = hasty.suspend();
+    Connection only = source.getConnection();
+    hasty.resume(late);
     assertThatThrownBy(() -> insert(source, 1)).hasMessageContaining("timeout");
+    only.close();
     assertThatThrownBy(hasty::commit)
         .isInstanceOf(RollbackException.class)
         .hasMessageContaining("timeout of 100 ms");
@@ -331,6 +335,21 @@ class JakartaTransactionsTest {
     suspended.commit();
 
     assertThat(rows(b)).containsExactly(1);
+  }
+
+  @Test
+  void takesThePlaceBackFromATransactionThatTimesOutAndIsNotEnded() throws Exception {
+    manager.begin();
+    insert(b, 1);
+    JakartaTransaction forgotten = manager.enter(null);
+
+    forgotten.plain().expire();
+
+    assertThat(rows(b)).isEmpty();
+    forgotten.rollback();
+    Connection only = b.getConnection();
+    assertThatThrownBy(b::getConnection).isInstanceOf(SQLTransientConnectionException.class);
+    only.close();
   }
 
   @Test
