@@ -334,12 +334,17 @@ final class Branch {
           } catch (XAException | RuntimeException e) {
             onFailedEnd(e, false);
           } finally {
-            if (handle != null) {
-              handle.guard().damage().ifPresent(this::damage);
-            }
+            noteDamageOfWork();
             release(failure == null && hasEnded);
           }
         });
+  }
+
+  /** Takes over what the application's own statements may have committed. Never blocks. */
+  void noteDamageOfWork() {
+    if (handle != null) {
+      handle.guard().damage().ifPresent(this::damage);
+    }
   }
 
   private void giveUpWork(Handle handle) {

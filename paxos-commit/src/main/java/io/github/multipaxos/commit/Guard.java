@@ -26,6 +26,9 @@ final class Guard {
   private volatile @Nullable SQLException loss;
   private volatile Verdict.@Nullable State damage;
 
+  /** A statement that may commit, from when it is sent until the database has told its effect. */
+  private volatile String unsettled = "";
+
   Guard(JdbcLink link) {
     this.link = link;
   }
@@ -37,7 +40,9 @@ final class Guard {
 
   /** Returns what became of the work, if the branch is gone and it was not simply rolled back. */
   Optional<Verdict.State> damage() {
-    return Optional.ofNullable(damage);
+    boolean isSettled = unsettled.isEmpty(); // read first, because it is cleared last
+    Verdict.State known = damage;
+    return Optional.ofNullable(known != null || isSettled ? known : Verdict.State.HEURISTIC_HAZARD);
   }
 
   /** The application gets an object by which it can end the transaction unseen. */
@@ -56,7 +61,16 @@ final class Guard {
       compare("");
     }
     throwIfLost();
+    if (isWatched && unsettled.isEmpty() && mayCommit(sql)) {
+      unsettled = sql;
+    }
     return isWatched;
+  }
+
+  private boolean mayCommit(String sql) {
+    return !SqlText.isRollback(sql)
+        && !(transactionId.isEmpty() && SqlText.isSingle(sql))
+        && SqlText.statements(sql).anyMatch(it -> link.mayEnd(it) && !SqlText.isHarmless(it));
   }
 
   /** Follows a statement, also one that has failed. */
@@ -65,8 +79,8 @@ final class Guard {
       checkDriver(sql);
       SQLException known = loss;
       if (known != null) {
-        if (isWatched && damage == null && mayHaveCommitted(sql, known)) {
-          damage = Verdict.State.HEURISTIC_HAZARD;
+        if (XaErrors.isRolledBack(known) && SqlText.isSingle(unsettled) && SqlText.hasEnd(sql)) {
+          unsettled = ""; // the database has refused the commit
         }
       } else if (isWatched && SqlText.isRollback(sql)) {
         lose(sql); // also with AND CHAIN, and in a transaction that could not tell its id
@@ -78,14 +92,6 @@ final class Guard {
     } catch (SQLException e) {
       fail(e);
     }
-  }
-
-  /** Returns whether the connection broke during what may have been a commit. */
-  private static boolean mayHaveCommitted(String sql, SQLException loss) {
-    return !String.valueOf(loss.getSQLState()).matches("40...|2D000")
-        && SqlText.hasEnd(sql)
-        && !(SqlText.isRollback(sql)
-            || (SqlText.isRollbackToSavepoint(sql) && SqlText.isSingle(sql)));
   }
 
   /** H2 has no id while there is no change. */
@@ -144,6 +150,9 @@ final class Guard {
     } else if (!now.equals(transactionId)) {
       lose(sql);
     }
+    if (now != null || SqlText.isSingle(unsettled)) { // of several, a later one may have failed
+      unsettled = "";
+    }
   }
 
   /** Notes an end by a statement, or by the driver's own objects if {@code sql} is empty. */
@@ -165,6 +174,8 @@ final class Guard {
       damage = Verdict.State.HEURISTIC_COMMIT;
     } else if (!isRolledBack && (isExposed || !sql.isEmpty())) {
       damage = Verdict.State.HEURISTIC_HAZARD;
+    } else if (fate == Fate.ROLLED_BACK && SqlText.isSingle(unsettled)) {
+      unsettled = "";
     }
     fail(
         new SQLException(

@@ -1,6 +1,7 @@
 package io.github.multipaxos.commit;
 
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * Guesses from its text whether a statement is worth asking the database about. A semicolon or a
@@ -19,6 +20,11 @@ final class SqlText {
   private static final Pattern ROLLBACK = pattern(GAP + "(?:rollback|abort)\\b");
   private static final Pattern TO_SAVEPOINT =
       pattern(GAP + "rollback\\b" + GAP + "(?:work|transaction)?" + GAP + "to\\b");
+  private static final Pattern HARMLESS = pattern(GAP + "(?:savepoint|call)\\b");
+  private static final Pattern QUOTE_OR_COMMENT =
+      pattern(
+          "'[^']*+'|\"[^\"]*+\"|--[^\\n\\r]*+|/\\*.*?\\*/"
+              + "|(?<![\\w$\\P{ASCII}])(\\$(?!\\d)\\w*+\\$).*?(?-i:\\1)");
 
   private SqlText() {}
 
@@ -40,6 +46,19 @@ final class SqlText {
     return FIRST_END.matcher(sql).lookingAt()
         || (sql.indexOf(';') >= 0 && LATER_END.matcher(sql).find())
         || (sql.contains("/*") && NESTED_COMMENT.matcher(sql).find());
+  }
+
+  /** Returns its statements without quotes and comments, or the whole if their ends are unclear. */
+  static Stream<String> statements(String sql) {
+    return sql.contains("\\'") || NESTED_COMMENT.matcher(sql).find()
+        ? Stream.of(sql)
+        : Stream.of(QUOTE_OR_COMMENT.matcher(sql).replaceAll(" ").split(";", -1))
+            .filter(it -> !it.isBlank());
+  }
+
+  /** Returns whether it is one statement that is no plain work, but commits nothing either. */
+  static boolean isHarmless(String sql) {
+    return (HARMLESS.matcher(sql).lookingAt() || isRollbackToSavepoint(sql)) && isSingle(sql);
   }
 
   static boolean isRollback(String sql) {

@@ -440,6 +440,9 @@ public final class Transaction implements AutoCloseable {
     mayBeCommitted = false;
     endAll(false, Threads.after(LAST_WAIT));
     boolean hasAnswered = run(branches, Branch::rollback, Threads.after(LAST_WAIT));
+    if (!hasAnswered) {
+      branches.forEach(Branch::noteDamageOfWork);
+    }
     List<Branch> left =
         branches.stream()
             .filter(it -> it.stage() == Branch.Stage.UNSURE || it.stage() == Branch.Stage.PREPARED)

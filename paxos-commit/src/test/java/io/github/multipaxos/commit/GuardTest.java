@@ -3,6 +3,7 @@ package io.github.multipaxos.commit;
 import static io.github.multipaxos.commit.Application.Told.COMMITTED;
 import static io.github.multipaxos.commit.Application.Told.ROLLED_BACK;
 import static io.github.multipaxos.commit.LockCluster.LONG;
+import static io.github.multipaxos.commit.LockCluster.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
@@ -18,6 +19,7 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicReference;
 import javax.transaction.xa.XAException;
 import org.h2.jdbc.JdbcConnection;
@@ -100,6 +102,63 @@ class GuardTest extends TwoDatabases {
     }
     assertThat(count(databases.first(), row) + count(databases.second(), row)).isOne();
     awaitNote("heuristic: " + resource);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "first, COMMIT; SELECT pg_sleep(600)",
+    "second, 'CREATE TABLE slow AS SELECT x FROM SYSTEM_RANGE(1, 1000000000000) WHERE RAND() < 0'"
+  })
+  void aCommitInSqlThatTheTimeoutInterruptsIsNotCalledARollback(String resource, String sql)
+      throws SQLException {
+    assumeThere(resource);
+    Database database = resource.equals("first") ? databases.first() : databases.second();
+    int row = newRow();
+    try (Transaction transaction = coordinator().commit.begin(LONG)) {
+      Statement statement = transaction.connection(resource).createStatement();
+      statement.execute("INSERT INTO t VALUES (" + row + ")");
+      var slow = new FutureTask<>(() -> statement.execute(sql));
+      new Thread(slow).start();
+      eventually().until(() -> count(database, row) == 1);
+
+      transaction.expire();
+
+      assertThatThrownBy(slow::get).hasCauseInstanceOf(SQLException.class);
+      assertThatThrownBy(transaction::commit)
+          .returns(CommitCodes.HEURISTIC, it -> ((Coded) it).code());
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '~',
+      value = {
+        "first  | DO $$ BEGIN PERFORM 1; END $$             | false",
+        "first  | SELECT '; commit'                         | false",
+        "first  | ROLLBACK                                  | false",
+        "first  | SELECT $a$ ' $a$; COMMIT; SELECT ''       | true",
+        "first  | SELECT E'\\''; COMMIT; SELECT ''           | true",
+        "first  | ROLLBACK; DELETE FROM t                   | true",
+        "second | SAVEPOINT s; DELETE FROM t; SELECT 'a; b' | false",
+        "second | TRUNCATE TABLE t                          | true"
+      })
+  void aStatementWithoutAnAnswerIsAHazardOnlyIfItCanCommit(
+      String resource, String sql, boolean isHazard) throws SQLException {
+    assumeThere(resource);
+    Database database = resource.equals("first") ? databases.first() : databases.second();
+    JdbcLink link = JdbcLink.open(database.source(), any -> {});
+    try {
+      link.connection().setAutoCommit(false);
+      link.connection().createStatement().execute("INSERT INTO t VALUES (" + newRow() + ")");
+      Guard guard = new Guard(link);
+
+      guard.before(sql);
+
+      assertThat(guard.damage().isPresent()).isEqualTo(isHazard);
+    } finally {
+      link.close();
+    }
   }
 
   @ParameterizedTest

@@ -2,15 +2,18 @@ package io.github.multipaxos.commit;
 
 import static io.github.multipaxos.commit.Application.Told.COMMITTED;
 import static io.github.multipaxos.commit.LockCluster.LONG;
+import static io.github.multipaxos.commit.LockCluster.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.github.multipaxos.Coded;
+import io.github.multipaxos.OutcomeUnknownException;
 import io.github.multipaxos.testkit.process.PostgresProcess;
 import java.io.ByteArrayInputStream;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
+import java.util.concurrent.FutureTask;
 import javax.transaction.xa.XAException;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -50,7 +53,12 @@ class PostgresTest extends TwoDatabases {
 
   @ParameterizedTest
   @ValueSource(
-      strings = {"COMMIT; SELECT pg_terminate_backend(pg_backend_pid())", "/* /* */ */ COMMIT"})
+      strings = {
+        "COMMIT; SELECT pg_terminate_backend(pg_backend_pid())",
+        "/* /* */ */ COMMIT",
+        "COMMIT AND CHAIN; SELECT 1 / 0",
+        "COMMIT; DO $$ BEGIN RAISE serialization_failure; END $$"
+      })
   void aHiddenCommitIsNotCalledARollback(String sql) throws SQLException {
     int row = newRow();
     try (Transaction transaction = coordinator().insert(row, LONG)) {
@@ -59,6 +67,43 @@ class PostgresTest extends TwoDatabases {
           .returns(CommitCodes.HEURISTIC, it -> ((Coded) it).code());
     }
     assertThat(count(databases.first(), row)).isOne();
+  }
+
+  @Test
+  void aRollbackThatHangsHidesNoCommitInSql() throws SQLException {
+    Application it = coordinator();
+    it.faults.stallAt("first.rollback.before");
+    try (Transaction transaction = it.insert(newRow(), LONG)) {
+      Application.execute(transaction, "first", "COMMIT");
+      assertThatThrownBy(transaction::rollback)
+          .returns(CommitCodes.HEURISTIC, failure -> ((Coded) failure).code());
+    }
+  }
+
+  @Test
+  void aCommitInOnePhaseThatIsBrokenOffIsNotCalledARollback() throws Exception {
+    Database server = databases.first();
+    server.execute(
+        """
+        CREATE TABLE slow (id INT);
+        CREATE FUNCTION nap() RETURNS trigger LANGUAGE plpgsql
+          AS $$ BEGIN PERFORM pg_sleep(600); RETURN NULL; END $$;
+        CREATE CONSTRAINT TRIGGER nap AFTER INSERT ON slow INITIALLY DEFERRED
+          FOR EACH ROW EXECUTE FUNCTION nap()
+        """);
+    String sleepers = "SELECT count(*) FROM pg_stat_activity WHERE wait_event = 'PgSleep'";
+    AtomicCommit commit = coordinator().commit;
+    try (Transaction transaction = commit.begin(LONG)) {
+      Application.execute(transaction, "first", "INSERT INTO slow VALUES (1)");
+      Branch only = transaction.branch(commit.coordinator().resource("first"));
+      var told = new FutureTask<>(transaction::commit, true);
+      new Thread(told).start();
+      eventually().until(() -> server.number(sleepers) == 1);
+
+      only.abort(); // as the timer does
+
+      assertThatThrownBy(told::get).hasCauseInstanceOf(OutcomeUnknownException.class);
+    }
   }
 
   @Test
