@@ -3,7 +3,9 @@ package io.github.multipaxos.spring.boot;
 import io.github.multipaxos.commit.EnlistingDataSource;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
+import java.sql.SQLException;
 import java.util.Map;
+import javax.sql.DataSource;
 import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.jta.JtaTransactionManager;
@@ -33,7 +35,8 @@ final class PersistenceUnits {
     for (String name : beans.getBeanNamesForType(type, false, false)) {
       Object unit = beans.getBean(name);
       try {
-        if (type.getMethod("getDataSource").invoke(unit) instanceof EnlistingDataSource
+        if (type.getMethod("getDataSource").invoke(unit) instanceof DataSource source
+            && enlists(source)
             && !isJta(type.getMethod("getNativeEntityManagerFactory"), unit)) {
           throw new IllegalStateException(
               "the EntityManagerFactory '"
@@ -44,6 +47,14 @@ final class PersistenceUnits {
       } catch (ReflectiveOperationException e) {
         throw new IllegalStateException("could not examine the bean '" + name + "'", e);
       }
+    }
+  }
+
+  private static boolean enlists(DataSource source) {
+    try {
+      return source.isWrapperFor(EnlistingDataSource.class);
+    } catch (SQLException | RuntimeException e) {
+      return false; // such as a router that has no target outside of a request
     }
   }
 

@@ -38,6 +38,7 @@ import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Import;
 import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.jdbc.datasource.DelegatingDataSource;
 import org.springframework.jms.core.JmsTemplate;
 import org.springframework.orm.jpa.LocalContainerEntityManagerFactoryBean;
 import org.springframework.orm.jpa.vendor.HibernateJpaVendorAdapter;
@@ -257,7 +258,7 @@ class TransactionalIT {
   void refusesAPersistenceUnitThatWouldNeverBeFlushed() {
     DataSource source = context.getBean("stock", DataSource.class);
     var local = new LocalContainerEntityManagerFactoryBean();
-    local.setDataSource(source);
+    local.setDataSource(new DelegatingDataSource(source));
     local.getJpaPropertyMap().put("hibernate.transaction.jta.platform", NoJtaPlatform.INSTANCE);
     var withoutPlatform = new LocalContainerEntityManagerFactoryBean();
     withoutPlatform.setJtaDataSource(source);
