@@ -86,9 +86,35 @@ final class Mishaps {
     if (!isOver && random.chance(0.05)) {
       damage(machine);
     }
-    if (!isOver && random.chance(isFetch ? 0.5 : haltChance)) {
+    if (isFetch && machine.equals(victim) && random.chance(0.5)) {
+      unlessOver(random.below(Site.MILLIS / 5), () -> loseFetched(machine));
+    } else if (!isOver && random.chance(isFetch ? 0.5 : haltChance)) {
       halt(machine);
     }
+  }
+
+  /**
+   * Leaves the store as the only trace of a fetch: the log has not synced its record, and the next
+   * start deletes the snapshots. Another start follows, often before a peer can help.
+   */
+  private void loseFetched(Machine machine) {
+    site.count(machine, "fetched snapshot lost");
+    machine.crash();
+    machine.disks().namesIn(machine.dataPath()).stream()
+        .filter(name -> name.startsWith("snapshot-"))
+        .forEach(name -> machine.damage(machine.dataPath().resolve(name)));
+    isolate(machine);
+    unlessOver(random.below(2 * Site.SECONDS), machine::crash);
+  }
+
+  private void unlessOver(long nanos, Runnable fault) {
+    site.timeline.after(
+        nanos,
+        () -> {
+          if (!isOver) {
+            fault.run();
+          }
+        });
   }
 
   private void whenDown(Machine machine) {
