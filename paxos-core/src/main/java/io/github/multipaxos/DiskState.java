@@ -39,6 +39,10 @@ public interface DiskState {
    * empty ones are not kept; RocksDB needs one, because it creates the directory of a checkpoint
    * itself.
    *
+   * <p>No files mean an empty store. The node takes no such snapshot while {@link #ownDirectory}
+   * has a file with content, so an empty store that has a mark or a lock file there provides a file
+   * too, which may be empty.
+   *
    * <p>A store without {@link #ownDirectory} is also asked before and after its first {@link
    * #restoreFrom}, and may throw then if it is new.
    *

@@ -20,7 +20,6 @@ import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
@@ -39,7 +38,7 @@ public final class FileTrees {
   public static SortedMap<String, Path> filesIn(Path directory) throws IOException {
     SortedMap<String, Path> files = new TreeMap<>();
     for (Path path : walk(directory)) {
-      String name = directory.relativize(path).toString().replace(File.separatorChar, '/');
+      String name = nameOf(path, directory);
       if (Files.isRegularFile(path, NOFOLLOW_LINKS)) {
         files.put(name, path);
       } else if (!Files.isDirectory(path, NOFOLLOW_LINKS)) {
@@ -50,6 +49,10 @@ public final class FileTrees {
       }
     }
     return files;
+  }
+
+  private static String nameOf(Path path, Path directory) {
+    return directory.relativize(path).toString().replace(File.separatorChar, '/');
   }
 
   /** Returns whether there is a file below a directory. Stops at the first. */
@@ -152,10 +155,10 @@ public final class FileTrees {
     }
   }
 
-  /** Copies the files below a directory into another one. */
+  /** Copies the files of {@link #readableIn} into another directory. */
   public static void copy(Path from, Path to) throws IOException {
-    for (Map.Entry<String, Path> file : filesIn(from).entrySet()) {
-      Files.copy(file.getValue(), place(to, file.getKey()));
+    for (Path file : readableIn(from)) {
+      Files.copy(file, place(to, nameOf(file, from)));
     }
   }
 

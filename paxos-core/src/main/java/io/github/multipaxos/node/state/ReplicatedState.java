@@ -362,7 +362,7 @@ public final class ReplicatedState<C, R> {
    */
   private void requireHeapRead(boolean hasRead, PushbackInputStream rest)
       throws IOException, StateMachineFailure {
-    if ((isWrapped || !hasRead) && hasMore(rest) && isEmpty(machine.innermost().snapshot())) {
+    if ((isWrapped || !hasRead) && hasMore(rest) && hasEmptyStream()) {
       throw new StateMachineFailure(
           "the snapshot has state from before the store on disk, which restore() has not read."
               + " Make restore() load that stream into the store, then restart the node",
@@ -370,20 +370,24 @@ public final class ReplicatedState<C, R> {
     }
   }
 
-  private static boolean isEmpty(Snapshot snapshot) throws IOException {
+  /** Returns whether the application's own snapshot, without that of any wrapper, has no bytes. */
+  public boolean hasEmptyStream() throws IOException {
     boolean[] hasBytes = {false};
-    snapshot.writeTo(
+    OutputStream probe =
         new OutputStream() {
           @Override
-          public void write(int value) {
+          public void write(int value) throws IOException {
             hasBytes[0] = true;
+            throw new IOException("the first byte is enough"); // commands wait
           }
-
-          @Override
-          public void write(byte[] from, int offset, int count) {
-            hasBytes[0] |= count > 0;
-          }
-        });
+        };
+    try {
+      machine.innermost().snapshot().writeTo(probe);
+    } catch (IOException | RuntimeException e) {
+      if (!hasBytes[0]) {
+        throw e;
+      }
+    }
     return !hasBytes[0];
   }
 

@@ -3,7 +3,6 @@ package io.github.multipaxos.node.storage;
 import io.github.multipaxos.ErrorCodes;
 import io.github.multipaxos.RejectedException;
 import io.github.multipaxos.RejectionReason;
-import io.github.multipaxos.Snapshot;
 import io.github.multipaxos.files.FileSnapshots;
 import io.github.multipaxos.files.FileTrees;
 import io.github.multipaxos.logging.AsyncLogger;
@@ -176,12 +175,9 @@ public final class Snapshots {
       Path path = work.path();
       if (path != null) {
         state.store().orElseThrow().linkInto(path);
+        requireLinked(path, state);
       }
       Checkpoint checkpoint = state.capture();
-      // In a changeover from the heap, the stream has the state and nothing is linked.
-      if (path != null && (checkpoint.application() == Snapshot.NONE || files.hasLinkedFiles())) {
-        requireLinked(path, state.store().orElseThrow().directory().orElse(null));
-      }
       isHandedOver =
           run(
               writer,
@@ -196,12 +192,19 @@ public final class Snapshots {
   }
 
   /** A snapshot that lacks the store would replace the log, and erase the store at a restore. */
-  private static void requireLinked(Path linked, @Nullable Path home) throws IOException {
-    if (home != null && !FileTrees.hasFiles(linked) && FileTrees.anyDataIn(home).isPresent()) {
+  private void requireLinked(Path linked, ReplicatedState<?, ?> state) throws IOException {
+    Path home = state.store().orElseThrow().directory().orElse(null);
+    if (home == null || FileTrees.hasFiles(linked)) {
+      return;
+    }
+    Path data = FileTrees.anyDataIn(home).orElse(null);
+    // In a changeover from the heap, the stream has the state and nothing is linked.
+    if (data != null && (files.hasLinkedFiles() || state.hasEmptyStream())) {
       throw new IOException(
-          "linkInto() has provided no file, although the store has data in "
-              + home
-              + "; it must provide the files, or throw");
+          "linkInto() has provided no file, although the store has "
+              + data
+              + "; it must provide the files, or throw. If the store is empty, have it create an"
+              + " empty file");
     }
   }
 

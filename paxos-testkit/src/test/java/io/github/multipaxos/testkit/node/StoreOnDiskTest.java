@@ -179,10 +179,16 @@ class StoreOnDiskTest {
     assertThat(read(node, store)).containsExactly("a", "b", "c");
   }
 
-  @Test
-  void aStoreWithDataThatLinksNothingGetsNoSnapshot() throws IOException {
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aStoreWithDataThatLinksNothingGetsNoSnapshot(boolean hasEmptyStream) throws IOException {
     WordFiles store =
         new WordFiles(store(1, false).home, false) {
+          @Override
+          public Snapshot snapshot() {
+            return hasEmptyStream ? out -> {} : Snapshot.NONE;
+          }
+
           @Override
           public void linkInto(Path directory) throws IOException {
             Files.createDirectory(directory.resolve("data"));
@@ -197,6 +203,26 @@ class StoreOnDiskTest {
 
     node.close();
     assertThat(read(start(1, store(1, false)), store)).containsExactly("a");
+  }
+
+  @Test
+  void anEmptyStoreWithALockFileGetsASnapshotByProvidingAnEmptyFile() throws IOException {
+    WordFiles store =
+        new WordFiles(store(1, false).home, false) {
+          @Override
+          public void linkInto(Path directory) throws IOException {
+            Files.createFile(directory.resolve(MARK));
+          }
+        };
+    PaxosNode<String, String> node = start(1, store);
+    Files.writeString(store.home.resolve("lock"), "lock");
+    write(node, " ");
+
+    node.snapshot().join();
+
+    node.close();
+    assertThat(read(start(1, store(1, false)), store)).isEmpty();
+    assertThat(store.home.resolve(WordFiles.MARK)).isEmptyFile();
   }
 
   @Test
@@ -379,14 +405,19 @@ class StoreOnDiskTest {
     assertThat(savedStores()).isEmpty();
   }
 
-  @Test
-  void aStoreThatAnEarlierReleaseHasNotRecordedStarts() throws IOException {
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  @DisabledOnOs(OS.WINDOWS) // where a symbolic link needs a privilege
+  void aStoreThatAnEarlierReleaseHasNotRecordedStarts(boolean isBehindLink) throws IOException {
     PaxosNode<String, String> node = start(1, store(1, false));
     write(node, "a");
     node.close();
     Files.delete(log(1).resolve(LogFormat.HAS_STORE));
     WordFiles store = store(1, false);
     Files.writeString(store.home.resolve("mine"), "mine");
+    if (isBehindLink) {
+      Files.createSymbolicLink(store.home, Files.move(store.home, root.resolve("volume")));
+    }
 
     assertThat(read(start(1, store), store)).containsExactly("a");
     assertThat(savedStores().get(0).resolve("mine")).hasContent("mine");
