@@ -733,6 +733,10 @@
                 <include>io.github.multipaxos.transport.netty.tls</include>
                 <include>io.github.multipaxos.watch</include>
               </includes>
+              <!-- Only protoc implements these. Its message classes, which are compared, have their methods. -->
+              <excludes>
+                <exclude>io.github.multipaxos.coordination.proto.*OrBuilder</exclude>
+              </excludes>
               <includeExclusively>true</includeExclusively>
               <breakBuildOnBinaryIncompatibleModifications>true</breakBuildOnBinaryIncompatibleModifications>
               <breakBuildOnSourceIncompatibleModifications>true</breakBuildOnSourceIncompatibleModifications>
