@@ -54,6 +54,21 @@ class TlsTransportTest {
     Awaitility.setDefaultPollInterval(Duration.ofMillis(10));
   }
 
+  /** Loading the classes of TLS can take longer than the short-lived certificates last. */
+  @BeforeAll
+  static void connectOnce(@TempDir Path keys) throws IOException {
+    TlsTransportTest first = new TlsTransportTest();
+    first.directory = keys;
+    first.begin();
+    try {
+      TestNode one = first.start(1);
+      TestNode two = first.start(2);
+      await().atMost(Duration.ofSeconds(60)).until(() -> one.isConnected(2) && two.isConnected(1));
+    } finally {
+      first.closeAll();
+    }
+  }
+
   @BeforeEach
   void begin() throws IOException {
     log = LogCapture.begin();
