@@ -98,8 +98,8 @@ final class IncomingFiles {
         return position < snapshot.bytes() ? position : 0;
       }
       target = begin(received);
-    } else if (!areFilesDurable) { // not at once: the files of an earlier transfer are deleted
-                                   // first
+    } else if (!areFilesDurable) {
+      // Not at once: the files of an earlier transfer are deleted first.
       room.require(snapshot, missingBytes + target.stored().bytes() - target.manifest().length());
     }
     return target != null && store(target, offset, part.buffer()) ? position : 0;
