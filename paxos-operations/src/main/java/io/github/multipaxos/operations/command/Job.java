@@ -86,6 +86,8 @@ final class Job {
         return OptionalInt.empty();
       }
       Process process = start();
+      tree.add(process.toHandle());
+      relay.begin(process);
       afterStart.run();
       if (run.supervise(process)) {
         watchdog.dismiss();
@@ -136,9 +138,7 @@ final class Job {
      * signal it waits for the descendants too: a shell that is terminated leaves its children.
      */
     boolean supervise(Process process) {
-      tree.add(process.toHandle());
       watch(List.of(process.toHandle()));
-      relay.begin(process);
       if (!holdUntil(() -> !process.isAlive())) {
         return false;
       } else if (isOver()) {

@@ -46,6 +46,7 @@ final class Relay implements AutoCloseable {
 
   // Used only by the thread.
   private final Set<ProcessHandle> survivors = new HashSet<>();
+  private final Set<String> toGroup = new HashSet<>(); // and not yet seen by the JVM's handler
   private @Nullable String lastEnding;
   private boolean wasToGroup;
   private boolean isSuspended;
@@ -56,11 +57,12 @@ final class Relay implements AutoCloseable {
     this.isHeld = isHeld;
     this.termination = termination;
     Termination.divertSignals(this::onSignal);
+    after(0, () -> {}); // starts the thread, so that begin() takes effect at once
   }
 
   synchronized void begin(Process started) {
     command = started;
-    after(0, witness::takeSignals); // these came too early for the command
+    after(0, witness::takeSignals); // the command may have missed these, so they are repeated
     after(SETTLE_MILLIS, this::passOn);
   }
 
@@ -113,7 +115,7 @@ final class Relay implements AutoCloseable {
       names = List.copyOf(pending);
       pending.clear();
     }
-    Set<String> toGroup = witness.takeSignals();
+    toGroup.addAll(witness.takeSignals());
     for (String name : ENDING) {
       if (names.contains(name) || toGroup.contains(name)) {
         lastEnding = name;
@@ -132,6 +134,7 @@ final class Relay implements AutoCloseable {
         Shell.signal(name, targets);
       }
     }
+    names.forEach(toGroup::remove);
   }
 
   /** Nobody renews the lock while this process is stopped, so all others stop first. */

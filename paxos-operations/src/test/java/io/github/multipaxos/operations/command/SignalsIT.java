@@ -93,7 +93,9 @@ class SignalsIT {
     Files.writeString(
         directory.resolve("worker"),
         "trap 'echo TERM' TERM; echo up; until [ -e go ]; do sleep 0.05; done 2>&-; echo done");
-    start("trap 'exit 0' TERM; sh worker & wait");
+    start("trap 'exit 0' TERM; trap 'echo USR1' USR1; sh worker & while :; do wait; done");
+    holder.signal("USR1"); // a signal in the command's first moment would be repeated
+    awaitLine("USR1");
 
     signalGroup("TERM");
     awaitLine("paxos: holds the lock until");
@@ -101,7 +103,7 @@ class SignalsIT {
 
     assertThat(holder.awaitExit()).isZero();
     assertThat(holder.output().lines().filter(it -> !it.startsWith("paxos")))
-        .containsExactly("up", "TERM", "done", "released");
+        .containsExactly("up", "USR1", "TERM", "done", "released");
   }
 
   @Test
