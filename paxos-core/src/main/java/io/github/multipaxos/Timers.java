@@ -6,11 +6,14 @@ import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Deadlines by the {@linkplain Moment#timeMillis() replicated clock}, as a field of a state
@@ -27,7 +30,8 @@ import java.util.TreeSet;
  * }</pre>
  *
  * <p>The clock moves only when commands are applied. To have deadlines fire on an idle cluster,
- * pass {@link #nextDeadlineMillis} to {@link PaxosNode.Builder#wakeUp}. Not thread-safe.
+ * pass {@link #nextDeadlineMillis} to {@link PaxosNode.Builder#wakeUp}. Timers can be a component
+ * of a record that {@code CborSnapshots} stores. Not thread-safe.
  *
  * @param <K> the key of a timer: immutable, with an order that is consistent with equals
  */
@@ -93,6 +97,17 @@ public final class Timers<K extends Comparable<? super K>> {
     return byKey.size();
   }
 
+  /**
+   * Returns a copy of all deadlines, in the order of their keys.
+   *
+   * @since 0.1.0
+   */
+  public Map<K, Long> deadlinesMillis() {
+    Map<K, Long> deadlines = new LinkedHashMap<>();
+    byKey.forEach((key, timer) -> deadlines.put(key, timer.atMillis()));
+    return deadlines;
+  }
+
   /** Captures the timers, as a part of {@link StateMachine#snapshot}. */
   public Snapshot snapshot(Codec<K> keys) {
     List<Timer<K>> timers = List.copyOf(byTime);
@@ -136,5 +151,21 @@ public final class Timers<K extends Comparable<? super K>> {
       }
       schedule(keys.decode(ByteBuffer.wrap(key).asReadOnlyBuffer()), atMillis);
     }
+  }
+
+  /** Compares the deadlines, so that a record with timers can serve as a digest. */
+  @Override
+  public boolean equals(@Nullable Object other) {
+    return other instanceof Timers<?> that && deadlinesMillis().equals(that.deadlinesMillis());
+  }
+
+  @Override
+  public int hashCode() {
+    return deadlinesMillis().hashCode();
+  }
+
+  @Override
+  public String toString() {
+    return "Timers" + deadlinesMillis();
   }
 }

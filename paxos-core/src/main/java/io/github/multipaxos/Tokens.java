@@ -4,6 +4,7 @@ import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A source of unique, rising numbers, as a field of a state machine: for fencing tokens, versions
@@ -12,7 +13,8 @@ import java.io.InputStream;
  * <p>A token is at least the {@linkplain Moment#timeMillis() replicated clock} in microseconds.
  * Tokens therefore keep rising after an old backup is restored, provided that the wall clocks are
  * right and that fewer than a million were drawn per second. Until the year 2255 they stay below
- * 2<sup>53</sup>, so that JSON carries them exactly. Not thread-safe.
+ * 2<sup>53</sup>, so that JSON carries them exactly. A source can be a component of a record that
+ * {@code CborSnapshots} stores. Not thread-safe.
  */
 public final class Tokens {
 
@@ -60,5 +62,21 @@ public final class Tokens {
   /** Continues from what {@link #snapshot} wrote. */
   public void restore(InputStream in) throws IOException {
     last = new DataInputStream(in).readLong();
+  }
+
+  /** Compares the last tokens, so that a record with a source can serve as a digest. */
+  @Override
+  public boolean equals(@Nullable Object other) {
+    return other instanceof Tokens that && last == that.last;
+  }
+
+  @Override
+  public int hashCode() {
+    return Long.hashCode(last);
+  }
+
+  @Override
+  public String toString() {
+    return "Tokens[last=" + last + "]";
   }
 }

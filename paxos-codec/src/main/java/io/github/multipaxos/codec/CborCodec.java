@@ -32,6 +32,8 @@ import java.nio.ByteBuffer;
  *       natural order of their keys; one with a comparator is rejected when it is encoded
  *   <li>{@code ArrayList}, {@code LinkedList}, {@code Queue}, {@code Deque}, {@code ArrayDeque};
  *       {@code HashMap}, {@code LinkedHashMap}, {@code EnumMap} and the corresponding sets
+ *   <li>{@link io.github.multipaxos.Timers} and {@link io.github.multipaxos.Tokens}, which like
+ *       collections are empty if they are not stored
  * </ul>
  *
  * <p>{@link #of(Class)} rejects every other type, unless it has a {@link Converter}. {@link

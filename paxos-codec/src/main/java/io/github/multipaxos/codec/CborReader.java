@@ -25,6 +25,9 @@ final class CborReader {
   private final @Nullable InputStream source;
   private final ValuePath path;
 
+  /** How many announced values have not begun. Each has a byte, which may be read ahead. */
+  private long dueValues = 1;
+
   /** Reads the remaining bytes of the buffer, in big-endian order, and moves its position. */
   CborReader(ByteBuffer in, ValuePath path) {
     this.in = in;
@@ -32,7 +35,10 @@ final class CborReader {
     this.path = path;
   }
 
-  /** Reads a stream, whose failures become an {@link UncheckedIOException}. */
+  /**
+   * Reads one value of a stream, and no byte after it. Failures become an {@link
+   * UncheckedIOException}.
+   */
   CborReader(InputStream source, ValuePath path) {
     this.in = ByteBuffer.allocate(STREAM_BYTES).limit(0);
     this.source = source;
@@ -93,7 +99,7 @@ final class CborReader {
     byte[] content = new byte[Math.min(length, in.capacity())];
     int filled = 0;
     while (filled < length) {
-      need(1);
+      need(Math.min(length - filled, in.capacity()));
       if (filled == content.length) {
         content = Arrays.copyOf(content, (int) Math.min(length, 2L * filled));
       }
@@ -107,6 +113,7 @@ final class CborReader {
   /** Starts an array and returns the number of its elements. {@link #end} must follow them. */
   int startArray() {
     int count = readLength(MajorType.ARRAY, "an array");
+    dueValues += count;
     path.enter();
     return count;
   }
@@ -114,6 +121,7 @@ final class CborReader {
   /** Starts a map and returns the number of its entries. {@link #end} must follow them. */
   int startMap() {
     int count = readLength(MajorType.MAP, "a map");
+    dueValues += 2L * count;
     path.enter();
     return count;
   }
@@ -125,16 +133,13 @@ final class CborReader {
 
   /** Skips the next value if it consists of the given bytes. Returns whether it does. */
   boolean skipIf(byte[] encoded) {
-    if (!has(encoded.length)) {
-      return false;
-    }
-    int start = in.position();
     for (int i = 0; i < encoded.length; i++) {
-      if (in.get(start + i) != encoded[i]) {
+      if (!has(i + 1) || in.get(in.position() + i) != encoded[i]) {
         return false;
       }
     }
-    in.position(start + encoded.length);
+    in.position(in.position() + encoded.length);
+    dueValues--;
     return true;
   }
 
@@ -159,7 +164,7 @@ final class CborReader {
   private void skipBytes(int length) {
     int left = length;
     while (left > 0) {
-      need(1);
+      need(Math.min(left, in.capacity()));
       int count = Math.min(left, in.remaining());
       in.position(in.position() + count);
       left -= count;
@@ -175,9 +180,8 @@ final class CborReader {
 
   /** Throws an exception if there are bytes after the last value. */
   void finish() {
-    if (has(1)) {
-      String bound = source == null ? "" : "at least ";
-      throw path.error("unexpected bytes follow the value: " + bound + in.remaining());
+    if (in.hasRemaining()) {
+      throw path.error("unexpected bytes follow the value: " + in.remaining());
     }
   }
 
@@ -216,8 +220,10 @@ final class CborReader {
     return value;
   }
 
+  /** Reads the first byte of a value. */
   private int readByte() {
     need(1);
+    dueValues--;
     return in.get() & 0xFF;
   }
 
@@ -230,15 +236,20 @@ final class CborReader {
   /** Returns whether the buffer has that many bytes, after it was refilled from the stream. */
   private boolean has(int count) {
     if (in.remaining() < count && source != null) {
-      in.compact();
-      try {
-        in.position(in.position() + source.readNBytes(in.array(), in.position(), in.remaining()));
-      } catch (IOException e) {
-        throw new UncheckedIOException(e);
-      }
-      in.flip();
+      refill(source, count);
     }
     return in.remaining() >= count;
+  }
+
+  private void refill(InputStream from, int count) {
+    in.compact();
+    int end = (int) Math.min(in.capacity(), count + Math.max(0, dueValues - 1));
+    try {
+      in.position(in.position() + from.readNBytes(in.array(), in.position(), end - in.position()));
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+    in.flip();
   }
 
   private IllegalArgumentException truncated() {

@@ -9,7 +9,7 @@ import java.io.UncheckedIOException;
  * Writes and reads the snapshots of a state machine whose state is a record:
  *
  * <pre>{@code
- * record State(TreeMap<String, Integer> jobs) {}
+ * record State(TreeMap<String, Integer> jobs, Timers<String> expiry, Tokens ids) {}
  *
  * static final CborSnapshots<State> SNAPSHOTS = CborSnapshots.of(State.class);
  *
@@ -25,6 +25,9 @@ import java.io.UncheckedIOException;
  * <p>The supported types, the safe changes of the classes and the bytes are those of {@link
  * CborCodec}. The bytes are streamed, so their number has no limit. Instances are immutable and
  * thread-safe.
+ *
+ * <p>A restored state has new collections and timers, so keep no reference to the earlier ones:
+ * write {@code () -> state.expiry().nextDeadlineMillis()}, and not a method reference.
  *
  * <p>All restored collections are mutable. A plain {@code Set} or {@code Map} has the same order
  * after every restore, but not the order that it had when it was captured. If {@code apply} depends
@@ -75,17 +78,15 @@ public final class CborSnapshots<T> {
   }
 
   /**
-   * Reads a state, which must be all that is left in the stream. Takes memory in proportion to the
-   * bytes that the stream really has, and does not close it.
+   * Reads a state and no byte after it, so other parts of a snapshot may follow. Takes memory in
+   * proportion to the bytes that the stream really has, and does not close it.
    *
    * @throws IOException if the stream fails, or its bytes are damaged or do not fit the classes
    */
   public T restore(InputStream in) throws IOException {
     CborReader reader = new CborReader(in, new ValuePath("restore", type));
     try {
-      Object state = stored.read(reader);
-      reader.finish();
-      return type.cast(state);
+      return type.cast(stored.read(reader));
     } catch (UncheckedIOException e) {
       throw e.getCause();
     } catch (IllegalArgumentException e) {

@@ -1,5 +1,6 @@
 package io.github.multipaxos.codec;
 
+import io.github.multipaxos.Timers;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.Type;
 import java.util.ArrayDeque;
@@ -71,6 +72,11 @@ final class CollectionTypes {
       return map(KeyOrder.NATURAL, TreeMap::new);
     } else if (raw == EnumMap.class) {
       return map(KeyOrder.ENCODED, this::enumMap);
+    } else if (raw == Timers.class) {
+      StoredType millis = resolver.resolve(long.class, place);
+      KeyOrder order = KeyOrder.INSERTED;
+      return new TimersType(
+          new MapType(key(order), millis, order, TreeMap::new, /* isReadOnly= */ false));
     }
     return null;
   }

@@ -1,5 +1,7 @@
 package io.github.multipaxos.codec;
 
+import io.github.multipaxos.Tokens;
+import io.github.multipaxos.watch.Feed;
 import java.lang.reflect.AnnotatedElement;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.Modifier;
@@ -161,6 +163,10 @@ final class TypeResolver {
       return enumType(type);
     } else if (type.isInterface() && type.isSealed()) {
       return variants(type);
+    } else if (type == Tokens.class) {
+      return new TokensType();
+    } else if (type == Feed.class) {
+      throw rejected(place, "a Feed is no part of the state; keep it in a field beside the record");
     }
     throw rejected(place, "the type " + type.getTypeName() + " is not supported" + SUPPORTED);
   }

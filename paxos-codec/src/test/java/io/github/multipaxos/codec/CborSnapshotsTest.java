@@ -4,7 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.sun.management.ThreadMXBean;
+import io.github.multipaxos.Codec;
+import io.github.multipaxos.Moment;
 import io.github.multipaxos.Snapshot;
+import io.github.multipaxos.Timers;
+import io.github.multipaxos.Tokens;
+import io.github.multipaxos.watch.Feed;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -16,6 +21,7 @@ import java.util.Collections;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
@@ -138,15 +144,13 @@ class CborSnapshotsTest {
   }
 
   @Test
-  void refusesEveryTruncationAndFurtherBytes() throws IOException {
+  void refusesEveryTruncation() throws IOException {
     byte[] whole = bytes(TEXTS.capture(new Texts(List.of("a", "bc"), "d")));
-    for (int size = 0; size <= whole.length + 1; size++) {
+    for (int size = 0; size < whole.length; size++) {
       ByteArrayInputStream in = new ByteArrayInputStream(Arrays.copyOf(whole, size));
-      if (size != whole.length) {
-        assertThatThrownBy(() -> TEXTS.restore(in))
-            .isInstanceOf(IOException.class)
-            .hasMessageStartingWith("cannot restore Texts");
-      }
+      assertThatThrownBy(() -> TEXTS.restore(in))
+          .isInstanceOf(IOException.class)
+          .hasMessageStartingWith("cannot restore Texts");
     }
   }
 
@@ -164,5 +168,85 @@ class CborSnapshotsTest {
         .hasMessageContaining("field S.");
 
     assertThat(threads.getCurrentThreadAllocatedBytes() - before).isLessThan(64L << 20);
+  }
+
+  record Timed(String name, Timers<String> expiry, Tokens ids) {}
+
+  @StoredName("Timed")
+  record Untimed(String name) {}
+
+  record Watched(Feed<String> feed) {}
+
+  private static final CborSnapshots<Timed> TIMED = CborSnapshots.of(Timed.class);
+
+  private static Timed timed() {
+    Timed state = new Timed("n", new Timers<>(), new Tokens());
+    state.expiry().schedule("b", 1);
+    state.expiry().schedule("a", 2);
+    state.ids().next(new Moment(1, 0, 1), 7);
+    return state;
+  }
+
+  @Test
+  void storesTimersAndTokensAsTheyWereCaptured() throws IOException {
+    Timed live = timed();
+    Snapshot snapshot = TIMED.capture(live);
+    live.expiry().cancel("b");
+    live.ids().next(new Moment(2, 0, 1));
+
+    byte[] bytes = bytes(snapshot);
+    Timed restored = TIMED.restore(new ByteArrayInputStream(bytes));
+
+    assertThat(HexFormat.of().formatHex(bytes))
+        .isEqualTo("826554696d6564a36369647307646e616d65616e66657870697279a2616102616201");
+    assertThat(restored).isEqualTo(timed()).hasSameHashCodeAs(timed());
+    assertThat(restored.expiry()).isNotEqualTo(live.expiry());
+    assertThat(restored.ids()).isNotEqualTo(live.ids());
+    assertThat(restored.expiry().pollDue(new Moment(2, 2, 1))).contains("b");
+    assertThat(restored.ids().next(new Moment(2, 0, 1))).isEqualTo(8);
+  }
+
+  @Test
+  void leavesOutUnusedTimersAndTokensSoThatARecordCanGainThem() throws IOException {
+    Timed unused = new Timed("n", new Timers<>(), new Tokens());
+    byte[] older = bytes(CborSnapshots.of(Untimed.class).capture(new Untimed("n")));
+
+    Timed first = TIMED.restore(new ByteArrayInputStream(older));
+    first.expiry().schedule("a", 1);
+    first.ids().next(new Moment(1, 0, 1));
+
+    assertThat(TIMED.restore(new ByteArrayInputStream(older))).isEqualTo(unused);
+    assertThat(bytes(TIMED.capture(unused))).isEqualTo(older);
+  }
+
+  @Test
+  void refusesAFeedAndSaysWhereItBelongs() {
+    assertThatThrownBy(() -> CborSnapshots.of(Watched.class))
+        .hasMessageContainingAll("Watched.feed", "beside the record");
+  }
+
+  @StoredName("Texts")
+  record Longer(String last, Optional<String> longerThanAllThatFollows) {}
+
+  @Test
+  void leavesWhatFollowsAStateInTheStream() throws IOException {
+    ByteArrayOutputStream out = new ByteArrayOutputStream();
+    Texts large = new Texts(Collections.nCopies(9000, ""), "c".repeat(9000));
+    TEXTS.capture(large).writeTo(out);
+    TEXTS.capture(large).writeTo(out);
+    TEXTS.capture(new Texts(List.of(), "")).writeTo(out);
+    TIMED.capture(timed()).writeTo(out);
+    TIMED.capture(new Timed("", new Timers<>(), new Tokens())).writeTo(out);
+    timed().expiry().snapshot(Codec.strings()).writeTo(out);
+    ByteArrayInputStream in = new ByteArrayInputStream(out.toByteArray());
+
+    assertThat(TEXTS.restore(in)).isEqualTo(large);
+    assertThat(CborSnapshots.of(Last.class).restore(in).last()).isEqualTo(large.last());
+    assertThat(CborSnapshots.of(Longer.class).restore(in).last()).isEmpty();
+    assertThat(TIMED.restore(in)).isEqualTo(timed());
+    assertThat(TIMED.restore(in).name()).isEmpty();
+    Timers<String> after = new Timers<>();
+    after.restore(in, Codec.strings());
+    assertThat(after).isEqualTo(timed().expiry());
   }
 }

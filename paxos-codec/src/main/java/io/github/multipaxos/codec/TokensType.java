@@ -1,0 +1,37 @@
+package io.github.multipaxos.codec;
+
+import io.github.multipaxos.Tokens;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+
+/** {@link Tokens}, stored as the last token. */
+final class TokensType implements StoredType {
+
+  @Override
+  public Object capture(Object value, ValuePath path) {
+    return ((Tokens) value).last();
+  }
+
+  @Override
+  public void write(Object captured, CborWriter out) {
+    out.writeInteger((Long) captured);
+  }
+
+  @Override
+  public Object read(CborReader in) {
+    byte[] last = ByteBuffer.allocate(Long.BYTES).putLong(in.readInteger()).array();
+    Tokens tokens = new Tokens();
+    try {
+      tokens.restore(new ByteArrayInputStream(last));
+    } catch (IOException e) {
+      throw new IllegalStateException("the snapshot of tokens is one long", e);
+    }
+    return tokens;
+  }
+
+  @Override
+  public Object empty() {
+    return new Tokens();
+  }
+}
