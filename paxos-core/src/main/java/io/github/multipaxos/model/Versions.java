@@ -19,10 +19,10 @@ public record Versions(int level, int commands) {
   /**
    * The newest feature level that this release supports. Level 2 added the application's command
    * version to the cluster configuration, level 3 the {@linkplain ClusterConfiguration#clusterId id
-   * of the cluster}, level 4 {@linkplain #hasFlatBatches flat batches}, and level 5 {@linkplain
-   * #hasFileSnapshots snapshots with files}.
+   * of the cluster}, level 4 {@linkplain #hasFlatBatches flat batches}, level 5 {@linkplain
+   * #hasFileSnapshots snapshots with files}, and level 6 {@linkplain #hasNames announced names}.
    */
-  public static final int NEWEST_LEVEL = 5;
+  public static final int NEWEST_LEVEL = 6;
 
   /** The command version of a witness, which applies no commands and so supports every version. */
   public static final int ANY_COMMANDS = Integer.MAX_VALUE;
@@ -37,6 +37,7 @@ public record Versions(int level, int commands) {
 
   private static final int FLAT_LEVEL = 4;
   private static final int FILES_LEVEL = 5;
+  private static final int NAMES_LEVEL = 6;
 
   /**
    * Checks that both versions are at least 1, and that the command version is 1 at feature level 1,
@@ -89,6 +90,16 @@ public record Versions(int level, int commands) {
    */
   public boolean hasFileSnapshots() {
     return level >= FILES_LEVEL;
+  }
+
+  /**
+   * Returns whether the members of a cluster that uses these versions announce the names that their
+   * codecs know.
+   *
+   * @since 0.1.0
+   */
+  public boolean hasNames() {
+    return level >= NAMES_LEVEL;
   }
 
   /** Returns the newest versions that both this and {@code other} support. */
