@@ -2,6 +2,7 @@ package io.github.multipaxos;
 
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.util.Optional;
 import java.util.function.Function;
 
 /**
@@ -25,6 +26,30 @@ public interface Codec<T> {
    * decodes the same bytes, so a command that cannot be decoded stops all replicas.
    */
   T decode(ByteBuffer bytes);
+
+  /**
+   * Returns what operators see of a command that has stopped the node or was {@linkplain
+   * PaxosNode.Builder#skipCommands skipped}. The node shortens the text. The default is the
+   * command's {@code toString()}; override one of the two to hide secrets.
+   *
+   * @since 0.1.0
+   */
+  default String describe(T command) {
+    return command instanceof byte[] bytes ? bytes.length + " bytes" : String.valueOf(command);
+  }
+
+  /**
+   * Returns the bytes that an encoded command shares with its retries and with no other command,
+   * such as a session and a sequence number. Once a command is {@linkplain
+   * PaxosNode.Builder#skipCommands skipped}, the cluster rejects every command with its key. The
+   * key must be the same in every release, and must not need {@link #decode} to succeed. A codec
+   * that wraps that of sessions must pass this call on, or a retry stops the cluster again.
+   *
+   * @since 0.1.0
+   */
+  default Optional<ByteBuffer> retryKey(ByteBuffer bytes) {
+    return Optional.empty();
+  }
 
   /** Returns a codec that calls the two given functions. */
   static <T> Codec<T> of(Function<T, byte[]> encode, Function<ByteBuffer, T> decode) {

@@ -26,5 +26,11 @@ public final class ErrorCodes {
    */
   public static final String ALREADY_ACKNOWLEDGED = "ALREADY_ACKNOWLEDGED";
 
+  /**
+   * An operator has had the cluster {@linkplain PaxosNode.Builder#skipCommands skip} the command,
+   * so no attempt was applied. The reason is {@code TOO_LARGE}: do not send it again.
+   */
+  public static final String COMMAND_SKIPPED = "COMMAND_SKIPPED";
+
   private ErrorCodes() {}
 }

@@ -17,12 +17,19 @@ public final class NodeDetails {
   private final Duration lag;
   private final Duration stall;
   private final List<NodeWarning> warnings;
+  private final List<SkippedCommand> skipped;
 
-  private NodeDetails(NodeStatus status, Duration lag, Duration stall, List<NodeWarning> warnings) {
+  private NodeDetails(
+      NodeStatus status,
+      Duration lag,
+      Duration stall,
+      List<NodeWarning> warnings,
+      List<SkippedCommand> skipped) {
     this.status = status;
     this.lag = lag;
     this.stall = stall;
     this.warnings = List.copyOf(warnings);
+    this.skipped = List.copyOf(skipped);
   }
 
   /**
@@ -36,22 +43,28 @@ public final class NodeDetails {
         status,
         isBehind ? status.stalled() : Duration.ZERO,
         isBehind ? Duration.ZERO : status.stalled(),
-        status.shortage().map(NodeWarning::shortage).stream().toList());
+        status.shortage().map(NodeWarning::shortage).stream().toList(),
+        List.of());
   }
 
   /** Returns a copy with another {@link #lag}. */
   public NodeDetails withLag(Duration lag) {
-    return new NodeDetails(status, lag, stall, warnings);
+    return new NodeDetails(status, lag, stall, warnings, skipped);
   }
 
   /** Returns a copy with another {@link #stall}. */
   public NodeDetails withStall(Duration stall) {
-    return new NodeDetails(status, lag, stall, warnings);
+    return new NodeDetails(status, lag, stall, warnings, skipped);
   }
 
   /** Returns a copy with other {@link #warnings}. */
   public NodeDetails withWarnings(List<NodeWarning> warnings) {
-    return new NodeDetails(status, lag, stall, warnings);
+    return new NodeDetails(status, lag, stall, warnings, skipped);
+  }
+
+  /** Returns a copy with other {@link #skippedCommands}. */
+  public NodeDetails withSkippedCommands(List<SkippedCommand> skipped) {
+    return new NodeDetails(status, lag, stall, warnings, skipped);
   }
 
   /** Returns the status of the same moment. */
@@ -88,6 +101,11 @@ public final class NodeDetails {
   /** Returns what needs an operator's attention; empty if nothing. */
   public List<NodeWarning> warnings() {
     return warnings;
+  }
+
+  /** Returns the commands that the cluster has skipped, as far as this node has come. */
+  public List<SkippedCommand> skippedCommands() {
+    return skipped;
   }
 
   /** Returns whether there is a warning {@link NodeWarning#SILENT_PEER} about a member. */

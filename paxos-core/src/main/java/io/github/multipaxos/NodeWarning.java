@@ -23,6 +23,9 @@ public final class NodeWarning {
   /** The options of the node should be changed: see {@link PaxosNode#warnings}. */
   public static final String OPTIONS = "OPTIONS";
 
+  /** The node has skipped a command that no snapshot covers yet, so it still needs the setting. */
+  public static final String SKIP_NOT_STORED = "SKIP_NOT_STORED";
+
   private final String code;
   private final String message;
   private final @Nullable NodeId peer;

@@ -9,6 +9,7 @@ import io.github.multipaxos.model.Members;
 import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.model.Versions;
 import io.github.multipaxos.node.base.Attachments;
+import io.github.multipaxos.node.base.CommandName;
 import io.github.multipaxos.node.base.NoStateMachine;
 import io.github.multipaxos.node.base.NodeSettings;
 import io.github.multipaxos.node.base.TimeSource;
@@ -336,6 +337,7 @@ public final class PaxosNode<C, R> implements AutoCloseable {
     private final List<Attachments.WakeUp<C>> wakeUps = new ArrayList<>();
     private final List<Feed<?>> feeds = new ArrayList<>();
     private @Nullable DiskState diskState;
+    private List<CommandName> skipped = List.of();
     private boolean isJoining;
     private boolean isExisting;
     private boolean mayFound = true;
@@ -438,8 +440,8 @@ public final class PaxosNode<C, R> implements AutoCloseable {
 
     /**
      * Applies the settings {@code id}, {@code cluster}, {@code members}, {@code join}, {@code
-     * join-as}, {@code existing} and {@code bootstrap}, and {@linkplain PaxosConfig#with those of
-     * the configuration}. What they leave out stays as it is.
+     * join-as}, {@code existing}, {@code bootstrap} and {@code skip-commands}, and {@linkplain
+     * PaxosConfig#with those of the configuration}. What they leave out stays as it is.
      *
      * @throws IllegalArgumentException if a value is invalid
      */
@@ -450,6 +452,7 @@ public final class PaxosNode<C, R> implements AutoCloseable {
       isJoining = settings.get("join", Values::bool).orElse(isJoining);
       isExisting = settings.get("existing", Values::bool).orElse(isExisting);
       mayFound = settings.get("bootstrap", Values::bool).orElse(mayFound);
+      skipped = settings.get("skip-commands", CommandName::parseAll).orElse(skipped);
       config = config.with(settings);
       Optional<Members> listed = settings.get("members", Members::parse);
       listed.ifPresent(this::members);
@@ -515,6 +518,25 @@ public final class PaxosNode<C, R> implements AutoCloseable {
       return this;
     }
 
+    /**
+     * Skips commands that stop every member, because {@code apply} or {@code decode} throws. Give
+     * all members the value that the error prints. It fits only those commands of that cluster, so
+     * it does no harm if it stays.
+     *
+     * <p>The node passes a skipped command without calling the state machine, takes a snapshot, and
+     * drops its log up to there. From then on it needs no setting, and neither do the members and
+     * backups that get its snapshots. In a session, retries fail with {@link
+     * ErrorCodes#COMMAND_SKIPPED}.
+     *
+     * @param names such as {@code 812-3f9c01d2a47be650}; several with commas, or none
+     * @throws IllegalArgumentException if a name is malformed
+     * @since 0.1.0
+     */
+    public Builder<C, R> skipCommands(String names) {
+      this.skipped = CommandName.parseAll(required(names, "skipCommands(…)"));
+      return this;
+    }
+
     /** Sets the listener that receives the events of the node. */
     public Builder<C, R> listener(NodeListener listener) {
       this.listener = required(listener, "listener(…)");
@@ -560,7 +582,7 @@ public final class PaxosNode<C, R> implements AutoCloseable {
               time,
               Versions.NEWEST_LEVEL,
               isExisting || !(mayFound || isJoining),
-              new Attachments<>(wakeUps, feeds, diskState));
+              new Attachments<>(wakeUps, feeds, diskState, skipped));
       return new PaxosNode<>(ThreadedNode.start(settings), config.operationTimeout());
     }
   }

@@ -1,5 +1,6 @@
 package io.github.multipaxos.retry;
 
+import io.github.multipaxos.ErrorCodes;
 import io.github.multipaxos.OutcomeUnknownException;
 import io.github.multipaxos.PaxosException;
 import io.github.multipaxos.RejectedException;
@@ -92,6 +93,8 @@ public final class Retry<T> {
     } else if (failure instanceof PaxosException known) {
       if (known instanceof OutcomeUnknownException) {
         mayBeApplied = true;
+      } else if (known.code().equals(ErrorCodes.COMMAND_SKIPPED)) {
+        mayBeApplied = false; // the answer is about all attempts
       }
       policy
           .pauseNanos(known, leftNanos())

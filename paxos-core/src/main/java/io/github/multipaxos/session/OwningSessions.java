@@ -64,7 +64,11 @@ public final class OwningSessions<C, R>
   public SessionResponse<R> apply(SessionRequest<C> request, Moment at) {
     sessionMillis += Math.max(0, Math.min(at.timeMillis() - replicatedMillis, MAX_STEP_MILLIS));
     replicatedMillis = at.timeMillis();
-    machine.onTime(at);
+    try {
+      machine.onTime(at);
+    } catch (RuntimeException | Error e) {
+      throw UpkeepFailure.in("onTime()", e);
+    }
     for (SessionId expired : sessions.expire(sessionMillis)) {
       end(expired, true, at);
     }
@@ -78,7 +82,7 @@ public final class OwningSessions<C, R>
     SessionId session = sessionOf(command);
     if (session != null
         && (!Long.valueOf(key).equals(keys.get(session))
-            || !(command instanceof SessionCommand.Close || machine.mayRenew(session, at)))) {
+            || !(command instanceof SessionCommand.Close || mayRenew(session, at)))) {
       return new SessionReply.Rejected<>(SessionReply.RejectionCause.EXPIRED);
     }
     SessionReply<R> reply =
@@ -96,6 +100,14 @@ public final class OwningSessions<C, R>
     return reply;
   }
 
+  private boolean mayRenew(SessionId session, Moment at) {
+    try {
+      return machine.mayRenew(session, at);
+    } catch (RuntimeException | Error e) {
+      throw UpkeepFailure.in("mayRenew()", e);
+    }
+  }
+
   private static @Nullable SessionId sessionOf(SessionCommand<?> command) {
     if (command instanceof SessionCommand.Exec<?> exec) {
       return exec.session();
@@ -107,7 +119,11 @@ public final class OwningSessions<C, R>
 
   private void end(SessionId session, boolean hasExpired, Moment at) {
     keys.remove(session);
-    machine.onSessionEnd(session, hasExpired, at);
+    try {
+      machine.onSessionEnd(session, hasExpired, at);
+    } catch (RuntimeException | Error e) {
+      throw UpkeepFailure.in("onSessionEnd()", e);
+    }
   }
 
   /**

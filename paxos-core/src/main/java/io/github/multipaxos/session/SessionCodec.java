@@ -8,6 +8,7 @@ import io.github.multipaxos.session.SessionCommand.Open;
 import io.github.multipaxos.session.SessionCommand.Plain;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
+import java.util.Optional;
 
 /**
  * Encodes session commands: one byte for the version of the format, one byte for the kind of
@@ -84,6 +85,29 @@ final class SessionCodec<C> implements Codec<SessionCommand<C>> {
       case CLOSE -> new Close<>(id(in));
       default -> throw new IllegalArgumentException("unknown kind of session command: " + kind);
     };
+  }
+
+  @Override
+  public String describe(SessionCommand<C> command) {
+    if (command instanceof Exec<C> exec) {
+      return "sequence "
+          + exec.sequence()
+          + " of session "
+          + exec.session()
+          + ", "
+          + commands.describe(exec.command());
+    }
+    return command instanceof Plain<C> plain
+        ? commands.describe(plain.command())
+        : command.toString();
+  }
+
+  /** The session and the sequence number. The acknowledgement after them may change in a retry. */
+  @Override
+  public Optional<ByteBuffer> retryKey(ByteBuffer in) {
+    return in.remaining() >= 2 + ID_BYTES + Long.BYTES && in.get() == VERSION && in.get() == EXEC
+        ? Optional.of(in.slice(in.position(), ID_BYTES + Long.BYTES))
+        : Optional.empty();
   }
 
   private static SessionId id(ByteBuffer in) {

@@ -137,9 +137,13 @@ public final class SessionMachine<C, R>
   }
 
   private SessionReply<R> repeated(byte @Nullable [] bytes) {
-    return bytes == null
-        ? new SessionReply.ResultDropped<>()
-        : new SessionReply.Applied<>(resultCodec.decode(Bytes.wrap(bytes).buffer()));
+    try {
+      return bytes == null
+          ? new SessionReply.ResultDropped<>()
+          : new SessionReply.Applied<>(resultCodec.decode(Bytes.wrap(bytes).buffer()));
+    } catch (RuntimeException | Error e) {
+      throw UpkeepFailure.in("decode() of a stored result", e);
+    }
   }
 
   private SessionReply<R> keepAlive(KeepAlive<C> keepAlive, long nowMillis) {

@@ -53,7 +53,29 @@ public final class SessionRequest<C> {
   /** Returns a codec that encodes the application's commands with {@code commands}. */
   public static <C> Codec<SessionRequest<C>> codec(Codec<C> commands) {
     Codec<SessionCommand<C>> inner = SessionCommand.codec(commands);
-    return Codec.of(request -> request.encode(inner), bytes -> decode(bytes, inner));
+    return new Codec<>() {
+      @Override
+      public byte[] encode(SessionRequest<C> request) {
+        return request.encode(inner);
+      }
+
+      @Override
+      public SessionRequest<C> decode(ByteBuffer bytes) {
+        return SessionRequest.decode(bytes, inner);
+      }
+
+      @Override
+      public String describe(SessionRequest<C> request) {
+        return request.command().map(inner::describe).orElseGet(request::toString);
+      }
+
+      @Override
+      public Optional<ByteBuffer> retryKey(ByteBuffer bytes) {
+        return bytes.remaining() > 1 + Long.BYTES && bytes.get() == -COMMAND
+            ? inner.retryKey(bytes.position(bytes.position() + Long.BYTES))
+            : Optional.empty();
+      }
+    };
   }
 
   private byte[] encode(Codec<SessionCommand<C>> inner) {

@@ -16,7 +16,7 @@ final class SettingKeys {
   static final List<String> ALL =
       List.of(
           """
-          id cluster members join join-as existing bootstrap
+          id cluster members join join-as existing bootstrap skip-commands
 
           tick heartbeat election-timeout retransmit operation-timeout close-timeout window-slots
           window-bytes batch-bytes max-command-bytes max-pending-operations max-pending-bytes
@@ -48,7 +48,8 @@ final class SettingKeys {
 
   /** The key of one element of a list: the list, and an index or an id. */
   private static final Pattern ELEMENT =
-      Pattern.compile("(?i)(members|servers|serve[._]addresses)[._\\[]+([0-9]+)[\\]_]?");
+      Pattern.compile(
+          "(?i)(members|servers|skip[-._]?commands|serve[._]addresses)[._\\[]+([0-9]+)[\\]_]?");
 
   /** A member that replayed its log with other limits would end other sessions, and their locks. */
   private static final Pattern SESSION_LIMIT =

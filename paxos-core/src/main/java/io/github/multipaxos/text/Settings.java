@@ -279,7 +279,8 @@ public final class Settings {
       Given element = Objects.requireNonNull(byKey.get(key));
       String text = bare(element.text());
       spelt.add(element.name());
-      boolean isWhole = list.equals("servers") || key.endsWith("[0]") || text.contains("=");
+      boolean isWhole =
+          list.matches("servers|skip-commands") || key.endsWith("[0]") || text.contains("=");
       lines.add(isWhole ? text : key.replaceAll("[^0-9]", "") + "=" + text);
     }
     return new Given(spelt.toString(), lines.toString());

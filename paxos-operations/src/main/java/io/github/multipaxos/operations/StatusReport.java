@@ -5,6 +5,7 @@ import io.github.multipaxos.NodeHealth;
 import io.github.multipaxos.NodeStatus;
 import io.github.multipaxos.NodeWarning;
 import io.github.multipaxos.PeerStatus;
+import io.github.multipaxos.SkippedCommand;
 import io.github.multipaxos.model.ConfiguredMember;
 import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.model.Role;
@@ -76,6 +77,9 @@ final class StatusReport {
     status
         .certificateValidity()
         .ifPresent(it -> report.put("certificateValidSeconds", it.toSeconds()));
+    if (!details.skippedCommands().isEmpty()) {
+      report.put("skipped", details.skippedCommands().stream().map(StatusReport::skipped).toList());
+    }
     disk.ifPresent(it -> report.put("disk", disk(it)));
     report.put("events", history.newestFirst().stream().map(StatusReport::event).toList());
     List<StatusTables.Content> contents = tables.read();
@@ -83,6 +87,14 @@ final class StatusReport {
       report.put("tables", contents.stream().map(StatusTables.Content::json).toList());
     }
     return Json.of(report);
+  }
+
+  private static Map<String, Object> skipped(SkippedCommand command) {
+    Map<String, Object> report = new LinkedHashMap<>();
+    report.put("slot", command.slot());
+    report.put("id", command.id().toString());
+    report.put("command", command.description());
+    return report;
   }
 
   /** Returns only the members, as the command {@code paxos members} prints them for scripts. */

@@ -59,6 +59,7 @@ final class StatusText {
         status.snapshotSlot(),
         status.pendingOperations());
     add(text, "the cluster uses %s\n", MembersText.versions(status.members()));
+    details.skippedCommands().forEach(it -> add(text, "skipped: %s\n", it));
     status.certificateValidity().ifPresent(it -> add(text, "certificate: %s\n", validity(it)));
     text.append(newestFirst.isEmpty() ? "" : "\nlast events (UTC):\n");
     for (EventHistory.TimedEvent event : newestFirst.stream().limit(EVENTS).toList()) {

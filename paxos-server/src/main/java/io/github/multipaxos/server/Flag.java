@@ -42,6 +42,10 @@ public record Flag(
               "existing",
               "Refuse to start if the data directory is missing or empty, and so never found a cluster. Give it to a first member at every start but the very first. The environment variable PAXOS_BOOTSTRAP=false does the same, except for a node that joins."),
           of(
+              "--skip-commands NAMES",
+              "skip-commands",
+              "Skip the commands that stop every member. Copy the value from their error."),
+          of(
               "--data DIR",
               "data",
               "The data directory of this node. Required. It is created if it does not exist, except with --existing."),

@@ -4,6 +4,7 @@ import io.github.multipaxos.Codec;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -70,9 +71,22 @@ public final class ParticipantCommand<C> {
   /** Returns the codec for the node, given that of the application's commands. */
   public static <C> Codec<ParticipantCommand<C>> codec(Codec<C> commands) {
     Objects.requireNonNull(commands, "commands");
-    return Codec.of(
-        command -> Fields.encode(FORMAT, out -> command.writeTo(out, commands)),
-        bytes -> Fields.decode("command", FORMAT, bytes, in -> read(in, commands)));
+    return new Codec<>() {
+      @Override
+      public byte[] encode(ParticipantCommand<C> command) {
+        return Fields.encode(FORMAT, out -> command.writeTo(out, commands));
+      }
+
+      @Override
+      public ParticipantCommand<C> decode(ByteBuffer bytes) {
+        return Fields.decode("command", FORMAT, bytes, in -> read(in, commands));
+      }
+
+      @Override
+      public String describe(ParticipantCommand<C> command) {
+        return command.show(command.commands.stream().map(commands::describe).toList());
+      }
+    };
   }
 
   private void writeTo(DataOutputStream out, Codec<C> codec) throws IOException {
@@ -127,6 +141,10 @@ public final class ParticipantCommand<C> {
 
   @Override
   public String toString() {
-    return kind + (branch == null ? "" : " " + branch) + (commands.isEmpty() ? "" : " " + commands);
+    return show(commands);
+  }
+
+  private String show(List<?> work) {
+    return kind + (branch == null ? "" : " " + branch) + (work.isEmpty() ? "" : " " + work);
   }
 }

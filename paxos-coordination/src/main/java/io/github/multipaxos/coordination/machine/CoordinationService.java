@@ -12,6 +12,7 @@ import io.github.multipaxos.coordination.proto.Reply;
 import io.github.multipaxos.coordination.proto.Request;
 import io.github.multipaxos.session.SessionLimits;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.util.function.Consumer;
 
 /** Defines the coordination service, and starts its members. */
@@ -67,24 +68,38 @@ public final class CoordinationService {
 
   /** Checks the size first, because unknown fields take many times their size of the heap. */
   private static <T extends MessageLite> Codec<T> codec(Parser<T> parser, int maxBytes) {
-    return Codec.of(
-        MessageLite::toByteArray,
-        bytes -> {
-          if (bytes.remaining() > maxBytes) {
-            throw new IllegalArgumentException(
-                "the request has "
-                    + bytes.remaining()
-                    + " bytes, and the size of a value in bytes must be 0 to "
-                    + Limits.VALUE_BYTES);
-          }
-          byte[] copy = new byte[bytes.remaining()];
-          bytes.get(copy);
-          try {
-            return parser.parseFrom(copy);
-          } catch (InvalidProtocolBufferException e) {
-            throw new IllegalArgumentException(
-                "not a message of coordination.proto: " + e.getMessage(), e);
-          }
-        });
+    return new Codec<>() {
+      @Override
+      public byte[] encode(T message) {
+        return message.toByteArray();
+      }
+
+      /** Leaves out the values, which may be secrets. */
+      @Override
+      public String describe(T message) {
+        return message instanceof Request request
+            ? request.getOperationCase() + " " + request.getName()
+            : message.getClass().getSimpleName();
+      }
+
+      @Override
+      public T decode(ByteBuffer bytes) {
+        if (bytes.remaining() > maxBytes) {
+          throw new IllegalArgumentException(
+              "the request has "
+                  + bytes.remaining()
+                  + " bytes, and the size of a value in bytes must be 0 to "
+                  + Limits.VALUE_BYTES);
+        }
+        byte[] copy = new byte[bytes.remaining()];
+        bytes.get(copy);
+        try {
+          return parser.parseFrom(copy);
+        } catch (InvalidProtocolBufferException e) {
+          throw new IllegalArgumentException(
+              "not a message of coordination.proto: " + e.getMessage(), e);
+        }
+      }
+    };
   }
 }

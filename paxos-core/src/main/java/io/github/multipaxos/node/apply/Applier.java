@@ -1,7 +1,10 @@
 package io.github.multipaxos.node.apply;
 
+import io.github.multipaxos.ErrorCodes;
 import io.github.multipaxos.OutcomeUnknownException;
 import io.github.multipaxos.PaxosException;
+import io.github.multipaxos.RejectedException;
+import io.github.multipaxos.RejectionReason;
 import io.github.multipaxos.UnknownOutcomeReason;
 import io.github.multipaxos.logging.AsyncLogger;
 import io.github.multipaxos.model.CommandId;
@@ -140,7 +143,8 @@ public final class Applier<C, R> implements ReplicatedState.Outcomes<R> {
         && !state.isSpared()
         && state.slot() >= next.afterSlot()
         && toInstall.slot() <= state.slot()
-        && !schedule.isDue();
+        && !schedule.isDue()
+        && !snapshotStart.isAwaited();
   }
 
   /** Returns the size of the decree that is next in the queue; 0 if no decree is next. */
@@ -232,6 +236,9 @@ public final class Applier<C, R> implements ReplicatedState.Outcomes<R> {
       return restorePaced(this::install);
     }
     snapshotStart.proceed();
+    if (snapshotStart.isAwaited()) {
+      return false;
+    }
     if (state.isSpared()) {
       return readable.throughSlot() >= state.sparedUntil()
           ? !isClosed && restorePaced(this::restoreSpared)
@@ -353,10 +360,11 @@ public final class Applier<C, R> implements ReplicatedState.Outcomes<R> {
     if (decrees.isEmpty()) {
       throw new IOException("the log lacks the chosen decree of slot " + first);
     }
-    for (Decree decree : decrees) {
-      apply(state.slot() + 1, decree);
+    int count = 0;
+    while (count < decrees.size() && !snapshotStart.isAwaited()) {
+      apply(state.slot() + 1, decrees.get(count++));
     }
-    reportOwnCommands(decrees);
+    reportOwnCommands(decrees.subList(0, count));
     return true;
   }
 
@@ -412,6 +420,9 @@ public final class Applier<C, R> implements ReplicatedState.Outcomes<R> {
     }
     state.hashed().ifPresent(hash -> inbox.accept(new Event.StateHashed(hash)));
     schedule.onApplied(slot, decree.bytes());
+    if (state.skips().lastSlot() == slot) {
+      snapshotStart.onSkip();
+    }
   }
 
   /** Passes a slot that the store on disk has already. Its events are missing from the feeds. */
@@ -441,10 +452,21 @@ public final class Applier<C, R> implements ReplicatedState.Outcomes<R> {
     schedule.onInstalled(state.slot());
     snapshots.removeBefore(state.slot());
     List<Long> answered =
-        proposals.failIf(
-            sequence -> state.hasApplied(new CommandId(self.node(), self.boot(), sequence)),
-            Applier::resultLost);
+        new ArrayList<>(proposals.failIf(it -> state.skips().contains(own(it)), Applier::refusal));
+    answered.addAll(proposals.failIf(it -> state.hasApplied(own(it)), Applier::resultLost));
     inbox.accept(new Event.AppliedFromStorage(answered));
+  }
+
+  private CommandId own(long sequence) {
+    return new CommandId(self.node(), self.boot(), sequence);
+  }
+
+  private static PaxosException refusal() {
+    return new RejectedException(
+            RejectionReason.TOO_LARGE,
+            "the command was not applied: it stopped the cluster, and an operator has had it"
+                + " skipped; do not send it again")
+        .withCode(ErrorCodes.COMMAND_SKIPPED);
   }
 
   private static PaxosException resultLost() {
@@ -471,6 +493,13 @@ public final class Applier<C, R> implements ReplicatedState.Outcomes<R> {
   public void skipped(CommandRun run, int index) {
     if (isOwn(run)) {
       proposals.fail(run.firstSequence() + index, Applier::resultLost);
+    }
+  }
+
+  @Override
+  public void refused(CommandRun run, int index) {
+    if (isOwn(run)) {
+      proposals.fail(run.firstSequence() + index, Applier::refusal);
     }
   }
 

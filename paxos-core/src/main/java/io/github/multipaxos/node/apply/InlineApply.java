@@ -84,7 +84,7 @@ public final class InlineApply {
       stopwatch.applyEnds(before, applier.appliedThrough());
       return isDone;
     } catch (StateMachineFailure e) {
-      failStop.fail(e.getMessage(), e.getCause());
+      failStop.fail(e);
     } catch (Error e) {
       failStop.onError(thread, e);
       scheduler.onUnexpected(e);

@@ -43,6 +43,7 @@ final class SnapshotStart {
   private volatile boolean isClosed;
   private long obstructedNanos;
   private boolean hasWarned;
+  private boolean isAwaited;
 
   SnapshotStart(
       ReplicatedState<?, ?> state,
@@ -67,6 +68,23 @@ final class SnapshotStart {
   void close() {
     isClosed = true;
     schedule.hurry();
+  }
+
+  /** Has the next snapshot record a skipped command. A witness must wait for that of a peer. */
+  void onSkip() {
+    schedule.force();
+    isAwaited = !state.isWitness();
+  }
+
+  /**
+   * Returns whether commands and reads wait for the snapshot that records a skip, so that a node
+   * which serves again needs no setting at its next start. They do not wait for one that fails.
+   */
+  boolean isAwaited() {
+    if (isAwaited && (isObstructed || isClosed || !schedule.isBusy())) {
+      isAwaited = false;
+    }
+    return isAwaited;
   }
 
   void proceed() {

@@ -14,9 +14,13 @@ import org.jspecify.annotations.Nullable;
  * @param wakeUps the sources of deadlines
  * @param feeds the feeds to which the state machine publishes
  * @param store the files of the state machine; null if its state is in memory
+ * @param skipped the commands that the state machine must not get
  */
 public record Attachments<C>(
-    List<WakeUp<C>> wakeUps, List<Feed<?>> feeds, @Nullable DiskState store) {
+    List<WakeUp<C>> wakeUps,
+    List<Feed<?>> feeds,
+    @Nullable DiskState store,
+    List<CommandName> skipped) {
 
   /**
    * A source of deadlines.
@@ -29,6 +33,12 @@ public record Attachments<C>(
   public Attachments {
     wakeUps = List.copyOf(wakeUps);
     feeds = List.copyOf(feeds);
+    skipped = List.copyOf(skipped);
+  }
+
+  /** Creates the attachments of a state machine that gets every command. */
+  public Attachments(List<WakeUp<C>> wakeUps, List<Feed<?>> feeds, @Nullable DiskState store) {
+    this(wakeUps, feeds, store, List.of());
   }
 
   /** Creates the attachments of a state machine whose state is in memory. */

@@ -3,6 +3,7 @@ package io.github.multipaxos.node.base;
 import io.github.multipaxos.logging.AsyncLogger;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 
 /**
@@ -17,6 +18,13 @@ public final class FailStop {
       "a thread of the node ran out of memory; restart the process with a larger heap (java -Xmx)";
 
   private final AtomicReference<String> reason = new AtomicReference<>();
+  private volatile @Nullable StateMachineFailure ofMachine;
+
+  /** Stops the node because of its state machine. */
+  public void fail(StateMachineFailure failure) {
+    ofMachine = failure;
+    fail(failure.getMessage(), failure.getCause());
+  }
 
   /** Stops the node unless it has stopped already. Called by any thread; returns at once. */
   public void fail(String why, Throwable cause) {
@@ -63,6 +71,15 @@ public final class FailStop {
 
   public boolean hasFailed() {
     return reason.get() != null;
+  }
+
+  /** Returns the reason for the callers of operations, who must not see the commands of others. */
+  public Optional<String> reasonForCallers() {
+    Optional<String> why = reason();
+    StateMachineFailure failure = ofMachine;
+    return failure == null
+        ? why
+        : why.map(it -> it.equals(failure.getMessage()) ? failure.summary() : it);
   }
 
   public Optional<String> reason() {

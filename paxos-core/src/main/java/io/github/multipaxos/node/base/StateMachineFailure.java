@@ -9,7 +9,19 @@ import org.jspecify.annotations.Nullable;
 public final class StateMachineFailure extends Exception {
   private static final long serialVersionUID = 1L;
 
+  private final String summary;
+
   public StateMachineFailure(String message, @Nullable Throwable cause) {
-    super(message, cause);
+    this(message, "", cause);
+  }
+
+  /** Creates a failure whose message ends with details that only the operator may see. */
+  public StateMachineFailure(String summary, String details, @Nullable Throwable cause) {
+    super(summary + details, cause);
+    this.summary = summary;
+  }
+
+  String summary() {
+    return summary;
   }
 }

@@ -145,6 +145,9 @@ public final class Group<C, R> {
             snapshots::expectedBytes,
             () -> state.configuration().membership().all().size() > 1 ? random.nextDouble() : 0,
             state.slot());
+    if (state.skips().lastSlot() >= Math.max(1, recovered.firstRetained())) {
+      schedule.force(); // the node stopped before it had dropped the skipped command from its log
+    }
     observers = new SlotObservers(settings.attachments(), state, host.ticks());
     try {
       observers.onRestore();
@@ -205,7 +208,7 @@ public final class Group<C, R> {
             applier::appliedThrough);
     status =
         new GroupStatus(
-            host, config.tick(), statusView, epochs, limiter, snapshots, applier, stepper);
+            host, config.tick(), statusView, epochs, limiter, snapshots, state, applier, stepper);
   }
 
   // Operations

@@ -9,6 +9,7 @@ import io.github.multipaxos.node.apply.Applier;
 import io.github.multipaxos.node.client.OperationLimiter;
 import io.github.multipaxos.node.observe.StatusView;
 import io.github.multipaxos.node.peers.RelayTransport;
+import io.github.multipaxos.node.state.ReplicatedState;
 import io.github.multipaxos.node.storage.Snapshots;
 import io.github.multipaxos.spi.ConnectionProblem;
 import java.time.Duration;
@@ -32,6 +33,7 @@ record GroupStatus(
     EpochTracker epochs,
     OperationLimiter limiter,
     Snapshots snapshots,
+    ReplicatedState<?, ?> state,
     Applier<?, ?> applier,
     Stepper stepper) {
 
@@ -64,6 +66,12 @@ record GroupStatus(
         it ->
             warnings.add(
                 NodeWarning.of(NodeWarning.DOWNLOAD_FAILED, "this node cannot catch up: " + it)));
+    if (state.hasUnstoredSkip()) {
+      warnings.add(
+          NodeWarning.of(
+              NodeWarning.SKIP_NOT_STORED,
+              "no snapshot records the skipped command yet; keep the setting skip-commands"));
+    }
     SortedMap<NodeId, PeerStatus> peers = statusView.peers(epochs::address, relays);
     for (NodeId voter : statusView.silentVoters()) {
       PeerStatus peer = peers.get(voter);
@@ -97,7 +105,11 @@ record GroupStatus(
             host.found().damage().found(),
             relays.certificateValidity(),
             host.failStop().reason());
-    return NodeDetails.of(status).withLag(lag).withStall(stall).withWarnings(warnings);
+    return NodeDetails.of(status)
+        .withLag(lag)
+        .withStall(stall)
+        .withWarnings(warnings)
+        .withSkippedCommands(state.skips().commands());
   }
 
   private static PeerStatus asUnreachable(PeerStatus silent) {

@@ -159,7 +159,7 @@ final class HostThreads {
    * before the log, so that the node stops sending even if closing the log blocks.
    */
   private void shutDown() {
-    group.refuseOperations(failStop.reason().orElse("the node is closed"));
+    group.refuseOperations(failStop.reasonForCallers().orElse("the node is closed"));
     closeProtocol();
     group.afterLastStep();
     scheduler.applyLoop().close();
@@ -168,7 +168,7 @@ final class HostThreads {
     end(scheduler.reader(), "reader");
     end(scheduler.snapshots(), "snapshots");
     host.closeLog();
-    group.failAll(failStop.reason().orElse("the node closed"));
+    group.failAll(failStop.reasonForCallers().orElse("the node closed"));
     NodeEvent.Stopped last = new NodeEvent.Stopped(failStop.reason());
     EventLogger.write(last);
     AsyncLogger.flush(LOG_FLUSH_TIMEOUT); // first, because a listener may end the process

@@ -52,6 +52,7 @@ public final class AttachedStore {
   /** A snapshot below this slot cannot replace the store, because the log lacks what follows. */
   private long replaceableFrom;
 
+  private long keptFrom;
   private long fetchedThrough;
   private volatile long sparedUntil;
   private volatile boolean isSpared;
@@ -186,6 +187,14 @@ public final class AttachedStore {
     fetchedThrough = slot;
   }
 
+  /**
+   * Has every snapshot below this slot replace the store. The slot has a command to skip, of which
+   * a store may have kept a part.
+   */
+  void keepOnlyFrom(long slot) {
+    keptFrom = slot;
+  }
+
   /** Returns whether the store, which is not kept, stays untouched until it can be replaced. */
   boolean spareOver(long slot) {
     if (slot >= replaceableFrom) {
@@ -264,7 +273,10 @@ public final class AttachedStore {
       throw otherDirectory(mark);
     }
     boolean isKept = holdsAll && !hasOtherState && !isDistrusted && !isSpared;
-    if (isKept) {
+    if (isKept && slot < keptFrom) {
+      LOG.info("restores the store on disk slot={} cause=a later command is to be skipped", slot);
+      return false;
+    } else if (isKept) {
       LOG.info("keeps the store on disk slot={}", mark.slot());
     } else {
       LOG.info(
@@ -347,11 +359,15 @@ public final class AttachedStore {
    * Ends a slot: has the store write it, or checks the store if this was the last skipped one.
    *
    * @param hash the rolling hash of the decrees up to the slot
+   * @param hasUnstoredSkip if so, the mark claims no slot: a start that kept the store would pass
+   *     the skipped command as if it had been applied
    */
-  void endSlot(long slot, long hash, AppliedResults results) throws StateMachineFailure {
+  void endSlot(long slot, long hash, AppliedResults results, boolean hasUnstoredSkip)
+      throws StateMachineFailure {
     SlotMark held = found;
     if (held == null) {
-      byte[] mark = new SlotMark(self.incarnation(), slot, hash, results.mark()).encode();
+      long claimed = hasUnstoredSkip ? 0 : slot;
+      byte[] mark = new SlotMark(self.incarnation(), claimed, hash, results.mark()).encode();
       call("write a slot", () -> store.endSlot(slot, mark));
     } else if (slot == held.slot()) {
       if (hash != held.hash()) {

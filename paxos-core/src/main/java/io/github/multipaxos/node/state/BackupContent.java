@@ -59,6 +59,7 @@ public final class BackupContent {
             prefixes,
             state.results(),
             state.applied(),
+            state.skips(),
             application::transferTo)
         .writeTo(new DataOutputStream(out));
   }

@@ -18,6 +18,7 @@ import java.io.IOException;
  * @param prefixes the values that the rolling hash had at earlier slots
  * @param results the hash over the results of recently applied commands
  * @param applied which commands have been applied
+ * @param skips which commands have been skipped
  * @param application the application's state
  */
 public record Checkpoint(
@@ -28,10 +29,12 @@ public record Checkpoint(
     PrefixHashes prefixes,
     AppliedResults.Mark results,
     AppliedCommands applied,
+    Skips skips,
     Snapshot application) {
 
   public void writeTo(DataOutputStream out) throws IOException {
-    SnapshotPreamble.write(configuration, out);
+    boolean hasSkips = skips.lastSlot() > 0;
+    SnapshotPreamble.write(new SnapshotPreamble.Header(configuration, hasSkips), out);
     out.writeLong(slot);
     out.writeLong(timeMillis);
     out.writeLong(hash);
@@ -40,6 +43,10 @@ public record Checkpoint(
     out.writeBoolean(results.isComplete());
     out.writeLong(results.hash());
     applied.writeTo(out);
+    if (hasSkips) {
+      skips.writeTo(out);
+      out.writeInt(0);
+    }
     application.writeTo(out);
     out.flush();
   }
@@ -49,17 +56,24 @@ public record Checkpoint(
    * application's state.
    */
   public static Checkpoint readFrom(DataInputStream in) throws IOException {
-    ClusterConfiguration configuration = SnapshotPreamble.read(in);
+    SnapshotPreamble.Header header = SnapshotPreamble.readHeader(in);
     return new Checkpoint(
-        configuration,
+        header.configuration(),
         in.readLong(),
         in.readLong(),
         in.readLong(),
         PrefixHashes.readFrom(in),
         new AppliedResults.Mark(in.readLong(), in.readBoolean(), in.readLong()),
         AppliedCommands.readFrom(in),
+        header.hasSkips() ? readSkips(in) : Skips.NONE,
         out -> {
           throw new IOException("a checkpoint that was read from a snapshot cannot be written");
         });
+  }
+
+  private static Skips readSkips(DataInputStream in) throws IOException {
+    Skips skips = Skips.readFrom(in);
+    in.readInt(); // the size of a section that is empty
+    return skips;
   }
 }

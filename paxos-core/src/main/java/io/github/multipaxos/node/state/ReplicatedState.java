@@ -13,6 +13,7 @@ import io.github.multipaxos.model.Decree.CommandBatch;
 import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.model.StateHash;
 import io.github.multipaxos.model.Versions;
+import io.github.multipaxos.node.base.CommandName;
 import io.github.multipaxos.node.base.FailStop;
 import io.github.multipaxos.node.base.NodeSettings;
 import io.github.multipaxos.node.base.StateMachineFailure;
@@ -47,10 +48,13 @@ public final class ReplicatedState<C, R> {
   private final RollingHash hash = new RollingHash();
   private final AppliedResults results;
   private final @Nullable AttachedStore store;
+  private final BadCommands<C> bad;
   private final ClusterConfiguration first;
   private AppliedCommands applied = new AppliedCommands();
   private ClusterConfiguration configuration;
   private volatile PrefixHashes prefixes = new PrefixHashes();
+  private volatile Skips skips = Skips.NONE;
+  private volatile long storedThrough;
   private long timeMillis;
   private volatile long slot;
   private long previewedThrough;
@@ -83,6 +87,10 @@ public final class ReplicatedState<C, R> {
     this.results = new AppliedResults(ResultHash.VERSION, machine.digestVersion());
     this.first = first;
     this.configuration = first;
+    this.bad = new BadCommands<>(codec, isWitness, settings.attachments().skipped());
+    if (store != null) {
+      store.keepOnlyFrom(bad.lastSlot());
+    }
   }
 
   /** Receives the outcome of each command. */
@@ -95,6 +103,9 @@ public final class ReplicatedState<C, R> {
      * for duplicates.
      */
     void skipped(CommandRun run, int index);
+
+    /** Called for a command that an operator has had the cluster skip, and for its retries. */
+    default void refused(CommandRun run, int index) {}
   }
 
   /** Returns the last slot applied. Called by any thread. */
@@ -105,6 +116,21 @@ public final class ReplicatedState<C, R> {
   /** Returns the cluster configuration as of the last slot applied. */
   public ClusterConfiguration configuration() {
     return configuration;
+  }
+
+  /** Returns the commands that operators have had the cluster skip. Called by any thread. */
+  public Skips skips() {
+    return skips;
+  }
+
+  /** Returns whether a restart would reach a skipped command again. Called by any thread. */
+  public boolean hasUnstoredSkip() {
+    return skips.lastSlot() > storedThrough;
+  }
+
+  /** Notes that a snapshot of this slot is durable. Called by any thread. */
+  public void onStored(long through) {
+    storedThrough = Math.max(storedThrough, through);
   }
 
   /** Returns past values of the rolling hash. Called by any thread. */
@@ -185,7 +211,10 @@ public final class ReplicatedState<C, R> {
     hash.add(next, decree, configuration.versions());
     prefixes.add(next, hash.value());
     if (store != null) {
-      store.endSlot(next, hash.value(), results);
+      store.endSlot(next, hash.value(), results, hasUnstoredSkip());
+    }
+    if (next == bad.nextSlot()) {
+      bad.onReached(next, skips);
     }
     slot = next;
   }
@@ -196,14 +225,33 @@ public final class ReplicatedState<C, R> {
       store.onSkipped(run);
       isApplied = false;
     }
+    boolean mayRefuse = at.slot() == bad.nextSlot() || (isApplied && skips.lastSlot() > 0);
     boolean areAllNew = applied.addIfNewest(run);
     for (int index = 0; index < run.size(); index++) {
       if (!areAllNew && !applied.add(run.id(index))) { // rule C6
         outcomes.skipped(run, index);
+      } else if (mayRefuse && refuses(run, index, at.slot())) {
+        outcomes.refused(run, index);
       } else if (isApplied) {
         outcomes.applied(run, index, apply(run, index, at));
       }
     }
+  }
+
+  /** Returns whether a command is a retry of a skipped one, or is to be skipped (rule L17). */
+  private boolean refuses(CommandRun run, int index, long next) {
+    if (skips.containsRetryKey(bad.retryKey(run, index))) {
+      return true;
+    } else if (next != bad.nextSlot()) {
+      return false;
+    }
+    Optional<Skips.Skip> skip = bad.skip(nameOf(run, index, next), run, index);
+    skips = skip.map(skips::with).orElse(skips);
+    return skip.isPresent();
+  }
+
+  private CommandName nameOf(CommandRun run, int index, long next) {
+    return CommandName.of(next, hash.value(), run.id(index), run.payload(index));
   }
 
   /**
@@ -222,15 +270,13 @@ public final class ReplicatedState<C, R> {
     try {
       return codec.decode(run.payload(index));
     } catch (Throwable e) {
-      rethrowFatal(e);
-      throw new StateMachineFailure(
-          "the codec could not decode the command at slot "
-              + next
-              + ", command "
-              + run.id(index)
-              + "; change decode() to accept what encode() returned, then restart the node: "
-              + e,
-          e);
+      throw bad.failure(
+          "the codec could not decode the command at slot " + next + ", command " + run.id(index),
+          "change decode() to accept what encode() returned, then restart the node",
+          e,
+          nameOf(run, index, next),
+          run.payload(index),
+          skips);
     }
   }
 
@@ -248,8 +294,7 @@ public final class ReplicatedState<C, R> {
       results.add(result);
       return result;
     } catch (Throwable e) {
-      rethrowFatal(e);
-      throw new StateMachineFailure(
+      throw bad.failure(
           "the state machine threw at slot "
               + at.slot()
               + ", command "
@@ -257,9 +302,12 @@ public final class ReplicatedState<C, R> {
               + (store == null
                   ? ""
                   : " (if only on this node, its store may be damaged: see the runbook)")
-              + ", and its state is unknown; fix the state machine, then restart the node: "
-              + e,
-          e);
+              + ", and its state is unknown",
+          "fix the state machine, then restart the node",
+          e,
+          nameOf(run, index, at.slot()),
+          run.payload(index),
+          skips);
     }
   }
 
@@ -288,7 +336,7 @@ public final class ReplicatedState<C, R> {
     boolean hasDigest = digest != StateMachine.NO_DIGEST;
     long basis = results.version() << 2 | (hasDigest ? 2 : 0) | (results.isComplete() ? 1 : 0);
     long state = RollingHash.mix(hash.value() ^ results.value());
-    return new StateHash(slot, basis, RollingHash.mix(state ^ digest));
+    return new StateHash(slot, basis, RollingHash.mix(state ^ digest) ^ skips.hash());
   }
 
   /**
@@ -323,6 +371,7 @@ public final class ReplicatedState<C, R> {
         prefixes.copy(),
         results.mark(),
         applied.copy(),
+        skips,
         application);
   }
 
@@ -497,8 +546,11 @@ public final class ReplicatedState<C, R> {
       hash.reset(from.hash());
       prefixes = from.prefixes();
       results.reset(from.results());
+      skips = from.skips();
+      onStored(from.slot());
+      bad.onReached(from.slot(), skips);
       if (store != null && !store.isSpared()) {
-        store.endSlot(from.slot(), hash.value(), results);
+        store.endSlot(from.slot(), hash.value(), results, false);
       }
       slot = from.slot();
       return true;

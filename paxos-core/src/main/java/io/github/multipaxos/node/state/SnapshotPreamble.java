@@ -16,16 +16,27 @@ public final class SnapshotPreamble {
 
   private static final int MAGIC = 0x4D50584E; // "MPXN"
   private static final int VERSION = 4;
+
+  /** Has {@link Skips}. A release that would forget them must not read the snapshot. */
+  private static final int WITH_SKIPS = 5;
+
   private static final int MAX_CONFIGURATION_BYTES = 1 << 18;
 
   private SnapshotPreamble() {}
 
+  /** The content of a header. */
+  record Header(ClusterConfiguration configuration, boolean hasSkips) {}
+
   /** Writes the header of a snapshot. */
   public static void write(ClusterConfiguration configuration, DataOutputStream out)
       throws IOException {
+    write(new Header(configuration, false), out);
+  }
+
+  static void write(Header header, DataOutputStream out) throws IOException {
     out.writeInt(MAGIC);
-    out.writeInt(VERSION);
-    byte[] members = configuration.toBytes().toArray();
+    out.writeInt(header.hasSkips ? WITH_SKIPS : VERSION);
+    byte[] members = header.configuration.toBytes().toArray();
     out.writeInt(members.length);
     out.write(members);
   }
@@ -36,6 +47,10 @@ public final class SnapshotPreamble {
    * @throws IOException if the format version is not supported, or if the header is damaged
    */
   public static ClusterConfiguration read(DataInputStream in) throws IOException {
+    return readHeader(in).configuration;
+  }
+
+  static Header readHeader(DataInputStream in) throws IOException {
     long first = in.readLong();
     Optional<Manifest.Form> files = Manifest.Form.of(first);
     if (files.isPresent()) {
@@ -45,12 +60,14 @@ public final class SnapshotPreamble {
     }
     int magic = (int) (first >> Integer.SIZE);
     int version = (int) first;
-    if (magic != MAGIC || version != VERSION) {
+    if (magic != MAGIC || (version != VERSION && version != WITH_SKIPS)) {
       throw new IOException(
           "the snapshot is written in format "
               + version
               + ", and this release reads format "
               + VERSION
+              + " or "
+              + WITH_SKIPS
               + (version < VERSION
                   ? "; see docs/operate/migrating.md: 'paxos migrate' converts the directories of a FileLog"
                   : "; run the release that wrote it, or a later one"));
@@ -60,7 +77,8 @@ public final class SnapshotPreamble {
       throw new IOException("the snapshot has a cluster configuration of " + length + " bytes");
     }
     try {
-      return ClusterConfiguration.of(Bytes.wrap(in.readNBytes(length)));
+      return new Header(
+          ClusterConfiguration.of(Bytes.wrap(in.readNBytes(length))), version == WITH_SKIPS);
     } catch (IllegalArgumentException e) {
       throw new IOException("the snapshot has " + e.getMessage(), e);
     }

@@ -48,6 +48,7 @@ public final class SnapshotSchedule {
   private double advance; // the part of the interval by which the next snapshot comes early
   private volatile boolean isOverdue; // the next snapshot waits for the one being written
   private volatile boolean isClosing;
+  private volatile boolean isForced;
   private volatile CompletableFuture<Long> writing = CompletableFuture.completedFuture(0L);
   private long lastSlot; // the slot of the last snapshot, which may still be in progress
   private long bytes; // the log space used since that slot
@@ -167,10 +168,21 @@ public final class SnapshotSchedule {
     retryBytes = 0;
   }
 
+  /** Makes a snapshot due. Unlike a request, it stays due until it can begin. */
+  public void force() {
+    isForced = true;
+  }
+
+  /** Returns whether a forced snapshot has yet to begin, or any snapshot is being written. */
+  public boolean isBusy() {
+    return isForced || !writing.isDone();
+  }
+
   /** Returns whether a snapshot should be taken now. */
   public boolean isDue() {
     // The size of a snapshot is known only when it has been written.
-    return writing.isDone() && (requested != null || (everyBytes > 0 && bytes >= dueBytes()));
+    return writing.isDone()
+        && (requested != null || isForced || (everyBytes > 0 && bytes >= dueBytes()));
   }
 
   /**
@@ -187,8 +199,12 @@ public final class SnapshotSchedule {
     isOverdue = false;
     CompletableFuture<Long> written = take();
     writing = written;
+    isForced = false;
+    if (state.hasUnstoredSkip()) {
+      var unused = written.thenAccept(state::onStored);
+    }
     if (state.isWitness()) {
-      snapshots.fetch(written);
+      snapshots.fetch(written, state.skips().lastSlot());
       return;
     }
     try {

@@ -223,7 +223,7 @@ public final class Snapshots {
       if (snapshot.slot() >= newest.slot()) { // a newer one may have been fetched meanwhile
         newest = snapshot;
       }
-      long compactThrough = retain();
+      long compactThrough = retainAfterSkips(checkpoint);
       inbox.accept(new Event.SnapshotTaken(snapshot.slot(), compactThrough));
       written.complete(snapshot.slot());
     } catch (IOException | RuntimeException | Error e) { // application code may throw these
@@ -257,10 +257,12 @@ public final class Snapshots {
   /**
    * Fetches a newer snapshot for a witness, which cannot create snapshots (rule L14). Completes
    * {@code written} with the last slot that the snapshot covers. Called by the apply thread.
+   *
+   * @param leastSlot the slot that the snapshot must cover
    */
-  void fetch(CompletableFuture<Long> written) {
+  void fetch(CompletableFuture<Long> written, long leastSlot) {
     fetched = written;
-    inbox.accept(new Event.SnapshotDue(newest.slot()));
+    inbox.accept(new Event.SnapshotDue(Math.max(newest.slot(), leastSlot - 1)));
   }
 
   /**
@@ -275,11 +277,12 @@ public final class Snapshots {
         () -> {
           try (InputStream in =
               files.openAnyForm(snapshot).orElseThrow(() -> new IOException("damaged"))) {
-            if (history.matches(snapshot, Checkpoint.readFrom(new DataInputStream(in)))) {
+            Checkpoint content = Checkpoint.readFrom(new DataInputStream(in));
+            if (history.matches(snapshot, content)) {
               LOG.info("keeps snapshot slot={} bytes={}", snapshot.slot(), snapshot.bytes());
               newest = snapshot;
               // Slots that have not been applied yet must stay in the log.
-              long compactThrough = Math.min(retain(), appliedThrough.getAsLong());
+              long compactThrough = Math.min(retainAfterSkips(content), appliedThrough.getAsLong());
               inbox.accept(new Event.SnapshotTaken(snapshot.slot(), compactThrough));
             }
           } catch (IOException | RuntimeException e) {
@@ -307,6 +310,22 @@ public final class Snapshots {
           new DataOutputStream(new BufferedOutputStream(pace.apply(draft.stream()), BUFFER_BYTES)));
       return draft.finish();
     }
+  }
+
+  /**
+   * Like {@link #retain}, but keeps nothing that leads to a skipped command: a restart or a peer
+   * that replayed it would need the setting (rule L17).
+   */
+  private long retainAfterSkips(Checkpoint stored) throws IOException {
+    long skipped = stored.skips().lastSlot();
+    if (skipped > 0) {
+      for (SnapshotId snapshot : store.list()) {
+        if (snapshot.slot() < skipped) {
+          store.remove(snapshot);
+        }
+      }
+    }
+    return Math.max(retain(), skipped);
   }
 
   /**

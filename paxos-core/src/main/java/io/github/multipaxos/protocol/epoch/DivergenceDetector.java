@@ -189,7 +189,8 @@ public final class DivergenceDetector {
               + " that changed results or digest(): raise StateMachine.digestVersion() in that"
               + " release. Or a member was started with an older copy of its data directory: then"
               + " keep the directory of this node, which may hold acknowledged commands that the"
-              + " others have lost");
+              + " others have lost. Or only some members have skipped a command: compare their status,"
+              + " and see the runbook");
     }
   }
 

@@ -146,7 +146,7 @@ public class CheckpointTest {
   void isRefusedInAnotherFormat() throws Exception {
     applyThree();
     byte[] later = written(state.capture());
-    later[7]++;
+    later[7] = 99;
     byte[] foreign = written(state.capture());
     foreign[0] ^= 1;
 

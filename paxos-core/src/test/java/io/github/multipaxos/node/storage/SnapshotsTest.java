@@ -25,6 +25,7 @@ import io.github.multipaxos.node.state.CheckpointTest;
 import io.github.multipaxos.node.state.Pages;
 import io.github.multipaxos.node.state.PrefixHashes;
 import io.github.multipaxos.node.state.ReplicatedState;
+import io.github.multipaxos.node.state.Skips;
 import io.github.multipaxos.protocol.step.Event;
 import io.github.multipaxos.protocol.step.StorageTask;
 import java.time.Duration;
@@ -334,6 +335,7 @@ class SnapshotsTest {
             new PrefixHashes(),
             new AppliedResults.Mark(0, true, 0),
             new AppliedCommands(),
+            Skips.NONE,
             pages.snapshot());
     applyThrough(5);
     schedule.begin(state, snapshots);

@@ -1,6 +1,7 @@
 package io.github.multipaxos.spring.boot;
 
 import io.github.multipaxos.Coded;
+import io.github.multipaxos.ErrorCodes;
 import io.github.multipaxos.OutcomeUnknownException;
 import io.github.multipaxos.PaxosException;
 import io.github.multipaxos.RejectedException;
@@ -67,6 +68,10 @@ final class HttpAnswers {
   }
 
   private static ResponseEntity<ProblemDetail> rejected(RejectedException rejected) {
+    if (rejected.code().equals(ErrorCodes.COMMAND_SKIPPED)) {
+      String detail = "The request cannot be processed, and has changed nothing. Do not repeat it.";
+      return problem(HttpStatus.valueOf(422), detail, rejected).build();
+    }
     return switch (rejected.reason()) {
       case TOO_LARGE ->
           problem(HttpStatus.valueOf(413), "The request is too large.", rejected).build();

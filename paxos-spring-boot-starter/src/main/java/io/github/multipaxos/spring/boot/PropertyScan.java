@@ -29,7 +29,8 @@ import org.springframework.util.PropertyPlaceholderHelper;
 final class PropertyScan {
 
   private static final Pattern OWN = Pattern.compile("(?i)paxos[._].+");
-  private static final Pattern LIST = Pattern.compile("(members|servers|serveaddresses)([0-9]*)");
+  private static final Pattern LIST =
+      Pattern.compile("(members|servers|serveaddresses|skipcommands)([0-9]*)");
 
   private static final PropertyPlaceholderHelper STRICT =
       new PropertyPlaceholderHelper("${", "}", ":", '\\', false);

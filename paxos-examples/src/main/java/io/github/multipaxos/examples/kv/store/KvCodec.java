@@ -37,6 +37,17 @@ public final class KvCodec implements Codec<KvCommand> {
     return command;
   }
 
+  /** Shows only the operations, because keys and values may be secrets. */
+  @Override
+  public String describe(KvCommand command) {
+    if (command instanceof Transaction transaction) {
+      return command.opcode() + " of " + describe(transaction.batch());
+    }
+    return command instanceof Batch batch
+        ? batch.commands().stream().map(this::describe).toList().toString()
+        : command.opcode().toString();
+  }
+
   static void writeCommand(KvCommand command, BinaryWriter out) {
     out.writeByte(command.opcode().number());
     command.write(out);

@@ -1,0 +1,70 @@
+package io.github.multipaxos.node.base;
+
+import io.github.multipaxos.model.CommandId;
+import java.nio.ByteBuffer;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.util.ArrayList;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * How the setting {@code skip-commands} names one command of one history. A name that is mistyped,
+ * or copied to another cluster, fits no command.
+ *
+ * @param fingerprint covers the decrees before the slot, and the id and the bytes of the command
+ */
+public record CommandName(long slot, long fingerprint) {
+
+  private static final Pattern FORM = Pattern.compile("([1-9][0-9]{0,17})-(\\p{XDigit}{16})");
+
+  /**
+   * Returns the name of a command. It is the same in every release.
+   *
+   * @param history the rolling hash before the slot. It also keeps a reader of the name from
+   *     testing guesses of a secret in the command
+   */
+  public static CommandName of(long slot, long history, CommandId id, ByteBuffer payload) {
+    MessageDigest digest;
+    try {
+      digest = MessageDigest.getInstance("SHA-256");
+    } catch (NoSuchAlgorithmException e) {
+      throw new AssertionError("every JDK has SHA-256", e);
+    }
+    ByteBuffer place = ByteBuffer.allocate(4 * Long.BYTES + Integer.BYTES);
+    place.putLong(slot).putLong(history);
+    place.putInt(id.origin().value()).putLong(id.boot()).putLong(id.sequence());
+    digest.update(place.array());
+    digest.update(payload);
+    return new CommandName(slot, ByteBuffer.wrap(digest.digest()).getLong());
+  }
+
+  /**
+   * Parses names that are separated by commas or white space.
+   *
+   * @throws IllegalArgumentException if one is malformed
+   */
+  public static List<CommandName> parseAll(String text) {
+    List<CommandName> names = new ArrayList<>();
+    for (String word : text.split("[,\\s]+", -1)) {
+      Matcher name = FORM.matcher(word);
+      if (name.matches()) {
+        long fingerprint = HexFormat.fromHexDigitsToLong(name.group(2));
+        names.add(new CommandName(Long.parseLong(name.group(1)), fingerprint));
+      } else if (!word.isEmpty()) {
+        throw new IllegalArgumentException(
+            "expected a slot, a hyphen and 16 hexadecimal digits for each command, such as"
+                + " 812-3f9c01d2a47be650; copy the value from the error with which the node has"
+                + " stopped");
+      }
+    }
+    return names;
+  }
+
+  @Override
+  public String toString() {
+    return slot + "-" + HexFormat.of().toHexDigits(fingerprint);
+  }
+}

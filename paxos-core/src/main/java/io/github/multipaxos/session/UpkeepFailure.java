@@ -1,0 +1,35 @@
+package io.github.multipaxos.session;
+
+import io.github.multipaxos.Coded;
+
+/**
+ * Says that application code has thrown while it did not work on the command at hand. Skipping that
+ * command would not help, and would refuse one that an earlier attempt may have applied.
+ */
+final class UpkeepFailure extends IllegalStateException implements Coded {
+
+  private static final long serialVersionUID = 1L;
+
+  private UpkeepFailure(String where, Throwable cause) {
+    super(where + " threw " + cause, cause);
+  }
+
+  /** Returns the exception to throw, or throws an error that affects the whole process. */
+  static UpkeepFailure in(String where, Throwable cause) {
+    if (cause instanceof VirtualMachineError fatal && !(cause instanceof StackOverflowError)) {
+      throw fatal;
+    }
+    return new UpkeepFailure(where, cause);
+  }
+
+  /** The node knows this code, but not this class. No caller gets it. */
+  @Override
+  public String code() {
+    return "NOT_SKIPPABLE";
+  }
+
+  @Override
+  public String toString() {
+    return String.valueOf(getMessage());
+  }
+}
