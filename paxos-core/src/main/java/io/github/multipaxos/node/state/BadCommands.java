@@ -18,7 +18,7 @@ import org.slf4j.Logger;
 
 /**
  * Tells the operator how to skip a command that has stopped the node, and recognizes the commands
- * that the setting {@code skip-commands} names (rule L17).
+ * that the setting {@code skip-commands} names (rule L18).
  *
  * @param <C> the command type
  */

@@ -238,7 +238,7 @@ public final class ReplicatedState<C, R> {
     }
   }
 
-  /** Returns whether a command is a retry of a skipped one, or is to be skipped (rule L17). */
+  /** Returns whether a command is a retry of a skipped one, or is to be skipped (rule L18). */
   private boolean refuses(CommandRun run, int index, long next) {
     if (skips.containsRetryKey(bad.retryKey(run, index))) {
       return true;

@@ -12,7 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The commands that operators have had the cluster skip, oldest first (rule L17). Part of the
+ * The commands that operators have had the cluster skip, oldest first (rule L18). Part of the
  * replicated state. Immutable.
  */
 public final class Skips {

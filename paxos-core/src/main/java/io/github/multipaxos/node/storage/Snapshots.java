@@ -314,7 +314,7 @@ public final class Snapshots {
 
   /**
    * Like {@link #retain}, but keeps nothing that leads to a skipped command: a restart or a peer
-   * that replayed it would need the setting (rule L17).
+   * that replayed it would need the setting (rule L18).
    */
   private long retainAfterSkips(Checkpoint stored) throws IOException {
     long skipped = stored.skips().lastSlot();

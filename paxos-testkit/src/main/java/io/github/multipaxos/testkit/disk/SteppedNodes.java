@@ -137,6 +137,10 @@ final class SteppedNodes<C, R> {
     unsynced.add(id);
   }
 
+  void resumeSyncing(int id) {
+    unsynced.remove(id);
+  }
+
   void isolate(int id) {
     network.isolate(NodeId.of(id), disks.keySet().stream().map(NodeId::of).toList());
   }

@@ -159,7 +159,10 @@ final class Machine {
 
   void onStopped(String why) {
     onEnded(
-        why, why.contains(SimulatedFileSystem.NO_SPACE) || (isDamaged && why.contains("damaged")));
+        why,
+        site.badCommands.explains(this, why)
+            || why.contains(SimulatedFileSystem.NO_SPACE)
+            || (isDamaged && why.contains("damaged")));
   }
 
   /** Checks invariant I18. */

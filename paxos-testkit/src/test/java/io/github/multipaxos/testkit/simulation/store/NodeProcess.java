@@ -83,7 +83,7 @@ final class NodeProcess {
             site,
             Versions.NEWEST_LEVEL,
             false,
-            new Attachments<>(List.of(), List.of(), store));
+            new Attachments<>(List.of(), List.of(), store, site.badCommands.settingOf(machine)));
     node =
         SteppedNode.start(
             settings, this::runInBackground, (core, events, effects) -> {}, () -> false);
@@ -104,7 +104,9 @@ final class NodeProcess {
   /** Proposes a new command. */
   CompletableFuture<Void> write() {
     History history = machine.cluster().history();
-    return node().propose(history.newCommand(), TIMEOUT).thenAccept(history::onAcknowledged);
+    return node()
+        .propose(site.badCommands.spoil(history.newCommand()), TIMEOUT)
+        .thenAccept(history::onAcknowledged);
   }
 
   /** Reads the whole store, and compares it with the history. */
@@ -129,6 +131,7 @@ final class NodeProcess {
     isOver = true;
     threads.stop();
     if (node != null) {
+      site.badCommands.onEnded(machine, node.status().snapshotSlot());
       node.crash("the process is gone");
     }
   }

@@ -25,12 +25,14 @@ final class Site implements Links, TimeSource {
   final Timeline timeline = new Timeline();
   final RandomSource random;
   final HostNetwork network;
+  final BadCommands badCommands;
   final Coverage coverage = new Coverage();
   final Set<NodeId> isolated = new HashSet<>();
   final List<String> story = new ArrayList<>();
   private @Nullable SimulationFailure failure;
 
-  Site(long seed) {
+  Site(long seed, boolean hasBadCommands) {
+    this.badCommands = new BadCommands(this, seed, hasBadCommands);
     this.random = new RandomSource(seed);
     this.network = new HostNetwork(new StreamNetwork(timeline, random.fork(), this));
   }

@@ -32,14 +32,18 @@ public final class StoreSearch {
     }
   }
 
-  private StoreSearch(long seed) {
-    this.site = new Site(seed);
+  private StoreSearch(long seed, boolean hasBadCommands) {
+    this.site = new Site(seed, hasBadCommands);
     this.operator = new Operator(site);
   }
 
   /** Runs a seed. */
   public static Outcome run(long seed) {
-    StoreSearch search = new StoreSearch(seed);
+    return run(seed, false);
+  }
+
+  static Outcome run(long seed, boolean hasBadCommands) {
+    StoreSearch search = new StoreSearch(seed, hasBadCommands);
     Site site = search.site;
     return new Outcome(
         AsyncLogger.diverted(site::tell, search::attempt), site.story, site.coverage);
@@ -79,6 +83,7 @@ public final class StoreSearch {
   }
 
   private void suffer(Cluster cluster) {
+    site.badCommands.begin(cluster);
     Mishaps mishaps = new Mishaps(site, cluster);
     for (int step = 0; step < STEPS; step++) {
       site.run(site.random.tailed(0, Site.SECONDS));
@@ -89,6 +94,7 @@ public final class StoreSearch {
     }
     site.run(Site.SECONDS);
     mishaps.end();
+    site.badCommands.end();
     if (cluster.machines().size() > 1 || !cluster.machines().get(0).isDamaged()) {
       cluster.requireService();
     }

@@ -29,6 +29,19 @@ class StoreSearchTest {
   }
 
   @Test
+  void findsNothingAlthoughCommandsThrowAndMembersGetTheSettingLate() {
+    Coverage coverage = new Coverage();
+    for (long seed = FIRST; seed < FIRST + Math.max(2, SEEDS / 2); seed++) {
+      StoreSearch.Outcome outcome = StoreSearch.run(seed, true);
+      assertThat(outcome.violation()).as("seed %s", seed).isEmpty();
+      coverage.add(outcome.coverage());
+    }
+    if (System.getProperty("sim.seeds") == null) {
+      assertThat(coverage.counts()).containsKeys("setting given", "setting withheld");
+    }
+  }
+
+  @Test
   void aSeedDeterminesItsRun() {
     assertThat(StoreSearch.run(FIRST).story()).isEqualTo(StoreSearch.run(FIRST).story());
   }

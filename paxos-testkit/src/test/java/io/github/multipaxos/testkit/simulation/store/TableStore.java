@@ -28,6 +28,7 @@ import java.util.stream.Stream;
  */
 final class TableStore implements StateMachine<Long, Long>, DiskState {
   static final String MANIFEST = "MANIFEST";
+  static final String BAD_COMMAND = "a negative command";
   private static final String SUBDIRECTORY = "db";
   private static final String PADDING = " ".repeat(20);
   private static final int MOST_TABLES = 6;
@@ -106,6 +107,10 @@ final class TableStore implements StateMachine<Long, Long>, DiskState {
 
   @Override
   public Long apply(Long command, Moment at) {
+    if (command < 0) {
+      buffered.add(command);
+      throw new IllegalArgumentException(BAD_COMMAND);
+    }
     observer.onApplied(size(), command);
     buffered.add(command);
     return (long) size();

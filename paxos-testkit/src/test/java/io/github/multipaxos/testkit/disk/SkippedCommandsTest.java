@@ -1,0 +1,511 @@
+package io.github.multipaxos.testkit.disk;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+
+import io.github.multipaxos.Codec;
+import io.github.multipaxos.Coded;
+import io.github.multipaxos.Consistency;
+import io.github.multipaxos.DiskState;
+import io.github.multipaxos.ErrorCodes;
+import io.github.multipaxos.MembershipEdit;
+import io.github.multipaxos.Moment;
+import io.github.multipaxos.PaxosNode;
+import io.github.multipaxos.Snapshot;
+import io.github.multipaxos.StateMachine;
+import io.github.multipaxos.UnknownOutcomeReason;
+import io.github.multipaxos.model.StateHash;
+import io.github.multipaxos.model.Versions;
+import io.github.multipaxos.node.base.Attachments;
+import io.github.multipaxos.node.base.CommandName;
+import io.github.multipaxos.node.base.NoStateMachine;
+import io.github.multipaxos.node.host.SteppedNode;
+import io.github.multipaxos.protocol.step.SafetyViolation;
+import io.github.multipaxos.session.OwningSessions;
+import io.github.multipaxos.session.OwningStateMachine;
+import io.github.multipaxos.session.SessionCommand;
+import io.github.multipaxos.session.SessionId;
+import io.github.multipaxos.session.SessionLimits;
+import io.github.multipaxos.session.SessionReply;
+import io.github.multipaxos.session.SessionRequest;
+import io.github.multipaxos.session.SessionResponse;
+import io.github.multipaxos.text.Settings;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
+import java.util.function.Function;
+import java.util.function.IntFunction;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Real nodes, without threads, which a command stops and the setting of their error starts. */
+class SkippedCommandsTest {
+
+  /** Cannot decode {@code ?}, and hides what follows a colon. */
+  private static final Codec<String> CODEC =
+      new Codec<>() {
+        @Override
+        public byte[] encode(String command) {
+          return Codec.strings().encode(command);
+        }
+
+        @Override
+        public String decode(ByteBuffer bytes) {
+          String command = Codec.strings().decode(bytes);
+          if (command.startsWith("?")) {
+            throw new IllegalArgumentException("unknown letter");
+          }
+          return command;
+        }
+
+        @Override
+        public String describe(String command) {
+          return command.replaceFirst(":.*", ":***");
+        }
+      };
+
+  private final Map<Integer, Text> texts = new HashMap<>();
+  private final Cluster<String, String> cluster = new Cluster<>(3, CODEC, this::text);
+
+  /** Appends each command, and then throws if it begins with {@code !}. */
+  private static class Text implements OwningStateMachine<String, String> {
+    String text = "";
+    boolean isCorrected;
+
+    @Override
+    public String apply(String command, Moment at) {
+      text += command;
+      if (command.startsWith("!") && !isCorrected) {
+        throw new ArithmeticException("/ by zero");
+      }
+      return "";
+    }
+
+    @Override
+    public void onTime(Moment at) {
+      if (text.endsWith("timer")) {
+        throw new IllegalStateException("no such job");
+      }
+    }
+
+    @Override
+    public Snapshot snapshot() {
+      byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
+      return out -> out.write(bytes);
+    }
+
+    @Override
+    public void restore(InputStream in) throws IOException {
+      text = new String(in.readAllBytes(), StandardCharsets.UTF_8);
+    }
+  }
+
+  /** A store that outlives its process, and writes before the end of the slot. */
+  private static final class HastyStore extends Text implements DiskState {
+    private final Map<String, String> disk;
+
+    HastyStore(Map<String, String> disk) {
+      this.disk = disk;
+      text = disk.getOrDefault("text", "");
+    }
+
+    @Override
+    public String apply(String command, Moment at) {
+      disk.put("text", text + command);
+      return super.apply(command, at);
+    }
+
+    @Override
+    public Snapshot snapshot() {
+      return Snapshot.NONE;
+    }
+
+    @Override
+    public void restore(InputStream in) {}
+
+    @Override
+    public Optional<byte[]> open() {
+      return Optional.ofNullable(disk.get("mark"))
+          .map(it -> it.getBytes(StandardCharsets.ISO_8859_1));
+    }
+
+    @Override
+    public void endSlot(long slot, byte[] mark) {
+      disk.put("mark", new String(mark, StandardCharsets.ISO_8859_1));
+    }
+
+    @Override
+    public void linkInto(Path directory) throws IOException {
+      if (disk.containsKey("fails")) {
+        throw new IOException("no links");
+      }
+      Files.writeString(directory.resolve("text"), text);
+    }
+
+    @Override
+    public void restoreFrom(Path directory) throws IOException {
+      Path file = directory.resolve("text");
+      text = Files.exists(file) ? Files.readString(file) : "";
+      disk.put("text", text);
+    }
+  }
+
+  private static final class Cluster<C, R> {
+    final SteppedNodes<C, R> nodes;
+    final IntFunction<StateMachine<C, R>> machines;
+    final int[] founders;
+
+    Cluster(int size, Codec<C> codec, IntFunction<StateMachine<C, R>> machines) {
+      this.nodes = new SteppedNodes<>(size, codec, 0);
+      this.machines = machines;
+      this.founders = IntStream.rangeClosed(1, size).toArray();
+    }
+
+    void found() {
+      restart("", founders);
+      for (int id : founders) {
+        await(() -> node(id).status().members().versions().level() == Versions.NEWEST_LEVEL);
+        await(() -> node(id).status().leader().isPresent());
+      }
+    }
+
+    SteppedNode<C, R> node(int id) {
+      return nodes.node(id);
+    }
+
+    void restart(String setting, int... ids) {
+      for (int id : ids) {
+        nodes.cutPower(id);
+        StateMachine<C, R> machine = machines.apply(id);
+        DiskState store = machine instanceof DiskState it ? it : null;
+        Attachments<C> parts =
+            new Attachments<>(List.of(), List.of(), store, CommandName.parseAll(setting));
+        try {
+          nodes.start(id, machine, parts, () -> true);
+        } catch (IOException e) {
+          throw new UncheckedIOException(e);
+        }
+      }
+    }
+
+    void await(BooleanSupplier condition) {
+      for (int tick = 0; tick < 1000 && !condition.getAsBoolean(); tick++) {
+        nodes.tick();
+      }
+      assertThat(condition.getAsBoolean()).as("the awaited condition").isTrue();
+    }
+
+    <T> CompletableFuture<T> done(CompletableFuture<T> future) {
+      await(future::isDone);
+      return future;
+    }
+
+    CompletableFuture<R> send(int id, C command) {
+      return node(id).propose(command, SteppedNodes.TIMEOUT);
+    }
+
+    R write(C command) {
+      return done(send(1, command)).join();
+    }
+
+    <T> T read(int id, Function<Moment, T> query) {
+      return done(node(id).read(Consistency.LINEARIZABLE, query, SteppedNodes.TIMEOUT)).join();
+    }
+
+    void add(Function<MembershipEdit, MembershipEdit> edit) {
+      done(node(1).changeMembers(now -> edit.apply(new MembershipEdit(now)).wanted())).join();
+    }
+
+    /** Proposes commands in one batch, and returns the error with which node 1 stops. */
+    String stopWith(List<C> commands) {
+      for (C command : commands) {
+        var unused = send(1, command);
+      }
+      return failure(1);
+    }
+
+    String failure(int id) {
+      await(() -> node(id).failure().isPresent());
+      return node(id).failure().orElseThrow();
+    }
+  }
+
+  private Text text(int id) {
+    texts.put(id, new Text());
+    return texts.get(id);
+  }
+
+  private String textOf(Cluster<?, ?> in, int id) {
+    return in.read(id, at -> texts.get(id).text);
+  }
+
+  private static String settingIn(String error) {
+    Matcher setting = Pattern.compile("skip-commands=(\\S+)").matcher(error);
+    assertThat(setting.find()).as(error).isTrue();
+    return setting.group(1);
+  }
+
+  private static @Nullable String codeOf(CompletableFuture<?> future) {
+    return future.handle((it, e) -> e instanceof Coded coded ? coded.code() : null).join();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"!", "?"})
+  void areLeftOutOfTheirBatchAlsoAfterTheSettingIsGone(String bad) {
+    cluster.found();
+    String setting = settingIn(cluster.stopWith(List.of("a", bad, "b")));
+
+    cluster.restart(setting, 1, 2, 3);
+    assertThat(List.of(1, 2, 3)).allMatch(id -> textOf(cluster, id).equals("ab"));
+    cluster.restart("", 1, 2, 3);
+    cluster.write("c");
+
+    assertThat(List.of(1, 2, 3)).allMatch(id -> textOf(cluster, id).equals("abc"));
+  }
+
+  @Test
+  void areNamedOneAfterTheOtherInOneSetting() {
+    cluster.found();
+    String first = settingIn(cluster.stopWith(List.of("!1", "a", "?2", "b")));
+    cluster.restart(first, 1, 2, 3);
+    String both = settingIn(cluster.failure(1));
+
+    cluster.restart(both, 1, 2, 3);
+
+    assertThat(both).startsWith(first + ",");
+    assertThat(textOf(cluster, 3)).isEqualTo("ab");
+  }
+
+  @Test
+  void areNotFoundByAWrongNameOrOneOfAnotherCluster() {
+    Cluster<String, String> other = new Cluster<>(3, CODEC, id -> new Text());
+    other.found();
+    other.write("x");
+    String foreign = settingIn(other.stopWith(List.of("!")));
+    cluster.found();
+    cluster.write("a");
+    String right = settingIn(cluster.stopWith(List.of("!")));
+    CommandName name = CommandName.parseAll(right).get(0);
+    assertThat(CommandName.parseAll(foreign).get(0).slot()).isEqualTo(name.slot());
+
+    for (Object wrong :
+        List.of(
+            foreign,
+            new CommandName(name.slot(), name.fingerprint() ^ 1),
+            new CommandName(name.slot() - 1, name.fingerprint()))) {
+      cluster.restart(wrong.toString(), 1, 2, 3);
+
+      assertThat(cluster.failure(1)).contains("The present setting does not name it");
+      assertThat(settingIn(cluster.failure(1))).isEqualTo(right);
+      assertThat(texts.get(1).text).isEqualTo("a!");
+    }
+  }
+
+  @Test
+  void doNotCoverTheSameBytesLaterIfTheSettingStays() {
+    cluster.found();
+    String old = settingIn(cluster.stopWith(List.of("!")));
+    cluster.restart(old, 1, 2, 3);
+    cluster.write("a");
+
+    assertThat(settingIn(cluster.stopWith(List.of("!")))).startsWith(old + ",");
+  }
+
+  @Test
+  void stopAMemberWithoutTheSettingAgainWhileTheOthersServe() {
+    cluster.found();
+    String setting = settingIn(cluster.stopWith(List.of("!")));
+    cluster.restart("", 1, 2, 3);
+    List.of(1, 2, 3).forEach(cluster::failure);
+    cluster.restart(setting, 1, 2);
+    cluster.write("a");
+
+    cluster.restart("", 3);
+    cluster.await(() -> cluster.node(3).failure().isPresent() || texts.get(3).text.equals("a"));
+    cluster.node(3).failure().ifPresent(it -> assertThat(settingIn(it)).isEqualTo(setting));
+    cluster.restart(setting, 3);
+
+    assertThat(textOf(cluster, 3)).isEqualTo("a");
+  }
+
+  @Test
+  void needNoSettingOnAnAbsentOrNewMemberBesideAWitness() {
+    Cluster<String, String> with =
+        new Cluster<>(3, CODEC, id -> id == 4 ? new NoStateMachine<>() : text(id));
+    with.found();
+    with.restart("", 4);
+    with.add(it -> it.addWitness(4, "memory:4"));
+    with.nodes.cutPower(3);
+    String setting = settingIn(with.stopWith(List.of("a", "!")));
+    with.restart(setting, 1, 2, 4);
+    with.write("b");
+    with.await(() -> with.node(4).status().snapshotSlot() > 0);
+
+    with.restart("", 3, 5);
+    with.add(it -> it.add(5, "memory:5"));
+
+    assertThat(textOf(with, 3)).isEqualTo("ab");
+    assertThat(textOf(with, 5)).isEqualTo("ab");
+  }
+
+  @Test
+  void exposeAMemberThatHasAppliedOneAlthoughAllResultsAreEqual() {
+    cluster.found();
+    texts.get(3).isCorrected = true;
+    cluster.restart(settingIn(cluster.stopWith(List.of("!"))), 1, 2);
+    String stop = "";
+
+    try {
+      for (int i = 0; i < 3 * StateHash.EVERY_SLOTS; i++) {
+        cluster.write("a");
+      }
+      stop = cluster.failure(3);
+    } catch (SafetyViolation e) { // a node without threads passes it on
+      stop = String.valueOf(e.getMessage());
+    }
+
+    assertThat(stop).contains("the state of node 3", "only some members have skipped a command");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"!", "?"})
+  void areRefusedToEveryRetryOfTheirSession(String bad) {
+    var service = service();
+    SessionId session = open(service);
+    service.write(exec(session, 1, 0, "a"));
+    String error = service.stopWith(List.of(exec(session, 2, 0, bad), exec(session, 2, 0, bad)));
+    service.restart(settingIn(error), 1, 2, 3);
+
+    assertThat(codeOf(service.done(service.send(2, exec(session, 2, 1, bad)))))
+        .isEqualTo(ErrorCodes.COMMAND_SKIPPED);
+    service.restart("", 1, 2, 3);
+    assertThat(codeOf(service.done(service.send(3, exec(session, 2, 1, bad)))))
+        .isEqualTo(ErrorCodes.COMMAND_SKIPPED);
+    assertThat(service.write(exec(session, 3, 2, "b")).reply())
+        .isInstanceOf(SessionReply.Applied.class);
+    assertThat(textOf(service, 1)).isEqualTo("ab");
+  }
+
+  @Test
+  void areNotOfferedForATimer() {
+    var service = service();
+    SessionId session = open(service);
+    service.write(exec(session, 1, 0, "timer"));
+
+    assertThat(service.stopWith(List.of(exec(session, 1, 0, "timer"))))
+        .contains("onTime() threw", "no such job", "No setting helps")
+        .doesNotContain("skip-commands");
+  }
+
+  @Test
+  void areShownByTheirCodecOnOneShortLine() {
+    var service = service();
+    cluster.found();
+
+    assertThat(service.stopWith(List.of(exec(open(service), 1, 0, "!login:hunter2"))))
+        .contains("sequence 1 of session", "!login:***", "/ by zero")
+        .doesNotContain("hunter2");
+    assertThat(cluster.stopWith(List.of("!\r\n skip-commands=1-" + "0".repeat(100_000))))
+        .hasSizeLessThan(1200)
+        .containsOnlyOnce("skip-commands=")
+        .doesNotContain("\n", "\r");
+  }
+
+  @Test
+  void failForAProposerThatLearnsOfTheSkipFromASnapshot() {
+    cluster.found();
+    int leader = cluster.node(1).status().leader().orElseThrow().value();
+    int proposer = leader % 3 + 1;
+    int third = proposer % 3 + 1;
+    cluster.nodes.stopSyncing(leader);
+    cluster.nodes.stopSyncing(third);
+    cluster.nodes.stopSyncing(proposer);
+    CompletableFuture<String> result = cluster.send(proposer, "!");
+    cluster.nodes.tick();
+    cluster.nodes.isolate(proposer);
+    List.of(1, 2, 3).forEach(cluster.nodes::resumeSyncing);
+    cluster.restart(settingIn(cluster.failure(leader)), leader, third);
+    cluster.done(cluster.send(leader, "a")).join();
+    assertThat(textOf(cluster, third)).isEqualTo("a");
+
+    cluster.nodes.heal();
+
+    assertThat(codeOf(cluster.done(result)))
+        .isEqualTo(ErrorCodes.COMMAND_SKIPPED)
+        .isNotEqualTo(UnknownOutcomeReason.RESULT_LOST.name());
+  }
+
+  @Test
+  void leaveNothingInAStoreAndNeedTheSettingUntilASnapshotSucceeds() {
+    Map<String, String> disk = new HashMap<>();
+    Cluster<String, String> alone = new Cluster<>(1, CODEC, id -> new HastyStore(disk));
+    alone.found();
+    alone.write("a");
+    String setting = settingIn(alone.stopWith(List.of("b", "!")));
+    disk.put("fails", "");
+
+    alone.restart(setting, 1);
+    alone.write("c");
+    assertThat(disk).containsEntry("text", "abc");
+    alone.restart("", 1);
+    assertThat(settingIn(alone.failure(1))).isEqualTo(setting);
+    disk.remove("fails");
+    alone.restart(setting, 1);
+    alone.write("d");
+    alone.restart("", 1);
+    alone.write("e");
+
+    assertThat(disk).containsEntry("text", "abcde");
+  }
+
+  @Test
+  void haveNamesInAnyCaseAndAsAListButNotShortened() {
+    String name = "7-00000000000000aB";
+    Settings list = Settings.of(Map.of("skipCommands[0]", name, "skipCommands[1]", " 1" + name));
+
+    assertThat(list.get("skip-commands", CommandName::parseAll))
+        .contains(List.of(new CommandName(7, 0xab), new CommandName(17, 0xab)));
+    assertThatIllegalArgumentException()
+        .isThrownBy(
+            () ->
+                PaxosNode.builder(new Text(), CODEC)
+                    .settings(Settings.of(Map.of("PAXOS_SKIP_COMMANDS", "7-00ab"), "paxos")))
+        .withMessageContainingAll("PAXOS_SKIP_COMMANDS", "copy the value from the error");
+  }
+
+  private Cluster<SessionRequest<String>, SessionResponse<String>> service() {
+    Cluster<SessionRequest<String>, SessionResponse<String>> service =
+        new Cluster<>(
+            3,
+            SessionRequest.codec(CODEC),
+            id -> new OwningSessions<>(text(id), Codec.strings(), SessionLimits.defaults()));
+    service.found();
+    return service;
+  }
+
+  private static SessionId open(Cluster<SessionRequest<String>, SessionResponse<String>> service) {
+    SessionRequest<String> open = SessionRequest.of(7, new SessionCommand.Open<>(60_000));
+    return ((SessionReply.Opened<String>) service.write(open).reply()).session();
+  }
+
+  private static SessionRequest<String> exec(
+      SessionId session, long sequence, long acknowledged, String command) {
+    return SessionRequest.of(
+        7, new SessionCommand.Exec<>(session, sequence, acknowledged, command));
+  }
+}
