@@ -129,7 +129,8 @@ final class ReplicaHost implements AutoCloseable {
         .with("compiler", usage.compilerNanos())
         .with("allocated", usage.allocatedBytes())
         .with("peak", usage.peakBytes())
-        .with("written", usage.writtenBytes());
+        .with("written", usage.writtenBytes())
+        .with("calls", usage.calls());
   }
 
   @Override

@@ -18,9 +18,16 @@ import java.util.stream.Stream;
  * @param allocatedBytes the heap memory allocated by the threads that are alive
  * @param peakBytes the peak resident memory, or the heap size if the system does not report it
  * @param writtenBytes the bytes written to disk, or -1 if the system does not report them
+ * @param calls the system calls of the read and write families, or a negative number if the system
+ *     does not report them
  */
 public record ResourceUsage(
-    long cpuNanos, long compilerNanos, long allocatedBytes, long peakBytes, long writtenBytes) {
+    long cpuNanos,
+    long compilerNanos,
+    long allocatedBytes,
+    long peakBytes,
+    long writtenBytes,
+    long calls) {
 
   private static final Path STATUS = Path.of("/proc/self/status");
   private static final String PEAK = "VmHWM:";
@@ -30,7 +37,12 @@ public record ResourceUsage(
   public static ResourceUsage now() {
     OperatingSystemMXBean system = ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class);
     return new ResourceUsage(
-        system.getProcessCpuTime(), compilerSoFar(), allocatedSoFar(), peakSoFar(), writtenSoFar());
+        system.getProcessCpuTime(),
+        compilerSoFar(),
+        allocatedSoFar(),
+        peakSoFar(),
+        ioSoFar(WRITTEN),
+        ioSoFar("syscr: ") + ioSoFar("syscw: "));
   }
 
   private static long compilerSoFar() {
@@ -56,11 +68,11 @@ public record ResourceUsage(
     }
   }
 
-  private static long writtenSoFar() {
+  private static long ioSoFar(String label) {
     try (Stream<String> lines = Files.lines(DISK)) {
       return lines
-          .filter(line -> line.startsWith(WRITTEN))
-          .mapToLong(line -> Long.parseLong(line.substring(WRITTEN.length())))
+          .filter(line -> line.startsWith(label))
+          .mapToLong(line -> Long.parseLong(line.substring(label.length())))
           .findFirst()
           .orElse(-1);
     } catch (IOException e) {

@@ -25,6 +25,11 @@ public final class Systems {
 
   private Systems() {}
 
+  /** Returns whether a system is another library. */
+  public static boolean isPeer(String name) {
+    return PEERS.contains(name);
+  }
+
   /** Returns all systems by name: the built-in ones and those found by the service loader. */
   public static SortedMap<String, ReplicatedSystem> all() {
     SortedMap<String, ReplicatedSystem> systems = new TreeMap<>();

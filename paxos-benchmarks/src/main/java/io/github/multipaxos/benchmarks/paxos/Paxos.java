@@ -23,12 +23,18 @@ public class Paxos implements ReplicatedSystem {
 
   @Override
   public String settings() {
-    return "FileLog and NettyTransport with their defaults; Netty's leak detection is off";
+    return "FileLog and NettyTransport with their defaults; Netty's leak detection is off unless cold";
   }
 
   @Override
   public List<String> jvmOptions() {
     return List.of("-Dio.netty.leakDetection.level=disabled");
+  }
+
+  /** Returns none: a cold run shows what a user gets who sets nothing. */
+  @Override
+  public List<String> coldJvmOptions() {
+    return List.of();
   }
 
   @Override

@@ -25,6 +25,7 @@ record BenchmarkPlan(
   /**
    * The settings of a measurement.
    *
+   * @param isCold whether each measurement has new processes, and begins with their first command
    * @param nodes the number of replicas
    * @param warmupSeconds the duration of the warm-up of new processes
    * @param settleSeconds the duration of a load before its measurement starts
@@ -39,6 +40,7 @@ record BenchmarkPlan(
    * @param memoryDirectory the directory for files that must not use the disk
    */
   record Setting(
+      boolean isCold,
       int nodes,
       double warmupSeconds,
       double settleSeconds,
@@ -67,15 +69,16 @@ record BenchmarkPlan(
       require(
           readPercent >= 0 && readPercent <= 100,
           "--reads must be 0 to 100 per cent, was " + readPercent);
-      requirePossible(fault, isInOneJvm, from);
+      requirePossible(fault, isInOneJvm, from, isCold);
     }
 
-    private static void requirePossible(InjectedFault fault, boolean isInOneJvm, TargetRole from) {
+    private static void requirePossible(
+        InjectedFault fault, boolean isInOneJvm, TargetRole from, boolean isCold) {
       require(
           fault != InjectedFault.LEADER_KILLED || !isInOneJvm,
           "--kill-leader requires one process per replica; omit --in-one-jvm");
       require(
-          fault != InjectedFault.LEADER_KILLED || from == TargetRole.FOLLOWER,
+          fault != InjectedFault.LEADER_KILLED || from == TargetRole.FOLLOWER || isCold,
           "--kill-leader would kill the process that receives the load; add --from follower");
       require(
           !fault.slowsFollower() || !isInOneJvm,
@@ -121,11 +124,6 @@ record BenchmarkPlan(
     return loads;
   }
 
-  /** Returns the systems with the given names. */
-  static List<ReplicatedSystem> systems(List<String> names) {
-    return names.stream().map(Systems::named).toList();
-  }
-
   /** Returns {@code limit} if there are other systems to compare with it. */
   Optional<ReplicatedSystem> reference() {
     return systems.stream()
@@ -138,9 +136,14 @@ record BenchmarkPlan(
     return systems.stream().filter(it -> !reference().equals(Optional.of(it))).toList();
   }
 
-  /** Returns the number of measurements, without those of the {@link #reference}. */
+  /** Returns the other build of the library, if one is measured. */
+  Optional<ReplicatedSystem> baseline() {
+    return systems.stream().filter(Baseline.class::isInstance).findFirst();
+  }
+
+  /** Returns the number of measurements, without the warm ones of the {@link #reference}. */
   int measurements() {
-    return compared().size() * loads.size() * repeats;
+    return (setting.isCold() ? systems : compared()).size() * loads.size() * repeats;
   }
 
   private static void require(boolean condition, String message) {

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Runs all measurements of a plan, one system after the other. The speed of a machine drifts, so
  * {@code limit} stays up and is measured as close as possible to each measurement of another
- * system.
+ * system. A {@link Baseline} takes turns with {@code paxos}.
  */
 final class BenchmarkRunner {
 
@@ -54,7 +54,7 @@ final class BenchmarkRunner {
       for (ReplicatedSystem system : plan.compared()) {
         if (limit != null && system.spins()) {
           measureBetween(system, limit);
-        } else {
+        } else if (!(system instanceof Baseline)) {
           measureAll(system, limit);
         }
       }
@@ -94,19 +94,45 @@ final class BenchmarkRunner {
 
   private void measureAll(ReplicatedSystem system, @Nullable MeasuredSystem limit)
       throws IOException, InterruptedException {
-    try (MeasuredSystem measured = systems.apply(system)) {
+    boolean hasBaseline = system.name().equals(Baseline.OF);
+    try (MeasuredSystem measured = systems.apply(system);
+        MeasuredSystem baseline =
+            plan.baseline().filter(it -> hasBaseline).map(systems).orElse(null)) {
       for (int repeat = 1; repeat <= plan.repeats(); repeat++) {
         for (LoadParameters load : plan.loads()) {
-          progress.beginStep();
-          try {
-            measured.prepare(load); // first, so that no warm-up separates the pair
-            double limitRate = limit == null ? Double.NaN : measureLimit(limit, load);
-            measure(system.name(), measured, load, repeat, limitRate);
-          } catch (FailedRunException e) {
-            report(system.name(), load, repeat, "failed: " + e.getMessage());
+          if (baseline != null) {
+            prepare(measured, load); // so that its warm-up does not separate the two
+            measureBeside(Baseline.NAME, baseline, limit, load, repeat);
           }
+          measureBeside(system.name(), measured, limit, load, repeat);
         }
       }
+    }
+  }
+
+  private static void prepare(MeasuredSystem system, LoadParameters load)
+      throws IOException, InterruptedException {
+    try {
+      system.prepare(load);
+    } catch (FailedRunException e) {
+      // its measurement prepares it again, and reports the failure
+    }
+  }
+
+  private void measureBeside(
+      String name,
+      MeasuredSystem measured,
+      @Nullable MeasuredSystem limit,
+      LoadParameters load,
+      int repeat)
+      throws IOException, InterruptedException {
+    progress.beginStep();
+    try {
+      measured.prepare(load); // first, so that no warm-up separates the pair
+      double limitRate = limit == null ? Double.NaN : measureLimit(limit, load);
+      measure(name, measured, load, repeat, limitRate);
+    } catch (FailedRunException e) {
+      report(name, load, repeat, "failed: " + e.getMessage());
     }
   }
 

@@ -4,6 +4,7 @@ import io.github.multipaxos.benchmarks.line.Line;
 import io.github.multipaxos.benchmarks.replicate.BenchmarkPlan.Setting;
 import io.github.multipaxos.benchmarks.report.BenchmarkRun.Figures;
 import io.github.multipaxos.benchmarks.report.LoadParameters;
+import io.github.multipaxos.benchmarks.report.Usage;
 import io.github.multipaxos.benchmarks.system.ReplicatedSystem;
 import java.io.IOException;
 import java.util.Optional;
@@ -48,9 +49,9 @@ final class Measurement {
   /** Applies the load without a fault, and discards the results. */
   void warmUp(double seconds) throws InterruptedException, FailedRunException {
     ReplicaProcess driver = drive(driven(cluster.awaitLeader()));
-    Totals.of(cluster); // the first requests load classes, which a measurement must not count
+    cluster.usage(driver); // the first requests load classes, which a measurement must not count
     driver.call(Line.of("mark"), "marked");
-    pause(seconds);
+    cluster.pause(seconds);
     driver.call(Line.of("collect"), "figures");
     drain(driver);
   }
@@ -60,15 +61,13 @@ final class Measurement {
     int leader = cluster.awaitLeader();
     int driven = driven(leader);
     ReplicaProcess driver = drive(driven);
-    pause(setting.settleSeconds());
-    Totals before = Totals.of(cluster);
-    long allocatedBefore = allocatedBytes(driver);
+    cluster.pause(setting.settleSeconds());
+    Usage before = cluster.usage(driver);
     driver.call(Line.of("mark"), "marked");
     measure(leader, driven);
     Line figures = driver.call(Line.of("collect"), "figures");
     cluster.resume();
-    long allocated = allocatedBytes(driver) - allocatedBefore;
-    Totals after = Totals.of(cluster);
+    Usage used = cluster.usage(driver).since(before);
     if (injectsFault(system, setting)) {
       driver.call(Line.of("drain"), "draining"); // no load follows, so the rest does no harm
     } else {
@@ -77,15 +76,17 @@ final class Measurement {
         return Optional.empty();
       }
     }
-    return Optional.of(figures(figures, before, after, allocated));
+    return Optional.of(figures(figures, used));
   }
 
-  private int driven(int leader) {
+  /** Returns the replica that receives the operations. */
+  int driven(int leader) {
     boolean isAtFollower = setting.from() == TargetRole.FOLLOWER || system.isDrivenAtFollower();
     return isAtFollower && system.forwards() ? leader % setting.nodes() + 1 : leader;
   }
 
-  private ReplicaProcess drive(int driven) throws InterruptedException, FailedRunException {
+  /** Starts the load at a replica, and returns its process. */
+  ReplicaProcess drive(int driven) throws InterruptedException, FailedRunException {
     Line request =
         Line.of("drive")
             .with("id", driven)
@@ -109,11 +110,11 @@ final class Measurement {
   private void measure(int leader, int driven)
       throws IOException, InterruptedException, FailedRunException {
     if (!injectsFault(system, setting)) {
-      pause(setting.seconds());
+      cluster.pause(setting.seconds());
     } else if (setting.fault() == InjectedFault.LEADER_KILLED) {
-      pause(setting.seconds() / 2);
+      cluster.pause(setting.seconds() / 2);
       cluster.host(leader).kill();
-      pause(setting.seconds() / 2);
+      cluster.pause(setting.seconds() / 2);
     } else {
       boolean resumesBriefly = setting.fault() == InjectedFault.FOLLOWER_BEHIND;
       measureBesideSlow(cluster.host(slow(leader, driven)), resumesBriefly);
@@ -138,30 +139,16 @@ final class Measurement {
     follower.suspend();
     double leftSeconds = setting.seconds();
     while (resumesBriefly && leftSeconds > BEHIND_SECONDS + RESUMED_SECONDS) {
-      pause(BEHIND_SECONDS);
+      cluster.pause(BEHIND_SECONDS);
       follower.resume();
-      pause(RESUMED_SECONDS);
+      cluster.pause(RESUMED_SECONDS);
       follower.suspend();
       leftSeconds -= BEHIND_SECONDS + RESUMED_SECONDS;
     }
-    pause(leftSeconds);
+    cluster.pause(leftSeconds);
   }
 
-  /** Waits, and watches the disk, because some systems never truncate their log. */
-  private void pause(double seconds) throws InterruptedException, FailedRunException {
-    for (long left = Math.round(seconds * 1000); left > 0; left -= 1000) {
-      cluster.requireDiskSpace();
-      Thread.sleep(Math.min(left, 1000));
-    }
-  }
-
-  private static long allocatedBytes(ReplicaProcess driver)
-      throws InterruptedException, FailedRunException {
-    return driver.call(Line.of("usage"), "usage").number("allocated");
-  }
-
-  private Figures figures(Line line, Totals before, Totals after, long allocatedBytes)
-      throws FailedRunException {
+  private Figures figures(Line line, Usage used) throws FailedRunException {
     long operations = line.number("operations");
     if (operations == 0) {
       String failure = line.text("failure");
@@ -170,44 +157,24 @@ final class Measurement {
               + (failure.isEmpty() ? "" : "; last failure: " + failure));
     }
     double seconds = line.number("nanos") / NANOS;
-    boolean isWhole = before.processes() == after.processes();
-    double cpuSeconds = isWhole ? (after.cpuNanos() - before.cpuNanos()) / NANOS : Double.NaN;
+    // What a killed process has used is unknown.
+    boolean isWhole =
+        setting.fault() != InjectedFault.LEADER_KILLED || !injectsFault(system, setting);
+    double each = isWhole ? 1.0 / operations : Double.NaN;
     return new Figures(
         operations / seconds,
         line.number("reads") / seconds,
         line.number("p50") / NANOS_PER_MICRO,
         line.number("p99") / NANOS_PER_MICRO,
         line.number("p999") / NANOS_PER_MICRO,
-        cpuSeconds * OPERATIONS / operations,
-        (after.compilerNanos() - before.compilerNanos()) / NANOS / cpuSeconds,
-        (double) allocatedBytes / operations,
-        isWhole && before.writtenBytes() >= 0
-            ? (double) (after.writtenBytes() - before.writtenBytes())
-                / after.processes()
-                / operations
-            : Double.NaN,
-        after.peakBytes(),
+        used.cpuSeconds() * each * OPERATIONS,
+        isWhole ? used.compilerSeconds() / used.cpuSeconds() : Double.NaN,
+        used.allocatedBytes() / operations,
+        used.writtenBytes() * each / cluster.alive().size(),
+        cluster.peakBytes(),
         line.number("gap") / NANOS_PER_MILLI,
-        line.number("failed"));
-  }
-
-  /** The resources that all processes have used so far. */
-  private record Totals(
-      int processes, long cpuNanos, long compilerNanos, long peakBytes, long writtenBytes) {
-
-    static Totals of(ProcessCluster cluster) throws InterruptedException, FailedRunException {
-      long cpuNanos = 0;
-      long compilerNanos = 0;
-      long peakBytes = 0;
-      long writtenBytes = 0;
-      for (ReplicaProcess process : cluster.alive()) {
-        Line usage = process.call(Line.of("usage"), "usage");
-        cpuNanos += usage.number("cpu");
-        compilerNanos += usage.number("compiler");
-        peakBytes = Math.max(peakBytes, usage.number("peak"));
-        writtenBytes += usage.number("written");
-      }
-      return new Totals(cluster.alive().size(), cpuNanos, compilerNanos, peakBytes, writtenBytes);
-    }
+        line.number("failed"),
+        used.calls() * each,
+        used.wakeUps() * each);
   }
 }

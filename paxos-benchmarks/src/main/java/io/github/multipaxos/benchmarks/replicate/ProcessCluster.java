@@ -3,6 +3,7 @@ package io.github.multipaxos.benchmarks.replicate;
 import io.github.multipaxos.benchmarks.child.ReplicaCommand;
 import io.github.multipaxos.benchmarks.line.Line;
 import io.github.multipaxos.benchmarks.replicate.BenchmarkPlan.Setting;
+import io.github.multipaxos.benchmarks.report.Usage;
 import io.github.multipaxos.benchmarks.system.ReplicatedSystem;
 import io.github.multipaxos.testkit.process.Jvm;
 import io.github.multipaxos.testkit.process.TemporaryDirectory;
@@ -14,6 +15,10 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -29,6 +34,9 @@ final class ProcessCluster implements AutoCloseable {
   private final List<ReplicaProcess> processes = new ArrayList<>();
   private final Path directory;
   private final Path memoryDirectory;
+  private final ThreadCounters threads = new ThreadCounters();
+  private final ScheduledExecutorService watch = Executors.newSingleThreadScheduledExecutor();
+  private long peakBytes;
 
   private ProcessCluster(String system, Path directory, Path memoryDirectory) {
     this.system = system;
@@ -39,6 +47,10 @@ final class ProcessCluster implements AutoCloseable {
   /** Starts all replicas and returns when they accept connections. */
   static ProcessCluster start(ReplicatedSystem system, Setting setting)
       throws IOException, InterruptedException, FailedRunException {
+    if (setting.readPercent() > 0 && !system.reads()) {
+      throw new FailedRunException(
+          system.name() + " has no linearizable reads; remove it from --systems or omit --reads");
+    }
     String prefix = system.name() + "-";
     ProcessCluster cluster =
         new ProcessCluster(
@@ -66,6 +78,9 @@ final class ProcessCluster implements AutoCloseable {
           ReplicaProcess.start(
               name, ids, command(started, setting, ids, ports), directory.resolve(name + ".err")));
     }
+    processes.forEach(process -> threads.add(Path.of("/proc", String.valueOf(process.pid()))));
+    long period = ThreadCounters.PERIOD_MILLIS;
+    watch.scheduleAtFixedRate(threads::compilerSeconds, period, period, TimeUnit.MILLISECONDS);
     for (ReplicaProcess process : processes) {
       process.awaitReady();
     }
@@ -73,10 +88,12 @@ final class ProcessCluster implements AutoCloseable {
 
   private Jvm command(
       ReplicatedSystem started, Setting setting, List<Integer> ids, List<List<Integer>> ports) {
-    return Jvm.with(started.jvmOptions())
+    return Jvm.with(setting.isCold() ? started.coldJvmOptions() : started.jvmOptions())
         .addAll(setting.jvmOptions())
         .main(ReplicaCommand.class)
-        .add("--system", system, "--ids", joined(ids))
+        .environment(
+            started instanceof Baseline other ? Map.of("CLASSPATH", other.classPath()) : Map.of())
+        .add("--system", started instanceof Baseline ? Baseline.OF : system, "--ids", joined(ids))
         .add("--ports", ports.stream().map(ProcessCluster::plus).collect(Collectors.joining(",")))
         .add("--directory", directory, "--memory", memoryDirectory)
         .add("--kept", setting.directory().resolve("kept"), "--durability", setting.durability());
@@ -98,7 +115,7 @@ final class ProcessCluster implements AutoCloseable {
   int awaitLeader() throws InterruptedException, FailedRunException {
     long deadline = System.nanoTime() + LEADER_TIMEOUT.toNanos();
     while (System.nanoTime() < deadline) {
-      for (ReplicaProcess process : processes) {
+      for (ReplicaProcess process : alive()) {
         int id = process.call(Line.of("leader"), "leader").count("id");
         if (id != 0) {
           return id;
@@ -110,8 +127,52 @@ final class ProcessCluster implements AutoCloseable {
         "no replica of " + system + " became leader within " + LEADER_TIMEOUT.toSeconds() + " s");
   }
 
+  /** Waits, and watches the disk, because some systems never truncate their log. */
+  void pause(double seconds) throws InterruptedException, FailedRunException {
+    long deadline = System.nanoTime() + Math.round(seconds * 1e9);
+    for (long left = deadline - System.nanoTime(); left > 0; left = deadline - System.nanoTime()) {
+      requireDiskSpace();
+      TimeUnit.NANOSECONDS.sleep(Math.min(left, TimeUnit.SECONDS.toNanos(1)));
+    }
+  }
+
+  /** Returns what has been used so far. Two readings differ rightly only without a kill between. */
+  Usage usage(ReplicaProcess driver) throws InterruptedException, FailedRunException {
+    double cpuNanos = 0;
+    double compilingNanos = 0;
+    double calls = 0;
+    double allocatedBytes = 0;
+    double writtenBytes = 0;
+    for (ReplicaProcess process : alive()) {
+      Line usage = process.call(Line.of("usage"), "usage");
+      cpuNanos += known(usage, "cpu");
+      compilingNanos += known(usage, "compiler");
+      calls += known(usage, "calls");
+      allocatedBytes += process.equals(driver) ? known(usage, "allocated") : 0;
+      writtenBytes += known(usage, "written");
+      peakBytes = Math.max(peakBytes, usage.number("peak"));
+    }
+    double compilerSeconds = threads.compilerSeconds();
+    return new Usage(
+        cpuNanos / 1e9,
+        Double.isNaN(compilerSeconds) ? compilingNanos / 1e9 : compilerSeconds,
+        calls,
+        threads.wakeUps(),
+        allocatedBytes,
+        writtenBytes);
+  }
+
+  private static double known(Line usage, String name) {
+    return usage.number(name) < 0 ? Double.NaN : (double) usage.number(name);
+  }
+
+  /** Returns the highest resident memory of a process, as of the last {@link #usage}. */
+  long peakBytes() {
+    return peakBytes;
+  }
+
   /** Fails before the disk is full: at 2 GiB, or at a twentieth of a small disk. */
-  void requireDiskSpace() throws FailedRunException {
+  private void requireDiskSpace() throws FailedRunException {
     File disk = directory.toFile();
     long free = disk.getUsableSpace();
     if (free < Math.min(RESERVED_BYTES, disk.getTotalSpace() / 20)) {
@@ -143,6 +204,7 @@ final class ProcessCluster implements AutoCloseable {
 
   @Override
   public void close() {
+    watch.shutdownNow();
     processes.parallelStream().forEach(ReplicaProcess::close);
     remove(directory);
     remove(memoryDirectory);

@@ -69,6 +69,10 @@ public final class ReplicaProcess implements AutoCloseable {
     return ids.contains(id);
   }
 
+  long pid() {
+    return process.pid();
+  }
+
   public boolean isAlive() {
     return process.isAlive();
   }

@@ -3,6 +3,8 @@ package io.github.multipaxos.benchmarks.replicate;
 import io.github.multipaxos.benchmarks.child.Systems;
 import io.github.multipaxos.benchmarks.report.BenchmarkRun;
 import io.github.multipaxos.benchmarks.report.Chart;
+import io.github.multipaxos.benchmarks.report.ColdReport;
+import io.github.multipaxos.benchmarks.report.ColdRun;
 import io.github.multipaxos.benchmarks.report.Csv;
 import io.github.multipaxos.benchmarks.report.Summary;
 import io.github.multipaxos.benchmarks.report.Table;
@@ -13,6 +15,7 @@ import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
@@ -31,7 +34,9 @@ import picocli.CommandLine.Spec;
         "Starts and warms up the replica processes of several systems in turn, keeps a fixed number"
             + " of operations in flight at one replica, and reports throughput and latency. limit"
             + " is measured before each measurement of another system; if that system spins while"
-            + " idle, before it starts and after it ends.",
+            + " idle, before it starts and after it ends. r+w calls are the system calls that /proc counts: reads and"
+            + " writes, but no send, recv, sync or wait. Wake-ups are voluntary context switches. JIT is"
+            + " the CPU time of the compilers.",
     footerHeading = "%nExit codes: 0 success, 1 all measurements failed, 2 invalid options.%n")
 public final class ReplicateCommand implements Callable<Integer> {
 
@@ -60,7 +65,11 @@ public final class ReplicateCommand implements Callable<Integer> {
         TemporaryDirectory memory = TemporaryDirectory.inMemory(options.directory())) {
       Thread cleaning = new Thread(() -> clean(scratch, memory), "benchmark-cleaning");
       Runtime.getRuntime().addShutdownHook(cleaning);
-      List<BenchmarkRun> runs = measure(plan(scratch.path(), memory.path()));
+      BenchmarkPlan plan = plan(scratch.path(), memory.path());
+      PrintWriter err = given().commandLine().getErr();
+      Progress progress = Progress.of(plan.measurements(), "measurements", err::println);
+      List<?> runs =
+          plan.setting().isCold() ? measureCold(plan, progress) : measure(plan, progress);
       Runtime.getRuntime().removeShutdownHook(cleaning);
       return runs.isEmpty() ? 1 : 0;
     }
@@ -80,6 +89,9 @@ public final class ReplicateCommand implements Callable<Integer> {
   private BenchmarkPlan plan(Path directory, Path memoryDirectory) {
     try {
       BenchmarkPlan plan = options.plan(directory, memoryDirectory);
+      if (chart != null && plan.setting().isCold()) {
+        throw new IllegalArgumentException("--chart shows warm results; with --cold, use --csv");
+      }
       if (chart != null
           && plan.systems().stream().noneMatch(it -> it.name().equals(Systems.LIMIT))) {
         throw new IllegalArgumentException(
@@ -98,9 +110,8 @@ public final class ReplicateCommand implements Callable<Integer> {
     return spec;
   }
 
-  private List<BenchmarkRun> measure(BenchmarkPlan plan) throws IOException, InterruptedException {
-    PrintWriter err = given().commandLine().getErr();
-    Progress progress = Progress.of(plan.measurements(), "measurements", err::println);
+  private List<BenchmarkRun> measure(BenchmarkPlan plan, Progress progress)
+      throws IOException, InterruptedException {
     List<BenchmarkRun> runs =
         new BenchmarkRunner(
                 plan,
@@ -108,18 +119,45 @@ public final class ReplicateCommand implements Callable<Integer> {
                 system -> new WarmProcesses(system, plan, progress::report),
                 this::write)
             .run();
-    report(plan, runs);
+    List<String> lines = new ArrayList<>(Table.lines(Summary.of(runs)));
+    if (plan.baseline().isPresent()) {
+      lines.add("");
+      lines.addAll(Table.ratios(runs, Baseline.OF, Baseline.NAME));
+    }
+    report(plan, lines);
     return runs;
   }
 
-  private void report(BenchmarkPlan plan, List<BenchmarkRun> runs) {
+  private List<ColdRun> measureCold(BenchmarkPlan plan, Progress progress)
+      throws IOException, InterruptedException {
+    List<ColdRun> runs = new ColdRunner(plan, progress, this::writeCold).run();
+    ColdReport report = new ColdReport(runs);
+    List<String> lines = new ArrayList<>(List.of("Operations per second (p99 in ms):", ""));
+    lines.addAll(report.intervals());
+    lines.addAll(List.of("", "Seconds 10 to 20; JIT s is of the whole time:", ""));
+    lines.addAll(report.summary(Systems::isPeer, Systems.LIMIT, Baseline.NAME));
+    report(plan, lines);
+    return runs;
+  }
+
+  private void writeCold(List<ColdRun> runs) {
+    try {
+      if (csv != null) {
+        Files.write(csv, new ColdReport(runs).csv());
+      }
+    } catch (IOException e) {
+      throw new IllegalArgumentException("cannot write " + e.getMessage(), e);
+    }
+  }
+
+  private void report(BenchmarkPlan plan, List<String> lines) {
     PrintWriter out = given().commandLine().getOut();
     out.println(options.conditions());
     for (ReplicatedSystem system : plan.systems()) {
       out.println(system.name() + ": " + system.settings());
     }
     out.println();
-    Table.lines(Summary.of(runs)).forEach(out::println);
+    lines.forEach(out::println);
     out.flush();
   }
 

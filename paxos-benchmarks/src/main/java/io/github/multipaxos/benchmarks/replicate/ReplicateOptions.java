@@ -5,10 +5,13 @@ import io.github.multipaxos.benchmarks.paxos.Paxos;
 import io.github.multipaxos.benchmarks.replicate.BenchmarkPlan.Setting;
 import io.github.multipaxos.benchmarks.report.LoadParameters;
 import io.github.multipaxos.benchmarks.system.DurabilityMode;
+import io.github.multipaxos.benchmarks.system.ReplicatedSystem;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Option;
@@ -17,14 +20,33 @@ import picocli.CommandLine.TypeConversionException;
 /** The options of the command {@code replicate}. picocli sets the fields. */
 final class ReplicateOptions {
 
+  private static final String WARM_JVM = "-Xms1g -Xmx1g -XX:+UseParallelGC";
+
+  @Option(
+      names = "--cold",
+      description =
+          "Start new processes for each system, load and repeat, and report each five seconds from"
+              + " the first command, with a summary of seconds 10 to 20. With --kill-leader, the"
+              + " leader is then killed and the same is measured from the kill; a load at the"
+              + " leader moves to the next one.")
+  private boolean isCold;
+
+  @Option(
+      names = "--baseline",
+      paramLabel = "DIR",
+      description =
+          "A built checkout of another version of the library, or a directory with its jars. It"
+              + " takes turns with paxos as the system baseline, with the same driver.")
+  private @Nullable Path baseline;
+
   @Option(
       names = "--systems",
       split = ",",
-      defaultValue = "limit,paxos",
       paramLabel = "NAME",
       description =
           "The systems, in the order in which they are measured: ${COMPLETION-CANDIDATES}. A build"
-              + " with -Ppeers supports more. Default: ${DEFAULT-VALUE}.",
+              + " with -Ppeers supports more. Default: limit,paxos; with --cold also aeron,jgroups"
+              + " if the build has them.",
       completionCandidates = SystemNames.class)
   private List<String> systems = List.of();
 
@@ -39,7 +61,8 @@ final class ReplicateOptions {
       names = "--window",
       split = ",",
       paramLabel = "COUNT",
-      description = "The number of operations in flight. Default: 1,16,256,4096.")
+      description =
+          "The number of operations in flight. Default: 1,16,256,4096; with --cold 1,16,256.")
   private List<Integer> windows = List.of();
 
   @Option(
@@ -54,28 +77,24 @@ final class ReplicateOptions {
 
   @Option(
       names = "--seconds",
-      defaultValue = "5",
       paramLabel = "TIME",
-      description = "The duration of each measurement in seconds. Default: ${DEFAULT-VALUE}.")
-  private double seconds;
+      description = "The duration of each measurement in seconds. Default: 5; with --cold 20.")
+  private @Nullable Double seconds;
 
   @Option(
       names = "--warmup",
-      defaultValue = "45",
       paramLabel = "TIME",
       description =
           "The seconds of warm-up for the processes of each system, which then serve all loads and"
               + " repeats; at most 10 for limit. With a fault, each measurement has new processes."
-              + " Default: ${DEFAULT-VALUE}.")
-  private double warmupSeconds;
+              + " Default: 45.")
+  private @Nullable Double warmupSeconds;
 
   @Option(
       names = "--settle",
-      defaultValue = "0.5",
       paramLabel = "TIME",
-      description =
-          "The seconds for which a load runs before each measurement. Default: ${DEFAULT-VALUE}.")
-  private double settleSeconds;
+      description = "The seconds for which a load runs before each measurement. Default: 0.5.")
+  private @Nullable Double settleSeconds;
 
   @Option(
       names = "--repeat",
@@ -123,7 +142,7 @@ final class ReplicateOptions {
       names = "--kill-leader",
       description =
           "Kill the leader halfway through the measurement. The column gap shows the longest time"
-              + " without an acknowledgement. Requires --from follower.")
+              + " without an acknowledgement. Requires --from follower, or --cold.")
   private boolean killsLeader;
 
   @Option(
@@ -152,12 +171,13 @@ final class ReplicateOptions {
 
   @Option(
       names = "--jvm",
-      defaultValue = "-Xms1g -Xmx1g -XX:+UseParallelGC",
       paramLabel = "OPTIONS",
       description =
           "The JVM options of every replica process, in one argument. Default:"
-              + " \"${DEFAULT-VALUE}\".")
-  private String jvm = "";
+              + " \""
+              + WARM_JVM
+              + "\"; with --cold none.")
+  private @Nullable String jvm;
 
   @Option(
       names = "--directory",
@@ -178,12 +198,19 @@ final class ReplicateOptions {
    * @throws IllegalArgumentException if an option is invalid; the message is shown to the user
    */
   BenchmarkPlan plan(Path runDirectory, Path memoryDirectory) {
+    if (isCold
+        && (warmupSeconds != null || settleSeconds != null || slowFollower.slowsFollower())) {
+      throw new IllegalArgumentException(
+          "--cold measures healthy processes from their first command; omit --warmup, --settle and"
+              + " --slow-follower");
+    }
     Setting setting =
         new Setting(
+            isCold,
             nodes,
-            warmupSeconds,
-            settleSeconds,
-            seconds,
+            warmupSeconds(),
+            Objects.requireNonNullElse(settleSeconds, 0.5),
+            seconds(),
             readPercent,
             from,
             durability,
@@ -192,14 +219,41 @@ final class ReplicateOptions {
             jvmOptions(),
             runDirectory,
             memoryDirectory);
-    return new BenchmarkPlan(BenchmarkPlan.systems(systems), loads(), repeats, setting);
+    return new BenchmarkPlan(systems(), loads(), repeats, setting);
+  }
+
+  private double seconds() {
+    return Objects.requireNonNullElse(seconds, isCold ? 20.0 : 5.0);
+  }
+
+  private double warmupSeconds() {
+    return Objects.requireNonNullElse(warmupSeconds, isCold ? 0.0 : 45.0);
+  }
+
+  private List<ReplicatedSystem> systems() {
+    List<String> names = systems;
+    if (names.isEmpty()) {
+      names =
+          Stream.of(Systems.LIMIT, "paxos", "aeron", "jgroups")
+              .filter(name -> !Systems.isPeer(name) || (isCold && Systems.all().containsKey(name)))
+              .toList();
+    }
+    List<ReplicatedSystem> all = new ArrayList<>(names.stream().map(Systems::named).toList());
+    if (baseline != null) {
+      if (!names.contains(Baseline.OF)) {
+        throw new IllegalArgumentException(
+            "--baseline is compared with paxos; add it to --systems");
+      }
+      all.add(names.indexOf(Baseline.OF) + 1, new Baseline(baseline));
+    }
+    return all;
   }
 
   private List<LoadParameters> loads() {
     if (loads.isEmpty()) {
+      List<Integer> usual = isCold ? List.of(1, 16, 256) : List.of(1, 16, 256, 4096);
       return BenchmarkPlan.loads(
-          payloads.isEmpty() ? List.of(128) : payloads,
-          windows.isEmpty() ? List.of(1, 16, 256, 4096) : windows);
+          payloads.isEmpty() ? List.of(128) : payloads, windows.isEmpty() ? usual : windows);
     }
     if (!payloads.isEmpty() || !windows.isEmpty()) {
       throw new IllegalArgumentException("--loads replaces --payload and --window; omit them");
@@ -215,8 +269,9 @@ final class ReplicateOptions {
       throw new IllegalArgumentException(
           "--state sizes the snapshots that --keep-log turns off; omit one of them");
     }
+    String given = Objects.requireNonNullElse(jvm, isCold ? "" : WARM_JVM);
     List<String> options =
-        new ArrayList<>(jvm.isBlank() ? List.of() : List.of(jvm.strip().split("\\s+")));
+        new ArrayList<>(given.isBlank() ? List.of() : List.of(given.strip().split("\\s+")));
     if (stateMebibytes > 0) {
       options.add("-D" + Paxos.STATE_PROPERTY + "=" + stateMebibytes);
     }
@@ -245,13 +300,13 @@ final class ReplicateOptions {
         durability,
         from.name().toLowerCase(Locale.ROOT),
         readPercent,
-        fault().condition(),
+        isCold && killsLeader ? ", then the leader killed" : fault().condition(),
         repeats,
-        seconds,
-        warmupSeconds,
+        seconds(),
+        warmupSeconds(),
         Runtime.getRuntime().availableProcessors(),
         Runtime.version().feature(),
-        String.join(" ", jvmOptions()));
+        jvmOptions().isEmpty() ? "default JVM options" : String.join(" ", jvmOptions()));
   }
 
   /** The names of the systems that this build supports. */

@@ -41,10 +41,6 @@ final class WarmProcesses implements MeasuredSystem {
   @Override
   public void prepare(LoadParameters load)
       throws IOException, InterruptedException, FailedRunException {
-    if (setting.readPercent() > 0 && !system.reads()) {
-      throw new FailedRunException(
-          system.name() + " has no linearizable reads; remove it from --systems or omit --reads");
-    }
     if (failedStart != null) {
       throw failedStart; // another attempt for each measurement could take hours
     }

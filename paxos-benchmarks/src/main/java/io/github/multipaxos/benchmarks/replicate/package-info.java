@@ -4,7 +4,7 @@
  *
  * <p>Start with {@link io.github.multipaxos.benchmarks.replicate.ReplicateCommand}. {@code
  * BenchmarkRunner} orders the measurements, {@code WarmProcesses} keeps the processes of a system,
- * and {@code Measurement} runs one measurement.
+ * and {@code Measurement} runs one measurement. {@code ColdRunner} measures new processes.
  */
 @NullMarked
 package io.github.multipaxos.benchmarks.replicate;

@@ -22,14 +22,16 @@ public record BenchmarkRun(
    * @param p99Micros the 99th percentile of the latency
    * @param p999Micros the 99.9th percentile of the latency
    * @param cpuSecondsPer100k CPU seconds of all replica processes per 100,000 operations
-   * @param compilerShare the elapsed time of the just-in-time compilers as a fraction of that CPU
-   *     time; a high value means that the warm-up was too short
+   * @param compilerShare the share of the just-in-time compilers in that CPU time; a high value
+   *     means that the warm-up was too short
    * @param allocatedBytesEach bytes allocated per operation in the process that receives the load
    * @param writtenBytesEach bytes that each replica process wrote to disk per operation, including
    *     preallocated files; NaN if unknown
    * @param peakBytes the highest resident memory of any replica process since its start
    * @param longestGapMillis the longest time without a completed proposal
    * @param failed the number of operations that failed or have an unknown outcome
+   * @param callsEach see {@link Usage#calls}, per operation
+   * @param wakeUpsEach see {@link Usage#wakeUps}, per operation
    */
   public record Figures(
       double operationsPerSecond,
@@ -43,5 +45,13 @@ public record BenchmarkRun(
       double writtenBytesEach,
       long peakBytes,
       double longestGapMillis,
-      long failed) {}
+      long failed,
+      double callsEach,
+      double wakeUpsEach) {
+
+    /** Returns {@link #cpuSecondsPer100k} without the time of the compilers. */
+    public double ownCpuSecondsPer100k() {
+      return cpuSecondsPer100k * (1 - compilerShare);
+    }
+  }
 }

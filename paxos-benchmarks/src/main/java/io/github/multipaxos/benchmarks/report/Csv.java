@@ -10,7 +10,7 @@ public final class Csv {
   private static final String HEADER =
       "system,payload_bytes,window,repeat,operations_per_second,reads_per_second,p50_micros,"
           + "p99_micros,p999_micros,cpu_seconds_per_100k,compiler_share,allocated_bytes_each,"
-          + "written_bytes_each,peak_bytes,longest_gap_millis,failed,of_limit";
+          + "written_bytes_each,peak_bytes,longest_gap_millis,failed,of_limit,calls_each,wake_ups_each";
 
   private Csv() {}
 
@@ -26,7 +26,7 @@ public final class Csv {
     BenchmarkRun.Figures figures = run.figures();
     return String.format(
         Locale.ROOT,
-        "%s,%d,%d,%d,%.1f,%.1f,%.1f,%.1f,%.1f,%.4f,%.3f,%.1f,%.1f,%d,%.1f,%d,%.3f",
+        "%s,%d,%d,%d,%.1f,%.1f,%.1f,%.1f,%.1f,%.4f,%.3f,%.1f,%.1f,%d,%.1f,%d,%.3f,%.4f,%.4f",
         run.system(),
         run.load().payloadBytes(),
         run.load().window(),
@@ -43,6 +43,8 @@ public final class Csv {
         figures.peakBytes(),
         figures.longestGapMillis(),
         figures.failed(),
-        run.ofLimit());
+        run.ofLimit(),
+        figures.callsEach(),
+        figures.wakeUpsEach());
   }
 }

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.ToDoubleFunction;
+import java.util.stream.Stream;
 
 /** Formats summaries as a Markdown table with aligned columns. */
 public final class Table {
@@ -19,6 +20,9 @@ public final class Table {
           "p99 µs",
           "p99.9 µs",
           "CPU s/100k",
+          "without JIT",
+          "r+w calls/op",
+          "wake-ups/op",
           "bytes/op",
           "disk B/op",
           "peak MiB",
@@ -34,6 +38,41 @@ public final class Table {
     rows.add(HEADER);
     summaries.forEach(summary -> rows.add(row(summary)));
     return aligned(rows, TEXT_COLUMNS);
+  }
+
+  /** Returns a table of one system's figures as ratios to those of another in the same repeat. */
+  public static List<String> ratios(List<BenchmarkRun> runs, String system, String other) {
+    List<ToDoubleFunction<BenchmarkRun.Figures>> figures =
+        List.of(
+            BenchmarkRun.Figures::operationsPerSecond,
+            BenchmarkRun.Figures::p50Micros,
+            BenchmarkRun.Figures::cpuSecondsPer100k,
+            BenchmarkRun.Figures::ownCpuSecondsPer100k);
+    List<List<String>> rows = new ArrayList<>();
+    rows.add(List.of(system + " of " + other, "operations/s", "p50", "CPU", "without JIT"));
+    for (Summary summary : Summary.of(runs)) {
+      if (summary.system().equals(system)) {
+        List<String> row = new ArrayList<>(List.of(summary.load().toString()));
+        for (ToDoubleFunction<BenchmarkRun.Figures> figure : figures) {
+          row.add(ratio(summary.runs().stream().map(run -> quotient(run, runs, other, figure))));
+        }
+        rows.add(row);
+      }
+    }
+    return aligned(rows, 1);
+  }
+
+  private static double quotient(
+      BenchmarkRun run,
+      List<BenchmarkRun> runs,
+      String other,
+      ToDoubleFunction<BenchmarkRun.Figures> figure) {
+    return runs.stream()
+        .filter(it -> it.system().equals(other))
+        .filter(it -> it.load().equals(run.load()) && it.repeat() == run.repeat())
+        .mapToDouble(it -> figure.applyAsDouble(run.figures()) / figure.applyAsDouble(it.figures()))
+        .findFirst()
+        .orElse(Double.NaN);
   }
 
   /** Returns the lines of a table whose first row is its header. Text columns come first. */
@@ -61,6 +100,9 @@ public final class Table {
         number("%,.0f", summary, BenchmarkRun.Figures::p99Micros),
         number("%,.0f", summary, BenchmarkRun.Figures::p999Micros),
         number("%.3f", summary, BenchmarkRun.Figures::cpuSecondsPer100k),
+        number("%.3f", summary, BenchmarkRun.Figures::ownCpuSecondsPer100k),
+        number("%.3f", summary, BenchmarkRun.Figures::callsEach),
+        number("%.3f", summary, BenchmarkRun.Figures::wakeUpsEach),
         number("%,.0f", summary, BenchmarkRun.Figures::allocatedBytesEach),
         number("%,.0f", summary, BenchmarkRun.Figures::writtenBytesEach),
         number("%,.0f", summary, figures -> figures.peakBytes() / MEBI),
@@ -71,6 +113,12 @@ public final class Table {
       String format, Summary summary, ToDoubleFunction<BenchmarkRun.Figures> figure) {
     double median = summary.spread(figure).median();
     return Double.isNaN(median) ? "" : String.format(Locale.ROOT, format, median);
+  }
+
+  /** Returns the median and range of the ratios that are known, or nothing if none is. */
+  static String ratio(Stream<Double> ratios) {
+    List<Double> known = ratios.filter(Double::isFinite).toList();
+    return known.isEmpty() ? "" : ratio(Spread.of(known));
   }
 
   private static String ratio(Spread ratio) {

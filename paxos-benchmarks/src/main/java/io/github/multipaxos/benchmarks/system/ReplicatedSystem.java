@@ -24,6 +24,11 @@ public interface ReplicatedSystem {
     return List.of();
   }
 
+  /** Returns the JVM options that replace {@link #jvmOptions} in a cold run. */
+  default List<String> coldJvmOptions() {
+    return jvmOptions();
+  }
+
   /** Returns whether the system elects a new leader after a leader failure. */
   default boolean elects() {
     return true;

@@ -94,6 +94,34 @@ class ReplicateIT {
   }
 
   @Test
+  void measuresNewProcessesAndThenTheNextLeader() throws Exception {
+    Path csv = directory.resolve("runs.csv");
+
+    Process replicate =
+        start(
+            "--cold",
+            "--kill-leader",
+            "--systems=paxos",
+            "--window=16",
+            "--seconds=5",
+            "--repeat=1",
+            "--csv=" + csv);
+    boolean hasEnded = replicate.waitFor(2, TimeUnit.MINUTES);
+    replicate.destroyForcibly();
+
+    String told = Files.readString(directory.resolve("err.txt"));
+    assertThat(hasEnded).as(told).isTrue();
+    assertThat(replicate.exitValue()).as(told).isZero();
+    assertThat(Files.readAllLines(csv))
+        .as(told)
+        .satisfiesExactly(
+            header -> assertThat(header).startsWith("system,"),
+            run -> assertThat(run).matches("paxos,128,16,1,start,0,[0-9.]+,[1-9].*"),
+            run -> assertThat(run).startsWith("paxos,128,16,1,kill,0,"));
+    assertThat(work()).isEmptyDirectory();
+  }
+
+  @Test
   void leavesNoProcessOrFileWhenItIsKilled() throws Exception {
     Process replicate = start("--systems", "limit", "--warmup", "0", "--seconds", "60");
     Awaitility.await("replicas")

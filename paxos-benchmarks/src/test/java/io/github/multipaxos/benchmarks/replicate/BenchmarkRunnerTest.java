@@ -6,12 +6,14 @@ import io.github.multipaxos.benchmarks.report.BenchmarkRun;
 import io.github.multipaxos.benchmarks.report.BenchmarkRun.Figures;
 import io.github.multipaxos.benchmarks.report.LoadParameters;
 import io.github.multipaxos.logging.Progress;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Queue;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
 
 class BenchmarkRunnerTest {
@@ -46,7 +48,7 @@ class BenchmarkRunnerTest {
       if (rate == FAILS) {
         throw new FailedRunException("scripted");
       }
-      return new Figures(rate, 0, 1, 1, 1, 1, 0, 0, 0, 0, 0, 0);
+      return new Figures(rate, 0, 1, 1, 1, 1, 0, 0, 0, 0, 0, 0, 0, 0);
     }
 
     @Override
@@ -100,6 +102,18 @@ class BenchmarkRunnerTest {
   }
 
   @Test
+  void alternatesBetweenPaxosAndTheBaseline(@TempDir Path jars) throws Exception {
+    for (String module : List.of("core", "log", "transport-netty")) {
+      Files.createFile(jars.resolve("paxos-" + module + "-0.1.0.jar"));
+    }
+
+    run("--systems paxos --loads 8x1 --repeat 2 --baseline " + jars, 1, 2, 3, 4);
+
+    assertThat(String.join(" ", events))
+        .isEqualTo("+paxos +baseline baseline/1 paxos/1 baseline/1 paxos/1 -baseline -paxos");
+  }
+
+  @Test
   void continuesAfterAFailure() throws Exception {
     assertThat(run("--loads 8x1 --repeat 3", FAILS, 5, 10, FAILS, 20, 5))
         .containsExactly(Double.NaN, 0.25);
@@ -114,7 +128,7 @@ class BenchmarkRunnerTest {
 
   private static String result(double compilerShare, long failed) {
     return BenchmarkRunner.result(
-        new Figures(1000, 0, 1, 99, 1, 1, compilerShare, 0, 0, 0, 0, failed));
+        new Figures(1000, 0, 1, 99, 1, 1, compilerShare, 0, 0, 0, 0, failed, 0, 0));
   }
 
   @Test

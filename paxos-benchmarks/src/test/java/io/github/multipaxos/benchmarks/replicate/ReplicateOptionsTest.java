@@ -60,6 +60,11 @@ class ReplicateOptionsTest {
           --slow-follower behind --in-one-jvm | --slow-follower requires one process per replica
           --slow-follower stopped --kill-leader --from follower | leave no majority
           --systems paxos --chart c.svg   | --chart shows results relative to limit
+          --cold --warmup 5               | omit --warmup, --settle and --slow-follower
+          --cold --chart c.svg            | with --cold, use --csv
+          --baseline src/main             | --baseline needs one paxos-core-VERSION.jar in src
+          --baseline nowhere              | --baseline cannot read nowhere
+          --baseline . --systems limit    | --baseline is compared with paxos
           --fast                          | Unknown option: '--fast'
           """)
   void rejectsInvalidOptionsWithOneLine(String arguments, String message) {

@@ -31,7 +31,9 @@ final class SampleRuns {
             4096,
             3 << 20,
             1.5,
-            7),
+            7,
+            2.5,
+            0.25),
         ofLimit);
   }
 }

@@ -26,8 +26,21 @@ class TableTest {
     assertThat(lines.get(3))
         .startsWith("| 16 KiB, W=4,096 | paxos  |")
         .contains("|      500,000 | 0.50 (0.25..0.75) |")
-        .contains("|      0.123 |")
+        .contains("|      0.123 |       0.116 |        2.500 |       0.250 |")
         .contains("|      599 |     4,096 |");
+  }
+
+  @Test
+  void comparesTwoSystemsWithinEachRepeat() {
+    List<BenchmarkRun> runs =
+        List.of(
+            run("baseline", SMALL, 1, 100),
+            run("paxos", SMALL, 1, 150),
+            run("baseline", SMALL, 2, 200),
+            run("paxos", SMALL, 2, 500),
+            run("paxos", SMALL, 3, 900));
+
+    assertThat(Table.ratios(runs, "paxos", "baseline").get(2)).contains("| 2.00 (1.50..2.50) |");
   }
 
   @Test
@@ -41,7 +54,8 @@ class TableTest {
   @Test
   void leavesOutWhatCannotBeKnown() {
     BenchmarkRun.Figures figures =
-        new BenchmarkRun.Figures(1, 0, 1, 1, 1, Double.NaN, Double.NaN, 0, Double.NaN, 0, 0, 0);
+        new BenchmarkRun.Figures(
+            1, 0, 1, 1, 1, Double.NaN, Double.NaN, 0, Double.NaN, 0, 0, 0, Double.NaN, Double.NaN);
 
     List<String> lines =
         Table.lines(Summary.of(List.of(new BenchmarkRun("paxos", SMALL, 1, figures, Double.NaN))));
