@@ -43,6 +43,7 @@ final class GroupRecovery {
     if (configuration.isPresent() && host.links().onRecovered(configuration.get())) {
       recovered.admit();
     }
+    recovered.configurationBeyondGap().ifPresent(host.links().cluster()::onConfigurationBeyondGap);
     recovered.fetched(snapshots.resumeTransfers());
     if (state.slot() + 1 < recovered.firstRetained()) {
       LOG.warn(

@@ -29,6 +29,7 @@ public final class KnownCluster {
   private final Map<NodeId, Long> peerIds = new ConcurrentHashMap<>();
   private final Set<NodeId> namingPeers = ConcurrentHashMap.newKeySet();
   private volatile ClusterConfiguration configuration;
+  private volatile ClusterConfiguration beyondGap = ClusterConfiguration.UNKNOWN;
   private volatile long id;
   private volatile boolean isIdPending;
   private long noops;
@@ -78,6 +79,16 @@ public final class KnownCluster {
     wasMember |= next.members().containsKey(self) || (!beganEmpty && self.value() <= next.lastId());
     if (next.clusterId() != 0 && next.members().containsKey(self) && take(next.clusterId(), true)) {
       store(next.clusterId(), () -> {});
+    }
+  }
+
+  /**
+   * Takes a chosen configuration that the log holds beyond lost records. This node took state from
+   * its voters before the loss, and those of the configuration before the gap may all be gone.
+   */
+  public void onConfigurationBeyondGap(ClusterConfiguration later) {
+    if (later.members().containsKey(self)) {
+      beyondGap = later;
     }
   }
 
@@ -143,14 +154,34 @@ public final class KnownCluster {
    *
    * @param offered the last slot offered if all decrees are no-ops; otherwise {@link #STATE}
    */
-  public synchronized boolean trust(NodeId peer, long offered) {
-    boolean isTrusted = knows(peer) && !isIdPending;
-    noops = isTrusted ? Math.max(noops, offered) : noops;
-    return isTrusted;
+  public boolean trust(NodeId peer, long offered) {
+    boolean votesLater = votesBeyondGap(peer);
+    synchronized (this) {
+      boolean isTrusted = (votesLater || belongs(peer)) && !isIdPending;
+      noops = isTrusted ? Math.max(noops, offered) : noops;
+      return isTrusted;
+    }
   }
 
   /** Returns what {@link #trust} would, but takes no state. */
-  public synchronized boolean knows(NodeId peer) {
+  public boolean knows(NodeId peer) {
+    return belongs(peer) || votesBeyondGap(peer);
+  }
+
+  /**
+   * No handshake compares the directories of that configuration (rule N10), so this method does. It
+   * reads the notes, and must therefore be called without the lock.
+   */
+  private boolean votesBeyondGap(NodeId peer) {
+    ClusterConfiguration later = beyondGap;
+    if (later.epoch() <= configuration.epoch() || !later.isVoter(peer)) {
+      return false;
+    }
+    long named = NamedDirectories.namedIn(later, peer);
+    return named == 0 || notes.of(peer).filter(it -> it.incarnation() == named).isPresent();
+  }
+
+  private synchronized boolean belongs(NodeId peer) {
     // Until its log names it, a new node has nothing but ids by which it could judge its peers.
     boolean canJudge = wasMember || (id != 0 ? areIdsExchanged : peerIds.containsKey(peer));
     return !canJudge

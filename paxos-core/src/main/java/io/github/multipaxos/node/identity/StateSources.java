@@ -116,8 +116,8 @@ public final class StateSources {
       LOG.warn(
           "takes no state from peer={}: it is not a voter here, and the histories cannot be"
               + " compared. If it is a new member that has reached another cluster, remove it. If"
-              + " this node has missed a membership change and reaches no voter that it knows,"
-              + " replace this node",
+              + " this node does not catch up, restart it. If it is still behind then, remove this"
+              + " node from the cluster, and add one with a new id and an empty data directory",
           from);
     }
     if (before == null || now != HistoryCheck.Verdict.UNKNOWN) {

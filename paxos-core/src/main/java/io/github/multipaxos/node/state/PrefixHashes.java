@@ -11,8 +11,8 @@ import java.util.concurrent.atomic.AtomicLongArray;
 /**
  * Stores past values of the {@link RollingHash}, more sparsely for older slots (rule L13). Keeps
  * the hashes of the latest 127 slots, the latest 127 even slots, the latest 127 multiples of four,
- * and so on. A node can therefore compare the hash of its log with that of any peer, however far
- * behind the peer is, and needs 1 KiB of memory for each doubling of its log, at most 32 KiB.
+ * and so on. A node can therefore compare the hash of its log with that of any peer that has a 60th
+ * of it, and needs 1 KiB of memory for each doubling of its log, at most 32 KiB.
  *
  * <p>Written by one thread at a time, and read by any.
  */

@@ -284,6 +284,16 @@ public final class RecoveredState {
         .or(() -> Optional.ofNullable(restoredConfiguration));
   }
 
+  /**
+   * Returns the last chosen configuration that the log holds beyond {@link #chosenThrough}. There
+   * is one only if records or snapshots were lost.
+   */
+  public Optional<ClusterConfiguration> configurationBeyondGap() {
+    long first = Math.max(chosenThrough() + 1, firstRetained);
+    return stopSigns.lastConfiguration(
+        settledThrough, slot -> slot >= first && !gaps.contains(slot));
+  }
+
   /** Returns the configuration changes (stop signs) in the log up to {@link #storedThrough}. */
   StopSigns stopSigns() {
     return stopSigns.copyThrough(storedThrough());

@@ -6,6 +6,7 @@ import io.github.multipaxos.model.Decree.StopSign;
 import io.github.multipaxos.model.NodeId;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.LongPredicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -58,6 +59,14 @@ public final class StopSigns {
     return last == null || last.getKey() < firstSlot
         ? Optional.empty()
         : Optional.of(last.getValue().next());
+  }
+
+  /** Returns the last configuration up to a slot, of those whose slots pass the test. */
+  Optional<ClusterConfiguration> lastConfiguration(long throughSlot, LongPredicate isIntact) {
+    return inLog.headMap(throughSlot, true).descendingMap().entrySet().stream()
+        .filter(sign -> isIntact.test(sign.getKey()))
+        .findFirst()
+        .map(sign -> sign.getValue().next());
   }
 
   /** Inspects a newly committed decree, and records it if it is a configuration change. */

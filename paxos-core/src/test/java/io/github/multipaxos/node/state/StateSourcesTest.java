@@ -9,8 +9,10 @@ import io.github.multipaxos.message.ReadIndexResponse;
 import io.github.multipaxos.message.SnapshotPart;
 import io.github.multipaxos.model.Bytes;
 import io.github.multipaxos.model.ClusterConfiguration;
+import io.github.multipaxos.model.ConfiguredMember;
 import io.github.multipaxos.model.Decree;
 import io.github.multipaxos.model.KnownPeer;
+import io.github.multipaxos.model.LogPosition;
 import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.model.PrefixHash;
 import io.github.multipaxos.model.SnapshotId;
@@ -24,6 +26,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.concurrent.Executor;
 import java.util.function.UnaryOperator;
 import java.util.stream.LongStream;
@@ -172,6 +176,39 @@ class StateSourcesTest {
       assertThat(takesState(OTHER, PrefixHash.NONE)).isFalse();
       assertThat(takesState(VOTER, PrefixHash.NONE)).isTrue();
     }
+  }
+
+  @Test
+  void aVoterBeyondAGapCountsWithItsOwnDirectoryUntilTheLogHasPassedIt() {
+    ClusterConfiguration later = withOther(1, ONE);
+    start(ONE, FIRST);
+    cluster.onConfigurationBeyondGap(withOther(1, VOTER));
+    meetOther(55);
+    assertThat(takesState(OTHER, PrefixHash.NONE)).as("this node is no member").isFalse();
+
+    cluster.onConfigurationBeyondGap(later);
+    assertThat(takesState(OTHER, PrefixHash.NONE)).isTrue();
+    assertThat(takesState(JOINER, PrefixHash.NONE)).isFalse();
+
+    meetOther(56);
+    assertThat(takesState(OTHER, PrefixHash.NONE)).as("another directory").isFalse();
+
+    meetOther(55);
+    cluster.onConfiguration(
+        new ClusterConfiguration(2, 6, FIRST.members(), ClusterConfiguration.NO_REQUEST));
+    assertThat(takesState(OTHER, PrefixHash.NONE)).as("removed later").isFalse();
+  }
+
+  private static ClusterConfiguration withOther(long epoch, NodeId first) {
+    SortedMap<NodeId, ConfiguredMember> members = new TreeMap<>();
+    members.put(first, FIRST.members().get(first));
+    members.put(OTHER, new ConfiguredMember(ConfiguredMember.Kind.VOTER, "host:5", 55));
+    members.put(JOINER, new ConfiguredMember(ConfiguredMember.Kind.LEARNER, "host:6", 0));
+    return new ClusterConfiguration(epoch, 6, members, ClusterConfiguration.NO_REQUEST);
+  }
+
+  private void meetOther(long incarnation) {
+    notes.put(new KnownPeer(OTHER, incarnation, 1, 1, LogPosition.NONE), () -> {});
   }
 
   private static ClusterConfiguration changed(

@@ -9,10 +9,15 @@ import static io.github.multipaxos.protocol.Samples.voted;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.multipaxos.model.Ballot;
+import io.github.multipaxos.model.ClusterConfiguration;
+import io.github.multipaxos.model.Decree;
+import io.github.multipaxos.model.NodeId;
+import io.github.multipaxos.model.Versions;
 import io.github.multipaxos.record.LogRecord;
 import io.github.multipaxos.record.LogRecord.ChosenThrough;
 import io.github.multipaxos.record.LogRecord.Learnt;
 import io.github.multipaxos.record.LogRecord.Promised;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
@@ -26,6 +31,21 @@ class RecoveredStateTest {
     assertThat(empty.chosenThrough()).isZero();
     assertThat(empty.votes()).isEmpty();
     assertThat(empty.learnt()).isEmpty();
+  }
+
+  @Test
+  void findsOnlyAChosenConfigurationBeyondAGap() {
+    ClusterConfiguration next =
+        ClusterConfiguration.first(List.of(NodeId.of(1))).upgraded(new Versions(2, 1));
+    LogRecord sign = voted(2, ballot(1, 1), new Decree.StopSign(next, NodeId.of(1)));
+    LogRecord lost = new LogRecord.Lost("here");
+    LogRecord reached = new LogRecord.Reached(ballot(2, 1), 2, 0);
+    LogRecord chosen = new ChosenThrough(2);
+
+    assertThat(recovered(lost, reached, sign, chosen).configurationBeyondGap()).contains(next);
+    assertThat(recovered(lost, reached, sign).configurationBeyondGap()).isEmpty();
+    // A lost record may have replaced the vote.
+    assertThat(recovered(sign, lost, reached, chosen).configurationBeyondGap()).isEmpty();
   }
 
   @Test
