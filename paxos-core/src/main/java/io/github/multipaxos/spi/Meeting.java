@@ -20,13 +20,15 @@ public interface Meeting {
 
   /**
    * Tells the peer how far this node's log is durable, so that the peer can recognize an older copy
-   * of the log (rule N8). Call it about once a second. Does nothing unless the meeting is open.
+   * of the log (rule N8), and the id of its cluster (rule N11). Call it about once a second. Does
+   * nothing unless the meeting is open.
    */
   void keepAlive();
 
   /**
    * Closes the connection if the cluster has been upgraded beyond what the peer supports (rule
-   * M11). Call it from {@link Transport#setMembers}. Does nothing unless the meeting is open.
+   * M11), and otherwise tells the peer a new id of the cluster. Call it from {@link
+   * Transport#setMembers}. Does nothing unless the meeting is open.
    */
   void recheck();
 

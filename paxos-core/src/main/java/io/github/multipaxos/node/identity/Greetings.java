@@ -58,7 +58,7 @@ public final class Greetings {
         writeText(refused.detail(), out);
       } else {
         out.writeByte(REACHED);
-        writePosition(((Reached) statement).position(), out);
+        writeReached((Reached) statement, out);
       }
     } catch (IOException e) {
       throw new UncheckedIOException(e);
@@ -80,7 +80,7 @@ public final class Greetings {
       return switch (in.readUnsignedByte()) {
         case CLAIMS -> Optional.of(readClaims(in));
         case REFUSED -> Optional.of(new Refused(RefusalReason.named(readText(in)), readText(in)));
-        case REACHED -> Optional.of(new Reached(readPosition(in)));
+        case REACHED -> Optional.of(readReached(in));
         default -> Optional.empty();
       };
     } catch (IOException e) {
@@ -129,6 +129,17 @@ public final class Greetings {
         in.readLong(),
         new Versions(in.readInt(), in.readInt()),
         readText(in));
+  }
+
+  private static void writeReached(Reached reached, DataOutput out) throws IOException {
+    writePosition(reached.position(), out);
+    if (reached.clusterId() != 0) {
+      out.writeLong(reached.clusterId());
+    }
+  }
+
+  private static Reached readReached(DataInputStream in) throws IOException {
+    return new Reached(readPosition(in), in.available() < Long.BYTES ? 0 : in.readLong());
   }
 
   private static Boots readBoots(DataInput in) throws IOException {

@@ -1,7 +1,6 @@
 package io.github.multipaxos.node.identity;
 
 import io.github.multipaxos.model.Identity;
-import io.github.multipaxos.model.LogPosition;
 import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.node.identity.Statement.Claims;
 import io.github.multipaxos.node.identity.Statement.Reached;
@@ -12,6 +11,7 @@ import io.github.multipaxos.spi.Transport;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentSkipListMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,6 +29,9 @@ public final class HandshakeRules {
   private final Transport.Receiver node;
   private final KnownPeers known;
   private final ClusterCheck cluster;
+
+  /** The ids that peers have got since their handshakes, until this node has the same. */
+  private final Map<NodeId, Long> laterIds = new ConcurrentSkipListMap<>();
 
   /** Takes the arguments of {@link Transport.Receiver#handshake}, and that receiver. */
   public HandshakeRules(Identity self, String address, PeerMemory peers, Transport.Receiver node) {
@@ -133,6 +136,7 @@ public final class HandshakeRules {
 
   /** Takes a peer that has passed the checks. A joining node may adopt the id of its cluster. */
   Identity accept(Claims claims) {
+    laterIds.remove(NodeId.of(claims.from()));
     node.presented(NodeId.of(claims.from()), claims.clusterId());
     // A peer that is no voter names the nodes that it has merely met, but not itself (rule N9).
     Map<NodeId, Long> named = claims.directories().incarnations();
@@ -157,11 +161,29 @@ public final class HandshakeRules {
   }
 
   Reached reached() {
-    return new Reached(node.position());
+    return new Reached(node.position(), node.clusterId());
   }
 
-  synchronized void onReached(Claims peer, LogPosition position) {
-    known.recordPosition(identityOf(peer), position);
+  synchronized void onReached(Claims peer, Reached reached) {
+    known.recordPosition(identityOf(peer), reached.position());
+    if (reached.clusterId() != peer.clusterId() && reached.clusterId() != 0) {
+      laterIds.put(NodeId.of(peer.from()), reached.clusterId());
+      presentLaterIds();
+    }
+  }
+
+  /**
+   * Tells the node which peers have got its own id since their handshakes (rule N11). A node
+   * without an id hears nothing: it could not store one before the peer's next message, and would
+   * stop taking the state with which it has begun.
+   */
+  void presentLaterIds() {
+    for (NodeId peer : laterIds.keySet()) {
+      long id = node.clusterId();
+      if (laterIds.remove(peer, id)) {
+        node.presented(peer, id);
+      }
+    }
   }
 
   void onConfirmed(NodeId peer) {

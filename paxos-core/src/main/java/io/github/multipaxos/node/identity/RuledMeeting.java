@@ -32,6 +32,7 @@ final class RuledMeeting implements Meeting {
   private final Connection connection;
   private final AtomicReference<Stage> stage = new AtomicReference<>(Stage.NEW);
   private volatile @Nullable Claims accepted;
+  private volatile long toldId; // the id of the cluster that this node, as the caller, has named
 
   RuledMeeting(HandshakeRules rules, @Nullable NodeId target, Connection connection) {
     this.rules = rules;
@@ -42,7 +43,9 @@ final class RuledMeeting implements Meeting {
   @Override
   public void begin() {
     if (target != null) {
-      send(rules.claimsFor(target));
+      Claims claims = rules.claimsFor(target);
+      toldId = claims.clusterId();
+      send(claims);
     }
   }
 
@@ -63,7 +66,7 @@ final class RuledMeeting implements Meeting {
     } else if (stage.get() == Stage.NEW) {
       refuseBytes("a first greeting that does not say who it is");
     } else if (statement instanceof Reached reached && peer != null && isOpen()) {
-      rules.onReached(peer, reached.position());
+      rules.onReached(peer, reached);
     }
   }
 
@@ -91,6 +94,7 @@ final class RuledMeeting implements Meeting {
     if (!stage.compareAndSet(Stage.STORING, Stage.OPEN)) {
       return;
     }
+    rules.presentLaterIds(); // this node may have adopted the id of this peer
     if (reply == null) {
       connection.report(() -> rules.onConfirmed(peer));
     }
@@ -139,7 +143,10 @@ final class RuledMeeting implements Meeting {
     }
   }
 
-  /** The peer learns the reason when it calls again, and is refused. */
+  /**
+   * A peer that is too old learns the reason when it calls again, and is refused. Another one
+   * learns the id that the new configuration has given this node.
+   */
   @Override
   public void recheck() {
     Claims peer = accepted;
@@ -147,6 +154,17 @@ final class RuledMeeting implements Meeting {
         peer != null && isOpen() ? rules.checkVersions(peer) : Optional.empty();
     if (tooOld.isPresent() && end()) {
       connection.close(new ConnectionProblem(Kind.REFUSED, tooOld.get().detail()));
+    } else if (target != null && isOpen()) {
+      tellNewId();
+    }
+  }
+
+  private void tellNewId() {
+    Reached reached = rules.reached();
+    if (reached.clusterId() != toldId) {
+      toldId = reached.clusterId();
+      send(reached);
+      rules.presentLaterIds();
     }
   }
 

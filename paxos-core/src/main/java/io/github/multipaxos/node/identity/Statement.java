@@ -45,6 +45,11 @@ public sealed interface Statement {
    */
   record Refused(RefusalReason reason, String detail) implements Statement {}
 
-  /** The highest ballot and slot that are durable in the sender's log (rule N8). */
-  record Reached(LogPosition position) implements Statement {}
+  /**
+   * What may have changed since the sender's claims.
+   *
+   * @param position the highest ballot and slot that are durable in the sender's log (rule N8)
+   * @param clusterId the id of the sender's cluster (rule N11); 0 if it names none
+   */
+  record Reached(LogPosition position, long clusterId) implements Statement {}
 }

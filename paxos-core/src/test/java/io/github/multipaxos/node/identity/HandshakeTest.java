@@ -53,6 +53,7 @@ class HandshakeTest {
     final Queue<Runnable> unsynced = new ArrayDeque<>();
     final List<String> events = new ArrayList<>();
     final List<NodeId> namedBy = new ArrayList<>();
+    final Map<NodeId, Long> presented = new HashMap<>();
     SortedSet<NodeId> firstMembers = new TreeSet<>(List.of(ONE, TWO, THREE));
     VoterDirectories directories = VoterDirectories.NONE;
     LogPosition position = LogPosition.NONE;
@@ -116,6 +117,7 @@ class HandshakeTest {
 
     @Override
     public void presented(NodeId peer, long id) {
+      presented.put(peer, id);
       clusterId = clusterId == 0 ? id : clusterId;
     }
 
@@ -337,6 +339,22 @@ class HandshakeTest {
     assertThat(one.of(TWO).orElseThrow().reached()).isEqualTo(two.position);
   }
 
+  /** Rule N11. */
+  @Test
+  void anIdThatAPeerGetsAfterTheHandshakeCountsOnlyIfItIsThatOfThisNode() {
+    meet(one);
+    one.clusterId = 7;
+
+    for (long own : new long[] {0, 8, 7}) {
+      two.clusterId = own;
+      called.meeting.keepAlive();
+      called.sendTo(caller);
+
+      assertThat(two.clusterId).isEqualTo(own);
+      assertThat(two.presented).containsEntry(ONE, own == 7 ? 7L : 0L);
+    }
+  }
+
   /** Rule M11. */
   @Test
   void closesWhenTheClusterOutgrowsThePeer() {
@@ -410,7 +428,10 @@ class HandshakeTest {
                 "0003 00000001 00000002 00000003 0001 00000001 000000000000000b",
                 "0000000000000047 00000005 00000001 0006 686f73743a32"));
     assertThat(refusal.toBytes()).isEqualTo(bytes("4d504772 02 0006 4f574e5f4944 0002 6e6f"));
-    assertThat(reached).isEqualTo(bytes("4d504772 03 0000000000000003 00000001 000000000000002a"));
+    String withoutId = "4d504772 03 0000000000000003 00000001 000000000000002a";
+    assertThat(reached).isEqualTo(bytes(withoutId, "0000000000000047"));
+    assertThat(Greetings.read(Greeting.fromBytes(bytes(withoutId))))
+        .contains(new Statement.Reached(two.position, 0));
   }
 
   private static byte[] bytes(String... hex) {

@@ -98,6 +98,9 @@ final class WireFormats {
     Format format = new Format("wire", version);
     format.value("Hello-" + version, FRAMES, hello(version));
     format.values(FRAMES, new Frame.Alive(POSITION));
+    if (version >= 5) {
+      format.value("Alive-with-id", FRAMES, new Frame.Alive(POSITION, -46));
+    }
     for (RefusalReason reason : RefusalReason.values()) {
       format.value("Refusal-" + reason.name(), FRAMES, new Refusal(reason, "node 2 says “no”"));
     }

@@ -29,6 +29,7 @@ public final class TestReceiver implements Transport.Receiver {
   private SortedSet<NodeId> firstMembers = new TreeSet<>();
   private Versions supported = Versions.FIRST;
   private Versions used = Versions.FIRST;
+  private long clusterId;
 
   public TestReceiver withFirstMembers(Set<NodeId> members) {
     firstMembers = new TreeSet<>(members);
@@ -39,6 +40,16 @@ public final class TestReceiver implements Transport.Receiver {
     this.supported = supported;
     this.used = used;
     return this;
+  }
+
+  public TestReceiver withClusterId(long id) {
+    clusterId = id;
+    return this;
+  }
+
+  @Override
+  public long clusterId() {
+    return clusterId;
   }
 
   /** Returns the settings of a transport without TLS that is started for this node. */

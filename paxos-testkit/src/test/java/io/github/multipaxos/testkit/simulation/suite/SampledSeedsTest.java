@@ -10,7 +10,6 @@ import io.github.multipaxos.testkit.simulation.SeedLine;
 import io.github.multipaxos.testkit.simulation.Simulation;
 import java.time.Duration;
 import java.util.Map;
-import java.util.Set;
 import java.util.function.LongFunction;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -28,14 +27,6 @@ class SampledSeedsTest {
   private static final long FIRST = Long.getLong("sim.first", 20_805_000_000L);
   private static final int SEEDS =
       Integer.getInteger("sim.seeds", Boolean.getBoolean("tests.full") ? 200 : 4);
-
-  /**
-   * Runs that show an open defect of liveness: a member that is far behind cannot compare its
-   * history with that of its peers, takes no state from them, and must be replaced. They must fail
-   * in just that way, so that a repair, or a change of what the seeds do, empties this list.
-   */
-  private static final Set<SeedLine> STRANDED =
-      Set.of(Suite.mixed(20_805_000_012L), Suite.full(20_805_000_137L));
 
   @Test
   void findNothingInTheMixedProfile() {
@@ -102,12 +93,6 @@ class SampledSeedsTest {
     for (long seed = FIRST; seed < FIRST + seeds; seed++) {
       Simulation<?, ?, ?> simulation = Suite.of(profile.apply(seed));
       Simulation.RunResult outcome = simulation.attempt();
-      if (STRANDED.contains(profile.apply(seed))) {
-        assertThat(outcome.finding().map(it -> it.describe("", "")).orElse(""))
-            .as("the open defect of seed %s", seed)
-            .contains("I17", "histories cannot be compared");
-        continue;
-      }
       totals.add(outcome.report(), Map.of(), outcome.finding().isEmpty());
       assertThat(outcome.finding())
           .as(() -> outcome.finding().map(it -> shrunk(simulation, it)).orElse(""))

@@ -129,7 +129,7 @@ public final class WireHandshake {
     } else if (theirs == null) {
       throw new MalformedFrameException("a first frame that is not a hello");
     } else if (frame instanceof Frame.Alive alive) {
-      meeting.receive(Greetings.of(new Reached(alive.reached())));
+      meeting.receive(Greetings.of(new Reached(alive.reached(), alive.clusterId())));
     } else {
       throw new MalformedFrameException("a message before the end of the handshake");
     }
@@ -168,7 +168,10 @@ public final class WireHandshake {
       } else if (statement instanceof Refused refused) {
         ownRefusal = new Refusal(refused.reason(), refused.detail()); // sent by close
       } else {
-        owner.send(new Frame.Alive(((Reached) statement).position()));
+        Reached reached = (Reached) statement;
+        boolean hasId =
+            Math.min(local.version(), theirs().version()) >= ProtocolVersion.ID_IN_KEEP_ALIVE;
+        owner.send(new Frame.Alive(reached.position(), hasId ? reached.clusterId() : 0));
       }
     }
 

@@ -71,7 +71,8 @@ final class FromProtobuf {
     return switch (frame.getKindCase()) {
       case HELLO -> hello(frame.getHello());
       case REFUSAL -> refusal(frame.getRefusal());
-      case ALIVE -> new Frame.Alive(position(frame.getAlive().getReached()));
+      case ALIVE ->
+          new Frame.Alive(position(frame.getAlive().getReached()), frame.getAlive().getClusterId());
       default -> new Frame.MessageFrame(message(frame));
     };
   }

@@ -20,9 +20,10 @@ public final class ProtocolVersion {
 
   /**
    * The newest wire protocol version that this release supports. Version 3 added the id of the
-   * cluster to the hello; earlier releases skip it. Version 4 added flat lists of commands.
+   * cluster to the hello; earlier releases skip it. Version 4 added flat lists of commands. Version
+   * 5 added the id to the keep-alive frame.
    */
-  public static final int NEWEST = 4;
+  public static final int NEWEST = 5;
 
   /** The oldest wire protocol version that this release supports. */
   public static final int OLDEST = 1;
@@ -38,6 +39,9 @@ public final class ProtocolVersion {
    * The wire protocol version that added lists that {@linkplain CommandList#staysFlat stay flat}.
    */
   private static final int FLAT_LISTS = 4;
+
+  /** The wire protocol version that added the id of the cluster to the keep-alive frame. */
+  public static final int ID_IN_KEEP_ALIVE = 5;
 
   private ProtocolVersion() {}
 

@@ -42,7 +42,10 @@ final class ToProtobuf {
     if (frame instanceof Frame.MessageFrame carrier) {
       set(to, carrier.message());
     } else if (frame instanceof Frame.Alive alive) {
-      to.setAlive(Wire.Alive.newBuilder().setReached(position(alive.reached())));
+      to.setAlive(
+          Wire.Alive.newBuilder()
+              .setReached(position(alive.reached()))
+              .setClusterId(alive.clusterId()));
     } else if (frame instanceof Hello hello) {
       to.setHello(hello(hello));
     } else if (frame instanceof Refusal refusal) {

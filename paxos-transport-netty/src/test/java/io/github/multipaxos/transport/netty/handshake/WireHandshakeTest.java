@@ -148,6 +148,20 @@ class WireHandshakeTest {
     assertThat(dialling.peer).isEqualTo(new Peer(local.identity(), 2, MAX, ""));
   }
 
+  /** Releases up to version 3 refuse a keep-alive frame with an unknown field. */
+  @Test
+  void namesItsClusterInAKeepAliveOnlyFromVersionFiveOn() throws Exception {
+    node.withVersions(new Versions(5, 1), Versions.FIRST).withClusterId(71);
+    Local newest = node.local(local.identity(), "", memory, MAX);
+
+    for (int version = 3; version <= 5; version++) {
+      End end = new End(newest, null).receive(new TestHello().versions(1, version).build());
+      end.handshake.keepAlive();
+
+      assertThat(end.sent).endsWith(new Frame.Alive(LogPosition.NONE, version == 5 ? 71 : 0));
+    }
+  }
+
   @Test
   void agreesOnTheSmallerFrame() throws Exception {
     End small = answer(new TestHello().maxFrameBytes(1000).build());
