@@ -114,7 +114,7 @@ final class StepEnd {
   private void trackNewCluster(List<Effects.ChosenDecree> chosen) {
     boolean isLeader = proposer().role() == Role.LEADER;
     newCluster.afterStep(chosen, learner.chosenThrough(), hasLeader(), isLeader, clock.tick());
-    epoch.setNew(newCluster.skipsDelay(clock.tick()));
+    epoch.setNew(newCluster.skipsDelay(epoch.configuration().epoch(), clock.tick()));
   }
 
   /**

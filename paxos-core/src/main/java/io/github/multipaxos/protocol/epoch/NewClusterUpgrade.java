@@ -18,20 +18,30 @@ public final class NewClusterUpgrade {
    */
   private static final int WINDOW_TIMEOUTS = 2;
 
+  /**
+   * Until it has its id, a cluster counts as new for this part of the delay. The member that is
+   * started last answers only after it has listened for an existing cluster, which takes seconds
+   * whatever the election timeout is, and the first leader may be replaced meanwhile.
+   */
+  private static final int FOUNDING_PARTS_OF_DELAY = 10;
+
   private static final long NEVER = -1;
 
   private final boolean wasNew;
   private final long windowTicks;
+  private final long foundingTicks;
 
   /** The last slot of the chosen prefix while no command is in it; {@link #NEVER} afterwards. */
   private long unusedThrough;
 
   private long ledUnusedTick = NEVER;
+  private long sawUnusedTick = NEVER;
   private long firstLeaderTick = NEVER;
 
   public NewClusterUpgrade(ProtocolConfig config, RecoveredState recovered) {
     this.wasNew = config.upgrades().isImmediateWhenNew() && !recovered.isUsed();
     this.windowTicks = (long) WINDOW_TIMEOUTS * config.timing().electionTicks();
+    this.foundingTicks = config.upgrades().delayTicks() / FOUNDING_PARTS_OF_DELAY;
     this.unusedThrough = wasNew ? recovered.chosenThrough() : NEVER;
   }
 
@@ -48,6 +58,9 @@ public final class NewClusterUpgrade {
     if (unusedThrough == NEVER) {
       return;
     }
+    if (hasLeader) {
+      sawUnusedTick = tick;
+    }
     // Slots that are not delivered, such as those of a snapshot, may have commands too.
     boolean isUnused =
         unusedThrough + chosen.size() == chosenThrough
@@ -58,9 +71,10 @@ public final class NewClusterUpgrade {
     }
   }
 
-  /** Returns whether this node has very recently led a cluster without any command. */
-  public boolean skipsDelay(long tick) {
-    return ledUnusedTick != NEVER && tick - ledUnusedTick < windowTicks;
+  /** Returns whether the cluster had no command a short time ago. */
+  public boolean skipsDelay(long epoch, long tick) {
+    return (ledUnusedTick != NEVER && tick - ledUnusedTick < windowTicks)
+        || (epoch == 0 && sawUnusedTick != NEVER && tick - sawUnusedTick < foundingTicks);
   }
 
   /** Returns whether the first leader may still be about to upgrade the cluster. */

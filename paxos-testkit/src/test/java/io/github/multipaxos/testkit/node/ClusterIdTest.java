@@ -23,6 +23,7 @@ class ClusterIdTest {
   private static final Duration DELAY = Duration.ofMinutes(1);
 
   private SteppedCluster cluster;
+  private int started;
 
   private static final class Echo implements Stateless<Long, Long> {
     @Override
@@ -78,6 +79,27 @@ class ClusterIdTest {
     assertThat(write).isCompletedWithValue(7L);
     assertThat(idAt(1)).isNotZero().isEqualTo(idAt(2)).isEqualTo(idAt(3));
     assertThat(cluster.node(1).status().members().versions().commands()).isEqualTo(1);
+  }
+
+  @Test
+  void aNewClusterHasOneAtOnceEvenIfItsLastMemberStillListens() throws IOException {
+    start(3, DELAY, this::listeningIfLast);
+    CompletableFuture<Long> write = cluster.propose(1, 7, SETTLED);
+
+    cluster.pass(SETTLED);
+
+    assertThat(write).isCompletedWithValue(7L);
+    assertThat(idAt(1)).isNotZero().isEqualTo(idAt(2)).isEqualTo(idAt(3));
+  }
+
+  private Transport listeningIfLast(Transport transport) {
+    Duration listening = Duration.ofSeconds(++started == 3 ? 6 : 0);
+    return new ForwardingTransport(withIds(transport)) {
+      @Override
+      public Duration redialTime() {
+        return listening;
+      }
+    };
   }
 
   @Test
