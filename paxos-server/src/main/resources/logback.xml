@@ -14,6 +14,8 @@
     <appender-ref ref="stderr"/>
   </appender>
   <logger name="io.netty" level="WARN"/>
+  <!-- It warns on a machine with only a loopback interface, where nothing is wrong. -->
+  <logger name="io.netty.util.internal.MacAddressUtil" level="ERROR"/>
   <root level="INFO">
     <appender-ref ref="background"/>
   </root>

@@ -145,7 +145,7 @@ public final class EpochTracker {
   private void enter(ClusterConfiguration next) {
     if (!next.versions().equals(configuration.versions())) {
       LOG.info(
-          "members need a release that supports level={} command_version={}",
+          "the cluster uses level={} command_version={}",
           next.versions().level(),
           next.versions().commands());
     }

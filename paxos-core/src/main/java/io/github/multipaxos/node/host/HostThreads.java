@@ -88,7 +88,11 @@ final class HostThreads {
         group::failOverdue,
         group::answerIfReady,
         group::verifyFiles,
-        () -> noLeaderAlarm.check(group.statusView(), System.nanoTime()));
+        () ->
+            noLeaderAlarm.check(
+                group.statusView(),
+                !resources.links().admission().awaited().isEmpty(),
+                System.nanoTime()));
   }
 
   void start() {

@@ -24,11 +24,13 @@ public final class NoLeaderAlarm {
    */
   private static final Duration PAUSE = Duration.ofSeconds(2);
 
+  private final long startNanos;
   private long lastCheckNanos;
   private long sinceNanos;
   private long nextNanos;
 
   public NoLeaderAlarm(long nowNanos) {
+    startNanos = nowNanos;
     reset(nowNanos);
   }
 
@@ -39,10 +41,15 @@ public final class NoLeaderAlarm {
   }
 
   /** Checks whether the node knows a leader, and logs the warning if it is due. */
-  void check(StatusView statusView, long nowNanos) {
-    if (isDue(isMissing(statusView), nowNanos)) {
+  void check(StatusView statusView, boolean awaitsFounders, long nowNanos) {
+    if (isDue(isMissing(statusView) && !isExcused(awaitsFounders, nowNanos), nowNanos)) {
       warn(statusView.absent(), nowNanos);
     }
+  }
+
+  /** Returns whether the other members of a new cluster may simply be starting. */
+  public boolean isExcused(boolean awaitsFounders, long nowNanos) {
+    return awaitsFounders && nowNanos - startNanos < REPEAT_INTERVAL.toNanos();
   }
 
   /**

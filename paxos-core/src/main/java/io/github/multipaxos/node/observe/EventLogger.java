@@ -32,6 +32,9 @@ public final class EventLogger {
     if (notice instanceof Notice.KeepsLeading keeps) {
       return keeps.target().equals(NodeId.NOBODY) ? Level.INFO : Level.WARN;
     }
+    if (notice instanceof Notice.StepsDown down && down.reason().equals("epoch ended")) {
+      return Level.DEBUG; // no leader is lost, and the next line names the new epoch
+    }
     if (notice instanceof Notice.LosesSnapshot
         || notice instanceof Notice.RefusesTransfer
         || notice instanceof Notice.CannotBeReplaced

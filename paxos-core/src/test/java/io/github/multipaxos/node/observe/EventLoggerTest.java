@@ -28,6 +28,8 @@ class EventLoggerTest {
     assertThat(EventLogger.levelOf(new Notice.KeepsLeading(BALLOT, NodeId.NOBODY)))
         .isEqualTo(Level.INFO);
     assertThat(EventLogger.levelOf(new Notice.Campaigns(BALLOT))).isEqualTo(Level.DEBUG);
+    assertThat(EventLogger.levelOf(new Notice.StepsDown(BALLOT, 0, "epoch ended")))
+        .isEqualTo(Level.DEBUG);
   }
 
   /** {@code PauseAlarm} and {@code UserCodeWatch} know the cause. */
@@ -83,6 +85,16 @@ class EventLoggerTest {
     statusView.enter(ClusterConfiguration.first(List.of(NodeId.of(1), NodeId.of(2))));
 
     assertThat(NoLeaderAlarm.isMissing(statusView)).isFalse();
+  }
+
+  @Test
+  void givesTheMembersOfANewClusterAMinuteToStart() {
+    NoLeaderAlarm alarm = new NoLeaderAlarm(5);
+    long minute = NoLeaderAlarm.REPEAT_INTERVAL.toNanos();
+
+    assertThat(alarm.isExcused(true, 4 + minute)).isTrue();
+    assertThat(alarm.isExcused(true, 5 + minute)).isFalse();
+    assertThat(alarm.isExcused(false, 6)).isFalse();
   }
 
   private static long nanosUntilDue(NoLeaderAlarm alarm, long start) {

@@ -125,7 +125,10 @@ final class Dialler implements ConnectionEvents {
             + address()
             + " reason=\""
             + reason
-            + "\"; retries, check that the node is running and that its address is correct");
+            + "\"; retries, "
+            + (log.isRepeated(unreachable)
+                ? "check that the node is running and that its address is correct"
+                : "which is normal while that node starts"));
   }
 
   private String address() {

@@ -47,7 +47,12 @@ final class RateLimitedLog {
    * log at WARN, at most once per interval.
    */
   void infoThenWarn(String kind, String line) {
-    write(kinds.containsKey(kind) ? Level.WARN : Level.INFO, kind, line);
+    write(isRepeated(kind) ? Level.WARN : Level.INFO, kind, line);
+  }
+
+  /** Returns whether {@link #infoThenWarn} would log at WARN. */
+  boolean isRepeated(String kind) {
+    return kinds.containsKey(kind);
   }
 
   /**
