@@ -2,6 +2,7 @@ package io.github.multipaxos.testkit.simulation;
 
 import io.github.multipaxos.Codec;
 import io.github.multipaxos.StateMachine;
+import io.github.multipaxos.session.OwningStateMachine;
 import io.github.multipaxos.testkit.simulation.engine.Servers;
 import io.github.multipaxos.testkit.simulation.engine.Workload;
 import io.github.multipaxos.watch.Feed;
@@ -12,6 +13,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -38,6 +40,11 @@ import org.jspecify.annotations.Nullable;
  * by restoring snapshots into new and used state machines. These must have the same digests as the
  * original, give the same results, and, if their own snapshot has other content, have the same
  * fields apart from {@code transient} ones.
+ *
+ * <p>An {@link OwningStateMachine}, such as a {@code ServiceMachine}, runs as in an {@code
+ * Endpoint}: its commands arrive in sessions, which are closed or expire, {@code onTime} is called
+ * before each command and at its deadlines, and its feed is watched. It needs neither {@link
+ * #wakeUp} nor {@link #feed}.
  *
  * <p>The state must be in memory. For a {@link io.github.multipaxos.DiskState}, use {@link
  * io.github.multipaxos.testkit.disk.DiskStateCheck}.
@@ -269,7 +276,15 @@ public final class Simulation<M extends StateMachine<C, R>, C, R> {
 
   /** Runs the simulation, and returns a failure instead of throwing it. */
   public RunResult attempt() {
-    Run<C, R> run = new Run<>(plan());
+    M first = machine.get();
+    AtomicReference<@Nullable M> unused = new AtomicReference<>(first);
+    Plan<C, R> plan = plan(() -> Objects.requireNonNullElseGet(unused.getAndSet(null), machine));
+    return first instanceof OwningStateMachine
+        ? attempt(new Run<>(ServicePlan.of(plan, first)))
+        : attempt(new Run<>(plan));
+  }
+
+  private RunResult attempt(Run<?, ?> run) {
     try {
       run.run();
       return new RunResult(run.report(), Optional.empty());
@@ -284,7 +299,7 @@ public final class Simulation<M extends StateMachine<C, R>, C, R> {
   }
 
   @SuppressWarnings("unchecked") // the plan passes only state machines of this simulation
-  private Plan<C, R> plan() {
+  private Plan<C, R> plan(Supplier<M> machines) {
     if (codec == null || command == null) {
       throw new IllegalArgumentException("a simulation needs commands(…) before it is run");
     }
@@ -292,7 +307,7 @@ public final class Simulation<M extends StateMachine<C, R>, C, R> {
         any -> Objects.requireNonNull(digest.apply((M) any), "a digest must not be null");
     return new Plan<>(
         new Plan.Application<>(
-            machine, codec, command, digestOf, reads, parts.wakeUps(), parts.watched()),
+            machines, codec, command, digestOf, reads, parts.wakeUps(), parts.watched()),
         line,
         faults,
         observer,

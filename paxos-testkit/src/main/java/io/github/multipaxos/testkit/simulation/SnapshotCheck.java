@@ -57,12 +57,12 @@ final class SnapshotCheck<C, R> {
     this.application = application;
     this.reference = reference;
     this.original = application.machine().get();
-    this.initial = write(original.snapshot());
+    this.initial = write(own(original).snapshot());
   }
 
   void run() {
     int before = 0;
-    byte[] older = initial;
+    byte[] older = write(original.snapshot());
     for (int places : placesToCheck()) {
       Snapshot unwritten = original.snapshot();
       for (int place = before; place < places; place++) {
@@ -127,13 +127,13 @@ final class SnapshotCheck<C, R> {
     requireSameDigest(
         application.digest().apply(expected), application.digest().apply(actual), restored);
     requireSameDigest(expected.digest(), actual.digest(), restored);
-    byte[] wanted = write(expected.snapshot());
-    byte[] found = write(actual.snapshot());
+    byte[] wanted = write(own(expected).snapshot());
+    byte[] found = write(own(actual).snapshot());
     if (wanted.length > 0 && isReordering(wanted, found)) {
       return;
     }
     // Neither sign is enough alone: equal states may have other bytes, and a field may be a cache.
-    FieldComparison fields = new FieldComparison(expected, actual);
+    FieldComparison fields = new FieldComparison(own(expected), own(actual));
     require(
         fields.difference() == null,
         "I9",
@@ -145,6 +145,13 @@ final class SnapshotCheck<C, R> {
         "I9",
         "%s gives the initial state; restore must read the snapshot",
         restored);
+  }
+
+  /**
+   * Leaves out sessions that the simulation has added, whose bytes would hide an empty snapshot.
+   */
+  private static StateMachine<?, ?> own(StateMachine<?, ?> machine) {
+    return machine instanceof ServedMachine<?, ?> served ? served.own() : machine;
   }
 
   private static void requireSameDigest(Object expected, Object actual, Restored<?, ?> restored) {
