@@ -14,6 +14,7 @@ import io.github.multipaxos.coordination.proto.Request;
 import io.github.multipaxos.session.SessionLimits;
 import java.io.IOException;
 import java.util.Arrays;
+import java.util.Optional;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
@@ -31,8 +32,15 @@ import org.springframework.core.ResolvableType;
 final class MemberBeans {
 
   @Bean
-  NodeSetup paxosNodeSetup(PaxosProperties properties, Bundles bundles, BeanFactory beans) {
-    return new NodeSetup(properties, bundles, beans);
+  @Conditional(OnProperties.InTest.class)
+  TestMember paxosTestMember(ConfigurableListableBeanFactory beans) throws IOException {
+    return new TestMember(beans);
+  }
+
+  @Bean
+  NodeSetup paxosNodeSetup(
+      PaxosProperties properties, Bundles bundles, Optional<TestMember> test, BeanFactory beans) {
+    return new NodeSetup(properties, bundles, test, beans);
   }
 
   @Bean
@@ -43,7 +51,8 @@ final class MemberBeans {
     ResolvableType[] types = GenericTypes.argumentsOf(ServiceMachine.class, beans);
     Service<C, R, E> service = required(Service.class, types, beans);
     ServiceMachine<C, R, E> machine = required(ServiceMachine.class, types, beans);
-    return Endpoint.start(service, machine, limits.getIfAvailable(SessionLimits::defaults), setup);
+    return setup.started(
+        Endpoint.start(service, machine, limits.getIfAvailable(SessionLimits::defaults), setup));
   }
 
   @Bean
@@ -56,13 +65,13 @@ final class MemberBeans {
     Codec<C> codec = required(Codec.class, Arrays.copyOf(types, Math.min(1, types.length)), beans);
     PaxosNode.Builder<C, R> builder = PaxosNode.builder(machine, codec);
     setup.accept(builder);
-    return builder.start();
+    return setup.started(builder.start());
   }
 
   @Bean
   @ConditionalOnMissingBean(StateMachine.class)
   Endpoint<Request, Reply, Event> paxosCoordinationEndpoint(NodeSetup setup) throws IOException {
-    return CoordinationService.start(setup);
+    return setup.started(CoordinationService.start(setup));
   }
 
   @SuppressWarnings({"unchecked", "TypeParameterUnusedInFormals"}) // Spring matches the arguments

@@ -38,6 +38,12 @@ abstract class OnProperties extends SpringBootCondition {
     }
   }
 
+  static final class InTest extends OnProperties {
+    InTest() {
+      super("paxos.test-member", PaxosProperties::isTestMember);
+    }
+  }
+
   static final class AsClient extends OnProperties {
     AsClient() {
       super("paxos.servers", PaxosProperties::isRemote);

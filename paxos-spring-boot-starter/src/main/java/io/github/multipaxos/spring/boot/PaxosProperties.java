@@ -4,6 +4,8 @@ import io.github.multipaxos.text.Settings;
 import io.github.multipaxos.text.Values;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Predicate;
 import org.springframework.core.env.ConfigurableEnvironment;
 
 /** The properties {@code paxos.*}: the {@link Settings} of a node, and the keys of the starter. */
@@ -14,6 +16,7 @@ final class PaxosProperties {
       List.of(
           "enabled",
           "readiness",
+          "test-member",
           "ssl-bundle",
           "client.ssl-bundle",
           "serve.ssl-bundle",
@@ -24,7 +27,7 @@ final class PaxosProperties {
   private static final Settings NONE = Settings.forProgram(OWN_KEYS, key -> "paxos." + key);
 
   private static final String OF_CLIENTS =
-      "enabled|readiness|bootstrap|servers|trusted-network|password.*|client\\..*|tls\\.(?!reload).*"
+      "enabled|readiness|test-member|bootstrap|servers|trusted-network|password.*|client\\..*|tls\\.(?!reload).*"
           + "|transactions\\..*";
 
   private final Settings settings;
@@ -55,17 +58,23 @@ final class PaxosProperties {
    * @throws IllegalArgumentException if a key is unknown, or keys contradict each other
    */
   static PaxosProperties of(ConfigurableEnvironment environment, Consumer<String> warnings) {
-    boolean isAllowed =
-        NONE.with(PropertyScan.of(environment, "enabled"::equals, warnings), "paxos")
-            .get("enabled", Values::bool)
-            .orElse(true);
-    return new PaxosProperties(
-        isAllowed ? NONE.with(PropertyScan.of(environment, key -> true, warnings), "paxos") : NONE);
+    Function<Predicate<String>, Settings> scan =
+        isWanted -> NONE.with(PropertyScan.of(environment, isWanted, warnings), "paxos");
+    if (!scan.apply("enabled"::equals).get("enabled", Values::bool).orElse(true)) {
+      return new PaxosProperties(NONE);
+    }
+    boolean isTest = scan.apply("testmember"::equals).isOn("test-member");
+    return new PaxosProperties(scan.apply(key -> !isTest || !TestMember.ignores(key)));
   }
 
   boolean isEnabled() {
     // An image sets bootstrap for every program, so alone it asks for nothing.
-    return settings.givenKeys().stream().anyMatch(key -> !key.equals("bootstrap"));
+    return settings.givenKeys().stream().anyMatch(key -> !key.matches("bootstrap|test-member"))
+        || isTestMember();
+  }
+
+  boolean isTestMember() {
+    return settings.isOn("test-member");
   }
 
   boolean isRemote() {

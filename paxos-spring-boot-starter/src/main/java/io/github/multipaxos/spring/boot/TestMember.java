@@ -1,0 +1,130 @@
+package io.github.multipaxos.spring.boot;
+
+import io.github.multipaxos.Consistency;
+import io.github.multipaxos.MembershipEdit;
+import io.github.multipaxos.Moment;
+import io.github.multipaxos.PaxosNode;
+import io.github.multipaxos.StateMachine;
+import io.github.multipaxos.client.Service;
+import io.github.multipaxos.log.FileLog;
+import io.github.multipaxos.logging.AsyncLogger;
+import io.github.multipaxos.message.Message;
+import io.github.multipaxos.model.Identity;
+import io.github.multipaxos.model.Members;
+import io.github.multipaxos.model.NodeId;
+import io.github.multipaxos.spi.PeerMemory;
+import io.github.multipaxos.spi.Transport;
+import io.github.multipaxos.text.Settings;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.util.ClassUtils;
+import org.springframework.util.FileSystemUtils;
+
+/**
+ * Gives an application context a cluster of its own: one member without a port, in a directory that
+ * is deleted with the context.
+ */
+final class TestMember implements AutoCloseable {
+
+  /** The letters of the keys that place a node in a deployment, with their short forms. */
+  private static final Set<String> IGNORED =
+      Stream.concat(Settings.keys().stream(), PaxosProperties.OWN_KEYS.stream())
+          .filter(
+              key ->
+                  key.matches(
+                      "id|members|join.*|existing|bootstrap|data|listen|servers|trusted-network"
+                          + "|(tls|status|serve)\\..*|(client\\.)?(user|password.*|ssl-bundle)"))
+          .flatMap(key -> Stream.of(key, key.replaceFirst("^serve\\.(?=max|idle)", "")))
+          .map(key -> key.replaceAll("[.-]", ""))
+          .collect(Collectors.toUnmodifiableSet());
+
+  private final Path directory;
+
+  TestMember(ConfigurableListableBeanFactory beans) throws IOException {
+    // A deployment that inherits the property would acknowledge commands, and then delete them.
+    if (!ClassUtils.isPresent(
+        "org.springframework.test.context.TestContext", beans.getBeanClassLoader())) {
+      throw new IllegalStateException(
+          "paxos.test-member deletes all data at the end, and spring-test is not on the class path;"
+              + " set the property only in tests");
+    }
+    if (beans.getBeanNamesForType(Service.class).length > 0
+        && beans.getBeanNamesForType(StateMachine.class).length == 0) {
+      throw new IllegalStateException(
+          "paxos.test-member runs the service in this application; add its ServiceMachine as a bean"
+              + " of the test");
+    }
+    directory = Files.createTempDirectory("paxos-test-member-");
+  }
+
+  /** Returns whether a property has no effect, given the letters and digits of its key. */
+  static boolean ignores(String letters) {
+    return IGNORED.contains(letters.replaceFirst("[0-9]+$", ""));
+  }
+
+  void place(PaxosNode.Builder<?, ?> node, Settings given) {
+    Settings settings =
+        given.or(
+            Settings.of(
+                Map.of(
+                    "id",
+                    1,
+                    "members",
+                    "1=test-member:1",
+                    "data",
+                    directory,
+                    "segment-bytes",
+                    "1m")));
+    AsyncLogger.of(TestMember.class).info("starts a member for a test directory={}", directory);
+    node.settings(settings).log(FileLog.from(settings)).transport(new NoPeers());
+  }
+
+  /** Lets a test see the newest commands, which a new cluster would use only after a delay. */
+  static void upgrade(PaxosNode<?, ?> node) {
+    try {
+      node.changeMembers(MembershipEdit::upgrade).join();
+      // The version of commands changes when the new configuration has been applied.
+      node.read(Consistency.LINEARIZABLE, Moment::slot, Duration.ofMinutes(1)).join();
+    } catch (RuntimeException e) {
+      node.close();
+      throw e;
+    }
+  }
+
+  @Override
+  public void close() throws IOException {
+    FileSystemUtils.deleteRecursively(directory);
+  }
+
+  private static final class NoPeers implements Transport {
+    @Override
+    public void start(Identity self, Members members, PeerMemory peers, Receiver receiver) {}
+
+    @Override
+    public void setMembers(Members members) {}
+
+    @Override
+    public void send(NodeId to, Message message) {}
+
+    @Override
+    public void flush() {}
+
+    @Override
+    public void resume() {}
+
+    @Override
+    public boolean exchangesClusterIds() {
+      return true;
+    }
+
+    @Override
+    public void close() {}
+  }
+}
