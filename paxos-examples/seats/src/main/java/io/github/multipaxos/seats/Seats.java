@@ -1,6 +1,5 @@
 package io.github.multipaxos.seats;
 
-import io.github.multipaxos.Codec;
 import io.github.multipaxos.Moment;
 import io.github.multipaxos.Snapshot;
 import io.github.multipaxos.Timers;
@@ -23,14 +22,12 @@ final class Seats implements ServiceMachine<Command, Reply, Change> {
 
   static final int COUNT = 40;
 
-  private static final CborSnapshots<State> SNAPSHOTS = CborSnapshots.of(State.class);
+  static final CborSnapshots<State> SNAPSHOTS = CborSnapshots.of(State.class);
 
   private final Feed<Change> feed = Feed.retaining(1 << 20, change -> 128);
-  private final Timers<Long> holds = new Timers<>();
-  private TreeMap<Long, Seat> taken = new TreeMap<>();
-  private Job job = new Job(0, 0, 0);
+  private State state = new State(new TreeMap<>(), new Timers<>(), new Job(0, 0, 0));
 
-  record State(TreeMap<Long, Seat> taken, Job job) {}
+  record State(TreeMap<Long, Seat> taken, Timers<Long> holds, Job job) {}
 
   @Override
   public Reply apply(Command command, Moment at) {
@@ -45,11 +42,11 @@ final class Seats implements ServiceMachine<Command, Reply, Change> {
   }
 
   private Reply hold(Command.Hold hold, Moment at) {
-    if (taken.containsKey(hold.seat()) && !isHeld(hold.seat(), hold.person())) {
+    if (state.taken().containsKey(hold.seat()) && !isHeld(hold.seat(), hold.person())) {
       return new Reply.Conflict("seat " + hold.seat() + " is taken");
     }
     long untilMillis = at.timeMillis() + hold.seconds() * 1000L;
-    holds.schedule(hold.seat(), untilMillis);
+    state.holds().schedule(hold.seat(), untilMillis);
     return take(new Seat(hold.seat(), Status.HELD, hold.person(), untilMillis));
   }
 
@@ -57,35 +54,37 @@ final class Seats implements ServiceMachine<Command, Reply, Change> {
     if (!isHeld(book.seat(), book.person())) {
       return new Reply.Conflict("you do not hold seat " + book.seat());
     }
-    holds.cancel(book.seat());
+    state.holds().cancel(book.seat());
     return take(new Seat(book.seat(), Status.BOOKED, book.person(), 0));
   }
 
   private boolean isHeld(long number, String person) {
-    Seat seat = taken.get(number);
+    Seat seat = state.taken().get(number);
     return seat != null && seat.status() == Status.HELD && seat.person().equals(person);
   }
 
   private Reply take(Seat seat) {
-    taken.put(seat.seat(), seat);
+    state.taken().put(seat.seat(), seat);
     feed.publish("seats", seat);
     return new Reply.Done();
   }
 
   /** The check of the token keeps out a deposed leader that has not noticed yet. */
   private Reply report(Command.Report report) {
+    Job job = state.job();
     if (report.token() < job.token()) {
       return new Reply.Conflict("the job has moved to instance " + job.instance());
     }
-    job = new Job(report.token(), report.instance(), job.runs() + 1);
-    feed.publish("job", job);
+    Job next = new Job(report.token(), report.instance(), job.runs() + 1);
+    state = new State(state.taken(), state.holds(), next);
+    feed.publish("job", next);
     return new Reply.Done();
   }
 
   @Override
   public void onTime(Moment at) {
-    for (var due = holds.pollDue(at); due.isPresent(); due = holds.pollDue(at)) {
-      taken.remove(due.get());
+    for (var due = state.holds().pollDue(at); due.isPresent(); due = state.holds().pollDue(at)) {
+      state.taken().remove(due.get());
       feed.publish("seats", free(due.get()));
     }
   }
@@ -96,14 +95,14 @@ final class Seats implements ServiceMachine<Command, Reply, Change> {
 
   @Override
   public long nextDeadlineMillis() {
-    return holds.nextDeadlineMillis();
+    return state.holds().nextDeadlineMillis();
   }
 
   @Override
   public Reply query(Command query, Moment at) {
-    List<Change> changes = new ArrayList<>(List.of(job));
+    List<Change> changes = new ArrayList<>(List.of(state.job()));
     for (long number = 1; number <= COUNT; number++) {
-      changes.add(taken.getOrDefault(number, free(number)));
+      changes.add(state.taken().getOrDefault(number, free(number)));
     }
     return new Reply.Hall(changes);
   }
@@ -115,19 +114,11 @@ final class Seats implements ServiceMachine<Command, Reply, Change> {
 
   @Override
   public Snapshot snapshot() {
-    Snapshot timers = holds.snapshot(Codec.longs());
-    Snapshot state = SNAPSHOTS.capture(new State(taken, job));
-    return out -> {
-      timers.writeTo(out);
-      state.writeTo(out);
-    };
+    return SNAPSHOTS.capture(state);
   }
 
   @Override
   public void restore(InputStream in) throws IOException {
-    holds.restore(in, Codec.longs());
-    State state = SNAPSHOTS.restore(in);
-    taken = state.taken();
-    job = state.job();
+    state = SNAPSHOTS.restore(TimersFirst.converted(in));
   }
 }

@@ -2,10 +2,15 @@ package io.github.multipaxos.seats;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.multipaxos.Codec;
 import io.github.multipaxos.Moment;
+import io.github.multipaxos.Timers;
+import io.github.multipaxos.codec.CborSnapshots;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.util.Map;
+import java.util.TreeMap;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -29,6 +34,25 @@ class SeatsTest {
     assertThat(restored.apply(new Command.Hold(1, "Eve", 5), at(5000))).isEqualTo(new Reply.Done());
     assertThat(restored.apply(new Command.Hold(2, "Eve", 5), at(5000)))
         .isInstanceOf(Reply.Conflict.class);
+  }
+
+  record State(TreeMap<Long, Change.Seat> taken, Change.Job job) {}
+
+  @Test
+  void restoresASnapshotThatBeginsWithTheTimers() throws IOException {
+    Timers<Long> holds = new Timers<>();
+    holds.schedule(1L, 5000);
+    Change.Seat seat = new Change.Seat(1, Change.Status.HELD, "Ada", 5000);
+    ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+    holds.snapshot(Codec.longs()).writeTo(bytes);
+    CborSnapshots.of(State.class)
+        .capture(new State(new TreeMap<>(Map.of(1L, seat)), new Change.Job(9, 2, 1)))
+        .writeTo(bytes);
+
+    seats.restore(new ByteArrayInputStream(bytes.toByteArray()));
+
+    assertThat(seats.nextDeadlineMillis()).isEqualTo(5000);
+    assertThat(seats.apply(new Command.Book(1, "Ada"), at(0))).isEqualTo(new Reply.Done());
   }
 
   @Test
