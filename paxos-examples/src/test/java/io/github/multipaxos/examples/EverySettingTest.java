@@ -92,6 +92,7 @@ class EverySettingTest {
             "joins",
             "joinsAs",
             "existing",
+            "skipCommands",
             "config",
             "settings",
             "feed");

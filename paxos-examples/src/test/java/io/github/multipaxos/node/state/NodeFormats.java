@@ -15,6 +15,7 @@ import io.github.multipaxos.Backup;
 import io.github.multipaxos.Codec;
 import io.github.multipaxos.Moment;
 import io.github.multipaxos.PaxosConfig;
+import io.github.multipaxos.SkippedCommand;
 import io.github.multipaxos.examples.formats.Concatenation;
 import io.github.multipaxos.examples.formats.Format;
 import io.github.multipaxos.model.Bytes;
@@ -28,6 +29,7 @@ import io.github.multipaxos.model.Members;
 import io.github.multipaxos.model.NodeId;
 import io.github.multipaxos.model.StateHash;
 import io.github.multipaxos.model.Versions;
+import io.github.multipaxos.node.base.CommandName;
 import io.github.multipaxos.node.base.NodeSettings;
 import io.github.multipaxos.node.base.StateMachineFailure;
 import io.github.multipaxos.node.base.UserCode;
@@ -63,7 +65,8 @@ public final class NodeFormats {
   /** Returns the formats, with their examples. */
   public static List<Format> all() {
     List<Format> all = new ArrayList<>(configurations());
-    all.addAll(List.of(checkpoint(), backup(), logHash(), stateHash(), slotMark()));
+    all.addAll(
+        List.of(checkpoint(), checkpointWithSkips(), backup(), logHash(), stateHash(), slotMark()));
     return all;
   }
 
@@ -129,6 +132,39 @@ public final class NodeFormats {
     assertThat(state.hashed().orElseThrow().contradicts(uninterrupted.hashed().orElseThrow()))
         .as("the restored replica has diverged")
         .isFalse();
+  }
+
+  /** The fingerprint is that of a setting, which every release must compute alike. */
+  private static Format checkpointWithSkips() {
+    SkippedCommand command = SkippedCommand.of(20, idIn(20), "Divide[by=0]");
+    CommandName name = CommandName.of(20, -44, idIn(20), Bytes.utf8("20,").buffer());
+    Skips.Skip skip = new Skips.Skip(command, name.fingerprint(), Bytes.utf8("key").buffer());
+    return new Format(
+            "checkpoint", Format.number(SnapshotPreamble.class, "WITH_SKIPS"), HASH_VERSION)
+        .example(
+            "skips",
+            () -> {
+              Checkpoint plain = after(CHECKPOINT_SLOT).capture();
+              Checkpoint checkpoint =
+                  new Checkpoint(
+                      plain.configuration(),
+                      plain.slot(),
+                      plain.timeMillis(),
+                      plain.hash(),
+                      plain.prefixes(),
+                      plain.results(),
+                      plain.applied(),
+                      Skips.NONE.with(skip),
+                      plain.application());
+              return bytesOf(out -> checkpoint.writeTo(new DataOutputStream(out)));
+            },
+            bytes -> {
+              ReplicatedState<String, String> state = stateOf(new Concatenation());
+              state.restore(new ByteArrayInputStream(bytes));
+              assertThat(state.skips().commands()).containsExactly(command);
+              assertThat(state.skips().contains(name)).isTrue();
+              assertThat(state.skips().containsRetryKey(Bytes.utf8("key").buffer())).isTrue();
+            });
   }
 
   private static Format slotMark() {

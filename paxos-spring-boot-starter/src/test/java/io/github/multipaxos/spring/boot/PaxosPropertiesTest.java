@@ -52,6 +52,27 @@ class PaxosPropertiesTest {
   }
 
   @Test
+  void theCommandsToSkipAreTextAlsoWithOnlyDigitsOrAsAList() throws IOException {
+    String name = "12-0000000000000010";
+
+    assertThat(
+            read("paxos.skip-commands: " + name, Map.of())
+                .settings()
+                .get("skip-commands", it -> it))
+        .contains(name);
+    assertThat(
+            read("paxos.skipCommands: [" + name + ", 1" + name + "]", Map.of())
+                .settings()
+                .get("skip-commands", it -> it))
+        .contains(name + "\n1" + name);
+    assertThat(
+            read("paxos.skip-commands: [1" + name + "]", Map.of("PAXOS_SKIP_COMMANDS", name))
+                .settings()
+                .get("skip-commands", it -> it))
+        .contains(name);
+  }
+
+  @Test
   void theVariablesOfOthersEnableNothing() throws IOException {
     Map<String, Object> variables =
         Map.of(
